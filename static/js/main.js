@@ -119,6 +119,7 @@ async function startStaticSite(files) {
 }
 
 function showFirstScreen() {
+  app.comparison.useHistory()
   addEventListener('hashchange', applyRoute)
   applyRoute()
   setApp(app)

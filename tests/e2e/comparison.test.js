@@ -33,12 +33,11 @@ chromiumTest(
   async (openPage, server) => {
     const app = await openPage(LAPTOP, await createSession(server, { source: REJOIN }))
     await replayWithChange(app, 'Hold a pre-vote before an election')
-    await app.waitForText('A leader is elected twice, last in term 8')
-    await app.waitForText('N-3 stays leader in term 1')
+    await app.page.locator('#verdict', { hasText: 'N-3' }).waitFor()
     const logs = (await app.page.locator('.lane-logs').first().boundingBox()) ?? assert.fail()
     await app.eventually(async () => {
-      const [y] = await locateMarks(app, 'Leader, term 8')
-      assert.ok(y > 0 && y < logs.y, 'the second election should be on screen')
+      const [y] = await locateMarks(app, 'Steps down')
+      assert.ok(y > 0 && y < logs.y, 'the leader’s fall should be on screen')
     })
     await assertAccessible(app, 'comparison')
 
@@ -76,7 +75,7 @@ rules: {votesOncePerTerm: false}
 steps: [{timeout: N-1}, {timeout: N-2}, {handle: N-3}, {handle: N-3}, {drain: {nodes: [N-1, N-2]}}]`
   const app = await openPage(LAPTOP, await createSession(server, { source }))
   await replayWithChange(app, 'Vote once per term')
-  await app.waitForText('No violation found')
+  await app.page.locator('#verdict', { hasText: 'Election Safety' }).waitFor()
   const card = app.page.getByRole('article', { name: /^Election Safety is violated/ })
 
   await app.page.setViewportSize({ width: 393, height: 659 })
@@ -87,6 +86,13 @@ steps: [{timeout: N-1}, {timeout: N-2}, {handle: N-3}, {handle: N-3}, {drain: {n
   await app.waitForRole(2, 'follower', 1)
 
   await app.page.setViewportSize(LAPTOP.viewport)
-  await app.page.locator('.compare-verdict').getByRole('button', { name: 'Why?' }).click()
+  await app.page.locator('#verdict').getByRole('button', { name: 'Why?' }).click()
   await card.waitFor()
+
+  await app.page.keyboard.press('Escape')
+  await card.waitFor({ state: 'detached' })
+  await app.button('Standard Raft').click()
+  await app.page.keyboard.press('Escape')
+  await app.page.locator('rp-comparison').waitFor({ state: 'detached' })
+  await app.waitForRole(2, 'leader', 1)
 })

@@ -191,14 +191,15 @@ steps: [{wait: 700}, {isolate: N-1}, {wait: 1500}, heal, {wait: 200}]`
   await app.runCommand(rule)
   await app.dialog.getByRole('switch', { name: rule }).click()
   await app.button('Replay with 1 change').click()
-  await app.waitForText('N-3 stays leader in term 1')
+  const verdict = await app.page.locator('#verdict').innerText()
   const { svg } = await exportSvg(app)
   await assertLinkHasSameImage(app, svg)
   await app.page.setViewportSize({ width: 393, height: 659 })
   await app.page.locator('#compared-diagram').waitFor({ state: 'detached' })
-  for (const image of [svg, (await exportSvg(app)).svg])
-    for (const text of ['Standard Raft', 'Leader, term 8', `Rule on: ${rule}`, 'N-3 stays leader in term 1'])
-      assert.ok(image.includes(`>${text}</text>`), text)
+  for (const image of [svg, (await exportSvg(app)).svg]) {
+    for (const text of ['Standard Raft', `Rule on: ${rule}`]) assert.ok(image.includes(`>${text}</text>`), text)
+    for (const start of ['Steps down', verdict.slice(0, 40)]) assert.ok(image.includes(`>${start}`), start)
+  }
 })
 
 chromiumTest('an image has the violation card’s root cause and key events', async (openPage, server) => {

@@ -19,7 +19,7 @@ chromiumTest('a run replays on etcd, with its own messages, output and limits', 
   const replayed = app.page.getByRole('region', { name: 'Branch on etcd' })
   await replayed.locator('text', { hasText: 'MsgApp' }).first().waitFor()
   assert.equal(await app.page.getByRole('region', { name: 'Branch main' }).getByText('MsgApp').count(), 0)
-  await app.button('Close the comparison').click()
+  await app.button('Keep this change').click()
 
   await app.chooseNodeAction(1, 'Inspect')
   await app.inspector.getByText('INFO: 1 became leader at term 1').waitFor()

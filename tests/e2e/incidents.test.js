@@ -52,8 +52,7 @@ chromiumTest(
     assert.equal(await countBranches(), branches, 'the replay should be reused')
 
     await app.button('Open in playground').click()
-    await page.locator('rp-playground').getByRole('heading', { name: 'Leader Completeness is violated' }).waitFor()
-    await app.button('Compare the diagrams').click()
+    await page.locator('#verdict', { hasText: 'Leader Completeness' }).waitFor()
     await page.locator('#compared-diagram').waitFor()
   },
 )

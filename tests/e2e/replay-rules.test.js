@@ -57,11 +57,8 @@ for (const [device, viewport, colorScheme] of /** @type {const} */ ([
 
     await app.button('Standard Raft').waitFor()
     await app.button(`Rule on: ${PRE_VOTE}`).waitFor()
-    await app.waitForText('The highest term is 0')
-    if (device === 'on a desktop') {
-      await app.waitForText(/^First difference: N-1.* becomes a candidate/)
-      await app.waitForText(/^First difference: N-1.* (pre-vote|would vote)/)
-    }
+    await app.page.locator('#verdict').waitFor()
+    if (device === 'on a desktop') await app.waitForText(/^First difference on the right: N-1.* (pre-vote|would vote)/)
     assert.equal((await app.events()).length, 6, 'the new branch should be selected')
     await app.waitForText(
       /^The replay stopped at action 2 \(deliver: {type: RequestVote, from: N-1, to: N-2}\), which is not possible/,
@@ -97,7 +94,9 @@ steps:
     await app.runCommand('Replay with other rules…')
     assert.ok(await app.dialog.getByRole('switch', { name: 'Vote once per term' }).isChecked())
     await app.button('Replay with 1 change').click()
-    await app.waitForText(/^First difference: N-3 does not vote for N-2 because it has already voted for N-1/)
+    await app.waitForText(
+      /^First difference on the right: N-3 does not vote for N-2 because it has already voted for N-1/,
+    )
     await app.page.keyboard.press('End')
     await app.waitForRole(2, 'follower', 1)
 

@@ -249,22 +249,21 @@ serverTest('a class that is created from a comparison starts on its current bran
 })
 
 chromiumTest(
-  'a link to the compared logs of a counterexample opens on them, and the replay attributes its headings to the original',
+  'a link to the replay of a counterexample opens at the sender’s moment, and the replay attributes its headings to the original',
   async (openPage, server) => {
     const sender = await openPage({}, await createSession(server, { config: { rules: { votesOncePerTerm: false } } }))
     for (const name of ['Invariants hold', 'Run model checker', 'Show the counterexample', 'Replay with the rule on'])
       await sender.button(name).click()
-    await sender.button('Compare the diagrams').waitFor()
-    await sender.page.locator('.compare-strip').getByTitle('N-1 wins term 1').click()
-    await sender.eventually(async () => assert.ok((await sender.position()).at < 14))
+    const verdict = await sender.page.locator('#verdict').innerText()
+    const { at } = await sender.position()
+    await sender.page.keyboard.press('ArrowLeft')
+    await sender.eventually(async () => assert.ok((await sender.position()).at < at))
     const position = await sender.position()
 
     const recipient = await openPage({}, await shareWithHeading(sender, 'Two leaders', 'N-2 votes twice.'))
-    await recipient.button('Compare the diagrams').waitFor()
-    await recipient.page.locator('.compare-strip').waitFor()
+    assert.equal(await recipient.page.locator('#verdict').innerText(), verdict)
     assert.deepEqual(await recipient.position(), position)
 
-    await recipient.button('Compare the diagrams').click()
     /** @param {string} selector */
     const readLastHeading = selector =>
       recipient.page

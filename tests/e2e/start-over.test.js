@@ -60,7 +60,7 @@ serverTest('routine moments play on one press, and the next part shows only its 
   await app.page.getByLabel('It does').click()
   await app.primaryButton.click()
   await app.leaveStep()
-  await app.page.locator('rp-comparison').waitFor()
+  await app.page.locator('rp-fix-comparison').waitFor()
   await app.leaveStep()
   await app.waitForText('1 of 1 first answers correct')
 })

@@ -60,10 +60,7 @@ crossBrowserTest('acting in the past creates a branch, and a comparison marks th
   await app.dialog.getByRole('button', { name: 'Rename', exact: true }).click()
   await app.button(/^branch what if N-2 hears nothing\?/).click()
   await app.menuItem('Compare with main').click()
-  await app.page
-    .getByRole('button', { name: /^First difference: .*RequestVote.* dropped/ })
-    .first()
-    .waitFor()
+  await app.waitForText(/^First difference on the right: .*RequestVote.* dropped/)
   await app.page
     .locator('#compared-diagram')
     .getByRole('button', { name: /^N-1, / })

@@ -53,11 +53,13 @@ crossBrowserTest(
     await app.button('Replay with the rule on').press('Enter')
     await app.button('Invariants hold').waitFor()
     const [broken, fixed] = [0, 1].map(i => app.page.locator('.compare-pane').nth(i))
-    await broken.getByRole('heading', { name: 'Election Safety is violated' }).waitFor()
-    await app.eventually(async () => assert.equal(await broken.locator('.log-violated-name').count(), 2))
-    await fixed.locator('[title="N-2, candidate, term 1"]').waitFor()
-    await assertAccessible(app, 'the logs of a replay')
-    await app.button('Close the comparison').click()
+    await app.page.locator('#verdict', { hasText: 'Election Safety' }).waitFor()
+    await app.eventually(async () =>
+      assert.equal(await broken.getByRole('button', { name: /^N-\d, leader, term 1/ }).count(), 2),
+    )
+    await fixed.getByRole('button', { name: 'N-2, candidate, term 1' }).waitFor()
+    await assertAccessible(app, 'the comparison with a replay')
+    await app.button('Keep this change').click()
     await app.waitForRole(2, 'candidate', 1)
     assert.equal(await card.count(), 0)
   },

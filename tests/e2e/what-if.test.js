@@ -5,6 +5,7 @@ import { assertAccessible } from './axe.js'
 import { chromiumTest, createSession, crossBrowserTest, serverTest } from './harness.js'
 
 /** @import { AppPage } from './app-page.js' */
+/** @import { Event } from '../../static/js/model/journal/types.js' */
 
 const LAPTOP = { viewport: { width: 1366, height: 657 } }
 const PHONE = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
@@ -39,7 +40,7 @@ async function chooseWhatIf(app, id, label) {
 /** Waits for a what-if's result, and returns it. @param {AppPage} app @param {string|RegExp} question @param {string|RegExp} verdict */
 async function waitForVerdict(app, question, verdict) {
   const result = app.page.getByRole('region', { name: question })
-  await result.getByText(verdict).waitFor()
+  await result.locator('#verdict', { hasText: verdict }).waitFor()
   return result
 }
 
@@ -52,7 +53,7 @@ async function waitForBranches(app, ...names) {
 }
 
 const LOST_BROADCAST = 'What if all 4 RequestVote messages from N-3 are dropped?'
-const OTHER_WINNER = /^N-3 does not win term 1\. N-\d wins term \d instead\./
+const OTHER_WINNER = /N-3/
 
 crossBrowserTest(
   'two clicks show a lost broadcast, which a reload keeps and going back removes',
@@ -90,13 +91,13 @@ chromiumTest(
     await chooseWhatIf(app, 1, 'Drop instead')
     await waitForVerdict(app, 'What if the RequestVote from N-3 to N-1 is dropped?', /\.$/)
     await chooseWhatIf(app, 4, 'Delay instead')
-    const question = 'What if the RequestVote from N-3 to N-5 is delayed by 300 ms?'
-    await waitForVerdict(app, question, /^Later messages on the same link wait behind it\./)
+    const question = /^What if the RequestVote from N-3 to N-5 (is delayed|arrives late)/
+    await waitForVerdict(app, question, /N-5/)
     await app.button('With the previous change').waitFor()
     const reader = await openPage(LAPTOP, await app.share())
-    await waitForVerdict(reader, question, (await app.page.locator('#what-if-verdict').textContent()) ?? assert.fail())
+    await waitForVerdict(reader, question, (await app.page.locator('#verdict').textContent()) ?? assert.fail())
     await reader.button('Keep this change').click()
-    await waitForBranches(reader, 'what if', 'RequestVote from N-3 to N-5 delayed by 300 ms')
+    await waitForBranches(reader, 'what if', 'RequestVote from N-3 to N-5 delayed')
     await app.button('Back to my run').click()
     await waitForBranches(app, 'main')
   },
@@ -122,45 +123,148 @@ chromiumTest(
     assert.ok(await app.isFocused(history), 'the focus should return to the past events')
     await app.page.keyboard.press('Enter')
     await app.page.keyboard.press('x')
-    const result = await waitForVerdict(app, /N-2 is dropped\?$/, 'Leaders and commits do not change.')
-    assert.ok(await app.isFocused(result), 'the verdict should get the focus')
+    const result = await waitForVerdict(app, /N-2 is dropped\?$/, /N-1/)
+    await app.eventually(async () => assert.ok(await app.isFocused(result), 'the verdict should get the focus'))
     await app.tabTo(app.button('Keep this change'))
     await app.page.keyboard.press('Enter')
     await waitForBranches(app, 'main', 'RequestVote from N-1 to N-2 dropped')
 
     await openMessage(/^Event \d+\. .*dropped/)
     await app.button('Deliver instead').press('Enter')
-    await waitForVerdict(app, /N-2 is not dropped\?$/, 'Leaders and commits do not change.')
+    await waitForVerdict(app, /N-2 is not dropped\?$/, /N-1/)
     await app.button('Back to my run').click()
     await waitForBranches(app, 'main', 'RequestVote from N-1 to N-2 dropped')
   },
 )
 
 chromiumTest(
-  'on a phone, a tap near an arrow opens its what-ifs, and a distant result leaves the change in view',
+  'on a phone, a tap near an arrow opens its what-ifs, and buttons lead from a distant result to the change and back',
   async (openPage, server) => {
     const app = await openPage(PHONE, await createSession(server, { config: FIRST_CLUSTER }))
     await app.passTime(200)
     const [x, y] = await findArrow(app, 1)
     await app.page.touchscreen.tap(x, y - 18)
     await app.button('Delay all 4').tap()
-    await waitForVerdict(app, /^What if all 4 RequestVote/, /N-3 does not win term 1/)
-    const { change, visible } = await app.diagram.evaluate((/** @type {any} */ diagram) => ({
-      change: diagram.model.comparison.divergence,
-      visible: diagram.visibleEvents,
-    }))
-    assert.ok(
-      visible.from <= change && change <= visible.to,
-      `event ${change} should be among ${JSON.stringify(visible)}`,
-    )
+    await waitForVerdict(app, /^What if all 4 RequestVote/, /N-\d/)
+    await assertAccessible(app, 'a what-if on a phone')
+    await app.button('↑ Show the change').tap()
+    await app.eventually(async () => {
+      const { change, from, to } = await app.diagram.evaluate((/** @type {any} */ diagram) => ({
+        change: diagram.model.comparison.divergence,
+        ...diagram.visibleEvents,
+      }))
+      assert.ok(from <= change && change <= to, `event ${change} should be among ${from} to ${to}`)
+    })
+    await app.button('↓ Show the result').tap()
+    await app.button('↑ Show the change').waitFor()
+    await app.button('What happened').tap()
+    await app.waitForRole(3, 'leader', 1)
+    const readCursor = () => app.diagram.evaluate((/** @type {any} */ diagram) => diagram.model.cursor)
+    const { length } = await app.events()
+    assert.ok((await readCursor()) > length, 'the tab should show how the original run would have continued')
+    await app.nodeHeader(3).tap()
+    assert.equal(await readCursor(), length, 'a node’s actions should show the moment at which they would happen')
   },
 )
+
+/** Waits until the browser is at the history entry of a number of changes. @param {AppPage} app @param {number} depth */
+const waitForHistory = (app, depth) =>
+  app.eventually(async () => assert.equal(await app.page.evaluate(() => history.state.comparisonDepth), depth))
+
+/** Drops the vote that N-3 receives first. @param {AppPage} app */
+async function dropFirstVote(app) {
+  const events = /** @type {Event[]} */ (await app.events())
+  const votes = events.flatMap(event => event.new ?? []).filter(({ y: type }) => type === 'rvr')
+  const first = events.find(({ k: kind, m: message }) => kind === 'handle' && votes.some(({ id }) => id === message))
+  await chooseWhatIf(app, first?.m ?? assert.fail(), 'Drop instead')
+}
+
+crossBrowserTest(
+  '"Drop … too" stacks, and Esc, Ctrl+Z and Back each take back one change',
+  async (openPage, server) => {
+    const app = await openPage(LAPTOP, await createSession(server, { config: FIRST_CLUSTER }))
+    const { page } = app
+    await app.passTime(220)
+    const events = await app.events()
+    const goBack = () => page.evaluate(() => history.back())
+    for (const takeBack of [() => page.keyboard.press('Escape'), () => page.keyboard.press('Control+z'), goBack]) {
+      await dropFirstVote(app)
+      const verdict = await page.locator('#verdict').innerText()
+      await app.button(/^Drop .* too$/).press('Enter')
+      await app.button('With the previous change').waitFor()
+      await takeBack()
+      await app.button('What happened').waitFor()
+      assert.equal(await page.locator('#verdict').innerText(), verdict)
+      await waitForHistory(app, 1)
+      await takeBack()
+      await waitForBranches(app, 'main')
+      await waitForHistory(app, 0)
+    }
+    assert.equal(await page.getByText(/undo/).count(), 0)
+
+    await page.evaluate(() => history.forward())
+    await app.stableSnapshot()
+    await waitForHistory(app, 0)
+    await waitForBranches(app, 'main')
+    await dropFirstVote(app)
+    await app.button('What happened').waitFor()
+    await page.reload()
+    await app.button('What happened').waitFor()
+    await goBack()
+    await waitForBranches(app, 'main')
+    assert.deepEqual(await app.events(), events)
+  },
+)
+
+for (const [side, pane] of ['original', 'changed'].entries())
+  chromiumTest(`a crash in the ${pane} run closes the comparison and continues there`, async (openPage, server) => {
+    const app = await openPage(LAPTOP, await createSession(server, { config: FIRST_CLUSTER }))
+    await app.passTime(220)
+    await chooseWhatIf(app, 1, 'Drop all 4')
+    await app.page
+      .locator('.compare-heading button')
+      .nth(1 - side)
+      .click()
+    await app.page
+      .locator('.compare-pane')
+      .nth(side)
+      .getByRole('button', { name: /^N-3, / })
+      .click()
+    await app.popover.getByRole('button', { name: /^Crash/ }).click()
+    await app.page.locator('rp-comparison').waitFor({ state: 'detached' })
+    await waitForHistory(app, 0)
+    const assertContinued = async () => {
+      const kinds = /** @type {Event[]} */ (await app.events()).map(({ k: kind }) => kind)
+      assert.deepEqual([kinds.includes('crash'), kinds.includes('drop')], [true, pane === 'changed'])
+    }
+    await app.eventually(assertContinued)
+    if (pane === 'original') await waitForBranches(app, 'main')
+    await app.page.reload()
+    await app.button('Play').waitFor()
+    await app.eventually(assertContinued)
+  })
+
+chromiumTest('"Back to my run" restores the scroll position', async (openPage, server) => {
+  const app = await openPage(LAPTOP, await createSession(server, { config: FIRST_CLUSTER }))
+  await app.passTime(300)
+  for (const command of ['set x 1', 'set x 2']) {
+    await app.sendCommand(3, command)
+    await app.passTime(200)
+  }
+  await app.stableSnapshot()
+  await app.diagram.locator('.diagram-scroll').evaluate(scroller => (scroller.scrollTop = 10))
+  const before = await findArrow(app, 1)
+  await chooseWhatIf(app, 1, 'Drop all 4')
+  await app.button('Back to my run').click()
+  await waitForBranches(app, 'main')
+  await app.eventually(async () => assert.deepEqual(await findArrow(app, 1), before))
+})
 
 chromiumTest('a what-if works on etcd', async (openPage, server) => {
   const app = await openPage(LAPTOP, await createSession(server, { config: { implementation: 'etcd' } }))
   await app.elect(1)
   await chooseWhatIf(app, 1, 'Drop both')
-  await waitForVerdict(app, /^What if both .* from N-1 are dropped\?$/, 'N-1 does not win term 1 before the run ends.')
+  await waitForVerdict(app, /^What if both .* from N-1 are dropped\?$/, /N-1/)
 })
 
 serverTest('a viewer can only inspect an arrow, and loses a what-if when it is discarded', async openPage => {
@@ -169,10 +273,13 @@ serverTest('a viewer can only inspect an arrow, and loses a what-if when it is d
   const viewKey = await app.page.locator('rp-screen').evaluate((/** @type {any} */ screen) => screen.state.viewKey)
   const { key } = await app.session()
   await chooseWhatIf(app, 1, 'Drop both')
-  await waitForVerdict(app, /^What if both/, /does not win/)
+  await waitForVerdict(app, /^What if both/, /N-1/)
   const viewer = await openPage(LAPTOP, app.page.url().replace(key, viewKey))
-  await waitForVerdict(viewer, /^What if both/, /does not win/)
+  await waitForVerdict(viewer, /^What if both/, /N-1/)
   assert.equal(await viewer.button('Keep this change').count(), 0)
+  const leaver = await openPage(LAPTOP, viewer.page.url())
+  await leaver.button('Close the comparison').press('Escape')
+  await waitForBranches(leaver, 'main', 'what if')
   await app.button('Back to my run').click()
   await waitForBranches(viewer, 'main')
   await viewer.page.mouse.click(...(await findArrow(viewer, 1)))

@@ -112,7 +112,7 @@ test('the parts of a view that do not fit the run are ignored', () => {
     assert.ok(draw(written, view).texts.includes('Commits #2'))
 })
 
-test('an image of a comparison has each run’s rules and verdict, with the older run on the left', async () => {
+test('an image of a comparison has each run’s rules and one verdict, with the older run on the left', async () => {
   const rejoin =
     'nodes: 5\nseed: 3\ntimers: {mode: running}\nsteps: [{wait: 700}, {isolate: N-1}, {wait: 1500}, heal, {wait: 200}]'
   const rules = { preVote: true }
@@ -122,13 +122,11 @@ test('an image of a comparison has each run’s rules and verdict, with the olde
     { id: 2, parent: 1, config: { rules }, changedRules: rules },
     { id: 1, parent: 0, config: {} },
   ]
-  for (const comparesLogs of [false, true]) {
-    const { elements } = draw(newer.journal, { comparesLogs }, { branches, comparedEvents: older.journal.events() })
-    /** @param {RegExp} pattern */
-    const findSides = pattern =>
-      elements.filter(({ text }) => pattern.test(text)).map(({ at }) => (at.x < 500 ? 'left' : 'right'))
-    const patterns = [/^Standard Raft/, /elected twice/, /^Rule on: Hold a pre-vote/, /stays leader/, /^Logs$/]
-    assert.deepEqual(patterns.map(findSides), [['left'], ['left'], ['right'], ['right'], ['left', 'right']])
-    assert.deepEqual(findSides(/^Client$/), comparesLogs ? [] : ['left', 'right'])
-  }
+  const { elements } = draw(newer.journal, {}, { branches, comparedEvents: older.journal.events() })
+  /** @param {RegExp} pattern */
+  const findSides = pattern =>
+    elements.filter(({ text }) => pattern.test(text)).map(({ at }) => (at.x < 500 ? 'left' : 'right'))
+  const patterns = [/^Standard Raft/, /^Rule on: Hold a pre-vote/, /^Logs$/, /^Client$/]
+  assert.deepEqual(patterns.map(findSides), [['left'], ['right'], ['left', 'right'], ['left', 'right']])
+  assert.equal(findSides(/N-3 .*(leader|step).*\./).length, 1)
 })

@@ -5,7 +5,8 @@ import * as api from '../net/api.js'
 import { site } from '../net/site.js'
 import { ActionQueue } from './session/action-queue.js'
 import { findChecklistQuestion } from './diagnosis/checklist-question.js'
-import { findOpeningCursor, getComparedBranches, getComparedCursors } from './session/compared-runs.js'
+import { ComparisonController } from './session/comparison-controller.js'
+import { readComparisonDepth } from './navigation/comparison-history.js'
 import { findRecorder } from './teaching/drafts.js'
 import { findDepartedScenario } from './teaching/script-branches.js'
 import { getGoalRestriction, getTaskStatus } from './teaching/goal-status.js'
@@ -123,6 +124,8 @@ export class App extends Viewer {
   #sessionStart = null
   /** The open preview, until its session is requested. @type {LessonPreview|null} */
   #preview = null
+  /** @type {ComparisonController} */
+  comparison = new ComparisonController(this)
 
   /** @param {Store} store */
   constructor(store) {
@@ -564,9 +567,10 @@ export class App extends Viewer {
 
   /**
    * Pauses the run at the moment before the user's last action. The action stays in its branch, and playing or acting
-   * from there starts a new branch without it.
+   * from there starts a new branch without it. In a comparison, it takes back one change instead.
    */
-  undo() {
+  async undo() {
+    if (this.store.isComparing) return this.comparison.takeBack(1)
     return this.#interrupt(async () => {
       const undoneEvent = await this.#actionQueue.findUndoableEvent()
       if (!undoneEvent) return this.showToast('There is no action to undo.')
@@ -643,7 +647,7 @@ export class App extends Viewer {
   }
 
   /**
-   * Queues an action, unless the current challenge or task forbids it.
+   * Queues an action, unless the current challenge or task forbids it. An action ends a comparison.
    * @param {Action} action @param {boolean} [isUndoable] @param {import('./session/action-queue.js').Position} [position]
    */
   async #queueAction(action, isUndoable, position) {
@@ -652,7 +656,9 @@ export class App extends Viewer {
       this.showToast(restriction, 'warn')
       return null
     }
-    return this.#actionQueue.act(action, isUndoable, position)
+    const act = () => this.#actionQueue.act(action, isUndoable, position)
+    const endsComparison = this.store.isComparing && !this.store.disabledReason
+    return endsComparison ? this.comparison.continueWith(act) : act()
   }
 
   /** The playback bar gets this command from here, so that embeds, which have no App, do not load its code. */
@@ -719,7 +725,7 @@ export class App extends Viewer {
 
   /** Also closes a comparison with that branch. @override @param {number} id */
   switchBranch(id) {
-    if (id === this.store.view.comparedBranch) this.compareWith(0)
+    if (id === this.store.view.comparedBranch) this.store.set({ comparedBranch: 0 })
     super.switchBranch(id)
   }
 
@@ -751,32 +757,6 @@ export class App extends Viewer {
   }
 
   /**
-   * Shows branch `id` side by side with the current branch, at the moment when their outcomes differ.
-   * @param {number} id  0 closes the comparison.
-   * @param {number} [cursor]  The event to show instead.
-   */
-  compareWith(id, cursor) {
-    if (id) this.playback.pause()
-    this.store.set({ comparedBranch: id, comparesLogs: false })
-    const runs = getComparedBranches(this.store)
-    if (!runs) return
-    this.showPanel('cluster') // The comparison needs the side column's space.
-    this.seek(cursor ?? findOpeningCursor(runs))
-  }
-
-  /** Makes the other branch of the comparison the current one, at the moment on screen. */
-  swapComparedBranches() {
-    const runs = getComparedBranches(this.store)
-    if (!runs) return
-    const [, cursor] = getComparedCursors(this.store, runs)
-    const [current, other] = runs.map(({ branch }) => branch.info.id)
-    const { comparesLogs } = this.store.view
-    this.switchBranch(other)
-    this.store.set({ comparedBranch: current, comparesLogs })
-    this.seek(cursor)
-  }
-
-  /**
    * Shows the open session on another screen. Leaving #/scenario/NAME adds a history entry, so that the browser's Back
    * button returns to the player. Elsewhere the current entry records the screen, so that a reload keeps it.
    * @param {import('./store.js').SessionScreen} sessionScreen
@@ -784,7 +764,8 @@ export class App extends Viewer {
   showSessionScreen(sessionScreen) {
     if (this.store.view.preview) return this.afterPreview(() => this.showSessionScreen(sessionScreen))
     const { session, key } = this.store.view
-    if (sessionScreen === 'player' && history.state?.openedFromPlayer) return history.back()
+    if (sessionScreen === 'player' && history.state?.openedFromPlayer)
+      return history.go(-1 - (readComparisonDepth() ?? 0))
     const lesson = sessionScreen === 'player' && findDepartedScenario(this.store.view)
     if (lesson) return navigate({ page: 'scenario', name: lesson })
     if (sessionScreen === 'playground' && parseRoute(location.hash).page === 'scenario')

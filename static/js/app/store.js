@@ -84,7 +84,6 @@
  * @property {{start: number, count: number, branch: number, cursor: number}|null} taskHint  The user's last request for a
  *   hint in a task: the task's first event, the number of hints revealed, and the position at which the user asked.
  * @property {number} revealedHints  The number of the challenge's hints that the user has asked for.
- * @property {boolean} comparesLogs  Whether a comparison shows the logs and verdicts of its branches instead of their diagrams.
  * @property {number} comparedBranch  The id of the branch shown side by side with the current branch, or 0 for
  *   none.
  * @property {boolean} playing
@@ -167,7 +166,6 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   revealedHints: 0,
   taskHint: null,
   comparedBranch: 0,
-  comparesLogs: false,
   playing: false,
   isHeld: false,
   inspectedMessage: 0,
@@ -367,7 +365,7 @@ export class Store {
   /** Whether the cursor is at the end of a run that the user can extend by letting the next timer or message fire. */
   get canStepPastEnd() {
     if (!this.atEnd || !this.state?.run) return false
-    return !this.disabledReason && !this.followsScript
+    return !this.disabledReason && !this.followsScript && !this.isComparing
   }
 
   /** Whether the caption also describes routine steps, such as heartbeats, as it does while the playground is paused. */

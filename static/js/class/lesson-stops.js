@@ -73,7 +73,7 @@ export async function skipToStop(app, key) {
     if (!(await app.request({ do: 'script', branch, to: 'end', stopAtQuestions: true }))) return false
   if (view.session !== session) return false
   const event = Math.min(findEvent(), view.branches?.info(branch)?.script?.events ?? Infinity)
-  app.compareWith(0)
+  app.comparison.close()
   app.showPanel('cluster')
   app.switchBranch(branch)
   app.seek(event)

@@ -72,7 +72,11 @@ export class AutoScroller {
 
   /** @param {Omit<DiagramModel, 'journal'>} model @returns {boolean} whether this draw must scroll to the cursor */
   beginDraw({ cursor, playing, live, access, isWorkbench, comparison }) {
-    if (comparison?.isCurrent === false) return false // The diagram of the current branch scrolls both.
+    // The diagram of the current branch scrolls both, and the other one must not jump when it becomes current.
+    if (comparison?.isCurrent === false) {
+      this.#cursor = cursor
+      return false
+    }
     const autoAdvancing = Boolean(playing || (live && access === 'watch'))
     if (autoAdvancing && !this.#autoAdvancing) this.#scrolledAway = false
     if (playing && isWorkbench && !this.#pinnedNowY) this.resume() // Move the now line before the user points at a message.

@@ -603,7 +603,7 @@ export class PlayerController {
     if (move !== this.#moveCount) return
     this.#isInterrupted = !replay && app.store.view.connection !== 'open'
     if (!replay) return
-    app.store.set({ comparedBranch: replay.info.id, comparesLogs: true })
+    app.store.set({ comparedBranch: replay.info.id })
     app.seek(this.stops.at(entry === 'replay' ? 0 : -1)?.seq ?? end)
   }
 

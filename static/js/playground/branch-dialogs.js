@@ -73,7 +73,7 @@ class CompareDialog extends Dialog {
               {
                 class: 'btn choice',
                 onclick: () => {
-                  this.app.compareWith(other.info.id)
+                  this.app.comparison.open(other.info.id)
                   this.close()
                 },
               },

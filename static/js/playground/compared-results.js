@@ -1,9 +1,9 @@
 /**
- * Computes what the side-by-side view says below the logs: the responses that differ, and each run's verdict.
+ * Computes what the step of a fix says below the logs: the responses that differ, and each run's verdict.
  *
  * @typedef {import('./compared-story.js').Run} Run
  * @typedef {{client: number, command: string, response: string, isViolated: boolean}} ShownResponse
- * @typedef {{title: string, detail: string, tone: 'good'|'bad'|'', invariant?: string}} SideVerdict
+ * @typedef {{title: string, detail: string, tone: 'good'|'bad'|''}} SideVerdict
  */
 import { capitalize, toSentence } from '../model/text/format.js'
 import { nodeName } from '../model/text/names.js'
@@ -88,6 +88,6 @@ export function judgeSides(runs, cursors) {
     if (!first) return { title: 'No violation', detail: 'No check fails in this run.', tone: 'good' }
     const { invariant, event } = first
     if (event > cursors[side]) return { title: 'No violation yet', detail: `${invariant} is violated later.`, tone: '' }
-    return { title: `${invariant} is violated`, detail: describeViolation(journal, first), tone: 'bad', invariant }
+    return { title: `${invariant} is violated`, detail: describeViolation(journal, first), tone: 'bad' }
   })
 }

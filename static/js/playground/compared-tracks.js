@@ -35,10 +35,11 @@ class ComparedTracks extends Component {
 
   render() {
     const runs = getComparedBranches(this.app.store)
-    if (!runs) return []
-    const { journal, landmarks } = runs[0].branch
+    const { branch } = this.app.store
+    if (!runs || !branch) return []
+    const { journal, landmarks } = branch // The compared run can be longer than the branch and its timeline.
     const layout = new TimelineLayout(journal, landmarks.start, journal.length)
-    const periods = [layout.listPeriods(), listAlignedPeriods(layout, runs)]
+    const periods = [layout.listPeriods(), listAlignedPeriods(layout, [{ ...runs[0], journal }, runs[1]])]
     const rows = runs.map((run, side) => {
       const { name, summary } = describeComparedBranch(run, runs[1 - side])
       return h(
@@ -52,6 +53,7 @@ class ComparedTracks extends Component {
     return [
       ...(runs[0].branch.info.id < runs[1].branch.info.id ? rows : rows.reverse()),
       divergence > 0 &&
+        divergence <= journal.length &&
         h('span', { class: 'timeline-mark first-difference', style: { left: `${layout.positionOf(divergence)}%` } }),
     ]
   }

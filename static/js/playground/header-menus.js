@@ -59,9 +59,9 @@ function listBranchItems(app) {
     disabledReason: app.store.sessionDisabledReason,
     run: () => openDialog('rp-settings', { restoreSafetyRules: true }),
   })
-  if (comparedBranch) items.push({ label: 'Close the comparison', run: () => app.compareWith(0) })
+  if (comparedBranch) items.push({ label: 'Close the comparison', run: () => app.comparison.close() })
   else if (others.length === 1)
-    items.push({ label: `Compare with ${others[0].info.name}`, run: () => app.compareWith(others[0].info.id) })
+    items.push({ label: `Compare with ${others[0].info.name}`, run: () => app.comparison.open(others[0].info.id) })
   else
     items.push({
       label: 'Compare side by side…',

@@ -54,10 +54,10 @@ export function passTimeToViews(screen, changed) {
   return true
 }
 
-/** @param {import('../app/store.js').Store} store @param {boolean} isCurrent @returns {'act'|'watch'|'look'} */
-function getAccessLevel(store, isCurrent) {
+/** @param {import('../app/store.js').Store} store @returns {'act'|'watch'|'look'} */
+function getAccessLevel(store) {
   if (store.isRecording) return 'look'
-  return isCurrent && !store.disabledReason ? 'act' : 'watch'
+  return store.disabledReason ? 'watch' : 'act'
 }
 
 /** Returns the ID of the message that the user holds or inspects, or 0. @param {App['store']['view']} view */
@@ -115,9 +115,9 @@ export function buildViewModel(app, branch, cursor, isCurrent) {
         ? findFirstPartitionedGroup(store.view.scenario, findScriptBranch(store.view))
         : [],
     config: branch.info.config ?? store.view.config,
-    access: getAccessLevel(store, isCurrent),
+    access: getAccessLevel(store),
     live: cursor >= branch.journal.length,
-    isWorkbench: getAccessLevel(store, isCurrent) === 'act' && showsPlayground,
+    isWorkbench: getAccessLevel(store) === 'act' && showsPlayground,
     violations: branch.info.violations ?? [],
     warnings: branch.info.warnings ?? [],
     ...(isCurrent ? getCurrentBranchFields(store.view) : COMPARED_BRANCH_FIELDS),

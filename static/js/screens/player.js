@@ -11,7 +11,7 @@ import { renderScenarioErrorNotice } from '../components/scenario-errors.js'
 import { renderPanel } from '../components/side-panel.js'
 import { renderDivergenceNotice } from '../playground/divergence-notice.js'
 import { MESSAGE_FAULTS, handleStageEvents } from '../playground/stage-events.js'
-import '../playground/comparison.js'
+import '../lesson/fix-comparison.js'
 import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
 import { modelCheckerBranches } from '../app/session/branches.js'
 import { getDisplay } from '../app/teaching/display.js'
@@ -564,7 +564,8 @@ class Player extends Component {
       'aria-busy': String(playing || isAnimating || isLoading),
     }
     if (puzzle) return h('section', props, h('div', { class: 'player-view puzzle-stage' }, renderPuzzleLogs(puzzle)))
-    const comparison = fixRuns && h('rp-comparison', { class: 'comparison', key: 'comparison', '.fixRuns': fixRuns })
+    const comparison =
+      fixRuns && h('rp-fix-comparison', { class: 'comparison fix-comparison', key: 'comparison', '.runs': fixRuns })
     return h(
       'section',
       props,

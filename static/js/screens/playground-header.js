@@ -107,10 +107,7 @@ class PlaygroundHeader extends Component {
   #renderSharedComparison() {
     const { store } = this.app
     const isWide = this.state.breakpoint === 'wide'
-    const onclick = () => {
-      store.set({ isSharedComparison: false })
-      this.app.compareWith(0)
-    }
+    const onclick = () => this.app.comparison.close()
     return [
       renderBrand(),
       isWide && h('span', { class: 'separator', key: 'separator' }),

@@ -201,13 +201,13 @@ export class SearchState {
     const violations = app.store.branch?.info.violations ?? []
     const violation = violations.find(({ invariant }) => invariant === this.goal.text) ?? violations.at(-1)
     if (violation && isViolationGoal(this.goal)) {
-      app.compareWith(0)
+      app.comparison.close()
       void app.explainViolation(violation.invariant)
       return
     }
     if (app.store.view.breakpoint === 'phone') app.showPanel('cluster') // On a phone, the panel covers the run.
     const parent = app.store.view.branches?.get(before)
     const { forkPoint: at } = app.store.view.branches?.get(branch)?.info ?? { forkPoint: 0 }
-    if (parent && parent.journal.length > at) app.compareWith(before, event)
+    if (parent && parent.journal.length > at) app.comparison.openAtCursor(before)
   }
 }

@@ -493,6 +493,7 @@ class SettingsDrawer extends Dialog {
   async #replay() {
     const { app } = this
     app.playback.pause()
+    const origin = app.comparison.readOrigin()
     const implementation = this.#changedImplementation
     const response = await app.request({
       do: 'replay',
@@ -505,7 +506,8 @@ class SettingsDrawer extends Dialog {
     if (!original || !replayed) return true
     if (this.state.sessionScreen !== 'playground') app.showSessionScreen('playground')
     app.switchBranch(response.branch)
-    if (implementation || findFirstDifference(original.journal, replayed.journal) > 0) app.compareWith(this.#branch)
+    if (implementation || findFirstDifference(original.journal, replayed.journal) > 0)
+      app.comparison.open(this.#branch, origin)
     else app.showToast(`You are now on a new branch (${replayed.info.name}). The new rules make no difference so far.`)
     return true
   }

@@ -98,14 +98,14 @@ export function readShownView(store, panes = readPanes()) {
       changed: !branch.info.config && hasOpenQuestion(view),
     },
   }
-  const comparison = /** @type {import('../playground/comparison.js').Comparison|null} */ (
-    document.querySelector('rp-comparison')
+  const comparison = /** @type {Element & {shownMoment?: Pick<ShownView, 'runs'|'cursors'>}|null} */ (
+    document.querySelector('rp-comparison, rp-fix-comparison')
   )
   const moment = comparison?.shownMoment
   // A comparison names its rules even while a question is open.
   if (store.isComparing) return getComparedBranches(store) && { ...shown, ...moment, concealedRules: undefined }
   if (moment)
-    return { ...shown, ...moment, isFix: true, view: { comparesLogs: true }, lesson: getFixDisplay(view.scenario) }
+    return { ...shown, ...moment, isFix: true, view: { viewMode: 'cluster' }, lesson: getFixDisplay(view.scenario) }
   const isPlayground = view.sessionScreen === 'playground' && !view.presenting
   return isPlayground ? shown : limitToStage(shown)
 }

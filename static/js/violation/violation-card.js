@@ -215,12 +215,11 @@ class ViolationCard extends Component {
   /** Replays the run with other rules. The playground shows both runs side by side. @param {Record<string, boolean>} rules */
   async #replay(rules) {
     const { app } = this
-    const original = this.state.branch
+    const origin = app.comparison.readOrigin()
     await replayWithRules(app, rules)
     const { branch, sessionScreen, presenting } = app.store.view
-    if (branch === original || sessionScreen !== 'playground' || presenting) return
-    app.compareWith(original)
-    app.store.set({ comparesLogs: true })
+    if (branch === origin.branch || sessionScreen !== 'playground' || presenting) return
+    app.comparison.open(origin.branch, origin)
   }
 
   /**

@@ -248,7 +248,7 @@ function listBranchCommands(app, openDialog) {
         id: String(id),
         keywords: 'side by side',
         hidden: id === view.comparedBranch || !listComparableBranches(view).some(({ info }) => info.id === id),
-        run: () => app.compareWith(id),
+        run: () => app.comparison.open(id),
       },
     ]),
     {
@@ -257,7 +257,7 @@ function listBranchCommands(app, openDialog) {
       disabledReason: 'step back and act to create a second branch',
       run: () => {},
     },
-    { label: 'Close the comparison', hidden: !view.comparedBranch, run: () => app.compareWith(0) },
+    { label: 'Close the comparison', hidden: !view.comparedBranch, run: () => app.comparison.close() },
     {
       label: 'Rename this branch…',
       disabledReason,

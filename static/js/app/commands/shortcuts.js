@@ -125,6 +125,7 @@ export function getDeliverAllCommand(app) {
 
 /** Returns the reason why time cannot pass at the end of the run, or ''. @param {import('../store.js').Store} store */
 export function getSkipRestriction(store) {
+  if (store.isComparing) return 'this is the end of the comparison'
   const hasManualTimers = store.keepsManualTimers && !store.state?.run
   return (
     store.disabledReason ||
@@ -173,6 +174,14 @@ export function listShortcuts(app, openDialog) {
     },
     ...(app.listClassShortcuts?.() ?? []),
     ...listViewerShortcuts(app),
+    // An open panel closes first, because its shortcut comes first.
+    {
+      group: 'View',
+      label: 'Take back one change of a comparison',
+      shortcut: 'Esc',
+      hidden: !hasRun(app.store) || !app.store.isComparing,
+      run: () => app.comparison.takeBack(1),
+    },
     {
       group: 'View',
       label: 'Show the pseudocode of this step',

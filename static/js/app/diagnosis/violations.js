@@ -82,7 +82,7 @@ export function watchViolations(viewer) {
     for (const { event } of reached) reported.add(branch.journal.event(event))
     // The player opens the card itself, in its last step.
     if (view.sessionScreen === 'player' && !view.presenting) return
-    // The card would cover one branch of a comparison, whose heading already names the violation.
+    // The card would cover one branch of a comparison, whose verdict already names the violation.
     if (store.isComparing) return
     if (view.pendingView?.panel) return // The link decides whether the card is open.
     if (fresh && (playing || !view.violation)) void viewer.explainViolation(fresh.invariant)

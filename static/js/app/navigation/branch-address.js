@@ -6,19 +6,20 @@ import { formatBranchQuery, formatRoute } from './route.js'
 /** @type {(keyof import('../store.js').View)[]} */
 const WATCHED_KEYS = ['branches', 'branch', 'comparedBranch', 'sessionScreen']
 
+/** Writes both branches to the address, if it is that of the open session. @param {import('../store.js').Store} store */
+export function writeBranchAddress({ view, shownSession }) {
+  const [route, query] = location.hash.split('?')
+  if (!shownSession || route !== formatRoute({ page: 'session', session: view.session, key: view.key })) return
+  // The player chooses its own branch.
+  const branches = view.sessionScreen === 'playground' ? view : { branch: 1, comparedBranch: 0 }
+  const hash = route + formatBranchQuery(branches, query)
+  if (hash !== location.hash) history.replaceState(history.state, '', hash)
+}
+
 /** Updates the address whenever either branch changes, without adding history entries. @param {import('../store.js').Store} store */
 export function keepBranchesInAddress(store) {
-  const { view } = store
-  const update = () => {
-    const [route, query] = location.hash.split('?')
-    if (!store.shownSession || route !== formatRoute({ page: 'session', session: view.session, key: view.key })) return
-    // The player chooses its own branch.
-    const branches = view.sessionScreen === 'playground' ? view : { branch: 1, comparedBranch: 0 }
-    const hash = route + formatBranchQuery(branches, query)
-    if (hash !== location.hash) history.replaceState(history.state, '', hash)
-  }
   store.subscribe(changed => {
-    if (WATCHED_KEYS.some(key => changed.has(key))) update()
+    if (WATCHED_KEYS.some(key => changed.has(key))) writeBranchAddress(store)
   })
-  addEventListener('hashchange', update)
+  addEventListener('hashchange', () => writeBranchAddress(store))
 }

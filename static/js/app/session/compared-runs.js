@@ -2,7 +2,6 @@
 
 import { findFirstDifference } from '../../model/comparison/divergence.js'
 import { alignCursor, runsTimers } from '../../model/comparison/alignment.js'
-import { compareOutcomes, findCursorAfter } from '../../model/comparison/outcome.js'
 import { Landmarks } from '../playback/landmarks.js'
 
 /** @import { Branch } from './branches.js' */
@@ -87,15 +86,4 @@ export function findDivergence([a, b]) {
   const seq = findFirstDifference(a.journal, b.journal, starts.get(b.journal))
   searchStarts.set(a.journal, starts.set(b.journal, seq || Math.min(a.journal.length, b.journal.length) + 1))
   return seq
-}
-
-/**
- * Returns the cursor at which a comparison opens. It shows where the outcomes differ, or else the first difference, or
- * else the end of the current branch.
- * @param {ComparedBranch[]} runs
- */
-export function findOpeningCursor(runs) {
-  const { journal, landmarks } = runs[0].branch
-  const event = compareOutcomes(runs).decisive ?? { side: 0, seq: findDivergence(runs) || journal.length }
-  return landmarks.nextStepBoundary(findCursorAfter(runs, event) - 1)
 }

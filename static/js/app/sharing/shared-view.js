@@ -14,7 +14,6 @@ import { clientIds } from '../../model/journal/types.js'
  * lets the violation card open by itself.
  * @typedef {object} SharedView
  * @property {View['viewMode']} [viewMode]
- * @property {boolean} [comparesLogs]  Whether a comparison shows the logs instead of the diagrams.
  * @property {View['panel']} [panel]
  * @property {NonNullable<View['selection']>} [selection]
  * @property {number} [time]  The simulated time on screen, if it is later than that of the event at the cursor.
@@ -26,15 +25,7 @@ import { clientIds } from '../../model/journal/types.js'
  */
 
 /** The store keys that `captureView` reads, apart from the cursor and the time. @type {(keyof View)[]} */
-export const SHARED_VIEW_KEYS = [
-  'viewMode',
-  'comparesLogs',
-  'panel',
-  'selection',
-  'explanation',
-  'keyEvents',
-  'playing',
-]
+export const SHARED_VIEW_KEYS = ['viewMode', 'panel', 'selection', 'explanation', 'keyEvents', 'playing']
 
 const WHY_NOT_TOPICS = ['entry', 'commit', 'apply', 'win', 'vote', 'leader', 'request']
 
@@ -47,7 +38,6 @@ export function describeView({ view, state }) {
   const isBetweenEvents = !view.playing && (clock ?? 0) > (state?.t ?? 0)
   return {
     viewMode: viewMode === 'both' ? undefined : viewMode,
-    comparesLogs: view.comparedBranch && view.comparesLogs ? true : undefined,
     panel: view.panel,
     selection: view.selection ?? undefined,
     time: isBetweenEvents ? Number(clock) : undefined,
@@ -99,7 +89,6 @@ export function restoreView(app, shared) {
   store.set({ selection: readSelection(shared, ids, journal) })
   restorePanel(app, shared, journal)
   store.set({ cursor, followEnd }) // Opening a panel can move the cursor.
-  if (store.view.comparedBranch) store.set({ comparesLogs: shared.comparesLogs === true })
   const { time } = shared
   const isBetweenEvents = isBetween(time, (store.state?.t ?? 0) + 1, journal.event(cursor + 1)?.t ?? 0)
   // Playback forgets the time when it learns of the new cursor, so the time is set after that.

@@ -90,7 +90,7 @@ export class Sharing {
   get #viewAtStart() {
     const { view } = this
     if (!view || this.startPosition === 'here') return view
-    return { viewMode: view.viewMode, comparesLogs: view.comparesLogs }
+    return { viewMode: view.viewMode }
   }
 
   /** Changes the title and the note, and discards the links that have the old ones. @param {SharedRun['heading']} heading */

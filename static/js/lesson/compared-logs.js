@@ -1,4 +1,4 @@
-// Renders one run of the side-by-side view with its logs, the responses that differ, and its verdict.
+// Renders one run of a fix with its logs, the responses that differ, and its verdict.
 
 import '../cluster/log-grid.js'
 import { icon } from '../components/icons.js'
@@ -6,9 +6,9 @@ import { noWrapNames } from '../components/nowrap.js'
 import { h } from '../components/vdom.js'
 import { capitalize } from '../model/text/format.js'
 import { nodeName, pluralize } from '../model/text/names.js'
-import { limitResponses } from './compared-results.js'
+import { limitResponses } from '../playground/compared-results.js'
 
-/** @import { ShownResponse, SideVerdict } from './compared-results.js' */
+/** @import { ShownResponse, SideVerdict } from '../playground/compared-results.js' */
 
 /** @param {ShownResponse} shown */
 const renderResponse = ({ client, command, response, isViolated }) =>
@@ -36,10 +36,9 @@ function renderResponses(responses) {
 
 /**
  * @param {import('../diagram/diagram.js').DiagramModel} model
- * @param {{responses: ShownResponse[], verdict: SideVerdict, stopReason?: string, explain?: () => void}} results  `explain`
- *   opens the violation card.
+ * @param {{responses: ShownResponse[], verdict: SideVerdict, stopReason?: string}} results
  */
-export const renderComparedLogs = (model, { responses, verdict, stopReason, explain }) => [
+export const renderComparedLogs = (model, { responses, verdict, stopReason }) => [
   h('rp-logs', { key: 'logs', '.model': model }),
   responses.length > 0 && renderResponses(responses),
   h(
@@ -47,21 +46,15 @@ export const renderComparedLogs = (model, { responses, verdict, stopReason, expl
     { class: `compare-result ${verdict.tone}`, key: 'verdict' },
     verdict.tone && icon(verdict.tone === 'good' ? 'check' : 'deviation'),
     h('h3', null, verdict.title),
-    h(
-      'p',
-      null,
-      noWrapNames(verdict.detail),
-      stopReason && ` ${stopReason}`,
-      verdict.invariant && explain && [' ', h('button', { class: 'link', onclick: explain }, 'Why?')],
-    ),
+    h('p', null, noWrapNames(verdict.detail), stopReason && ` ${stopReason}`),
   ),
 ]
 
-/** @param {import('./compared-story.js').ComparedStory['differences']} differences @param {number} side @param {string} label */
-export const renderFirstDifference = (differences, side, label) =>
+/** @param {import('../playground/compared-story.js').ComparedStory['differences']} differences @param {number} side */
+export const renderFirstDifference = (differences, side) =>
   differences.length > 0 &&
   h(
     'div',
-    { class: 'compare-fork', key: 'fork', 'data-other': `${label}: ${differences[1 - side].text}` },
-    h('p', null, `${label}: `, noWrapNames(differences[side].text)),
+    { class: 'compare-fork', key: 'fork', 'data-other': `Where the runs differ: ${differences[1 - side].text}` },
+    h('p', null, 'Where the runs differ: ', noWrapNames(differences[side].text)),
   )

@@ -1,0 +1,87 @@
+// Gives each change that a comparison shows an entry in the browser's history, so that Back takes back one change. The
+// entries only count the changes. Whichever one is current gets the address of the view on screen, so Forward cannot return
+// to a discarded branch. A class has no such entries, because it uses Back to return to the teacher's view.
+
+import { writeBranchAddress } from './branch-address.js'
+import { currentHash, formatRoute } from './route.js'
+
+/** Returns how many entries a comparison has added up to the current one, or undefined if it has not used that entry. @returns {number|undefined} */
+export const readComparisonDepth = () => history.state?.comparisonDepth
+
+export class ComparisonHistory {
+  #store
+  /** The depth of the entry that was current before a popstate event. */
+  #lastDepth = readComparisonDepth()
+  /** The number of changes on screen that have an entry, or will get one. */
+  #depth = this.#lastDepth ?? 0
+  /** The entry that the page is leaving by itself, until the browser has done so. @type {{state: object, hash: string}|null} */
+  #leftEntry = null
+  /** The address of the last entry that this object handled, whose hashchange event is not a navigation. */
+  #handledUrl = ''
+
+  /**
+   * Create it before any other listener for popstate or hashchange events.
+   * @param {import('../store.js').Store} store
+   * @param {(count: number) => void} takeBack  Takes back `count` changes, and calls `remove`.
+   */
+  constructor(store, takeBack) {
+    this.#store = store
+    addEventListener('popstate', event => this.#handleTraversal(event, takeBack))
+    addEventListener('hashchange', event => event.newURL === this.#handledUrl && event.stopImmediatePropagation())
+  }
+
+  /** Adds an entry for a new change. */
+  add() {
+    if (!this.#ownsEntry) return
+    this.#depth++
+    this.#synchronize()
+  }
+
+  /** Leaves the entries of at most `count` changes. @param {number} count */
+  remove(count) {
+    if (this.#depth === 0 || !this.#ownsEntry) return
+    this.#depth = Math.max(0, this.#depth - count)
+    this.#synchronize()
+  }
+
+  /** Whether the current entry belongs to the session on screen. */
+  get #ownsEntry() {
+    const { shownSession: session, view } = this.#store
+    return currentHash() === formatRoute({ page: 'session', session, key: view.key })
+  }
+
+  /** Moves to the entry whose depth is the number of changes on screen. */
+  #synchronize() {
+    if (this.#leftEntry) return
+    const current = readComparisonDepth() ?? 0
+    if (current > this.#depth) {
+      this.#leftEntry = { state: history.state, hash: location.hash }
+      return history.go(this.#depth - current)
+    }
+    history.replaceState({ ...history.state, comparisonDepth: current }, '')
+    for (let depth = current + 1; depth <= this.#depth; depth++)
+      history.pushState({ ...history.state, comparisonDepth: depth }, '')
+    this.#lastDepth = this.#depth
+  }
+
+  /** @param {PopStateEvent} event @param {(count: number) => void} takeBack */
+  #handleTraversal(event, takeBack) {
+    const store = this.#store
+    const depth = readComparisonDepth()
+    const leftEntry = this.#leftEntry
+    const staysInComparison = depth !== undefined && this.#lastDepth !== undefined && this.#ownsEntry
+    this.#lastDepth = depth
+    this.#leftEntry = null
+    this.#handledUrl = staysInComparison ? location.href : ''
+    if (!staysInComparison) {
+      this.#depth = depth ?? 0
+      return
+    }
+    event.stopImmediatePropagation()
+    if (leftEntry) history.replaceState({ ...leftEntry.state, comparisonDepth: depth }, '', leftEntry.hash)
+    else if (depth < this.#depth) takeBack(this.#depth - depth)
+    writeBranchAddress(store)
+    store.set({ revision: store.view.revision + 1 }) // A static site then writes its link.
+    this.#synchronize()
+  }
+}

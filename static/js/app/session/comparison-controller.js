@@ -1,0 +1,217 @@
+// Opens and closes the playground's comparison. A change is a what-if or a replay with other rules. The user can keep
+// it, take it back, or act in either run and continue there.
+
+import { ComparisonHistory } from '../navigation/comparison-history.js'
+import { readDiagramScroll, restoreDiagramScroll } from '../navigation/diagram-scroll.js'
+
+/** @import { Action } from '../../model/journal/types.js' */
+/** @import { BranchInfo, DoneFrame } from '../../net/wire.js' */
+
+/**
+ * @typedef {object} Origin  Where the user was before the first change.
+ * @property {number} branch
+ * @property {number} cursor
+ * @property {boolean} playing
+ * @property {ReturnType<typeof readDiagramScroll>} scroll
+ */
+
+/** The maximum length of a branch name, in characters. */
+const MAX_BRANCH_NAME = 60
+
+export class ComparisonController {
+  #app
+  #store
+  /** @type {ComparisonHistory|undefined} */
+  #history
+  /** @type {Origin|null} */
+  #origin = null
+  /** Whether a request is deciding what is compared next. Until it ends, the comparison may be closed only briefly. */
+  #isWaiting = false
+  /** Whether the view has yet to move to the verdict's event. The view resets it, because the verdict's code loads with it. */
+  isOpening = false
+  /** The name that the what-if on screen gets if it is kept. The view sets it. */
+  whatIfName = ''
+
+  /** @param {import('../app.js').App} app */
+  constructor(app) {
+    this.#app = app
+    this.#store = app.store
+    app.store.subscribe(() => this.#forgetIfClosed())
+  }
+
+  /** Makes the browser's Back button take back a change. Call it before the page listens for navigation. */
+  useHistory() {
+    this.#history = new ComparisonHistory(this.#store, count => this.takeBack(count))
+  }
+
+  #forgetIfClosed() {
+    if (this.#store.view.comparedBranch || this.#isWaiting) return
+    this.#origin = null
+    this.isOpening = false
+    this.#history?.remove(Infinity)
+  }
+
+  /** The branch of the newest change, or undefined if the comparison shows no change. @returns {BranchInfo|undefined} */
+  get change() {
+    const { branches, branch, comparedBranch } = this.#store.view
+    const newer = branches?.info(Math.max(branch, comparedBranch))
+    if (!comparedBranch || newer?.parent !== Math.min(branch, comparedBranch)) return undefined
+    return newer.whatIf || newer.parent === this.#origin?.branch ? newer : undefined
+  }
+
+  /** Returns where the user is. @returns {Origin} */
+  readOrigin() {
+    const { view, atEnd } = this.#store
+    // The events that a playing run has shown may be followed by the time until it was paused.
+    const cursor = atEnd ? Infinity : view.cursor
+    return { branch: view.branch, cursor, playing: view.playing, scroll: readDiagramScroll() }
+  }
+
+  /**
+   * Shows branch `id` beside the current branch, at the event that the verdict is about.
+   * @param {number} id @param {Origin|null} [origin]  Set if the current branch has just been replayed from there.
+   */
+  open(id, origin = null) {
+    if (!this.#store.view.comparedBranch) this.#history?.add()
+    this.#origin = origin
+    this.#show(id)
+  }
+
+  /** Shows branch `id` beside the current branch, without moving the cursor. @param {number} id */
+  openAtCursor(id) {
+    this.open(id)
+    this.isOpening = false
+  }
+
+  /** @param {number} comparedBranch */
+  #show(comparedBranch) {
+    this.#app.playback.pause()
+    this.#app.showPanel('cluster') // The comparison needs the side column's space.
+    this.isOpening = true
+    this.#store.set({ comparedBranch, selection: null })
+  }
+
+  /** Shows the current branch alone. */
+  close() {
+    this.#store.set({ comparedBranch: 0, isSharedComparison: false })
+  }
+
+  /** @template T @param {() => Promise<T>} task @returns {Promise<T>} */
+  async #wait(task) {
+    this.#isWaiting = true
+    try {
+      return await task()
+    } finally {
+      this.#isWaiting = false
+      this.#forgetIfClosed()
+    }
+  }
+
+  /**
+   * Replays a branch with another outcome for some messages, and shows the result beside it.
+   * @param {Action[]} instead  One action for each message. @param {number} branch
+   */
+  async startWhatIf(instead, branch) {
+    if (this.#isWaiting) return // The second click of a double click would discard the result of the first.
+    const app = this.#app
+    const { view } = this.#store
+    const { session, comparedBranch } = view
+    const { navigationCount } = app
+    const { change } = this
+    const isStacked = change?.whatIf && change.id === branch
+    const origin = change?.whatIf ? this.#origin : this.readOrigin()
+    app.playback.pause()
+    await this.#wait(async () => {
+      const response = await app.request({ do: 'replay', branch, instead })
+      // A preview gets its session while the request waits.
+      const hasLeftSession = session !== '' && view.session !== session
+      if (!response?.branch || hasLeftSession || app.navigationCount !== navigationCount) return
+      if (isStacked || !comparedBranch) this.#history?.add()
+      this.#origin = origin
+      app.switchBranch(response.branch)
+      this.#show(branch)
+    })
+  }
+
+  /**
+   * Takes back the newest `count` changes. After the last one, the user returns to where they were. If there is no change,
+   * or if the session is read-only, the comparison only closes.
+   * @param {number} count
+   */
+  takeBack(count) {
+    const app = this.#app
+    const { branches } = this.#store.view
+    let oldest = this.change
+    if (!oldest || this.#store.sessionDisabledReason) {
+      this.#history?.remove(Infinity)
+      return this.close()
+    }
+    let parent = branches?.info(oldest.parent)
+    for (let taken = 1; taken < count && parent?.whatIf; taken++) {
+      oldest = parent
+      parent = branches?.info(oldest.parent)
+    }
+    // The view does not wait for the server, so that the next key press takes back the next change.
+    this.#store.set({ comparedBranch: 0 })
+    app.switchBranch(oldest.parent)
+    if (oldest.whatIf) void app.request({ do: 'discard', branch: oldest.id })
+    this.#history?.remove(count)
+    if (parent?.whatIf) this.#show(parent.parent)
+    else this.#returnToOrigin()
+  }
+
+  #returnToOrigin() {
+    const origin = this.#origin
+    this.close()
+    if (origin?.branch !== this.#store.view.branch) return
+    this.#app.seek(origin.cursor)
+    if (origin.playing) this.#app.playback.play()
+    this.#store.flush()
+    if (origin.scroll) restoreDiagramScroll(origin.scroll)
+  }
+
+  /** Makes the change permanent, and continues at the end of its run. */
+  async keep() {
+    const { change } = this
+    const { session } = this.#store.view
+    const wasPlaying = this.#origin?.playing
+    if (!change) return
+    if (change.whatIf && !(await this.#nameWhatIf(change))) return
+    if (this.#store.view.session !== session) return
+    this.close()
+    this.#app.switchBranch(change.id)
+    if (wasPlaying) this.#app.playback.play()
+  }
+
+  /** @param {BranchInfo} whatIf */
+  #nameWhatIf({ id, name }) {
+    return this.#app.request({ do: 'name', branch: id, name: this.whatIfName.slice(0, MAX_BRANCH_NAME) || name })
+  }
+
+  /**
+   * Closes the comparison for an action in the current branch. A what-if is kept if it is that branch, and discarded if it
+   * is the other one. If the server rejects the action, the comparison opens again.
+   * @param {() => Promise<DoneFrame|null>} act
+   */
+  continueWith(act) {
+    const app = this.#app
+    const { view } = this.#store
+    const { session, branch, comparedBranch, isSharedComparison } = view
+    const { navigationCount } = app
+    const { change } = this
+    return this.#wait(async () => {
+      this.close()
+      const done = await act()
+      if (view.session !== session) return done
+      const hasStayed = app.navigationCount === navigationCount
+      if (!done) {
+        if (hasStayed) this.#store.set({ comparedBranch, isSharedComparison })
+        return null
+      }
+      if (change?.whatIf && change.id === branch) void this.#nameWhatIf(change)
+      else if (change?.whatIf) void app.request({ do: 'discard', branch: change.id })
+      if (hasStayed && this.#origin?.playing) app.playback.play()
+      return done
+    })
+  }
+}

@@ -1,0 +1,68 @@
+// Renders the verdict below a comparison, with the buttons that continue it or end it.
+
+import { offersWhatIfs, startWhatIf } from '../actions/what-if.js'
+import { noWrapNames } from '../components/nowrap.js'
+import { h } from '../components/vdom.js'
+import { describeFirstDifference, getVerdict, orderSides } from './shown-verdict.js'
+
+/** @import { App } from '../app/app.js' */
+/** @import { ComparedBranch } from '../app/session/compared-runs.js' */
+
+/** @param {string} label @param {() => unknown} onclick */
+const renderButton = (label, onclick) => h('button', { class: 'btn', key: label, onclick }, label)
+
+/** Renders the button that also drops the messages that made up for a loss. @param {App} app @param {ComparedBranch[]} runs */
+function renderNextButton(app, runs) {
+  const { next } = getVerdict(runs)
+  if (!next || !offersWhatIfs(app.store)) return null
+  const instead = next.messages.map(message => ({ do: 'drop', message }))
+  const { id } = runs[orderSides(runs)[1]].branch.info
+  return h('button', { class: 'btn primary', key: 'next', onclick: () => startWhatIf(app, instead, id) }, next.label)
+}
+
+/** @param {App} app */
+function renderExitButtons({ comparison, store }) {
+  if (!comparison.change || store.sessionDisabledReason)
+    return renderButton('Close the comparison', () => comparison.close())
+  const backLabel = store.view.isSharedComparison ? 'Back to the original' : 'Back to my run'
+  return [
+    renderButton(backLabel, () => comparison.takeBack(Infinity)),
+    renderButton('Keep this change', () => comparison.keep()),
+  ]
+}
+
+/**
+ * @param {App} app @param {ComparedBranch[]} runs
+ * @param {{label: string, run: () => void}|null} jump  Scrolls to the change or the result, if one of them is out of view.
+ * @param {(() => void)|null} explain  Opens the card of the verdict's violation, if there is one.
+ */
+export function renderVerdictBar(app, runs, jump, explain) {
+  const { text, notes, tone = '', change } = getVerdict(runs)
+  const firstDifference = app.store.view.breakpoint === 'phone' ? '' : describeFirstDifference(runs)
+  const remarks = [firstDifference, notes.join(' ')].filter(Boolean)
+  return h(
+    'section',
+    {
+      class: `verdict-bar ${tone}`,
+      // A screen reader reads the next verdict only if the focus moves to a new element.
+      key: `verdict ${runs[orderSides(runs)[1]].branch.info.id}`,
+      tabindex: -1,
+      'aria-label': change?.question ?? 'Verdict',
+      'aria-describedby': 'verdict-text',
+    },
+    h(
+      'div',
+      { id: 'verdict-text', class: 'verdict-text', key: 'text' },
+      h(
+        'p',
+        { id: 'verdict' },
+        noWrapNames(text),
+        explain && [' ', h('button', { class: 'link', onclick: explain }, 'Why?')],
+      ),
+      remarks.map(remark => h('p', { class: 'verdict-note' }, noWrapNames(remark))),
+    ),
+    renderNextButton(app, runs),
+    renderExitButtons(app),
+    jump && h('button', { class: 'btn verdict-jump', key: 'jump', onclick: jump.run }, jump.label),
+  )
+}
