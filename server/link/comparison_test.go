@@ -96,7 +96,7 @@ func TestUnpackRejectsMalformedComparisons(t *testing.T) {
 	assertRejected(t, []invalidPayload{
 		{"no digest", comparison(""), "the compared branch has no digest"},
 		{"a short digest", comparison("\x07\x01\x02"), "the event digest is missing or malformed"},
-		{"a nested comparison", comparison("\x17\x00"), "unknown field 11"},
+		{"a nested comparison", comparison("\x17\x00"), "field 11 has the wrong type"},
 		{"a new verb", comparison("\x05\x02\x7f\x00"), "action 1: unknown code 127"},
 		{"a huge shift", comparison("\x11\x04\x02\xff\xff\x7f"), "but the limit is 50000"},
 	})
