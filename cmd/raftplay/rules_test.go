@@ -104,6 +104,17 @@ func TestReplayStopsAtImpossibleAction(t *testing.T) {
 	}
 }
 
+func TestReplayReportsSkippedActionsAndRedirectedFaults(t *testing.T) {
+	file := writeScenario(t, "title: Failover\nnodes: 5\nseed: 3\ntimers: {mode: running}\n"+
+		"steps: [wait: 400, crash: N-3, wait: 400, crash: N-1, timeout: N-2, drop: {type: RequestVote, from: N-2, to: N-3}]\n")
+	_, stderr, status := raftplay("", "run", "--rules", "preVote=true", file)
+	for _, want := range []string{"instead of N-1, because the replay has another leader", "not possible under these rules (1 of 6)"} {
+		if status != exitFailure || !strings.Contains(stderr, want) {
+			t.Errorf("status %d, stderr %q, want %q", status, stderr, want)
+		}
+	}
+}
+
 func TestRunRejectsInvalidRuleFlags(t *testing.T) {
 	for want, args := range map[string][]string{
 		"--compare requires --profile or --rules":                {"--compare", "first-election"},

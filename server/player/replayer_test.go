@@ -112,7 +112,9 @@ func TestStepsFollowTheLeaderUnlessTheScenarioHasAFix(t *testing.T) {
 
 func TestDelayedMessageIsOvertaken(t *testing.T) {
 	run, _ := playSource(t, firstCluster+"steps: [wait: 300, request: {node: N-3, command: set x 1}, wait: 650]")
-	id := listMessages(run, func(m trace.Message) bool { return m.To == 4 && len(m.Entries) > 0 && m.Entries[0].Command == "set x 1" })[0]
+	id := listMessages(run, func(m trace.Message) bool {
+		return m.To == 4 && len(m.Entries) > 0 && m.Entries[0].Command == "set x 1"
+	})[0]
 	changed := mustWhatIf(t, run, sim.Action{Do: sim.Delay, Message: id}).Run
 	arrival := findDelivery(changed, id)
 	if arrival == 0 || changed.Journal().StateAt(arrival - 1).Nodes[4].Log.LastIndex() != 2 {

@@ -62,7 +62,15 @@ function extendOriginal(original, replay) {
  */
 export function toComparedBranch(branch, sessionConfig) {
   const { violations = [], config = sessionConfig, stopReason } = branch.info
-  return { branch, journal: branch.journal, ownLength: branch.journal.length, shifts: [], violations, config, stopReason }
+  return {
+    branch,
+    journal: branch.journal,
+    ownLength: branch.journal.length,
+    shifts: [],
+    violations,
+    config,
+    stopReason,
+  }
 }
 
 /** Returns the cursors of both branches. @param {Store} store @param {ComparedBranch[]} runs */
