@@ -60,9 +60,7 @@ for (const [device, viewport, colorScheme] of /** @type {const} */ ([
     await app.page.locator('#verdict').waitFor()
     if (device === 'on a desktop') await app.waitForText(/^First difference on the right: N-1.* (pre-vote|would vote)/)
     assert.equal((await app.events()).length, 6, 'the new branch should be selected')
-    await app.waitForText(
-      /^The replay stopped at action 2 \(deliver: {type: RequestVote, from: N-1, to: N-2}\), which is not possible/,
-    )
+    await app.waitForText(/^The replay skips \d+ action/)
     await assertAccessible(app, `comparison, ${device}`)
     await assertRule(app, PRE_VOTE, 'on')
 
