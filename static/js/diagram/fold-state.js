@@ -58,7 +58,8 @@ export class FoldState {
       .map(seq => index.findMarkedEvent(seq))
       .filter(seq => repeats.has(seq))
     const ranges = [...this.#planSummaries(cursor), ...this.#expanded.filter(({ kind }) => kind === 'repeats')]
-    const options = { ranges, isAlone, conceals, namesMessages, unfoldsRepeats }
+    const unfoldedRounds = model.comparison?.unfoldedRounds
+    const options = { ranges, isAlone, conceals, namesMessages, unfoldsRepeats, unfoldedRounds }
     const key = JSON.stringify([options, required, [...findings], keyBands])
     if (!this.#heights || key !== this.#optionsKey)
       this.#heights = new Heights(index, {

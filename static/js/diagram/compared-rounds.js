@@ -1,0 +1,67 @@
+/**
+ * Chooses the heartbeat rounds that two compared diagrams draw in full. On its own, a diagram folds every round that changes
+ * nothing, but beside a run that draws the same round, the heartbeat would seem to be missing.
+ */
+import { getRepeatIndex } from '../model/history/repeats.js'
+import { listPendingMessages } from '../model/messages/pending.js'
+
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Event } from '../model/journal/types.js' */
+
+/**
+ * @typedef {object} HeartbeatIndex
+ * @property {number} length  The number of events that are indexed.
+ * @property {Map<string, number>} rounds  The event that starts each round, by the result of `identifyRound`.
+ * @property {Set<number>} eventful  The rounds in which something is drawn because it is not a repeat.
+ */
+
+/** @type {WeakMap<Journal, HeartbeatIndex>} */
+const indexes = new WeakMap()
+
+/** Returns a key that a round has in both runs. @param {Event} heartbeat */
+const identifyRound = ({ at, t }) => `${at} ${t}`
+
+/** @param {Journal} journal @returns {HeartbeatIndex} the journal's cached index, brought up to date */
+function getHeartbeatIndex(journal) {
+  const index = indexes.get(journal) ?? { length: 0, rounds: new Map(), eventful: new Set() }
+  indexes.set(journal, index)
+  const repeats = getRepeatIndex(journal)
+  while (index.length < journal.length) {
+    const e = journal.event(++index.length)
+    if (e.k === 'heartbeat') index.rounds.set(identifyRound(e), e.n)
+    // The folded messages that a crash or a cut loses or holds have no marks.
+    if (repeats.has(e.n) || e.k === 'lose' || e.k === 'park') continue
+    index.eventful.add(e.k === 'heartbeat' ? e.n : repeats.roundOf(e.n))
+  }
+  return index
+}
+
+/** Returns the current event, and those that created the messages in flight. @param {Journal} journal @param {number} cursor */
+function listEventsInProgress(journal, cursor) {
+  const lifecycles = listPendingMessages(journal.at(cursor)).map(({ m }) => journal.message(m.id))
+  // A partition can hold the messages of thousands of rounds.
+  const moving = lifecycles.filter(({ heldAt }) => !heldAt || heldAt > cursor)
+  let current = cursor
+  while (journal.event(current).k === 'clock') current-- // The passing of time has no mark.
+  return [current, ...moving.map(({ created }) => created)]
+}
+
+/**
+ * Returns the heartbeat rounds of which either diagram would otherwise draw at least a part.
+ * @param {{journal: Journal, divergence?: number, cursor?: number}[]} sides  `divergence` is the run's first difference. Omit
+ *   `cursor` during playback, or else the diagrams would unfold and fold again with every heartbeat.
+ * @returns {number[][]} for each side, the events that start those rounds, in ascending order
+ */
+export function listUnfoldedRounds(sides) {
+  const heartbeats = sides.flatMap(({ journal, divergence = 0, cursor }) => {
+    const repeats = getRepeatIndex(journal)
+    const shown = cursor ? [divergence, ...listEventsInProgress(journal, cursor)] : [divergence]
+    const rounds = [...getHeartbeatIndex(journal).eventful, ...shown.map(seq => repeats.roundOf(seq))].filter(Boolean)
+    return rounds.map(seq => journal.event(seq)).filter(e => e.k === 'heartbeat')
+  })
+  const keys = [...new Set(heartbeats.map(identifyRound))]
+  return sides.map(({ journal }) => {
+    const { rounds } = getHeartbeatIndex(journal)
+    return keys.flatMap(key => rounds.get(key) ?? []).sort((a, b) => a - b)
+  })
+}
