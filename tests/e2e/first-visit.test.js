@@ -95,6 +95,19 @@ chromiumTest('a phone opens on a running cluster, where one tap sends a command'
   await waitForCommit(app)
 })
 
+chromiumTest('a phone still shows the first election when it invites a tap on an arrow', async (openPage, { url }) => {
+  const app = await openPage({ ...PHONE, ...MOVING }, `${url}/#/playground`)
+  await app.page.locator('[data-suggestion="banner"]').waitFor()
+  await app.diagram
+    .getByText(/heartbeat rounds/)
+    .first()
+    .waitFor() // From here on, the history does not grow.
+  const { x, y, width, height } = await measure(app.diagram.locator('.arrow[data-message="1"] .line'))
+  await app.page.touchscreen.tap(x + width / 2, y + height / 2)
+  await app.popover.getByText(/RequestVote/).waitFor()
+  await app.button('Drop instead').waitFor()
+})
+
 chromiumTest('one button enlarges the diagram or the ring, and one restores both', async openPage => {
   const app = await openPage(LAPTOP)
   const restore = app.button('Show the diagram and the cluster')

@@ -74,3 +74,11 @@ test('nothing is suggested in a lesson, in a task, to a viewer, or if hints are 
     assert.equal(chooseHint(store), null, JSON.stringify(view))
   }
 })
+
+test('a phone says in which tab Partition is', async () => {
+  const store = await playRun('wait: 400')
+  store.set({ breakpoint: 'phone', tried: ['message', 'command', 'crash'] })
+  assert.equal(chooseHint(store)?.text, 'Choose Partition in the Cluster tab.')
+  store.set({ viewMode: 'cluster' })
+  assert.equal(chooseHint(store)?.text, 'Choose Partition.')
+})

@@ -15,8 +15,15 @@ import { findDirection } from './marks.js'
 const SLOT_GAP = 4
 const MIN_CLIENT_WIDTH = 96
 
-/** Returns the number of rows that stay in view while a run plays, which on a laptop is enough for the replies to a broadcast. @param {Metrics} m */
-export const countReservedRows = m => clamp(Math.ceil((m.nodes - 1) / 2), 2, 4)
+/** The width of the widest phone, in pixels. */
+const MAX_PHONE_WIDTH = 480
+
+/**
+ * Returns the number of rows that stay in view while a run plays. On a laptop, that is enough for the replies to a broadcast.
+ * A phone needs the space for the history.
+ * @param {Metrics} m
+ */
+export const countReservedRows = m => (m.width <= MAX_PHONE_WIDTH ? 1 : clamp(Math.ceil((m.nodes - 1) / 2), 2, 4))
 
 export class PendingSlots {
   /** The slot of each message, by ID. A message has a negative ID while it is in its sender's outbox. @type {Map<number, Slot>} */

@@ -20,6 +20,7 @@ class HintLine extends Component {
     'hints',
     'tried',
     'viewMode',
+    'breakpoint',
     'captions',
     'scenario',
     'openedFromLink',

@@ -71,6 +71,15 @@ const openNetworkDialog = () => openDialog('rp-network-dialog')
 /** @type {MenuCommand} */
 const HEAL_COMMAND = { label: 'Heal', key: '', disabledReason: '', action: { do: 'heal', keep: true } }
 
+/** Renders the button that sends a suggested command to the leader. @param {App} app */
+export function renderSendButton(app) {
+  const { state, branch } = app.store
+  if (!state || !branch) return null
+  const command = branch.landmarks.suggestCommand(state.n)
+  const send = sendToLeaderCommand(state, command)
+  return renderClusterCommand(app, 'send-button primary', 'arrowRight', send, ' ', h('samp', null, command))
+}
+
 /**
  * Renders Send, Partition or Heal, and "Add node". If any link is cut or customized, it adds a button that opens
  * the dialog for those links.
@@ -81,19 +90,11 @@ export function renderClusterActions(app) {
   if (!state || !branch) return null
   const cuts = describeNetwork(state)
   const faults = [cuts, ...listLinkOverrides(state).map(({ text }) => text)].filter(Boolean)
-  const command = branch.landmarks.suggestCommand(state.n)
   const [addNode] = getMembershipCommands(app)
   return h(
     'div',
     { class: 'cluster-actions', key: 'actions' },
-    renderClusterCommand(
-      app,
-      'send-button primary',
-      'arrowRight',
-      sendToLeaderCommand(state, command),
-      ' ',
-      h('samp', null, command),
-    ),
+    renderSendButton(app),
     cuts
       ? renderClusterCommand(app, 'network-button', 'heal', HEAL_COMMAND)
       : h(

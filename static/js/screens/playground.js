@@ -23,7 +23,7 @@ import { listViolationsThrough } from '../app/diagnosis/violations.js'
 import { pluralize } from '../model/text/names.js'
 import { renderImplementationName, showsSharedComparison } from './playground-header.js'
 import { renderHeadingStrip, renderNote } from './run-heading.js'
-import { renderClusterActions, renderInvariantSummary } from './cluster-overview.js'
+import { renderClusterActions, renderInvariantSummary, renderSendButton } from './cluster-overview.js'
 import '../playground/caption.js'
 import '../playground/hint.js'
 import '../playground/playback-bar.js'
@@ -139,6 +139,8 @@ class Playground extends Component {
     const { playing, captions, hints } = this.state
     const isSilent = captions === 'off' && !hints
     const isEmpty = isEmptyRun(this.app.store) && this.#tab === 'diagram'
+    // On a phone, the diagram needs the height of the row of actions.
+    const offersOnlySend = this.state.breakpoint === 'phone' && this.#tab === 'diagram'
     return [
       h(
         'div',
@@ -154,7 +156,7 @@ class Playground extends Component {
         hasTabs && this.#tab === 'diagram' && renderLaneLogs(model),
         isEmpty && this.#renderFirstAction(),
       ),
-      hasTabs && renderClusterActions(this.app),
+      hasTabs && !offersOnlySend && renderClusterActions(this.app),
       h(
         'div',
         { class: `caption-bar ${isSilent ? 'silent' : captions}`, key: 'caption' },
@@ -166,6 +168,7 @@ class Playground extends Component {
         }),
         h('rp-hint', { class: isEmpty ? 'hint-line stalls-only' : 'hint-line', role: 'status' }),
       ),
+      offersOnlySend && renderSendButton(this.app),
       !hasTabs &&
         (this.state.viewMode === 'both'
           ? this.#renderViewButton('diagram', 'enlarge', 'Enlarge the diagram')

@@ -76,12 +76,16 @@ export function chooseSuggestion(store, isTouch) {
     return { question: 'What if a message were lost?', instruction: `${click} any arrow${place}.` }
   }
   if (!isIdle(store)) return null
-  const untried = listSuggestions(state, click).find(([activity]) => !view.tried.includes(activity))
+  const hidesPartition = view.breakpoint === 'phone' && view.viewMode !== 'cluster'
+  const untried = listSuggestions(state, click, hidesPartition).find(([activity]) => !view.tried.includes(activity))
   return untried?.[1] ?? null
 }
 
-/** Lists what is possible in a state, in the order in which to suggest it. @param {State} state @param {string} click */
-function listSuggestions(state, click) {
+/**
+ * Lists what is possible in a state, in the order in which to suggest it.
+ * @param {State} state @param {string} click @param {boolean} hidesPartition  Whether that button is in another tab.
+ */
+function listSuggestions(state, click, hidesPartition) {
   const nodes = state.nodes.slice(1)
   const leader = newestLeader(state)
   const crashed = nodes.find(node => !node.up)
@@ -93,6 +97,7 @@ function listSuggestions(state, click) {
   if (crashed) add('restart', 'What if a node came back?', `${click} ${nodeName(crashed.id)} and choose Restart.`)
   if (leader) add('crash', 'What if the leader crashed?', `${click} ${nodeName(leader.id)} and choose Crash.`)
   const canPartition = nodes.length > 1 && !state.links.some(Boolean)
-  if (canPartition) add('partition', 'What if the network split?', 'Choose Partition.')
+  const place = hidesPartition ? ' in the Cluster tab' : ''
+  if (canPartition) add('partition', 'What if the network split?', `Choose Partition${place}.`)
   return list
 }
