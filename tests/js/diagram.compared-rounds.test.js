@@ -28,10 +28,10 @@ for (const step of ['request: {node: N-3, command: set x 1}', 'drop: {from: N-1,
       const excerpts = selectAlignedExcerpts(/** @type {any} */ (sides), 683)
       const [left, right] = excerpts.map(({ journal, heights }) => {
         const heartbeats = journal.events().filter(e => e.k === 'heartbeat')
-        return heartbeats.map(e => heights.isDrawn(e.n))
+        return heartbeats.map(e => heights.placeOf(e.n)?.y)
       })
       assert.deepEqual(left, right, `at event ${cursor}`)
-      assert.ok(left.filter(isDrawn => !isDrawn).length >= 4, 'idle rounds should stay folded')
+      assert.ok(left.filter(y => y === undefined).length >= 4, 'idle rounds should stay folded')
       for (const excerpt of excerpts)
         assert.deepEqual(layoutDiagram({ ...excerpt, marksCursor: true }).origins, [], `at event ${cursor}`)
     }

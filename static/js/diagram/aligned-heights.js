@@ -132,10 +132,17 @@ function listSteps(run, heights) {
   heights.extendTo(run.journal.length)
   /** @type {Step[]} */
   const steps = []
+  /** The action that brought the run to its current time. */
+  let waitingAction = -1
   for (let seq = 1; seq <= run.journal.length; seq++) {
+    const { t: time = 0, a: action = 0 } = run.journal.event(seq)
+    if (time > (run.journal.event(seq - 1)?.t ?? 0)) waitingAction = action
     const takesSpace = heights.yOf(seq) > heights.yOf(seq - 1) || heights.isDrawn(seq)
     if (!takesSpace) continue
-    const moment = momentOf(run, seq)
+    // Two runs can reach the same millisecond after different numbers of moves.
+    const isScheduled = action === waitingAction && !run.ignoresTime
+    /** @type {Moment} */
+    const moment = isScheduled ? [time, 0, 0] : momentOf(run, seq)
     const previous = steps.at(-1)
     if (previous && compareMoments(moment, previous.moment) <= 0) previous.last = seq
     else steps.push({ moment, first: seq, last: seq })
