@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { chromium } from 'playwright-core'
 import { BROWSER, startServer } from '../e2e/server.js'
 import { PAGE_OPTIONS, capture, measure, renderCallouts, renderImage, saveFigure, savePNG } from './figure.js'
-import { VERDICT, VIEWPORT, locateRequestVote, openFirstCluster } from './stage.js'
+import { VIEWPORT, openFirstCluster } from './stage.js'
 
 /** @import { Browser, Locator } from 'playwright-core' */
 /** @import { AppPage } from '../e2e/app-page.js' */
@@ -13,6 +13,9 @@ import { VERDICT, VIEWPORT, locateRequestVote, openFirstCluster } from './stage.
 const PREVIEW = { width: 1200, height: 630 }
 /** A moment at which the new leader's first AppendEntries messages are in flight, in milliseconds. */
 const MOMENT_MS = 173
+
+/** Locates the arrow of one of the first election's RequestVote messages. @param {AppPage} app */
+const locateRequestVote = app => app.diagram.locator('.arrow[data-message="2"] .line')
 
 /**
  * Returns a point of an element, as fractions of its size, moved by an offset in pixels.
@@ -73,7 +76,7 @@ export async function photographPlayground() {
     const arrow = await findPoint(locateRequestVote(app), [0.5, 0.5])
     await page.mouse.click(arrow.x, arrow.y)
     await app.button('Drop all 4').click()
-    await app.waitForText(VERDICT)
+    await app.waitForText(/N-2 wins term 1/)
     await app.button('Back to my run').click()
   } finally {
     await browser.close()

@@ -5,12 +5,16 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { chromium } from 'playwright-core'
 import { BROWSER, startServer } from '../e2e/server.js'
 import { FRAME_MS, Recorder } from './recorder.js'
-import { VERDICT, VIEWPORT, encodeWebP, locateRequestVote, openFirstCluster, requireEncoder } from './stage.js'
+import { VIEWPORT, encodeWebP, openFirstCluster, requireEncoder } from './stage.js'
 
 /** @import { AppPage } from '../e2e/app-page.js' */
 
 /** A place where the pointer covers nothing. */
 const RESTING_POINT = { x: 620, y: 440 }
+/** The arrow of N-2's vote, which completes the majority in the first election. */
+const DECIDING_VOTE = '.arrow[data-message="6"] .line'
+/** The time for reading a verdict, in milliseconds. */
+const READING_MS = 3500
 
 /**
  * Clicks through the story that the README's alt text tells.
@@ -21,13 +25,20 @@ async function performStory(app, recorder) {
   await app.button('Play').dispatchEvent('click')
   await recorder.recordUntil(app.diagram.locator('.mark > text', { hasText: 'Commits #1' }))
   await recorder.record(240)
-  await recorder.click(locateRequestVote(app))
+  await recorder.click(app.diagram.locator(DECIDING_VOTE))
   await recorder.recordUntil(app.popover)
   await recorder.record(800)
-  await recorder.click(app.button('Drop all 4'))
-  await recorder.recordUntil(app.page.getByText(VERDICT))
+  await recorder.click(app.button('Drop instead'))
+  for (const voter of ['N-5', 'N-1']) {
+    const dropToo = app.button(`Drop ${voter}’s vote too`)
+    await recorder.recordUntil(dropToo)
+    await recorder.moveTo(RESTING_POINT)
+    recorder.freeze(READING_MS)
+    await recorder.click(dropToo)
+  }
+  await recorder.recordUntil(app.page.getByText('only 2 of the 3 votes'))
   await recorder.moveTo(RESTING_POINT)
-  recorder.freeze(4000)
+  recorder.freeze(1.5 * READING_MS)
 }
 
 /** Encodes PNG frames as a WebP file, which loops if there are several. @param {string[]} frames @param {string} output */

@@ -7,9 +7,6 @@ import { AppPage } from '../e2e/app-page.js'
 /** The narrowest window that shows both the diagram and the ring, so that text stays legible when a page scales it. */
 export const VIEWPORT = { width: 1100, height: 580 }
 
-/** What Raftplay concludes if the RequestVote messages of the first election are dropped. */
-export const VERDICT = 'N-3 does not win term 1. N-2 wins term 1 instead.'
-
 /**
  * Opens the cluster of a first visit, and pauses it after `ms` milliseconds. N-3 wins its first election.
  * @param {import('playwright-core').Page} page @param {string} serverUrl @param {number} ms
@@ -21,9 +18,6 @@ export async function openFirstCluster(page, serverUrl, ms) {
   await app.passTime(ms)
   return app
 }
-
-/** Locates the arrow of one of the first election's RequestVote messages. @param {AppPage} app */
-export const locateRequestVote = app => app.diagram.locator('.arrow[data-message="2"] .line')
 
 /** Fails with advice if encodeWebP cannot work. */
 export function requireEncoder() {
