@@ -32,14 +32,14 @@ func main() {
 	runs := flag.Uint64("runs", 200, "number of random runs")
 	actions := flag.Int("actions", 120, "number of actions to attempt in each random run")
 	foreign := flag.Bool("foreign", false, "print only random runs of other implementations")
-	whatIfs := flag.Bool("what-ifs", false, "print only pairs of a random run and a what-if on it")
+	whatIfs := flag.Bool("what-ifs", false, "play the runs and replays that standard input asks for")
 	stride := flag.Uint64("stride", 1, "print only every `N`th scenario and random run")
 	flag.Parse()
 	out := bufio.NewWriter(os.Stdout)
 	defer out.Flush()
 	if *whatIfs {
-		for seed := uint64(0); seed < *runs; seed += *stride {
-			writeWhatIfs(out, seed)
+		if err := serveWhatIfs(os.Stdin, os.Stdout); err != nil {
+			log.Fatal(err)
 		}
 		return
 	}

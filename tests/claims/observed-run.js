@@ -1,0 +1,93 @@
+/**
+ * Reads the facts that the claims of verdicts need from a run's states and messages. It shares no code with the verdict.
+ *
+ * @typedef {object} Step  An event, with the state of its node on both sides.
+ * @property {Event} e
+ * @property {number} seq
+ * @property {number} time
+ * @property {number} id  The node or client.
+ * @property {Message} [handled]
+ * @property {Message[]} sent
+ * @property {NodeState} before
+ * @property {NodeState} after
+ */
+import { applyEvent, newNode, newState } from '../../static/js/model/journal/state.js'
+import { LEADER } from '../../static/js/model/journal/types.js'
+
+/** @import { JudgedRun } from '../../static/js/model/comparison/verdict.js' */
+/** @import { Event, NodeState } from '../../static/js/model/journal/types.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
+
+/** @param {NodeState} node */
+export const leads = ({ up, role }) => Boolean(up) && role === LEADER
+
+export class ObservedRun {
+  /** @type {Step[]} */
+  steps = []
+
+  /** @param {JudgedRun} run */
+  constructor({ journal, violations }) {
+    this.journal = journal
+    this.violations = violations
+    this.end = newState(journal.initialNodeCount)
+    /** @type {NodeState[]} */
+    const latest = []
+    for (const e of journal.events()) {
+      const { at: id = 0, n: seq, t: time = 0 } = e
+      applyEvent(this.end, e)
+      const before = latest[id] ?? newNode(id, 0)
+      const node = this.end.nodes[id]
+      latest[id] = node && e.k !== 'send' ? { ...node, log: node.log.clone(), match: [...node.match] } : before
+      const handled = e.k === 'handle' ? journal.message(e.m ?? 0).message : undefined
+      const sent = e.k === 'duplicate' ? [] : (e.new ?? [])
+      this.steps.push({ e, seq, time, id, handled, sent, before, after: latest[id] })
+    }
+    this.wins = this.steps.filter(({ before, after }) => leads(after) && !leads(before))
+    this.stepDowns = this.steps.filter(({ before, after }) => leads(before) && after.up && !leads(after))
+    this.commits = this.steps.flatMap(listCommits)
+    const asks = this.steps.filter(({ e, sent }) => e.k === 'ask' && sent[0].x !== 'register')
+    this.requests = [...new Set(asks.map(({ sent }) => sent[0].s))].map(serial => {
+      const attempts = asks.filter(({ sent }) => sent[0].s === serial)
+      const result = this.steps.find(({ handled }) => handled?.st === 'result' && handled.s === serial)
+      const commits = this.commits.filter(({ entry }) => entry[1] === serial)
+      return { serial, command: attempts[0].sent[0].x, attempts, result, commits }
+    })
+  }
+
+  /** @param {number} node @param {number} term */
+  findWin(node, term) {
+    return this.wins.find(({ id, after }) => id === node && after.term === term)
+  }
+
+  /** @param {number} node @param {number} term */
+  findStepDown(node, term) {
+    return this.stepDowns.find(({ id, before }) => id === node && before.term === term)
+  }
+
+  /** @param {string|undefined} command */
+  listRequests(command) {
+    return this.requests.filter(request => request.command === command)
+  }
+
+  /** Lists the steps in which a node handles a message of some types. @param {number} node @param {string[]} types */
+  listArrivals(node, ...types) {
+    return /** @type {(Step & {handled: Message})[]} */ (this.steps.filter(({ id, handled }) => id === node && types.includes(handled?.y ?? '')))
+  }
+
+  /** Lists the steps in which a node sends a message of some types. @param {number} node @param {string[]} types */
+  listSends(node, ...types) {
+    return this.steps.filter(({ id, sent }) => id === node && sent.some(({ y }) => types.includes(y)))
+  }
+}
+
+/** Lists the entries that a step adds to its node's committed log. @param {Step} step */
+function listCommits(step) {
+  const { before, after } = step
+  const commits = []
+  for (let index = before.commit + 1; index <= after.commit; index++) {
+    const compacted = leads(before) && before.term === after.term ? before.log.at(index) : undefined
+    const entry = after.log.at(index) ?? compacted
+    if (entry) commits.push({ ...step, index, entry })
+  }
+  return commits
+}
