@@ -149,11 +149,12 @@ const OUTCOMES = {
   'QUOTE gets no result in either run': (c, command) => listPairs(c, command).some(pair => pair.every(({ serial, result }) => serial === c.message.s && !result)),
   'QUOTE succeeds in both runs': (c, command) => countResults(c.run, command) && countResults(c.other, command),
   'the same NUM commands succeed in both runs': (c, count) => Math.min(countResults(c.run), countResults(c.other)) >= count,
-  'no command succeeds in both runs': c => !countResults(c.run) || !countResults(c.other),
+  'no command succeeds in (?:(both) runs|either run)': (c, both) => [c.run, c.other].filter(run => countResults(run)).length <= (both ? 1 : 0),
   'the responses to clients do not differ': c => countResults(c.run) === countResults(c.other),
   'neither run elects a leader( after that)?': (c, isLimited) => [...c.run.wins, ...c.other.wins].every(({ seq }) => isLimited && seq < c.from),
   'both runs elect the same leaders in the same terms': c => listWinners(c.run) === listWinners(c.other),
-  'NODE wins term NUM in both runs': (c, node, term) => c.run.findWin(node, term) && c.other.findWin(node, term),
+  'NODE does not win term NUM in either run': (c, node, term) => !c.run.findWin(node, term) && !c.other.findWin(node, term),
+'NODE wins term NUM in both runs': (c, node, term) => c.run.findWin(node, term) && c.other.findWin(node, term),
 }
 
 const COMPLETION = 'NODE’s (vote|pre-vote|reply) (completes|has already completed) that majority'
@@ -205,18 +206,21 @@ const REASONS = {
   'the client retries, so QUOTE is in the log twice': ({ run }, command) => run.listRequests(command).some(({ attempts, commits }) => attempts.length > 1 && new Set(commits.map(({ index }) => index)).size === 2),
   'the client sends the request again': ({ step, message, from }) => step.seq > from && step.sent[0].s === message.s,
   'this response carries no result, so the client would have to ask again anyway': ({ message }) => message.y === 'ca' && message.st !== 'result',
-  'timers are off, so no node retries on its own': ({ run }) => !run.end.run,
+  'timers are off, so NODE does not ask again on its own': ({ run, message }, node) => !run.end.run && message.o === node,
+'timers are off, so no node retries on its own': ({ run }) => !run.end.run,
   'timers are off, so NODE does not time out, and NODE does not retry on its own': ({ run, message }, node, leader) => all(!run.end.run, message.o === node, message.f === leader),
   'the message was duplicated, and the other copy reaches .+': ({ step, message }) => JSON.stringify({ ...step.handled, id: 0, of: undefined }) === JSON.stringify({ ...message, id: 0, of: undefined }),
   'this reply is a rejection, and only granted (?:pre-)?votes count toward NODE’s majority': ({ message }, node) => all(message.y.endsWith('vr'), !message.ok, message.o === node),
   'NODE would have (rejected|ignored) the message anyway, because (.+)': (c, node, verb, reason) => checkRefusal({ ...c, step: findOriginalArrival(c) }, node, verb === 'rejected', reason),
   'NODE sends a snapshot again, and NODE gets it (?:NUM ms )?later': (c, leader, node, ms) => all(c.step.handled?.y === 'is', isArrival(c, leader, node), isLaterBy(c, ms)),
-  'NODE already has entry NUM from an earlier message': (c, node, index) => holdsCarried(c, c.run.journal.at(c.from).nodes[node], index),
+  'NODE learns (?:NUM ms )?later that entry NUM is committed': (c, node, ms, index) => all(c.step.id === node, c.step.before.commit < index, c.step.after.commit >= index, isLaterBy(c, ms)),
+'a later message from NODE overtakes this one': (c, sender) => all(isArrival(c, sender, c.message.o), Number(c.step.handled?.id) > c.message.id, c.step.seq < c.run.journal.message(c.message.id).ended),
+'NODE already has entry NUM from an earlier message': (c, node, index) => holdsCarried(c, c.run.journal.at(c.from).nodes[node], index),
   'NODE sends entry NUM again, and NODE gets it (?:NUM ms )?later': (c, leader, index, node, ms) => all(isArrival(c, leader, node), gainsEntry(c, index), isLaterBy(c, ms)),
   'NODE gets entry NUM (?:NUM ms )?later, from the new leader NODE': (c, node, index, ms, leader) => all(isArrival(c, leader, node), gainsEntry(c, index), isLaterBy(c, ms)),
   'NODE times out, but it wins no pre-vote, so it cannot raise the term and depose NODE': (c, node, leader) =>
     all(isArrival(c, leader, node), c.step.after.term === c.message.t, c.run.listSends(node, 'pv').some(({ seq }) => seq > c.from && seq < c.step.seq)),
-  'NODE hears from NODE(?: after NUM ms of silence,)?(?: NUM ms)? before it would start an election': (c, node, leader, silence, margin) => {
+  'NODE hears from NODE(?: again after NUM ms of silence,)? (?:with NUM ms left on its election timer|before it starts an election)': (c, node, leader, silence, margin) => {
     const { seq, time, before } = c.step
     const previous = c.run.listArrivals(node, 'ae', 'is').findLast(step => step.seq < seq && step.handled.f === leader)
     const campaigns = c.run.listSends(node, 'rv', 'pv').some(step => step.seq > c.from && step.seq < seq)
@@ -285,7 +289,8 @@ const REACTIONS = {
   '(rejects|ignores) it, because (?!it lacks)(.+)': (c, verb, reason) => checkRefusal(c, c.step.id, verb === 'rejects', reason),
   'rejects it, because it lacks the leader’s entry NUM': ({ step }, index) => !step.sent[0].ok && step.before.log.at(index)?.[0] !== step.handled?.pt,
   'counts the vote, which completes its majority': c => completesQuorum(c, c.message.f, 'vote'),
-  'counts the vote': ({ step }) => step.handled?.ok && step.before.granted !== step.after.granted,
+  'records the rejection, which brings it no closer to a majority': ({ step }) => !step.handled?.ok && step.after.refused > step.before.refused,
+'counts the vote': ({ step }) => step.handled?.ok && step.before.granted !== step.after.granted,
   'learns of the higher term NUM from NODE': ({ step }, term, sender) => all(step.before.term < term, step.after.term === term, step.handled?.f === sender),
   'can then commit entry NUM': ({ step }, index) => all(leads(step.before), step.before.commit < index, step.after.commit === index),
   'learns that entry NUM is committed': ({ step }, index) => step.before.commit < index && step.after.commit === index,

@@ -36,6 +36,8 @@ function chooseChanges(journal, seed) {
     return items[state % items.length]
   }
   const arrows = journal.events().filter(({ k, n }) => (k === 'handle' || k === 'drop') && startsStep(journal, n)).map(({ m = 0 }) => journal.message(m))
+    // The simulator refuses to deliver or delay a message that a cut link holds.
+.filter(({ heldAt }) => !heldAt)
   const kinds = arrows.map(({ message, outcome }) => (outcome === 'drop' ? outcome : [message.y, message.ok, Boolean(message.e)].join()))
   return Array.from({ length: Math.min(WHAT_IFS_PER_RUN, arrows.length) }, (_, i) => {
     const kind = pick([...new Set(kinds)])

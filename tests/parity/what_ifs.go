@@ -27,17 +27,17 @@ type runRequest struct {
 
 // runResponse has what the page knows about a branch.
 type runResponse struct {
-	ID           int               `json:"id"`
-	Error        string            `json:"error,omitempty"`
-	Nodes        int               `json:"nodes"`
-	Rules        map[string]bool   `json:"rules"`
-	Events       []json.RawMessage `json:"events"`
-	Violations   []api.Violation   `json:"violations,omitempty"`
-	Shifts       [][2]int          `json:"shifts,omitempty"`
-	StopReason   string            `json:"stopReason,omitempty"`
-	Skipped      int               `json:"skipped"`
-	Redirects    []api.Redirect    `json:"redirects,omitempty"`
-	Continuation *api.Continuation `json:"continuation,omitempty"`
+	ID           int                       `json:"id"`
+	Error        string                    `json:"error,omitempty"`
+	Nodes        int                       `json:"nodes"`
+	Rules        map[string]bool           `json:"rules"`
+	Events       []json.RawMessage         `json:"events"`
+	Violations   []invariant.ViolationJSON `json:"violations,omitempty"`
+	Shifts       [][2]int                  `json:"shifts,omitempty"`
+	StopReason   string                    `json:"stopReason,omitempty"`
+	Skipped      int                       `json:"skipped"`
+	Redirects    []api.Redirect            `json:"redirects,omitempty"`
+	Continuation *api.Continuation         `json:"continuation,omitempty"`
 }
 
 // serveWhatIfs answers each [runRequest] with one line of JSON, until in ends. It is interactive because a verdict, which
@@ -110,7 +110,7 @@ func replayRun(parent *sim.Run, request runRequest) (player.RerunResult, error) 
 	}
 	config := parent.Config()
 	rule.Set(&config.Rules, !rule.IsEnabled(config.Rules))
-	return player.Rerun(parent, nil, config, budget.DefaultLimits())
+	return player.Rerun(parent, &lang.Scenario{Config: parent.Config()}, config, budget.DefaultLimits())
 }
 
 func playNewRun(request runRequest) (*sim.Run, error) {

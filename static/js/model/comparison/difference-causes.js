@@ -13,7 +13,7 @@ import { explainDefeat, explainMissingCommit } from './quorum-reasons.js'
 /** @import { Message } from '../schema/schema.js' */
 /** @import { Comparison, Difference } from './differences.js' */
 /** @import { Leadership, RunSummary } from './run-summary.js' */
-/** @import { Sentence } from './verdict.js' */
+/** @import { Sentence, WhatIf } from './verdict.js' */
 
 /** Reports whether a message is a heartbeat, or carries entries or a snapshot. @param {Message} message */
 export const isFromLeader = ({ y }) => y === 'ae' || y === 'is'
@@ -108,17 +108,20 @@ function explainFailedRequest(run, request) {
   return { text: `${nodeName(node)} is not the leader when the request arrives.` }
 }
 
-/** Explains a command that a client's retry puts in the log twice. @param {RunSummary} run @param {ClientRequest} request @returns {Sentence|undefined} */
-export function explainRepeatedCommand(run, { serial, sent, command }) {
-  const commits = run.commitsByRequest.get(serial)?.filter(({ entry }) => commandOf(entry))
-  if (run.hidesState || sent.length < 2 || commits?.length !== 2) return undefined
-  return { text: `The client retries, so “${command}” is in the log twice.` }
+/** Says that the client retries the request of the changed message, and whether that repeats its command. @param {WhatIf} whatIf @returns {Sentence|undefined} */
+export function explainRetry({ changed, message, from }) {
+  const request = changed.requests.find(({ serial }) => serial === message.s)
+  const seq = request?.sent.find(attempt => attempt > from)
+  if (!request || !seq) return undefined
+  const commits = changed.commitsByRequest.get(request.serial)?.filter(({ entry }) => commandOf(entry))
+  if (changed.hidesState || commits?.length !== 2) return { text: 'The client sends the request again.', seq }
+  return { text: `The client retries, so “${request.command}” is in the log twice.`, seq }
 }
 
 /** Returns the cause of a difference in the run that fares worse. @param {Comparison} comparison @param {Difference} difference @returns {Sentence|undefined} */
 export function explainDifference({ summaries, from }, { kind, side, request, leadership }) {
   const run = summaries[side]
-  if (request) return kind === 'result' ? explainRepeatedCommand(run, request) : explainFailedRequest(run, request)
+  if (request) return  explainFailedRequest(run, request)
   if (!leadership) return undefined
   if (kind === 'stepDown') return explainStepDown(run, leadership)
   return explainLostElection(run, summaries[1 - side], leadership, from)

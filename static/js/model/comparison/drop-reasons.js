@@ -1,6 +1,6 @@
 /**
- * Says why a dropped message does no harm, and finds the message that makes up for it. Each function returns undefined
- * if its reason does not apply, or if the journals do not show it.
+ * Says why a dropped or delayed message does no harm, and finds the message that makes up for it. Each function returns
+ * undefined if its reason does not apply, or if the journals do not show it.
  *
  * @typedef {{label: string, messages: number[]}} NextDrop  A further what-if, on messages of the changed run.
  * @typedef {{sentences: Sentence[], next?: NextDrop}} Reason  The most important sentence comes first.
@@ -8,11 +8,12 @@
 import { applyEvent, changedValue, cloneState, linkStatus } from '../journal/state.js'
 import { isClient } from '../journal/types.js'
 import { listBroadcast, startsStep } from '../messages/broadcasts.js'
+import { isUnknownField } from '../messages/message-format.js'
 import { hasEntry } from '../quorum/majorities.js'
 import { formatClock, isReply, messageDisplayName, messageFamily } from '../text/format.js'
 import { nodeName } from '../text/names.js'
 import { nameInSentence } from '../text/subject-text.js'
-import { explainRepeatedCommand, findLastContact, isFromLeader, requestsVotes } from './difference-causes.js'
+import { explainRetry, findLastContact, isFromLeader, requestsVotes } from './difference-causes.js'
 import { explainCommit, explainDefeat, explainMissingCommit, explainWin } from './quorum-reasons.js'
 import { findRefusal, hasNote } from './reactions.js'
 import { findCampaign, findCarriedEntry } from './survivors.js'
@@ -84,8 +85,8 @@ function explainByOtherMessenger(whatIf) {
 function explainByDefeat(whatIf) {
   const { original, changed, message, from } = whatIf
   const campaign = findCampaign(whatIf)
-  if (!campaign || changed.hidesState) return undefined
-  if (isReply(message) && !message.ok)
+  if (!campaign) return undefined
+ if (isReply(message) && !message.ok && !isUnknownField(message, 'ok'))
     return toReason(
       `This reply is a rejection, and only granted ${campaign.noun}s count toward ${nodeName(campaign.node)}’s majority.`,
     )
@@ -149,6 +150,15 @@ function describeCatchUp(whatIf) {
   return { text: `${leader} sends entry ${index} again, and ${follower} gets it ${wait}.`, seq }
 }
 
+/** Says when a follower learns of the commit that a dropped heartbeat announces. @param {WhatIf} whatIf @returns {Sentence|undefined} */
+function describeLaterCommit(whatIf) {
+  const { original, changed, message, from } = whatIf
+  const index = original.journal.event(from).m === message.id && changedValue(original.journal.event(from), 'commit')
+  if (!index || message.e || changed.hidesState) return undefined
+  const news = changed.findArrival(from, message.o, (_, e) => (changedValue(e, 'commit') ?? 0) >= index)
+  return news && { text: `${nodeName(message.o)} learns ${describeWait(whatIf, news.seq)} that entry ${index} is committed.`, seq: news.seq }
+}
+
 /** Offers to drop the leader's next message, or its next broadcast. @param {WhatIf} whatIf @param {{seq: number, message: Message}} contact */
 function offerNextContact(whatIf, { seq, message }) {
   if (whatIf.messages.length === 1) return offerDrop(whatIf, seq, `the next ${messageDisplayName(message)}`)
@@ -180,11 +190,12 @@ function explainByNextContact(whatIf) {
   }
   const now = changed.timeOf(seq)
   const previous = findLastContact(changed, seq, id, { node, term })
-  const silence = previous ? ` after ${formatClock(now - changed.timeOf(previous))} of silence,` : ''
+  const silence = previous ? ` again after ${formatClock(now - changed.timeOf(previous))} of silence,` : ''
   // Another implementation does not report its election timer.
-  const margin = !before.foreign && before.electionDue > now ? ` ${formatClock(before.electionDue - now)}` : ''
+  const remaining = before.foreign ? 0 : before.electionDue - now
+const margin = remaining > 0 ? `with ${formatClock(remaining)} left on its election timer` : 'before it starts an election'
   return toReason(
-    `${follower} hears from ${leader}${silence}${margin} before it would start an election.`,
+    `${follower} hears from ${leader}${silence} ${margin}.`,
     seq,
     offerNextContact(whatIf, contact),
   )
@@ -193,7 +204,8 @@ function explainByNextContact(whatIf) {
 /** @param {WhatIf} whatIf @returns {Reason|undefined} */
 function explainLeaderMessage(whatIf) {
   if (!isFromLeader(whatIf.message)) return undefined
-  const [copies, catchUp, contact] = [explainByCopies(whatIf), describeCatchUp(whatIf), explainByNextContact(whatIf)]
+  const [copies, contact] = [explainByCopies(whatIf), explainByNextContact(whatIf)]
+const catchUp = describeCatchUp(whatIf) ?? describeLaterCommit(whatIf)
   const sentences = [...(copies?.sentences ?? []), ...(catchUp ? [catchUp] : []), ...(contact?.sentences ?? [])]
   if (sentences.length === 0) return undefined
   return { sentences, next: contact?.next ?? copies?.next }
@@ -222,12 +234,11 @@ function explainByOldNews({ original, changed, message, from }) {
 }
 
 /** @param {WhatIf} whatIf @returns {Reason|undefined} */
-function explainClientMessage({ original, changed, message, from }) {
+function explainClientMessage(whatIf) {
+const { original, message } = whatIf
   if (message.y !== 'cq' && message.y !== 'ca') return undefined
-  const request = changed.requests.find(({ serial }) => serial === message.s)
-  const retry = request?.sent.find(seq => seq > from)
-  if (request && retry)
-    return toReason(explainRepeatedCommand(changed, request)?.text ?? 'The client sends the request again.', retry)
+  const retry = explainRetry(whatIf)
+if (retry) return { sentences: [retry] }
   if (message.y === 'ca')
     return message.st === 'result'
       ? undefined
@@ -280,7 +291,9 @@ function findSeparation(run, from, leader, follower) {
 
 /** @param {WhatIf} whatIf @returns {Reason|undefined} */
 function explainByStoppedTimers({ changed, message, from }) {
-  if (changed.isTimed(from) || !isFromLeader(message)) return undefined
+  if (changed.isTimed(from) || changed.isTimed(changed.journal.length)) return undefined
+if (message.y === 'aer') return toReason(`Timers are off, so ${nodeName(message.o)} does not ask again on its own.`)
+if (!isFromLeader(message)) return undefined
   return toReason(
     `Timers are off, so ${nodeName(message.o)} does not time out, and ${nodeName(message.f)} does not retry on its own.`,
   )
@@ -318,4 +331,17 @@ export function explainHarmlessDrop(whatIf) {
     if (reason) return reason
   }
   return { sentences: [] }
+}
+
+/** Says what makes up for a delayed message before it arrives. @param {WhatIf} whatIf @returns {Sentence|undefined} */
+export function explainHarmlessDelay(whatIf) {
+  const { changed, message, from } = whatIf
+  const { ended } = changed.journal.message(message.id)
+  const majority = explainByVotes(whatIf) ?? (isReply(message) ? explainByCopies(whatIf) : undefined)
+  const [sentence] = majority?.sentences ?? []
+  if (sentence?.seq && sentence.seq < ended) return sentence
+  if (isClient(message.f) || isClient(message.o)) return undefined
+  const later = changed.findArrival(from, message.o, ({ id, f }) => f === message.f && id > message.id)
+  if (!later || later.seq > ended) return undefined
+  return { text: `A later message from ${nodeName(message.f)} overtakes this one.`, seq: later.seq }
 }

@@ -64,7 +64,8 @@ function describeReplyEffect(run, e, reply) {
   if (changedValue(e, 'role') === LEADER) return 'counts the vote, which completes its majority'
   if (term && !reply.ok) return `learns of the higher term ${term} from ${sender}`
   if (reply.ok && changedValue(e, 'granted') !== undefined) return 'counts the vote'
-  if (commit) return `can then commit entry ${commit}`
+  if (changedValue(e, 'refused')) return 'records the rejection, which brings it no closer to a majority'
+if (commit) return `can then commit entry ${commit}`
   if (match) return `records that ${sender} has entry ${match}`
   if (hasNote(e, 'next-index-lowered')) return `goes back to an earlier entry for ${sender}`
   const isAcknowledgment = reply.y === 'aer' && reply.ok && !isUnknownField(reply, 'mi')

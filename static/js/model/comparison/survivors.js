@@ -78,7 +78,10 @@ function describeSharedLeader(whatIf) {
   if (leader?.stepsDown) return { text: `${nodeName(leader.node)} stays leader of term ${leader.term} for now.` }
   if (leader) return { text: `${describeTenure(leader)}.` }
   const [old, next] = summaries.map(run => run.leaderships.find(({ won }) => won >= from))
-  return old || next ? describeSharedWin(whatIf, next) : { text: 'Neither run elects a leader after that.' }
+  if (old || next) return describeSharedWin(whatIf, next)
+const campaign = findCampaign(whatIf)
+if (campaign) return { text: `${nodeName(campaign.node)} does not win term ${campaign.term} in either run.` }
+return { text: 'Neither run elects a leader after that.' }
 }
 
 /** Counts the commands that succeed in both runs, if there are any. @param {Comparison} comparison @returns {Sentence|undefined} */
@@ -94,7 +97,8 @@ export function describeSharedCommands(comparison) {
 export function describeSurvivor(whatIf) {
   const request = describeSharedRequest(whatIf)
   if (request) return request
-  const commands = describeSharedCommands(whatIf) ?? { text: 'No command succeeds in both runs.' }
+  const hasSuccess = whatIf.summaries.some(run => run.requests.some(({ succeeded }) => succeeded))
+const commands = describeSharedCommands(whatIf) ?? { text: `No command succeeds in ${hasSuccess ? 'both runs' : 'either run'}.` }
   if (whatIf.changed.hidesState) return commands
   return (
     describeSharedWin(whatIf, findCampaign(whatIf)) ??

@@ -29,7 +29,7 @@
  *
  * @typedef {Comparison & Change & {original: RunSummary, changed: RunSummary, message: Message}} WhatIf  `message` is
  *   the first of the changed messages.
- * @typedef {Sentence & {isOptional?: boolean}} Draft  An optional sentence is left out if the verdict would be too long.
+ * @typedef {Sentence & {priority?: number}} Draft  A sentence with a priority is left out if the verdict would be too long.
  * @typedef {{drafts: Draft[], subject?: Sentence, next?: NextDrop, notes?: string[]}} Answer  `subject` is the sentence to focus on.
  */
 import { isClient } from '../journal/types.js'
@@ -37,10 +37,10 @@ import { listMomentsEndingIn } from '../key-moments/key-moments.js'
 import { capitalize, formatClock } from '../text/format.js'
 import { nodeName, pluralize } from '../text/names.js'
 import { findEventAtMoment } from './alignment.js'
-import { explainDifference, findLogRejection } from './difference-causes.js'
+import { explainDifference, explainRetry, findLogRejection } from './difference-causes.js'
 import { compareTiming, findViolation, listDifferences, pairRequests } from './differences.js'
 import { findFirstDifference } from './divergence.js'
-import { explainHarmlessDrop } from './drop-reasons.js'
+import { explainHarmlessDelay, explainHarmlessDrop } from './drop-reasons.js'
 import { explainMissingCommit } from './quorum-reasons.js'
 import { describeArrival } from './reactions.js'
 import { summarizeRun } from './run-summary.js'
@@ -60,24 +60,28 @@ const MAX_WORDS = 35
 const MIN_SHIFT = 0.2
 const DEFAULT_HEARTBEAT_MS = 50
 
+// The priorities of the sentences that a verdict can do without.
+const PREFERRED = 1
+const OPTIONAL = 2
+
 const TIMERS_OFF = 'Timers are off, so no node retries on its own.'
 
 /** @param {Sentence|undefined} sentence @returns {Draft[]} */
-const optional = sentence => (sentence ? [{ ...sentence, isOptional: true }] : [])
+const optional = sentence => (sentence ? [{ ...sentence, priority: OPTIONAL }] : [])
 
 /** @param {Sentence} sentence */
 const countWords = ({ text }) => text.replace(/“.*?”| ms\b/g, '_').split(' ').length
 
 /** Keeps the required sentences, and as many of the others as fit. @param {Draft[]} drafts @returns {Sentence[]} */
 function fitSentences(drafts) {
-  let words = drafts.reduce((sum, draft) => sum + (draft.isOptional ? 0 : countWords(draft)), 0)
-  const sentences = []
-  for (const { isOptional, ...sentence } of drafts) {
-    if (isOptional && words + countWords(sentence) > MAX_WORDS) continue
-    if (isOptional) words += countWords(sentence)
-    sentences.push(sentence)
-  }
-  return sentences
+  const kept = new Set()
+let words = 0
+for (const draft of [...drafts].sort((a, b) => (a.priority ?? 0) - (b.priority ?? 0))) {
+  if (draft.priority && words + countWords(draft) > MAX_WORDS) continue
+  words += countWords(draft)
+  kept.add(draft)
+}
+return drafts.filter(draft => kept.has(draft)).map(({ text, seq, originalSeq }) => ({ text, seq, originalSeq }))
 }
 
 /** Says what happens in the changed run. @param {Difference} difference @param {string} [opening] @returns {Sentence} */
@@ -127,13 +131,20 @@ function describeStoppedTimers({ changed, message, verb, from }) {
   return changed.isTimed(from) || changed.isTimed(changed.journal.length) ? [] : [{ text: TIMERS_OFF }]
 }
 
-/** Describes the effects of a change, and the cause of the earliest one. @param {WhatIf} whatIf @param {Difference[]} effects @returns {Answer} */
-function explainEffects(whatIf, effects) {
-  const sentences = effects.map(effect => describeChangedSide(effect))
-  const losses = effects.filter(({ side }) => side === 1)
+/** Returns the cause of the earliest loss, or else what goes wrong in the original run. @param {WhatIf} whatIf @param {Difference[]} effects @returns {Sentence|undefined} */
+function findCause(whatIf, effects) {
   // A change of leader explains a lost command, unless the client's own message was changed.
-  const leadersFirst = [...losses.filter(loss => loss.leadership), ...losses]
-  const cause = (whatIf.message.s ? losses : leadersFirst).map(loss => explainDifference(whatIf, loss)).find(Boolean)
+  const ordered = whatIf.message.s ? effects : [...effects.filter(effect => effect.leadership), ...effects]
+  const [oldCause, cause] = [0, 1].map(side => ordered.filter(effect => effect.side === side).map(effect => explainDifference(whatIf, effect)).find(Boolean))
+  const contrast = oldCause?.text.replace(/^[A-Z](?=[a-z])/, letter => letter.toLowerCase())
+  return cause ?? explainRetry(whatIf) ?? (contrast ? { text: `Without this change, ${contrast}` } : undefined)
+}
+
+/** Describes the effects of a change, and their cause. @param {WhatIf} whatIf @param {Difference[]} effects @returns {Answer} */
+function explainEffects(whatIf, effects) {
+  const sentences = effects.map((effect, i) => describeChangedSide(effect, i > 0 ? '' : undefined))
+  const losses = effects.filter(({ side }) => side === 1)
+  const cause = findCause(whatIf, effects)
   const arrival = whatIf.verb === 'drop' ? undefined : describeArrival(whatIf)
   const isStuck = losses.some(({ kind }) => kind === 'command' || kind === 'election')
   const timers = isStuck ? describeStoppedTimers(whatIf) : []
@@ -152,17 +163,28 @@ function explainUncommittedEntry(whatIf) {
   return { drafts: [subject, ...reasons.flatMap(optional)], subject }
 }
 
+/** Says why a change does no harm. @param {WhatIf} whatIf @returns {Answer} */
+function explainHarmlessChange(whatIf) {
+  if (whatIf.verb === 'drop') {
+    const { sentences, next } = explainHarmlessDrop(whatIf)
+    return { drafts: sentences.flatMap(optional), subject: sentences[0], next }
+  }
+  const arrival = describeArrival(whatIf)
+  const substitute = whatIf.verb === 'delay' ? explainHarmlessDelay(whatIf) : undefined
+  return { drafts: [...optional(substitute), { ...arrival, priority: PREFERRED }], subject: arrival }
+}
+
 /** Says what survives a change, and why. @param {WhatIf} whatIf @param {number} horizon @returns {Answer} */
 function explainSurvival(whatIf, horizon) {
   const survivor = describeSurvivor(whatIf)
-  const { sentences, next } =
-    whatIf.verb === 'drop' ? explainHarmlessDrop(whatIf) : { sentences: [describeArrival(whatIf)], next: undefined }
-  const drafts = [survivor, ...sentences.flatMap(optional)]
+  const answer = explainHarmlessChange(whatIf)
+  const drafts = [survivor, ...answer.drafts]
   // A survivor that is an event states its own shift.
   const timing = survivor.seq && whatIf.verb !== 'deliver' ? undefined : compareTiming(whatIf)
   const isExpected = timing?.side === (whatIf.verb === 'deliver' ? 0 : 1)
   if (isExpected && timing.time <= horizon) drafts.push(...optional(describeChangedSide(timing)))
-  return { drafts, subject: sentences[0], next }
+  const isUnknown = whatIf.changed.hidesState && answer.drafts.length === 0
+return { ...answer, drafts, notes: isUnknown ? ['These nodes do not report their state, so the reason is unknown.'] : [] }
 }
 
 /** @param {WhatIf} whatIf @param {Difference[]} differences @returns {Answer} */
@@ -183,7 +205,7 @@ function answerWhatIf(whatIf, differences) {
   )
   const hasUnmentionedLeaders =
     later.some(({ kind }) => kind === 'election') && ![...effects, ...losses].some(other => other.leadership)
-  return { ...answer, notes: hasUnmentionedLeaders ? ['A later election ends differently, perhaps by chance.'] : [] }
+  return hasUnmentionedLeaders ? { ...answer, notes: ['A later election ends differently, perhaps by chance.'] } : answer
 }
 
 /** Describes runs that have the same leaders and results. @param {Comparison} comparison @returns {Sentence[]} */
@@ -210,15 +232,24 @@ function answerComparison(comparison, differences) {
   if (!gravest) return { drafts: [...describeAgreement(comparison), ...commands] }
   const { kind, side } = gravest
   const subject = describeSide(gravest, side)
-  // These clauses for the changed run already say what happens in the original.
-  if (kind === 'timing' || kind === 'result') return { drafts: [describeSide(gravest, 1), ...commands], subject }
-  if (kind === 'election') return { drafts: [describeSide(gravest, 1), ...commands], subject: describeSide(gravest, 1) }
-  const losses = kind === 'command' ? others.filter(other => other.kind === 'stepDown') : []
-  const cause = optional(explainDifference(comparison, gravest))
-  return {
-    drafts: [subject, ...cause, describeSide(gravest, 1 - side), ...losses.map(loss => describeSide(loss, loss.side))],
-    subject,
-  }
+  const notes = describeChance(comparison, differences)
+// These clauses for the changed run already say what happens in the original.
+const isSelfContained = ['timing', 'result'].includes(kind) || (kind === 'election' && side === 1)
+const stepDowns = others.filter(other => other.kind === 'stepDown').map(other => describeSide(other, other.side))
+if (isSelfContained) return { drafts: [describeSide(gravest, 1), ...stepDowns, ...commands], subject, notes }
+const losses = others.filter(other => other.kind === 'command').map(other => describeSide(other, other.side))
+const contrast = { ...describeSide(gravest, 1 - side), priority: PREFERRED }
+const cause = optional(explainDifference(comparison, gravest))
+return { drafts: [subject, ...cause, contrast, ...losses, ...stepDowns], subject, notes }
+}
+
+/** Warns that random timeouts may have decided the gravest difference. One run suffices to prove a violation. @param {Comparison} comparison @param {Difference[]} differences */
+function describeChance({ summaries: [, changed] }, differences) {
+  const election = differences.find(({ kind }) => kind === 'election')
+  if (!election || !changed.isTimed(changed.journal.length)) return []
+  const [{ kind }] = differences
+  const dependsOnWinner = kind === 'command' || kind === 'result' || kind === 'election'
+  return dependsOnWinner ? ['Election timeouts are random, so this difference may be due to chance.'] : []
 }
 
 /** Summarizes both runs up to the time when the shorter one ends, because the longer one has had more time. @param {JudgedRun[]} runs @param {number} minShift */
@@ -257,6 +288,27 @@ function listNotes(comparison) {
   return notes
 }
 
+/**
+ * Recalls the gravest loss that earlier what-ifs have caused, because the verdict of a stacked what-if is only about the last one.
+ * @param {JudgedRun} baseline @param {Comparison} comparison @param {Difference[]} reported
+ */
+function recallEarlierLoss(baseline, comparison, reported) {
+  const runs = [baseline, comparison.runs[1]]
+  const differences = listDifferences({ ...comparison, runs, summaries: runs.map(run => summarizeRun(run.journal)) })
+  const end = baseline.journal.at(baseline.journal.length)
+  const loss = differences.find(({ kind, side, time }) => {
+    const isCovered = !end.run || time <= end.t
+    return side === 1 && isCovered && !reported.some(other => other.kind === kind)
+  })
+  return loss ? [`With all your changes, ${loss.clauses[1].text}.`] : []
+}
+
+/** @param {JudgedRun[]} runs @returns {Comparison} */
+function prepareComparison(runs, from = 1) {
+  const minShift = MIN_SHIFT * (runs[1].config?.timers?.heartbeatInterval ?? DEFAULT_HEARTBEAT_MS)
+  return { runs, summaries: summarizeCommonTime(runs, minShift), from, minShift }
+}
+
 /** @param {JudgedRun[]} runs @param {Sentence|undefined} subject @returns {Verdict['focus']} */
 function findFocus([original, changed], subject) {
   if (subject?.seq) return { side: 1, seq: subject.seq }
@@ -267,15 +319,14 @@ function findFocus([original, changed], subject) {
 /**
  * Returns the verdict on two runs, each of which has at least one event. It takes time in proportion to their length.
  * @param {JudgedRun} original @param {JudgedRun} changed
- * @param {{isWhatIf?: boolean}} [options]  `isWhatIf` says that `changed` gives some messages of `original` another outcome.
+ * @param {{isWhatIf?: boolean, baseline?: JudgedRun}} [options]  `isWhatIf` says that `changed` gives some messages of
+ *   `original` another outcome. `baseline` is the user's own run, if `original` is itself a what-if.
  * @returns {Verdict}
  */
-export function judgeComparison(original, changed, { isWhatIf = false } = {}) {
+export function judgeComparison(original, changed, { isWhatIf, baseline } = {}) {
   const runs = [original, changed]
   const change = isWhatIf ? findChange(original.journal, changed.journal) : null
-  const minShift = MIN_SHIFT * (changed.config?.timers?.heartbeatInterval ?? DEFAULT_HEARTBEAT_MS)
-  const summaries = summarizeCommonTime(runs, minShift)
-  const comparison = { runs, summaries, from: change?.from ?? 1, minShift }
+  const comparison = prepareComparison(runs, change?.from)
   const differences = listDifferences(comparison)
   const {
     drafts,
@@ -290,7 +341,7 @@ export function judgeComparison(original, changed, { isWhatIf = false } = {}) {
   return {
     text: sentences.map(({ text }) => text).join(' '),
     sentences,
-    notes: [...notes, ...listNotes(comparison)],
+    notes: [...(baseline ? recallEarlierLoss(baseline, comparison, differences) : []), ...notes, ...listNotes(comparison)],
     focus: findFocus(runs, subject),
     tone: invariant || differences.some(({ kind }) => kind === 'fault') ? 'bad' : undefined,
     violation: invariant ? { side: newInvariant ? 1 : 0, invariant } : undefined,
