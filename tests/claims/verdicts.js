@@ -154,6 +154,7 @@ const OUTCOMES = {
   'neither run elects a leader( after that)?': (c, isLimited) => [...c.run.wins, ...c.other.wins].every(({ seq }) => isLimited && seq < c.from),
   'both runs elect the same leaders in the same terms': c => listWinners(c.run) === listWinners(c.other),
   'NODE does not win term NUM in either run': (c, node, term) => !c.run.findWin(node, term) && !c.other.findWin(node, term),
+'the highest term is NUM': ({ run }, term) => Math.max(...run.steps.map(({ after }) => after.term)) === term,
 'NODE wins term NUM in both runs': (c, node, term) => c.run.findWin(node, term) && c.other.findWin(node, term),
 }
 
@@ -266,7 +267,7 @@ function arrivesLate(c, ms) {
 /** @param {Context} c @param {number} node @param {boolean} isRejected @param {string} reason */
 function checkRefusal(c, node, isRejected, reason) {
   const { id, sent, e } = c.step
-  return all(id === node, !e.log, sent.length > 0 === isRejected, !sent.some(({ ok }) => ok), check(REFUSALS, c, reason))
+  return all(id === node, isRejected ? !e.log : keepsState(c.step), sent.length > 0 === isRejected, !sent.some(({ ok }) => ok), check(REFUSALS, c, reason))
 }
 
 /** Why a node rejects or ignores a message. @type {Claims} */
@@ -339,7 +340,8 @@ const CHANGED_OPENING = /^(Now|(With this change|In the second run|Later, perhap
 
 /**
  * Checks each sentence of a verdict. A sentence without a claim is not true.
- * @param {import('../js/replays.js').Replay} replay @param {ObservedRun[]} runs  The original run and the changed run.
+ * @param {Pick<import('../js/replays.js').Replay, 'verdict'|'messages'>} replay
+ * @param {ObservedRun[]} runs  The original run and the changed run.
  * @returns {{text: string, isTrue: boolean, isReason: boolean}[]}
  */
 export function checkVerdict({ verdict, messages }, runs) {

@@ -7,15 +7,18 @@ import { layoutDiagram } from '../../static/js/diagram/layout.js'
 import { Log } from '../../static/js/model/journal/log.js'
 import { newestLeader } from '../../static/js/model/quorum/membership.js'
 import { alignCursor } from '../../static/js/model/comparison/alignment.js'
-import { compareOutcomes, findCursorAfter } from '../../static/js/model/comparison/outcome.js'
-import { isClient, LEADER } from '../../static/js/model/journal/types.js'
+import { findCursorAfter } from '../../static/js/model/comparison/consequences.js'
+import { judgeComparison, listOutcomes } from '../../static/js/model/comparison/verdict.js'
+import { LEADER } from '../../static/js/model/journal/types.js'
 import { chooseIndexes } from '../../static/js/playground/lane-logs.js'
+import { ObservedRun } from '../claims/observed-run.js'
+import { checkVerdict } from '../claims/verdicts.js'
 import { assertReadable, layoutModel } from './diagrams.js'
 import { playScenario, randomRuns } from './journals.js'
 
 /** @import { Heights } from '../../static/js/diagram/heights.js' */
 /** @import { Journal } from '../../static/js/model/journal/journal.js' */
-/** @import { JudgedRun } from '../../static/js/model/comparison/outcome.js' */
+/** @import { JudgedRun } from '../../static/js/model/comparison/verdict.js' */
 
 /** The width of each diagram on a laptop. */
 const WIDTH = 683
@@ -29,7 +32,7 @@ const playBoth = (source, rules) =>
 
 /** @param {JudgedRun[]} runs */
 const listVerdicts = runs =>
-  compareOutcomes(runs).verdicts.map(({ command, text }) => (command ? `${command} ${text}` : text))
+  listOutcomes(runs).map(({ text }) => text)
 
 const REJOIN = `title: A node rejoins
 nodes: 5
@@ -89,9 +92,9 @@ test('the same action is level in both runs', () => {
 
 test('a comparison with pre-vote opens at the disruption, not at the first difference', () => {
   const [plain, preVote] = rejoin
-  assert.deepEqual(listVerdicts(rejoin), ['A leader is elected twice, last in term 8', 'N-3 stays leader in term 1'])
+  assert.match(judgeComparison(plain, preVote).text, /N-3 steps down, .* term 8\. N-1 heard nothing .* N-3 stays leader of term 1\.$/)
   const runs = [preVote, plain]
-  const cursor = findCursorAfter(runs, compareOutcomes(runs).decisive ?? assert.fail())
+  const cursor = findCursorAfter(runs, judgeComparison(preVote, plain).focus)
   assert.equal(newestLeader(plain.journal.at(alignCursor(preVote, cursor, plain)))?.term, 8)
   assert.ok(timeOf(preVote.journal, cursor) < 2600, 'the cursor should be soon after the network heals')
 })
@@ -114,61 +117,23 @@ steps:
     .events()
     .findLast(e => e.c?.some(([field, value]) => field === 'role' && value === LEADER))
   unsafe.violations = [{ invariant: 'Leader Completeness', event: elected?.n ?? 0 }]
-  assert.deepEqual(listVerdicts([safe, unsafe]), ['set x 1 survives', 'set x 1 is overwritten'])
-  assert.equal(compareOutcomes([safe, unsafe]).logIndex, 2)
+  assert.deepEqual(listVerdicts([safe, unsafe]), ['“set x 1” survives', 'Leader Completeness is violated, and the committed command “set x 1” is overwritten'])
+  assert.equal(judgeComparison(safe, unsafe).logIndex, 2)
   const beforeOverwrite = { ...unsafe, journal: unsafe.journal.prefix(elected?.n ?? 0) }
-  assert.deepEqual(listVerdicts([safe, beforeOverwrite]), ['No violation found', 'Violates Leader Completeness'])
-  assert.equal(listVerdicts([toRun(safe.journal.prefix(10)), unsafe])[0], 'No violation found')
+  assert.deepEqual(listVerdicts([safe, beforeOverwrite]), ['No violation is found', 'Leader Completeness is violated'])
+  assert.equal(listVerdicts([toRun(safe.journal.prefix(10)), unsafe])[0], 'No violation is found')
 })
 
-/** Measures a run through an event from its states, without the code that is tested. @param {Journal} journal @param {number} end */
-function measure(journal, end) {
-  const events = journal.events(0, end)
-  const states = events.map(({ n }) => journal.at(n).nodes.map(({ role, term }) => ({ role, term })))
-  const wins = events.filter(
-    ({ n, at = 0 }) => states[n - 1][at]?.role === LEADER && states[n - 2]?.[at]?.role !== LEADER,
-  )
-  const results = events.filter(
-    ({ k, at = 0, m = 0 }) => k === 'handle' && isClient(at) && journal.message(m).message.st === 'result',
-  )
-  return {
-    wins: wins.map(({ n, at = 0 }) => `N-${at} ${states[n - 1][at].term}`),
-    requests: new Set(results.map(({ m = 0 }) => journal.message(m).message.s)).size,
-    leader: `N-${newestLeader(journal.at(end))?.id ?? 0}`,
-    term: states.reduce((max, nodes) => Math.max(max, ...nodes.map(({ term }) => term)), 0),
+test('every verdict on two unrelated runs is true', () => {
+  for (const [i, [original, changed]] of pairs.entries()) {
+    const verdict = judgeComparison(original, changed)
+    const [, limit = 'Infinity'] = verdict.notes.join().match(/compared up to ([\d,]+) ms/) ?? []
+    const runs = [original, changed].map(run => {
+      const end = run.journal.events().findLast(({ t = 0 }) => t <= Number(limit.replaceAll(',', '')))
+      return new ObservedRun({ ...run, journal: run.journal.prefix(end?.n ?? 0) })
+    })
+    for (const { text, isTrue } of checkVerdict({ verdict, messages: [] }, runs)) assert.ok(isTrue, `pair ${i}: ${text}`)
   }
-}
-
-/** @type {[RegExp, (facts: ReturnType<typeof measure>, ...parts: string[]) => boolean][]} */
-const CLAIMS = [
-  [/^No leader is elected$/, ({ wins }) => wins.length === 0],
-  [
-    /^(N-\d+) stays leader in term (\d+)$/,
-    ({ wins, leader }, node, term) => String(wins) === `${node} ${term}` && leader === node,
-  ],
-  [/^Only (N-\d+) is elected$/, ({ wins }, node) => wins.length === 1 && wins[0].startsWith(`${node} `)],
-  [
-    /^A leader is elected (?:twice|(\d+) times), last in term (\d+)$/,
-    ({ wins }, count = '2', term) => wins[Number(count) - 1].endsWith(` ${term}`) && wins.length === Number(count),
-  ],
-  [/^(?:No|(\d+)) requests? completes?$/, ({ requests }, count = '0') => requests === Number(count)],
-  [/^(N-\d+) is the leader$/, ({ leader }, node) => leader === node],
-  [/^There is no leader$/, ({ leader }) => leader === 'N-0'],
-  [/^The highest term is (\d+)$/, (facts, term) => facts.term === Number(term)],
-]
-
-test('every verdict is true of its run', () => {
-  const reached = new Set()
-  for (const [i, runs] of pairs.entries())
-    for (const [side, verdict] of listVerdicts(runs).entries()) {
-      const { journal } = runs[side]
-      const [, text, time = 'Infinity'] = /^(.*?)(?: \(as of ([\d,]+) ms\))?$/.exec(verdict) ?? assert.fail()
-      const end = journal.events().findLast(({ t = 0 }) => t <= Number(time.replaceAll(',', '')))?.n ?? 0
-      const claim = CLAIMS.find(([pattern]) => pattern.test(text)) ?? assert.fail(`no claim for: ${text}`)
-      assert.ok(claim[1](measure(journal, end), ...(claim[0].exec(text) ?? []).slice(1)), `pair ${i}: ${verdict}`)
-      reached.add(claim)
-    }
-  assert.equal(reached.size, CLAIMS.length, 'the runs should reach every sentence')
 })
 
 test('the logs below the lifelines show the marked entry, or else a conflict, or else their ends', () => {

@@ -113,7 +113,7 @@ test('without a violation, the view opens at the end and compares the outcomes',
   )
   assert.deepEqual(
     judgeSides(runs, cursors).map(({ title }) => title),
-    ['There is no leader', 'N-3 is the leader'],
+    ['N-3 steps down', 'N-3 stays leader of term 1'],
   )
   assert.deepEqual(compareResponses(runs, cursors), [[], []])
 })

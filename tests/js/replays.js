@@ -1,7 +1,7 @@
 /**
  * Plays runs, what-ifs and replays with other rules in the Go simulator, and judges them as the page does.
  *
- * @typedef {JudgedRun & {id: number}} PlayedRun
+ * @typedef {JudgedRun & {id: number, root?: JudgedRun}} PlayedRun  `root` is the run below a stack of replays.
  * @typedef {{original: PlayedRun, changed: PlayedRun, verdict: Verdict, verb: string, messages: number[]}} Replay
  *   `verb` and `messages` are empty unless the replay is a what-if.
  */
@@ -22,13 +22,13 @@ export class Replayer {
     this.#process.stdin.end()
   }
 
-  /** @param {object} request */
-  async #request(request) {
+  /** @param {object} request @param {PlayedRun} [parent] */
+async #request(request, parent) {
     this.#process.stdin.write(`${JSON.stringify(request)}\n`)
     const { value } = await this.#lines.next()
     const { error, nodes, events, rules, shifts = [], violations = [], ...info } = JSON.parse(value)
     if (error) throw new Error(`${JSON.stringify(request)}: ${error}`)
-    const journal = new Journal(nodes)
+    const journal = parent?.journal.prefix(events[0].n - 1) ?? new Journal(nodes)
     journal.append(events)
     return { ...info, journal, violations, config: { rules }, shifts: [shifts] }
   }
@@ -40,12 +40,13 @@ export class Replayer {
 
   /** @param {PlayedRun} parent @param {{instead?: object[], toggle?: string}} change */
   async #replay(parent, change) {
-    const { continuation, ...changed } = await this.#request({ parent: parent.id, ...change })
+    const { continuation, ...changed } = await this.#request({ parent: parent.id, ...change }, parent)
     changed.shifts.push(...parent.shifts)
     const journal = parent.journal.prefix(parent.journal.length)
     journal.append(continuation?.events ?? [])
     const original = { ...parent, journal, violations: continuation?.violations ?? parent.violations }
-    return { original, changed, verdict: judgeComparison(original, changed, { isWhatIf: Boolean(change.instead) }) }
+    Object.assign(changed, { baseline: parent.root, root: parent.root ?? original })
+return { original, changed, verdict: judgeComparison(original, changed, { isWhatIf: Boolean(change.instead) }) }
   }
 
   /** @param {PlayedRun} parent @param {string} verb @param {number[]} messages @returns {Promise<Replay>} */

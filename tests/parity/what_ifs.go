@@ -6,6 +6,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/external"
+	_ "raftplay/raft/external/builtin" // Scenarios can select etcd.
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
@@ -31,7 +32,7 @@ type runResponse struct {
 	Error        string                    `json:"error,omitempty"`
 	Nodes        int                       `json:"nodes"`
 	Rules        map[string]bool           `json:"rules"`
-	Events       []json.RawMessage         `json:"events"`
+	Events       []json.RawMessage         `json:"events"` // Events leaves out those that a what-if shares with its parent.
 	Violations   []invariant.ViolationJSON `json:"violations,omitempty"`
 	Shifts       [][2]int                  `json:"shifts,omitempty"`
 	StopReason   string                    `json:"stopReason,omitempty"`
@@ -71,46 +72,46 @@ func (l *runList) answer(request runRequest) (runResponse, error) {
 			return runResponse{}, err
 		}
 		*l = nil
-		return l.add(run), nil
+		return l.add(run, 0), nil
 	}
 	parent := (*l)[request.Parent]
 	result, err := replayRun(parent, request)
 	if err != nil {
 		return runResponse{}, err
 	}
-	response := l.add(result.Run)
+	response := l.add(result.Run, result.ForkPoint)
 	response.Shifts, response.StopReason = result.Shifts, result.StopReason
 	response.Skipped, response.Redirects = result.Skipped, result.Redirects
 	response.Continuation = player.ContinueOriginal(parent, result.Run, invariant.CheckJournal(parent.Journal()), func() {})
 	return response, nil
 }
 
-func (l *runList) add(run *sim.Run) runResponse {
+func (l *runList) add(run *sim.Run, forkPoint int) runResponse {
 	response := runResponse{
 		ID:         len(*l),
 		Nodes:      run.Config().Nodes,
 		Rules:      sim.RulesByName(run.Config().Rules),
 		Violations: api.ViolationsOf(invariant.CheckJournal(run.Journal())),
 	}
-	for e := range run.Journal().Events(0) {
+	for e := range run.Journal().Events(forkPoint) {
 		response.Events = append(response.Events, e.AppendJSON(nil))
 	}
 	*l = append(*l, run)
 	return response
 }
 
-func replayRun(parent *sim.Run, request runRequest) (player.RerunResult, error) {
+func replayRun(parent *sim.Run, request runRequest) (player.WhatIfResult, error) {
 	if request.Instead != nil {
-		result, err := player.WhatIf(parent, request.Instead, budget.DefaultLimits())
-		return result.RerunResult, err
+		return player.WhatIf(parent, request.Instead, budget.DefaultLimits())
 	}
 	rule, err := raft.RuleByName(request.Toggle)
 	if err != nil {
-		return player.RerunResult{}, err
+		return player.WhatIfResult{}, err
 	}
 	config := parent.Config()
 	rule.Set(&config.Rules, !rule.IsEnabled(config.Rules))
-	return player.Rerun(parent, &lang.Scenario{Config: parent.Config()}, config, budget.DefaultLimits())
+	result, err := player.Rerun(parent, &lang.Scenario{}, config, budget.DefaultLimits())
+	return player.WhatIfResult{RerunResult: result}, err
 }
 
 func playNewRun(request runRequest) (*sim.Run, error) {
@@ -136,7 +137,7 @@ func playRandomVisit(seed uint64) (*sim.Run, error) {
 	mix := randomrun.PlaygroundMix(config.Timers.Running).Verbs(1, sim.Partition, sim.Duplicate)
 	switch seed % 5 {
 	case 1:
-		config.Rules.PreVote, config.Rules.CheckQuorum = true, true
+		config.Rules.PreVote, config.Rules.CheckQuorum, config.Rules.ReadIndex = true, true, true
 	case 2:
 		config.Rules.JointConsensus = true
 		mix = mix.Moves(4, randomrun.Request("join N-4", "leave N-2").AtLeader())

@@ -7,7 +7,7 @@
  */
 import { capitalize, toSentence } from '../model/text/format.js'
 import { nodeName } from '../model/text/names.js'
-import { compareOutcomes } from '../model/comparison/outcome.js'
+import { listOutcomes } from '../model/comparison/verdict.js'
 import { listClientRequests } from '../model/history/requests.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
@@ -79,7 +79,7 @@ function describeViolation(journal, { invariant, event, nodes = [], entries = []
  */
 export function judgeSides(runs, cursors) {
   if (runs.every(({ violations }) => violations.length === 0))
-    return compareOutcomes(runs).verdicts.map(({ text, tone }) => ({
+    return listOutcomes(runs).map(({ text, tone }) => ({
       title: text,
       detail: 'This is the outcome of the whole run, in which no check of an invariant fails.',
       tone: tone ?? '',

@@ -1,7 +1,7 @@
 /**
  * Finds the moments at which the side-by-side view shows two runs.
  *
- * @typedef {import('../model/comparison/outcome.js').JudgedRun & Pick<ComparedBranch, 'config'>} Run
+ * @typedef {import('../model/comparison/verdict.js').JudgedRun & Pick<ComparedBranch, 'config'>} Run
  * @typedef {Chip & {cursors: number[]}} ComparedMoment  A chip of the story strip, and the cursor of each run at it.
  *
  * @typedef {object} ComparedStory

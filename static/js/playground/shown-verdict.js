@@ -1,7 +1,7 @@
 // Finds the verdict of a comparison, with its headings and its events. The page and its images share this module.
 
 import { alignCursor, findEventAtMoment, momentOf } from '../model/comparison/alignment.js'
-import { findCursorAfter } from '../model/comparison/outcome.js'
+import { findCursorAfter } from '../model/comparison/consequences.js'
 import { judgeComparison } from '../model/comparison/verdict.js'
 import { getComparedStory } from './compared-story.js'
 

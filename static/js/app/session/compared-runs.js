@@ -8,7 +8,7 @@ import { Landmarks } from '../playback/landmarks.js'
 /** @import { Store } from '../store.js' */
 
 /**
- * @typedef {import('../../model/comparison/outcome.js').JudgedRun & {branch: Branch, config: import('../../net/wire.js').Config, ownLength: number} & Pick<Branch['info'], 'stopReason'|'skipped'|'redirects'>} ComparedBranch
+ * @typedef {import('../../model/comparison/verdict.js').JudgedRun & {branch: Branch, config: import('../../net/wire.js').Config, ownLength: number} & Pick<Branch['info'], 'stopReason'|'skipped'|'redirects'>} ComparedBranch
  *   `stopReason` says why a replay stopped early. Beside a replay that ends later, `journal` and `branch` are a longer
  *   copy of the original run, of which the user's branch has only the first `ownLength` events.
  */
@@ -25,13 +25,28 @@ export function getComparedBranches({ view, branch }) {
   const ignoresTime = !runsTimers(branch.journal) && !runsTimers(other.journal)
   return [branch, other].map(side => {
     const opposite = side === branch ? other : branch
-    const shifts = []
-    for (let b = view.branches?.get(side.info.id); b; b = view.branches?.get(b.info.parent))
-      shifts.push(b.info.shifts ?? [])
+    const lineage = []
+for (let b = view.branches?.get(side.info.id); b; b = view.branches?.get(b.info.parent)) lineage.push(b)
+const [shifts, baseline] = [listShifts(lineage), findBaseline(lineage, view.config)]
     const run = toComparedBranch(extendOriginal(side, opposite), view.config)
     const { skipped = 0, redirects = [] } = side.info.parent === opposite.info.id ? side.info : {}
-    return { ...run, ownLength: side.journal.length, shifts, ignoresTime, skipped, redirects }
+    return { ...run, ownLength: side.journal.length, shifts, ignoresTime, skipped, redirects, baseline }
   })
+}
+
+/** @param {Branch[]} lineage  A branch and its ancestors. */
+const listShifts = lineage => lineage.map(({ info }) => info.shifts ?? [])
+
+/**
+ * Returns the run below a stack of two or more what-ifs, if it has loaded.
+ * @param {Branch[]} lineage  A branch and its ancestors. @param {ComparedBranch['config']} sessionConfig
+ */
+function findBaseline(lineage, sessionConfig) {
+  const depth = lineage.findIndex(({ info }) => !info.whatIf)
+  const root = lineage[depth]
+  if (depth < 2 || root.journal.length < root.info.length) return undefined
+  const run = toComparedBranch(extendOriginal(root, lineage[depth - 1]), sessionConfig)
+  return { ...run, shifts: listShifts(lineage.slice(depth)) }
 }
 
 /** For each replay, the longer copy of its parent. The views cache their work for each journal. @type {WeakMap<Branch, Branch>} */

@@ -78,7 +78,7 @@ function explainLostElection(run, other, candidate, from) {
     return { text: `${nodeName(voter)} refuses to vote for ${nodeName(node)}, whose log is behind.` }
   const defeat =
     explainDefeat(run, { node, term, noun: 'vote' }, from) ?? explainDefeat(run, { node, term, noun: 'pre-vote' }, from)
-  if (defeat) return defeat
+  if (defeat || run.hidesState) return defeat
   const { journal } = run
   const rival = findElection(journal, journal.length, { term })
   if (!rival || findElection(journal, journal.length, { term, candidate: node })) return undefined

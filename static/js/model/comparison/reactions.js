@@ -49,7 +49,9 @@ export function findRefusal(run, seq) {
   if (isStale && !hasEffect) return { isRejected, reason: `it has moved on from term ${message.t} to term ${term}` }
   const isSpareVote = message.y === 'rvr' && role === LEADER
   if (isSpareVote && !hasEffect) return { isRejected: false, reason: 'it has already won' }
-  const reason = e.why?.map(([note]) => REFUSALS[note]).find(Boolean)
+  // A node that adopts the term of a message has not ignored it.
+if (hasEffect && !isRejected) return undefined
+const reason = e.why?.map(([note]) => REFUSALS[note]).find(Boolean)
   return reason ? { isRejected, reason } : undefined
 }
 

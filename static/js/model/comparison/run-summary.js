@@ -30,8 +30,11 @@ export class RunSummary {
   proposals = new Map()
   /** The user's requests, without those that only open a session. @type {import('../history/requests.js').ClientRequest[]} */
   requests = []
-  /** Whether a running node has hidden its log or commit index, so that only messages can be trusted. */
-  hidesState = false
+  /** Whether a running node has hidden its log, its commit index or its leadership. */
+hidesState = false
+/** Whether a running node has hidden its term, or whether it leads. Only the other roles are ever inferred. */
+hidesLeaders = false
+highestTerm = { term: 0, seq: 0 }
   /** The first event at which a node's code fails, or 0. */
   firstFault = 0
   /** The first committed command that a node replaces. @type {{seq: number, index: number, command: string} | undefined} */
@@ -67,8 +70,8 @@ export class RunSummary {
     if (!node) return
     if (e.k === 'fault') this.firstFault ||= e.n
     this.overwrite ??= findOverwrite(this.journal, e)
-    const unreported = node.up ? node.unknown | node.inferred : 0
-    if (unreported & (STATE_PARTS.log | STATE_PARTS.commit)) this.hidesState = true
+    if (node.up) this.#trackHiddenParts(node)
+if (node.term > this.highestTerm.term) this.highestTerm = { term: node.term, seq: e.n }
     this.#trackLeadership(e, node)
     this.#trackEntries(e, node)
     // A snapshot advances the commit index without confirming the entries that it replaces.
@@ -77,8 +80,15 @@ export class RunSummary {
       this.#addCommit(e.n, index, this.#stored[node.id][index])
   }
 
-  /** @param {Event} e @param {NodeState} node */
-  #trackLeadership(e, { id, up, role, term }) {
+  /** @param {NodeState} node */
+#trackHiddenParts({ unknown, inferred }) {
+const unreported = unknown | inferred
+if (unknown & STATE_PARTS.role || unreported & STATE_PARTS.term) this.hidesLeaders = true
+if (this.hidesLeaders || unreported & (STATE_PARTS.log | STATE_PARTS.commit)) this.hidesState = true
+}
+
+/** @param {Event} e @param {NodeState} node */
+#trackLeadership(e, { id, up, role, term }) {
     const current = this.#leaders.get(id)
     const leads = up && role === LEADER
     if (current && !leads) {

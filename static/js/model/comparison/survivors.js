@@ -99,7 +99,7 @@ export function describeSurvivor(whatIf) {
   if (request) return request
   const hasSuccess = whatIf.summaries.some(run => run.requests.some(({ succeeded }) => succeeded))
 const commands = describeSharedCommands(whatIf) ?? { text: `No command succeeds in ${hasSuccess ? 'both runs' : 'either run'}.` }
-  if (whatIf.changed.hidesState) return commands
+  if (whatIf.changed.hidesLeaders) return commands
   return (
     describeSharedWin(whatIf, findCampaign(whatIf)) ??
     describeSharedCommit(whatIf) ??

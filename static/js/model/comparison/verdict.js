@@ -8,6 +8,7 @@
  * @property {string} [stopReason]  Why the replay stopped early.
  * @property {number} [skipped]  The number of the user's actions that were impossible in the replay.
  * @property {{event: number, from: number, to: number}[]} [redirects]  The faults that hit another node in the replay.
+ * @property {JudgedRun} [baseline]  The user's own run, if this run is a what-if on another what-if.
  *
  * @typedef {import('./alignment.js').ComparedRun & ReplayInfo} JudgedRun
  *
@@ -38,7 +39,7 @@ import { capitalize, formatClock } from '../text/format.js'
 import { nodeName, pluralize } from '../text/names.js'
 import { findEventAtMoment } from './alignment.js'
 import { explainDifference, explainRetry, findLogRejection } from './difference-causes.js'
-import { compareTiming, findViolation, listDifferences, pairRequests } from './differences.js'
+import { compareTerms, compareTiming, findViolation, listDifferences, pairRequests } from './differences.js'
 import { findFirstDifference } from './divergence.js'
 import { explainHarmlessDelay, explainHarmlessDrop } from './drop-reasons.js'
 import { explainMissingCommit } from './quorum-reasons.js'
@@ -210,7 +211,7 @@ function answerWhatIf(whatIf, differences) {
 
 /** Describes runs that have the same leaders and results. @param {Comparison} comparison @returns {Sentence[]} */
 function describeAgreement({ summaries }) {
-  if (summaries.some(run => run.hidesState)) return [{ text: 'The responses to clients do not differ.' }]
+  if (summaries.some(run => run.hidesLeaders)) return [{ text: 'The responses to clients do not differ.' }]
   const [first, ...others] = summaries[1].leaderships
   if (!first) return [{ text: 'Neither run elects a leader.' }]
   if (others.length > 0) return [{ text: 'Both runs elect the same leaders in the same terms.' }]
@@ -227,7 +228,7 @@ function answerComparison(comparison, differences) {
     text: `${openings[side]}, ${clauses[side].text}.`,
     [side === 0 ? 'originalSeq' : 'seq']: clauses[side].seq,
   })
-  const [gravest = compareTiming(comparison), ...others] = differences
+  const [gravest = compareTerms(comparison) ?? compareTiming(comparison), ...others] = differences
   const commands = optional(describeSharedCommands(comparison))
   if (!gravest) return { drafts: [...describeAgreement(comparison), ...commands] }
   const { kind, side } = gravest
@@ -290,15 +291,18 @@ function listNotes(comparison) {
 
 /**
  * Recalls the gravest loss that earlier what-ifs have caused, because the verdict of a stacked what-if is only about the last one.
- * @param {JudgedRun} baseline @param {Comparison} comparison @param {Difference[]} reported
+ * @param {Comparison} comparison @param {Difference[]} reported
  */
-function recallEarlierLoss(baseline, comparison, reported) {
+function recallEarlierLoss(comparison, reported) {
+const { baseline } = comparison.runs[1]
+if (!baseline) return []
   const runs = [baseline, comparison.runs[1]]
   const differences = listDifferences({ ...comparison, runs, summaries: runs.map(run => summarizeRun(run.journal)) })
   const end = baseline.journal.at(baseline.journal.length)
   const loss = differences.find(({ kind, side, time }) => {
     const isCovered = !end.run || time <= end.t
-    return side === 1 && isCovered && !reported.some(other => other.kind === kind)
+    const isReported = reported.some(other => other.kind === kind && other.side === 1)
+return side === 1 && isCovered && !isReported
   })
   return loss ? [`With all your changes, ${loss.clauses[1].text}.`] : []
 }
@@ -319,11 +323,10 @@ function findFocus([original, changed], subject) {
 /**
  * Returns the verdict on two runs, each of which has at least one event. It takes time in proportion to their length.
  * @param {JudgedRun} original @param {JudgedRun} changed
- * @param {{isWhatIf?: boolean, baseline?: JudgedRun}} [options]  `isWhatIf` says that `changed` gives some messages of
- *   `original` another outcome. `baseline` is the user's own run, if `original` is itself a what-if.
+ * @param {{isWhatIf?: boolean}} [options]  `isWhatIf` says that `changed` gives some messages of `original` another outcome.
  * @returns {Verdict}
  */
-export function judgeComparison(original, changed, { isWhatIf, baseline } = {}) {
+export function judgeComparison(original, changed, { isWhatIf } = {}) {
   const runs = [original, changed]
   const change = isWhatIf ? findChange(original.journal, changed.journal) : null
   const comparison = prepareComparison(runs, change?.from)
@@ -341,7 +344,7 @@ export function judgeComparison(original, changed, { isWhatIf, baseline } = {}) 
   return {
     text: sentences.map(({ text }) => text).join(' '),
     sentences,
-    notes: [...(baseline ? recallEarlierLoss(baseline, comparison, differences) : []), ...notes, ...listNotes(comparison)],
+    notes: [...(change ? recallEarlierLoss(comparison, differences) : []), ...notes, ...listNotes(comparison)],
     focus: findFocus(runs, subject),
     tone: invariant || differences.some(({ kind }) => kind === 'fault') ? 'bad' : undefined,
     violation: invariant ? { side: newInvariant ? 1 : 0, invariant } : undefined,
@@ -355,4 +358,16 @@ export function judgeComparison(original, changed, { isWhatIf, baseline } = {}) 
 function toWhatIf(comparison, change) {
   const [original, changed] = comparison.summaries
   return { ...comparison, ...change, original, changed, message: changed.journal.message(change.messages[0]).message }
+}
+
+/**
+ * Returns a title for each of two runs that states its side of their gravest difference, or else what they have in common.
+ * @param {JudgedRun[]} runs @returns {{text: string, tone?: 'bad'}[]}
+ */
+export function listOutcomes(runs) {
+  const comparison = prepareComparison(runs)
+  const [gravest = compareTerms(comparison) ?? compareTiming(comparison)] = listDifferences(comparison)
+  if (!gravest) return runs.map(() => ({ text: describeAgreement(comparison)[0].text.replace(/\.$/, '') }))
+  const isFailure = gravest.kind === 'violation' || gravest.kind === 'fault'
+  return gravest.clauses.map(({ text, seq }) => ({ text: capitalize(text), tone: isFailure && seq ? 'bad' : undefined }))
 }
