@@ -71,7 +71,9 @@ export class ObservedRun {
 
   /** Lists the steps in which a node handles a message of some types. @param {number} node @param {string[]} types */
   listArrivals(node, ...types) {
-    return /** @type {(Step & {handled: Message})[]} */ (this.steps.filter(({ id, handled }) => id === node && types.includes(handled?.y ?? '')))
+    return /** @type {(Step & {handled: Message})[]} */ (
+      this.steps.filter(({ id, handled }) => id === node && types.includes(handled?.y ?? ''))
+    )
   }
 
   /** Lists the steps in which a node sends a message of some types. @param {number} node @param {string[]} types */

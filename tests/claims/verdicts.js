@@ -30,13 +30,15 @@ const majorityOf = set => (listMembers(set).length >> 1) + 1
 const countIn = (set, ids) => listMembers(set).filter(id => ids.includes(id)).length
 
 /** @param {NodeState} node @param {number[]} ids */
-const isQuorum = ({ voters, oldVoters }, ids) => [voters, oldVoters].every(set => !set || countIn(set, ids) >= majorityOf(set))
+const isQuorum = ({ voters, oldVoters }, ids) =>
+  [voters, oldVoters].every(set => !set || countIn(set, ids) >= majorityOf(set))
 
 /** Returns the step in which the changed message ends in the other run. @param {Context} c */
 const findOriginalArrival = ({ other, message }) => other.steps[other.journal.message(message.id).ended - 1]
 
 /** @param {Context} c @param {number|undefined} ms */
-const isLaterBy = (c, ms) => c.step.seq > c.from && (ms === undefined || c.step.time - findOriginalArrival(c).time === ms)
+const isLaterBy = (c, ms) =>
+  c.step.seq > c.from && (ms === undefined || c.step.time - findOriginalArrival(c).time === ms)
 
 /** @param {Step|undefined} old @param {Step|undefined} current @param {number|undefined} ms */
 const isShiftedBy = (old, current, ms) => old && current && (ms === undefined || current.time - old.time === ms)
@@ -47,12 +49,19 @@ function listVotes(run, node, before, noun) {
   const start = run.listSends(node, type).findLast(({ seq }) => seq < before)
   if (!start) return []
   const replies = run.listArrivals(node, `${type}r`).filter(({ seq }) => seq > start.seq && seq < before)
-  return [node, ...replies.filter(({ handled }) => handled.ok && handled.t === start.sent.at(-1)?.t).map(({ handled }) => handled.f)]
+  return [
+    node,
+    ...replies
+      .filter(({ handled }) => handled.ok && handled.t === start.sent.at(-1)?.t)
+      .map(({ handled }) => handled.f),
+  ]
 }
 
 /** Lists a leader and the followers whose acknowledgments of an entry have reached it. @param {ObservedRun} run @param {NodeState} leader @param {number} before @param {number} index */
 function listCopies(run, { id, term }, before, index) {
-  const replies = run.listArrivals(id, 'aer', 'isr').filter(({ seq, handled }) => seq < before && handled.ok && handled.t === term)
+  const replies = run
+    .listArrivals(id, 'aer', 'isr')
+    .filter(({ seq, handled }) => seq < before && handled.ok && handled.t === term)
   return [id, ...replies.filter(({ handled }) => (handled.mi ?? 0) >= index).map(({ handled }) => handled.f)]
 }
 
@@ -73,7 +82,12 @@ function completesQuorum({ run, step, message }, sender, noun) {
 /** @param {NodeState} node @param {number[]} ids @param {number} count @param {number} needed @param {string} [group] */
 function isShortBy(node, ids, count, needed, group) {
   const set = group === 'old' ? node.oldVoters : node.voters
-  return all(Boolean(group) === Boolean(node.oldVoters), count < needed, countIn(set, ids) === count, majorityOf(set) === needed)
+  return all(
+    Boolean(group) === Boolean(node.oldVoters),
+    count < needed,
+    countIn(set, ids) === count,
+    majorityOf(set) === needed,
+  )
 }
 
 /** @param {unknown[]} conditions */
@@ -86,19 +100,26 @@ function isLogBehind(request, { log }) {
 }
 
 /** @param {Step} step */
-const keepsState = ({ e, before, after }) => all(!e.log, before.log.lastIndex === after.log.lastIndex, before.term === after.term, before.role === after.role)
+const keepsState = ({ e, before, after }) =>
+  all(!e.log, before.log.lastIndex === after.log.lastIndex, before.term === after.term, before.role === after.role)
 
 /** @param {ObservedRun} run @param {string} [command] */
-const countResults = (run, command) => (command ? run.listRequests(command) : run.requests).filter(({ result }) => result).length
+const countResults = (run, command) =>
+  (command ? run.listRequests(command) : run.requests).filter(({ result }) => result).length
 
 /** @param {ObservedRun} run */
-const listWinners = run => run.wins.map(({ id, after }) => `${id} ${after.term}`).sort().join()
+const listWinners = run =>
+  run.wins
+    .map(({ id, after }) => `${id} ${after.term}`)
+    .sort()
+    .join()
 
 /** Lists a run's requests for a command that get no result. @param {Context} c @param {string} command */
 const listFailures = ({ run }, command) => run.listRequests(command).filter(({ result }) => !result)
 
 /** Pairs the requests for a command in the other run with those in this run. @param {Context} c @param {string} command */
-const listPairs = ({ run, other }, command) => other.listRequests(command).flatMap(old => run.listRequests(command).map(current => [old, current]))
+const listPairs = ({ run, other }, command) =>
+  other.listRequests(command).flatMap(old => run.listRequests(command).map(current => [old, current]))
 
 /** @param {ObservedRun} run @param {number} term */
 const stepsDownIn = (run, term) => run.stepDowns.some(({ before }) => before.term === term)
@@ -112,69 +133,148 @@ const OUTCOMES = {
   'both runs violate (.+)': (c, name) => [c.run, c.other].every(run => run.violations[0].invariant === name),
   'no violation is found': ({ run }) => run.violations.length === 0,
   'the committed command QUOTE is overwritten': ({ run }, command) =>
-    run.commits.some(({ seq, index, entry }) => entry[2] === command && run.steps.slice(seq).some(({ before, after }) => before.log.at(index)?.[2] === command && after.log.at(index)?.[2] !== command)),
-  'QUOTE survives': ({ run }, command) => run.commits.some(({ index, entry }) => entry[2] === command && run.end.nodes.some(({ log }) => log.at(index)?.[2] === command)),
-  'QUOTE succeeds': (c, command) => countResults(c.run, command) && c.other.requests.some(({ result }) => !result),
-  'QUOTE commits, but the client never learns that': (c, command) => listFailures(c, command).some(({ commits }) => commits.length),
+    run.commits.some(
+      ({ seq, index, entry }) =>
+        entry[2] === command &&
+        run.steps
+          .slice(seq)
+          .some(({ before, after }) => before.log.at(index)?.[2] === command && after.log.at(index)?.[2] !== command),
+    ),
+  'QUOTE survives': ({ run }, command) =>
+    run.commits.some(
+      ({ index, entry }) => entry[2] === command && run.end.nodes.some(({ log }) => log.at(index)?.[2] === command),
+    ),
+  'QUOTE succeeds': (c, command) => c.run.listRequests(command).some(({ result }) => result === c.step),
+  'QUOTE is never sent, because the client fails to open a session for it': ({ run, other, step }, command) =>
+    step.sent[0].x === 'register' && run.listRequests(command).length < other.listRequests(command).length,
+  'QUOTE commits, but the client never learns that': (c, command) =>
+    listFailures(c, command).some(({ commits }) => commits.length),
   'the client gets no result for QUOTE': (c, command) => listFailures(c, command).length,
   'QUOTE never commits': (c, command) => listFailures(c, command).some(({ commits }) => !commits.length),
   'QUOTE is lost before it commits, which Raft allows': (c, command) =>
-    listFailures(c, command).some(({ serial, commits }) => !commits.length && c.run.end.nodes.every(({ log }) => log.slice().every(entry => entry[1] !== serial))),
+    listFailures(c, command).some(
+      ({ serial, commits }) =>
+        !commits.length && c.run.end.nodes.every(({ log }) => log.slice().every(entry => entry[1] !== serial)),
+    ),
   'NUM more commands? gets? no result': ({ run }, count) => run.requests.length - countResults(run) > count,
   'NODE does not join': ({ run }, node) => run.end.nodes.every(({ voters }) => !countIn(voters, [node])),
   'QUOTE returns QUOTE instead of QUOTE': (c, command, result, oldResult) =>
-    listPairs(c, command).some(pair => pair.map(request => request.result?.handled?.x).join() === [oldResult, result].join()),
+    listPairs(c, command).some(
+      pair => pair.map(request => request.result?.handled?.x).join() === [oldResult, result].join(),
+    ),
   'QUOTE takes NUM ms instead of NUM ms': (c, command, ms, oldMs) =>
-    listPairs(c, command).some(pair => pair.map(({ result, attempts }) => result && result.time - attempts[0].time).join() === [oldMs, ms].join()),
+    listPairs(c, command).some(
+      pair =>
+        pair.map(({ result, attempts }) => result && result.time - attempts[0].time).join() === [oldMs, ms].join(),
+    ),
   'NODE wins term NUM(?: instead)?': ({ run }, node, term) => run.findWin(node, term),
   'NODE does not win term NUM': ({ run, other }, node, term) => other.findWin(node, term) && !run.findWin(node, term),
-  'NODE wins term NUM instead of term NUM': ({ run, other }, node, term, old) => all(run.findWin(node, term), !run.findWin(node, old), other.findWin(node, old)),
-  'NODE wins term NUM instead of NODE': ({ run, other }, node, term, old) => all(run.findWin(node, term), !run.findWin(old, term), other.findWin(old, term)),
-  'NODE wins term NUM at NUM ms instead of NUM ms': ({ run, other }, node, term, time, old) => run.findWin(node, term)?.time === time && other.findWin(node, term)?.time === old,
-  'NODE steps down': ({ run, other, step }, node) => all(step.id === node, run.stepDowns.includes(step), !other.findStepDown(node, step.before.term)),
-  'NODE steps down sooner': ({ run, other, step }, node) => run.stepDowns.includes(step) && step.time < (other.findStepDown(node, step.before.term)?.time ?? 0),
+  'NODE wins term NUM instead of term NUM': ({ run, other }, node, term, old) =>
+    all(run.findWin(node, term), !run.findWin(node, old), other.findWin(node, old)),
+  'NODE wins term NUM instead of NODE': ({ run, other }, node, term, old) =>
+    all(run.findWin(node, term), !run.findWin(old, term), other.findWin(old, term)),
+  'NODE wins term NUM at NUM ms instead of NUM ms': ({ run, other }, node, term, time, old) =>
+    run.findWin(node, term)?.time === time && other.findWin(node, term)?.time === old,
+  'NODE steps down': ({ run, other, step }, node) =>
+    all(step.id === node, run.stepDowns.includes(step), !other.findStepDown(node, step.before.term)),
+  'NODE steps down sooner': ({ run, other, step }, node) =>
+    run.stepDowns.includes(step) && step.time < (other.findStepDown(node, step.before.term)?.time ?? 0),
   'then wins term NUM': ({ run, step }, term) => run.findWin(step.id, term),
-  'NODE leads term NUM for longer': ({ run, other }, node, term) => Number(run.findStepDown(node, term)?.time) > Number(other.findStepDown(node, term)?.time),
-  '(?:no|only NUM) leaders? steps? down': ({ run, other }, count = 0) => run.stepDowns.length === count && other.stepDowns.length > count,
-  'NODE stays leader of term NUM': ({ run }, node, term) => leads(run.end.nodes[node]) && run.end.nodes[node].term === term,
-  'NODE stays leader of term NUM until it crashes': ({ run }, node, term) => run.steps.some(({ id, before, after }) => all(id === node, leads(before), before.term === term, !after.up)),
-  'NODE stays leader of term NUM for now': ({ run, from }, node, term) => leads(run.journal.at(from).nodes[node]) && stepsDownIn(run, term),
-  'NODE still wins term NUM(?:, NUM ms later)?': ({ run, other }, node, term, ms) => isShiftedBy(other.findWin(node, term), run.findWin(node, term), ms),
+  'NODE leads term NUM for longer': ({ run, other }, node, term) =>
+    Number(run.findStepDown(node, term)?.time) > Number(other.findStepDown(node, term)?.time),
+  '(?:no|only NUM) leaders? steps? down': ({ run, other }, count = 0) =>
+    run.stepDowns.length === count && other.stepDowns.length > count,
+  'NODE stays leader of term NUM': ({ run }, node, term) =>
+    leads(run.end.nodes[node]) && run.end.nodes[node].term === term,
+  'NODE stays leader of term NUM until it crashes': ({ run }, node, term) =>
+    run.steps.some(({ id, before, after }) => all(id === node, leads(before), before.term === term, !after.up)),
+  'NODE stays leader of term NUM for now': ({ run, from }, node, term) =>
+    leads(run.journal.at(from).nodes[node]) && stepsDownIn(run, term),
+  'NODE still wins term NUM(?:, NUM ms later)?': ({ run, other }, node, term, ms) =>
+    isShiftedBy(other.findWin(node, term), run.findWin(node, term), ms),
   '(?:QUOTE|entry NUM) still commits(?:, NUM ms later)?': (c, command, index, ms) => {
-    const [old, current] = [c.other, c.run].map(run => run.commits.find(commit => commit.index === lastIndexOf(c.message)))
-    return isShiftedBy(old, current, ms) && [old, current].every(commit => (command ? commit?.entry[2] === command : commit?.index === index))
+    const [old, current] = [c.other, c.run].map(run =>
+      run.commits.find(commit => commit.index === lastIndexOf(c.message)),
+    )
+    return (
+      isShiftedBy(old, current, ms) &&
+      [old, current].every(commit => (command ? commit?.entry[2] === command : commit?.index === index))
+    )
   },
-  'entry NUM of term NUM never commits': ({ run }, index, term) => !run.commits.some(commit => commit.index === index && commit.entry[0] === term),
-  'QUOTE still succeeds(?:, NUM ms later)?': (c, command, ms) => listPairs(c, command).some(([old, current]) => old.serial === c.message.s && isShiftedBy(old.result, current.result, ms)),
-  'QUOTE gets no result in either run': (c, command) => listPairs(c, command).some(pair => pair.every(({ serial, result }) => serial === c.message.s && !result)),
+  'entry NUM of term NUM never commits': ({ run }, index, term) =>
+    !run.commits.some(commit => commit.index === index && commit.entry[0] === term),
+  'QUOTE still succeeds(?:, NUM ms later)?': (c, command, ms) =>
+    listPairs(c, command).some(
+      ([old, current]) => old.serial === c.message.s && isShiftedBy(old.result, current.result, ms),
+    ),
+  'QUOTE gets no result in either run': (c, command) =>
+    listPairs(c, command).some(pair => pair.every(({ serial, result }) => serial === c.message.s && !result)),
   'QUOTE succeeds in both runs': (c, command) => countResults(c.run, command) && countResults(c.other, command),
-  'the same NUM commands succeed in both runs': (c, count) => Math.min(countResults(c.run), countResults(c.other)) >= count,
-  'no command succeeds in (?:(both) runs|either run)': (c, both) => [c.run, c.other].filter(run => countResults(run)).length <= (both ? 1 : 0),
+  'the same NUM commands succeed in both runs': (c, count) =>
+    Math.min(countResults(c.run), countResults(c.other)) >= count,
+  'no command succeeds in (?:(both) runs|either run)': (c, both) =>
+    [c.run, c.other].filter(run => countResults(run)).length <= (both ? 1 : 0),
   'the responses to clients do not differ': c => countResults(c.run) === countResults(c.other),
-  'neither run elects a leader( after that)?': (c, isLimited) => [...c.run.wins, ...c.other.wins].every(({ seq }) => isLimited && seq < c.from),
+  'neither run elects a leader( after that)?': (c, isLimited) =>
+    [...c.run.wins, ...c.other.wins].every(({ seq }) => isLimited && seq < c.from),
   'both runs elect the same leaders in the same terms': c => listWinners(c.run) === listWinners(c.other),
-  'NODE does not win term NUM in either run': (c, node, term) => !c.run.findWin(node, term) && !c.other.findWin(node, term),
-'the highest term is NUM': ({ run }, term) => Math.max(...run.steps.map(({ after }) => after.term)) === term,
-'NODE wins term NUM in both runs': (c, node, term) => c.run.findWin(node, term) && c.other.findWin(node, term),
+  'NODE does not win term NUM in either run': (c, node, term) =>
+    !c.run.findWin(node, term) && !c.other.findWin(node, term),
+  'the highest term is NUM': ({ run }, term) => Math.max(...run.steps.map(({ after }) => after.term)) === term,
+  'NODE wins term NUM in both runs': (c, node, term) => c.run.findWin(node, term) && c.other.findWin(node, term),
 }
 
 const COMPLETION = 'NODE’s (vote|pre-vote|reply) (completes|has already completed) that majority'
 
 /** @param {Context} c @param {number|undefined} node @param {any[]} completion  The values that COMPLETION captures. */
 const checkCompletion = (c, node, [sender, noun, tense]) =>
-  all(c.step.id === (node ?? candidateOf(c.message)), completesQuorum(c, sender, noun), (tense === 'completes') === c.step.seq > c.from)
+  all(
+    c.step.id === (node ?? candidateOf(c.message)),
+    completesQuorum(c, sender, noun),
+    (tense === 'completes') === c.step.seq > c.from,
+  )
 
 /** Why something differs or survives. @type {Claims} */
 const REASONS = {
-  [`(?:it|NODE) needs only NUM (?:votes|pre-votes|copies)(, counting its own)?, and ${COMPLETION}`]: (c, node, needed, own, ...completion) => {
+  [`(?:it|NODE) needs only NUM (?:votes|pre-votes|copies)(, counting its own)?, and ${COMPLETION}`]: (
+    c,
+    node,
+    needed,
+    own,
+    ...completion
+  ) => {
     const { id, voters, oldVoters } = c.step.before
-    return all(!oldVoters, majorityOf(voters) === needed, countIn(voters, [id]) === (own ? 1 : 0), checkCompletion(c, node, completion))
+    return all(
+      !oldVoters,
+      majorityOf(voters) === needed,
+      countIn(voters, [id]) === (own ? 1 : 0),
+      checkCompletion(c, node, completion),
+    )
   },
-  [`(?:it|NODE) needs NUM of the old voters and NUM of the new, and ${COMPLETION}`]: (c, node, old, needed, ...completion) => {
+  [`(?:it|NODE) needs NUM of the old voters and NUM of the new, and ${COMPLETION}`]: (
+    c,
+    node,
+    old,
+    needed,
+    ...completion
+  ) => {
     const { voters, oldVoters } = c.step.before
-    return all(oldVoters, majorityOf(oldVoters) === old, majorityOf(voters) === needed, checkCompletion(c, node, completion))
+    return all(
+      oldVoters,
+      majorityOf(oldVoters) === old,
+      majorityOf(voters) === needed,
+      checkCompletion(c, node, completion),
+    )
   },
-  'NODE has only NUM of the NUM (vote|pre-vote)s that it needs(?: from the (old|new) voters)?( when it crashes)?': ({ run }, node, count, needed, noun, group, crashes) =>
+  'NODE has only NUM of the NUM (vote|pre-vote)s that it needs(?: from the (old|new) voters)?( when it crashes)?': (
+    { run },
+    node,
+    count,
+    needed,
+    noun,
+    group,
+    crashes,
+  ) =>
     run.listSends(node, noun === 'vote' ? 'rv' : 'pv').some(start => {
       const later = run.steps.slice(start.seq).filter(({ id }) => id === node)
       const end = later.find(step => !keepsState(step) || step.sent.some(({ y }) => y === 'pv'))
@@ -182,77 +282,168 @@ const REASONS = {
       const wins = end?.handled?.ok && end.after.role > end.before.role
       return all(!wins, !crashes || end?.e.k === 'crash', isShortBy(start.after, votes, count, needed, group))
     }),
-  'NODE knows of only NUM of the NUM copies that it needs(?: from the (old|new) voters)?(?: when it (crashes|steps down))?': ({ run }, node, count, needed, group, ending) => {
-    const lastSteps = run.steps.filter(({ id, before, after }) => all(id === node, leads(before), !leads(after), (ending === 'crashes') === !after.up))
-    const ends = ending ? lastSteps : [{ seq: Infinity, before: run.end.nodes[node] }]
-    return ends.some(({ seq, before }) => before.log.slice(before.commit + 1).some((_, i) => isShortBy(before, listCopies(run, before, seq, before.commit + 1 + i), count, needed, group)))
-  },
-  'NODE has no majority at first, but a leader keeps asking, and NODE’s next reply completes one': (c, node, sender) => all(c.step.id === node, c.step.seq > c.from, completesQuorum(c, sender, 'reply')),
+  'NODE knows of only NUM of the NUM copies that it needs(?: from the (old|new) voters)?(?: when it (crashes|steps down))?':
+    ({ run }, node, count, needed, group, ending) => {
+      const lastSteps = run.steps.filter(({ id, before, after }) =>
+        all(id === node, leads(before), !leads(after), (ending === 'crashes') === !after.up),
+      )
+      const ends = ending ? lastSteps : [{ seq: Infinity, before: run.end.nodes[node] }]
+      return ends.some(({ seq, before }) =>
+        before.log
+          .slice(before.commit + 1)
+          .some((_, i) => isShortBy(before, listCopies(run, before, seq, before.commit + 1 + i), count, needed, group)),
+      )
+    },
+  'NODE has no majority at first, but a leader keeps asking, and NODE’s next reply completes one': (c, node, sender) =>
+    all(c.step.id === node, c.step.seq > c.from, completesQuorum(c, sender, 'reply')),
   'NODE heard nothing from NODE for NUM ms, and started an election': ({ run }, node, leader, ms) =>
-    run.listSends(node, 'rv', 'pv').some(start => run.listArrivals(node, 'ae', 'is').findLast(({ seq, handled }) => seq < start.seq && handled.f === leader)?.time === start.time - ms),
+    run
+      .listSends(node, 'rv', 'pv')
+      .some(
+        start =>
+          run.listArrivals(node, 'ae', 'is').findLast(({ seq, handled }) => seq < start.seq && handled.f === leader)
+            ?.time ===
+          start.time - ms,
+      ),
   'NODE had not heard that NODE won, and started an election': ({ run }, node, leader) =>
-    run.wins.some(win => win.id === leader && run.listSends(node, 'rv', 'pv').some(({ seq, before }) => seq > win.seq && (before.leader !== leader || before.term < win.after.term))),
-  'NODE no longer hears from a majority': ({ run }, node) => run.stepDowns.some(({ id, before }) => id === node && !isQuorum(before, [id, ...listMembers(before.active)])),
-  '(?:other messages carry the term too, so )?NODE learns of (?:the higher )?term NUM from NODE': ({ run }, node, term, sender) =>
-    run.steps.some(({ id, handled, before, after }) => all(id === node, handled?.f === sender, before.term < term, after.term === term)),
+    run.wins.some(
+      win =>
+        win.id === leader &&
+        run
+          .listSends(node, 'rv', 'pv')
+          .some(({ seq, before }) => seq > win.seq && (before.leader !== leader || before.term < win.after.term)),
+    ),
+  'NODE no longer hears from a majority': ({ run }, node) =>
+    run.stepDowns.some(({ id, before }) => id === node && !isQuorum(before, [id, ...listMembers(before.active)])),
+  '(?:other messages carry the term too, so )?NODE learns of (?:the higher )?term NUM from NODE': (
+    { run },
+    node,
+    term,
+    sender,
+  ) =>
+    run.steps.some(({ id, handled, before, after }) =>
+      all(id === node, handled?.f === sender, before.term < term, after.term === term),
+    ),
   'NODE refuses to vote for NODE, whose log is behind': ({ run }, node, candidate) =>
-    run.listArrivals(node, 'rv', 'pv').some(({ handled, before, sent }) => all(handled.f === candidate, isLogBehind(handled, before), !sent[0]?.ok)),
+    run
+      .listArrivals(node, 'rv', 'pv')
+      .some(({ handled, before, sent }) => all(handled.f === candidate, isLogBehind(handled, before), !sent[0]?.ok)),
   'NODE starts the election for term NUM before NODE can': ({ run }, node, term, loser) => {
-    const candidates = run.steps.filter(({ after }) => after.role >= CANDIDATE && after.term === term).map(({ id }) => id)
+    const candidates = run.steps
+      .filter(({ after }) => after.role >= CANDIDATE && after.term === term)
+      .map(({ id }) => id)
     return candidates.includes(node) && !candidates.includes(loser)
   },
-  'no node ever sees the request, and Raft leaves it to the client to retry': ({ run }) => run.requests.some(({ serial }) => !run.steps.some(({ handled }) => handled?.s === serial)),
-  'to the client, a lost response looks the same as a lost request': ({ run }) => run.steps.some(({ e }) => e.k === 'drop' && run.journal.message(e.m ?? 0).message.st === 'result'),
-  'NODE is not the leader when the request arrives': ({ run }, node) => run.listArrivals(node, 'cq').some(({ before }) => !leads(before)),
-  'the client retries, so QUOTE is in the log twice': ({ run }, command) => run.listRequests(command).some(({ attempts, commits }) => attempts.length > 1 && new Set(commits.map(({ index }) => index)).size === 2),
+  'no node ever sees the request, and Raft leaves it to the client to retry': ({ run }) =>
+    run.requests.some(({ serial }) => !run.steps.some(({ handled }) => handled?.s === serial)),
+  'to the client, a lost response looks the same as a lost request': ({ run }) =>
+    run.steps.some(({ e }) => e.k === 'drop' && run.journal.message(e.m ?? 0).message.st === 'result'),
+  'NODE is still a candidate without a majority when the request arrives': ({ run }, node) =>
+    run
+      .listArrivals(node, 'cq')
+      .some(({ seq, before }) => before.role === CANDIDATE && !isQuorum(before, listVotes(run, node, seq, 'vote'))),
+  'NODE is not the leader when the request arrives': ({ run }, node) =>
+    run.listArrivals(node, 'cq').some(({ before }) => !leads(before)),
+  'the client retries, so QUOTE is in the log twice': ({ run }, command) =>
+    run
+      .listRequests(command)
+      .some(({ attempts, commits }) => attempts.length > 1 && new Set(commits.map(({ index }) => index)).size === 2),
   'the client sends the request again': ({ step, message, from }) => step.seq > from && step.sent[0].s === message.s,
-  'this response carries no result, so the client would have to ask again anyway': ({ message }) => message.y === 'ca' && message.st !== 'result',
-  'timers are off, so NODE does not ask again on its own': ({ run, message }, node) => !run.end.run && message.o === node,
-'timers are off, so no node retries on its own': ({ run }) => !run.end.run,
-  'timers are off, so NODE does not time out, and NODE does not retry on its own': ({ run, message }, node, leader) => all(!run.end.run, message.o === node, message.f === leader),
-  'the message was duplicated, and the other copy reaches .+': ({ step, message }) => JSON.stringify({ ...step.handled, id: 0, of: undefined }) === JSON.stringify({ ...message, id: 0, of: undefined }),
-  'this reply is a rejection, and only granted (?:pre-)?votes count toward NODE’s majority': ({ message }, node) => all(message.y.endsWith('vr'), !message.ok, message.o === node),
-  'NODE would have (rejected|ignored) the message anyway, because (.+)': (c, node, verb, reason) => checkRefusal({ ...c, step: findOriginalArrival(c) }, node, verb === 'rejected', reason),
-  'NODE sends a snapshot again, and NODE gets it (?:NUM ms )?later': (c, leader, node, ms) => all(c.step.handled?.y === 'is', isArrival(c, leader, node), isLaterBy(c, ms)),
-  'NODE learns (?:NUM ms )?later that entry NUM is committed': (c, node, ms, index) => all(c.step.id === node, c.step.before.commit < index, c.step.after.commit >= index, isLaterBy(c, ms)),
-'a later message from NODE overtakes this one': (c, sender) => all(isArrival(c, sender, c.message.o), Number(c.step.handled?.id) > c.message.id, c.step.seq < c.run.journal.message(c.message.id).ended),
-'NODE already has entry NUM from an earlier message': (c, node, index) => holdsCarried(c, c.run.journal.at(c.from).nodes[node], index),
-  'NODE sends entry NUM again, and NODE gets it (?:NUM ms )?later': (c, leader, index, node, ms) => all(isArrival(c, leader, node), gainsEntry(c, index), isLaterBy(c, ms)),
-  'NODE gets entry NUM (?:NUM ms )?later, from the new leader NODE': (c, node, index, ms, leader) => all(isArrival(c, leader, node), gainsEntry(c, index), isLaterBy(c, ms)),
+  'this response carries no result, so the client would have to ask again anyway': ({ message }) =>
+    message.y === 'ca' && message.st !== 'result',
+  'timers are off, so NODE does not ask again on its own': ({ run, message }, node) =>
+    !run.end.run && message.o === node,
+  'timers are off, so no node retries on its own': ({ run }) => !run.end.run,
+  'timers are off, so NODE does not time out, and NODE does not retry on its own': ({ run, message }, node, leader) =>
+    all(!run.end.run, message.o === node, message.f === leader),
+  'the message was duplicated, and the other copy reaches .+': ({ step, message }) =>
+    JSON.stringify({ ...step.handled, id: 0, of: undefined }) === JSON.stringify({ ...message, id: 0, of: undefined }),
+  'this reply is a rejection, and only granted (?:pre-)?votes count toward NODE’s majority': ({ message }, node) =>
+    all(message.y.endsWith('vr'), !message.ok, message.o === node),
+  'NODE would have (rejected|ignored) the message anyway, because (.+)': (c, node, verb, reason) =>
+    checkRefusal({ ...c, step: findOriginalArrival(c) }, node, verb === 'rejected', reason),
+  'NODE sends a snapshot again, and NODE gets it (?:NUM ms )?later': (c, leader, node, ms) =>
+    all(c.step.handled?.y === 'is', isArrival(c, leader, node), isLaterBy(c, ms)),
+  'NODE learns (?:NUM ms )?later that entry NUM is committed': (c, node, ms, index) =>
+    all(c.step.id === node, c.step.before.commit < index, c.step.after.commit >= index, isLaterBy(c, ms)),
+  'a later message from NODE overtakes this one': (c, sender) =>
+    all(
+      isArrival(c, sender, c.message.o),
+      Number(c.step.handled?.id) > c.message.id,
+      c.step.seq < c.run.journal.message(c.message.id).ended,
+    ),
+  'NODE already has entry NUM from an earlier message': (c, node, index) =>
+    holdsCarried(c, c.run.journal.at(c.from).nodes[node], index),
+  'NODE sends entry NUM again, and NODE gets it (?:NUM ms )?later': (c, leader, index, node, ms) =>
+    all(isArrival(c, leader, node), gainsEntry(c, index), isLaterBy(c, ms)),
+  'NODE gets entry NUM (?:NUM ms )?later, from the new leader NODE': (c, node, index, ms, leader) =>
+    all(isArrival(c, leader, node), gainsEntry(c, index), isLaterBy(c, ms)),
   'NODE times out, but it wins no pre-vote, so it cannot raise the term and depose NODE': (c, node, leader) =>
-    all(isArrival(c, leader, node), c.step.after.term === c.message.t, c.run.listSends(node, 'pv').some(({ seq }) => seq > c.from && seq < c.step.seq)),
-  'NODE hears from NODE(?: again after NUM ms of silence,)? (?:with NUM ms left on its election timer|before it starts an election)': (c, node, leader, silence, margin) => {
-    const { seq, time, before } = c.step
-    const previous = c.run.listArrivals(node, 'ae', 'is').findLast(step => step.seq < seq && step.handled.f === leader)
-    const campaigns = c.run.listSends(node, 'rv', 'pv').some(step => step.seq > c.from && step.seq < seq)
-    return all(isArrival(c, leader, node), !campaigns, !silence || previous?.time === time - silence, !margin || before.electionDue === time + margin)
-  },
-  'any majority can confirm that NODE may serve the read, and a reply from NODE completes one': (c, node, sender) => isArrival(c, sender, node) && c.step.sent.some(({ st }) => st === 'result'),
-  'NODE already knows that NODE has entry NUM(?:, so it does not need this reply)?': ({ run, from, message }, node, follower, index) => message.mi === index && run.journal.at(from).nodes[node].match[follower] >= index,
+    all(
+      isArrival(c, leader, node),
+      c.step.after.term === c.message.t,
+      c.run.listSends(node, 'pv').some(({ seq }) => seq > c.from && seq < c.step.seq),
+    ),
+  'NODE hears from NODE(?: again after NUM ms of silence,)? (?:with NUM ms left on its election timer|in time to prevent an election)':
+    (c, node, leader, silence, margin) => {
+      const { seq, time, before } = c.step
+      const previous = c.run
+        .listArrivals(node, 'ae', 'is')
+        .findLast(step => step.seq < seq && step.handled.f === leader)
+      const campaigns = c.run.listSends(node, 'rv', 'pv').some(step => step.seq > c.from && step.seq < seq)
+      return all(
+        isArrival(c, leader, node),
+        !campaigns,
+        !silence || previous?.time === time - silence,
+        !margin || before.electionDue === time + margin,
+      )
+    },
+  'any majority can confirm that NODE may serve the read, and a reply from NODE completes one': (c, node, sender) =>
+    isArrival(c, sender, node) && c.step.sent.some(({ st }) => st === 'result'),
+  'NODE already knows that NODE has entry NUM(?:, so it does not need this reply)?': (
+    { run, from, message },
+    node,
+    follower,
+    index,
+  ) => message.mi === index && run.journal.at(from).nodes[node].match[follower] >= index,
   'the heartbeat has done its job by resetting NODE’s election timer': ({ run, message }, node) => {
     const { id, handled, before, after } = run.steps[run.journal.message(message.id).created - 1]
     return all(id === node, handled?.y === 'ae', !handled?.e, before.electionDue !== after.electionDue)
   },
-  'NODE keeps asking, and NODE’s next reply arrives (?:NUM ms )?later': (c, node, sender, ms) => all(isArrival(c, sender, node), c.step.handled?.y === c.message.y, isLaterBy(c, ms)),
-  'NODE’s next [A-Za-z ]+ reaches NODE (?:NUM ms )?later': (c, sender, node, ms) => all(isArrival(c, sender, node), c.step.handled?.y === c.message.y, isLaterBy(c, ms)),
-  'NODE stops following NODE in both runs, because (?:NODE crashes|(their link is cut)|a new term begins)': (c, node, leader, crashed, isCut) =>
+  'NODE keeps asking, and NODE’s next reply arrives (?:NUM ms )?later': (c, node, sender, ms) =>
+    all(isArrival(c, sender, node), c.step.handled?.y === c.message.y, isLaterBy(c, ms)),
+  'NODE’s next [A-Za-z ]+ reaches NODE (?:NUM ms )?later': (c, sender, node, ms) =>
+    all(isArrival(c, sender, node), c.step.handled?.y === c.message.y, isLaterBy(c, ms)),
+  'NODE stops following NODE in both runs, because (?:NODE crashes|(their link is cut)|a new term begins)': (
+    c,
+    node,
+    leader,
+    crashed,
+    isCut,
+  ) =>
     [c.run, c.other].every(({ journal }) =>
       journal.events(c.from - 1).some(({ n }) => {
         const state = journal.at(n)
         if (crashed) return !state.nodes[crashed].up
-        return isCut ? linkStatus(state, leader, node) : [node, leader].some(id => state.nodes[id].term > journal.at(c.from - 1).nodes[leader].term)
+        return isCut
+          ? linkStatus(state, leader, node)
+          : [node, leader].some(id => state.nodes[id].term > journal.at(c.from - 1).nodes[leader].term)
       }),
     ),
-  'the messages? never arrives?': ({ run, messages }) => !run.steps.some(({ handled }) => messages.includes(handled?.id ?? 0)),
-  'the message reaches (?:NODE|the client)(?: NUM ms)?(?: late)?': (c, node = 16, ms = undefined) => c.step.id === node && arrivesLate(c, ms),
-  'when (?:the|its) message arrives(?: NUM ms)?(?: late)?, NODE (.+)': (c, ms, node, reaction) => all(c.step.id === node, arrivesLate(c, ms), check(REACTIONS, c, reaction)),
+  'the messages? never arrives?': ({ run, messages }) =>
+    !run.steps.some(({ handled }) => messages.includes(handled?.id ?? 0)),
+  'the message reaches (?:NODE|the client)(?: NUM ms)?(?: late)?': (c, node = 16, ms = undefined) =>
+    c.step.id === node && arrivesLate(c, ms),
+  'when (?:the|its) message arrives(?: NUM ms)?(?: late)?, NODE (.+)': (c, ms, node, reaction) =>
+    all(c.step.id === node, arrivesLate(c, ms), check(REACTIONS, c, reaction)),
 }
 
 /** @param {Context} c @param {number} sender @param {number} receiver */
 const isArrival = ({ step }, sender, receiver) => step.id === receiver && step.handled?.f === sender
 
 /** @param {Context} c @param {NodeState} node @param {number} index */
-const holdsCarried = ({ message }, { log }, index) => log.snapshotIndex >= index || log.at(index)?.[0] === message.e?.at(-1)?.[0]
+const holdsCarried = ({ message }, { log }, index) =>
+  log.snapshotIndex >= index || log.at(index)?.[0] === message.e?.at(-1)?.[0]
 
 /** @param {Context} c @param {number} index */
 const gainsEntry = (c, index) => holdsCarried(c, c.step.after, index) && !holdsCarried(c, c.step.before, index)
@@ -267,12 +458,19 @@ function arrivesLate(c, ms) {
 /** @param {Context} c @param {number} node @param {boolean} isRejected @param {string} reason */
 function checkRefusal(c, node, isRejected, reason) {
   const { id, sent, e } = c.step
-  return all(id === node, isRejected ? !e.log : keepsState(c.step), sent.length > 0 === isRejected, !sent.some(({ ok }) => ok), check(REFUSALS, c, reason))
+  return all(
+    id === node,
+    isRejected ? !e.log : keepsState(c.step),
+    sent.length > 0 === isRejected,
+    !sent.some(({ ok }) => ok),
+    check(REFUSALS, c, reason),
+  )
 }
 
 /** Why a node rejects or ignores a message. @type {Claims} */
 const REFUSALS = {
-  'it has moved on from term NUM to term NUM': ({ step }, old, term) => all(step.handled?.t === old, step.before.term === term, old < term),
+  'it has moved on from term NUM to term NUM': ({ step }, old, term) =>
+    all(step.handled?.t === old, step.before.term === term, old < term),
   'it has already won|it is the leader': ({ step }) => leads(step.before),
   'it is not the leader': ({ step }) => !leads(step.after),
   'it has already voted in this term': ({ step }) => step.before.vote && step.before.term === step.handled?.t,
@@ -282,30 +480,45 @@ const REFUSALS = {
   'its pre-vote is over': ({ step }) => step.before.role !== PRE_CANDIDATE,
   'it is no longer a candidate': ({ step }) => step.before.role !== CANDIDATE,
   'the rejection is out of date': ({ step }) => !step.handled?.ok && keepsState(step),
-  'it already has everything in the snapshot': ({ step }) => step.handled?.y === 'is' && keepsState(step),
 }
 
 /** What a node does with a message. @type {Claims} */
 const REACTIONS = {
-  '(rejects|ignores) it, because (?!it lacks)(.+)': (c, verb, reason) => checkRefusal(c, c.step.id, verb === 'rejects', reason),
-  'rejects it, because it lacks the leader’s entry NUM': ({ step }, index) => !step.sent[0].ok && step.before.log.at(index)?.[0] !== step.handled?.pt,
+  '(rejects|ignores) it, because (?!it lacks)(.+)': (c, verb, reason) =>
+    checkRefusal(c, c.step.id, verb === 'rejects', reason),
+  'rejects it, because it lacks the leader’s entry NUM': ({ step }, index) =>
+    !step.sent[0].ok && step.before.log.at(index)?.[0] !== step.handled?.pt,
   'counts the vote, which completes its majority': c => completesQuorum(c, c.message.f, 'vote'),
-  'records the rejection, which brings it no closer to a majority': ({ step }) => !step.handled?.ok && step.after.refused > step.before.refused,
-'counts the vote': ({ step }) => step.handled?.ok && step.before.granted !== step.after.granted,
-  'learns of the higher term NUM from NODE': ({ step }, term, sender) => all(step.before.term < term, step.after.term === term, step.handled?.f === sender),
-  'can then commit entry NUM': ({ step }, index) => all(leads(step.before), step.before.commit < index, step.after.commit === index),
+  'records the rejection, which brings it no closer to a majority': ({ step }) =>
+    !step.handled?.ok && step.after.refused > step.before.refused,
+  'counts the vote': ({ step }) => step.handled?.ok && step.before.granted !== step.after.granted,
+  'learns of the higher term NUM from NODE': ({ step }, term, sender) =>
+    all(step.before.term < term, step.after.term === term, step.handled?.f === sender),
+  'can then commit entry NUM': ({ step }, index) =>
+    all(leads(step.before), step.before.commit < index, step.after.commit === index),
   'learns that entry NUM is committed': ({ step }, index) => step.before.commit < index && step.after.commit === index,
-  'records that NODE has entry NUM': ({ step }, node, index) => step.before.match[node] < index && step.after.match[node] === index,
-  'goes back to an earlier entry for NODE': ({ run, step: { id, seq } }, node) => run.journal.at(seq).nodes[id].next[node] < run.journal.at(seq - 1).nodes[id].next[node],
-  'already knows that NODE has entry NUM, so the reply changes nothing': ({ step }, node, index) => all(step.before.match[node] >= index, keepsState(step), !step.sent.length),
+  'records that NODE has entry NUM': ({ step }, node, index) =>
+    step.before.match[node] < index && step.after.match[node] === index,
+  'goes back to an earlier entry for NODE': ({ run, step: { id, seq } }, node) =>
+    run.journal.at(seq).nodes[id].next[node] < run.journal.at(seq - 1).nodes[id].next[node],
+  'learns nothing new from it': ({ step, message }) =>
+    all(step.before.match[message.f] >= lastIndexOf(message), keepsState(step), !step.sent.length),
   'grants its vote, because it has voted for no other node in term NUM': ({ step: { before, after, handled } }, term) =>
     all(after.vote === handled?.f, after.term === term, before.term < term || [0, after.vote].includes(before.vote)),
   'grants the pre-vote, which does not bind it': ({ step }) => step.sent[0].ok && step.before.vote === step.after.vote,
+  'already has everything in the snapshot': ({ step }) => step.handled?.y === 'is' && keepsState(step),
   'installs the snapshot': ({ step }) => step.after.log.snapshotIndex > step.before.log.snapshotIndex,
-  '(?:appends the command as|stores the log through) entry NUM': ({ step }, index) => step.e.log && step.after.log.lastIndex === index,
-  'already has entry NUM, (?:(and keeps the entries after it)|so its log does not change)': ({ step }, index, hasMore) => keepsState(step) && step.before.log.lastIndex >= index + (hasMore ? 1 : 0),
-  'keeps its newer entries, because the heartbeat does not conflict with them': ({ step }) => keepsState(step) && step.after.log.lastIndex > (step.handled?.pi ?? 0),
-  'accepts it like any other heartbeat, because its term is still current': ({ step }) => step.sent[0].ok && step.before.term === step.handled?.t,
+  '(?:appends the command as|stores the log through) entry NUM': ({ step }, index) =>
+    step.e.log && step.after.log.lastIndex === index,
+  'already has entry NUM, (?:(and keeps the entries after it)|so its log does not change)': (
+    { step },
+    index,
+    hasMore,
+  ) => keepsState(step) && step.before.log.lastIndex >= index + (hasMore ? 1 : 0),
+  'keeps its newer entries, because the heartbeat does not conflict with them': ({ step }) =>
+    keepsState(step) && step.after.log.lastIndex > (step.handled?.pi ?? 0),
+  'accepts it like any other heartbeat, because its term is still current': ({ step }) =>
+    step.sent[0].ok && step.before.term === step.handled?.t,
   'keeps its term, its role and its log': ({ step }) => keepsState(step),
 }
 
@@ -314,7 +527,10 @@ const SENTENCES = { ...OUTCOMES, ...REASONS }
 /** The regular expression of each form. */
 const PATTERNS = new Map(
   Object.keys({ ...SENTENCES, ...REFUSALS, ...REACTIONS }).map(form => {
-    const source = form.replaceAll('NODE', 'N-(\\d+)').replaceAll('NUM', '(\\d+(?:,\\d{3})*)').replaceAll('QUOTE', '“([^”]*)”')
+    const source = form
+      .replaceAll('NODE', 'N-(\\d+)')
+      .replaceAll('NUM', '(\\d+(?:,\\d{3})*)')
+      .replaceAll('QUOTE', '“([^”]*)”')
     return [form, new RegExp(`^(?:${source})$`, 'i')]
   }),
 )

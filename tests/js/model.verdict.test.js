@@ -17,10 +17,13 @@ const FIRST_VISIT = 'nodes: 5\nseed: 3\nrules: {maxEntries: 8}\ntimers: {mode: r
 const COMMAND = '{wait: 400}, {request: {node: N-3, command: set x 1}}'
 
 /** @param {string} steps @param {string} [settings] */
-const play = (steps, settings = FIRST_VISIT) => replayer.play({ scenario: `title: Test\n${settings}\nsteps: [${steps}]` })
+const play = (steps, settings = FIRST_VISIT) =>
+  replayer.play({ scenario: `title: Test\n${settings}\nsteps: [${steps}]` })
 
 /** Returns the ID of the first matching message that arrives. @param {PlayedRun} run @param {(message: Message) => unknown} matches */
-const findMessage = ({ journal }, matches) => journal.events().find(({ k, m = 0 }) => k === 'handle' && matches(journal.message(m).message))?.m ?? assert.fail('no such message')
+const findMessage = ({ journal }, matches) =>
+  journal.events().find(({ k, m = 0 }) => k === 'handle' && matches(journal.message(m).message))?.m ??
+  assert.fail('no such message')
 
 /** @param {PlayedRun} run @param {(message: Message) => unknown} matches */
 const drop = (run, matches) => replayer.whatIf(run, 'drop', [findMessage(run, matches)])
@@ -40,8 +43,11 @@ const assertVerdict = ({ verdict }, text) => assert.equal(verdict.text, text)
 test('the button drops one vote after another, until the election fails', async () => {
   const chain = await replayer.followButton(await drop(await play('{wait: 400}'), ({ y }) => y === 'rvr'), 5)
   assert.equal(chain.length, 3)
-  assertVerdict(chain[0], '@1')
-  assertVerdict(chain[2], '@2')
+  assertVerdict(
+    chain[0],
+    'N-3 still wins term 1. It needs only 3 votes, counting its own, and N-5’s vote completes that majority.',
+  )
+  assertVerdict(chain[2], 'N-3 wins term 2 instead of term 1. N-3 has only 2 of the 3 votes that it needs.')
   const [{ verdict, changed }] = chain
   assert.match(verdict.next?.label ?? '', /^Drop N-\d’s vote too$/)
   assert.deepEqual(verdict.next?.messages, [changed.journal.event(verdict.focus.seq).m])
@@ -49,59 +55,116 @@ test('the button drops one vote after another, until the election fails', async 
 
 test('the button drops one retry after another, until the follower times out', async () => {
   const chain = await replayer.followButton(await drop(await play(`${COMMAND}, {wait: 200}`), carriesCommand), 8)
-  assertVerdict(chain[0], '@3')
-  assertVerdict(chain[1], '@4')
-  assertVerdict(chain[chain.length - 1], '@5')
+  assertVerdict(
+    chain[0],
+    '“set x 1” still commits. N-3 needs only 3 copies, counting its own, and N-4’s reply completes that majority. N-3 sends entry 2 again, and N-5 gets it 17 ms later.',
+  )
+  assertVerdict(
+    chain[1],
+    '“set x 1” still commits. N-3 sends entry 2 again, and N-5 gets it 47 ms later. N-5 hears from N-3 again after 98 ms of silence, with 192 ms left on its election timer.',
+  )
+  assertVerdict(
+    chain[chain.length - 1],
+    'N-3 steps down, and N-2 wins term 3. N-5 heard nothing from N-3 for 290 ms, and started an election. “set x 1” succeeds in both runs.',
+  )
 })
 
 test('another winner does not seem to lose a command', async () => {
-  assertVerdict(await dropAll(await play(`${COMMAND}, {wait: 200}`), ({ y }) => y === 'rv'), '@6')
+  assertVerdict(
+    await dropAll(await play(`${COMMAND}, {wait: 200}`), ({ y }) => y === 'rv'),
+    'N-2 wins term 1 instead of N-3. N-3 has only 1 of the 3 votes that it needs. “set x 1” succeeds in both runs.',
+  )
 })
 
 test('pre-vote and sessions do not seem to lose or add a command', async () => {
-  const run = await play('{wait: 400}, {crash: N-3}, {wait: 400}, {request: {node: N-1, command: set x 1}}, {wait: 100}')
-  assertVerdict(await replayer.toggleRule(run, 'preVote'), '@7')
-  assertVerdict(await replayer.toggleRule(run, 'sessions'), '@8')
+  const run = await play(
+    '{wait: 400}, {crash: N-3}, {wait: 400}, {request: {node: N-1, command: set x 1}}, {wait: 100}',
+  )
+  assertVerdict(
+    await replayer.toggleRule(run, 'preVote'),
+    'With this change, N-5 wins term 2 instead of N-1. “set x 1” succeeds in both runs.',
+  )
+  assertVerdict(
+    await replayer.toggleRule(run, 'sessions'),
+    'Both runs elect the same leaders in the same terms. “set x 1” succeeds in both runs.',
+  )
 })
 
 test('a dropped request is a loss even if the run ended before its commit, and a stacked what-if recalls it', async () => {
   const first = await drop(await play(`${COMMAND}, {wait: 20}`), ({ y }) => y === 'cq')
-  assertVerdict(first, '@9')
+  assertVerdict(
+    first,
+    '“set x 1” never commits. No node ever sees the request, and Raft leaves it to the client to retry.',
+  )
   const second = await drop(first.changed, ({ y, id }) => y === 'ae' && id > first.messages[0])
   assert.deepEqual(second.verdict.notes, ['With all your changes, “set x 1” never commits.'])
 })
 
 test('a late message changes nothing once another has overtaken it', async () => {
   const run = await play(`${COMMAND}, {wait: 400}`)
-  assertVerdict(await delay(run, message => carriesCommand(message) && message.o === 4), '@10')
-  assertVerdict(await delay(run, ({ y, mi }) => y === 'aer' && mi === 2), '@11')
+  assertVerdict(
+    await delay(run, message => carriesCommand(message) && message.o === 4),
+    '“set x 1” still commits. A later message from N-3 overtakes this one. When the message arrives 11 ms late, N-4 already has entry 2, so its log does not change.',
+  )
+  assertVerdict(
+    await delay(run, ({ y, mi }) => y === 'aer' && mi === 2),
+    '“set x 1” still commits. N-3 needs only 3 copies, counting its own, and N-4’s reply completes that majority. When the message arrives 28 ms late, N-3 learns nothing new from it.',
+  )
 })
 
 test('a lost command is said not to have been committed', async () => {
-  const run = await play(`${COMMAND}, {timed: {until: {sent: AppendEntries}}}, {wait: 15}, {crash: N-3}, {wait: 400}, {restart: N-3}, {wait: 300}`)
-  assertVerdict(await dropAll(run, carriesCommand), '@12')
+  const run = await play(`${COMMAND}, {wait: 20}, {crash: N-3}, {wait: 400}, {restart: N-3}, {wait: 300}`)
+  assertVerdict(
+    await dropAll(run, carriesCommand),
+    '“set x 1” is lost before it commits, which Raft allows. N-3 knows of only 1 of the 3 copies that it needs when it crashes.',
+  )
 })
 
 test('a membership change has its own outcome, and needs both majorities', async () => {
-  const steps = '{timeout: N-1}, {wait: 100}, {request: {node: N-1, command: join N-4}}, {wait: 300}, {request: {node: N-1, command: add x 1}}, {wait: 100}'
+  const steps =
+    '{timeout: N-1}, {wait: 100}, {request: {node: N-1, command: join N-4}}, {wait: 300}, {request: {node: N-1, command: add x 1}}, {wait: 100}'
   const run = await play(steps, 'timers: {mode: running}\nrules: {jointConsensus: true}')
-  assertVerdict(await drop(run, ({ y }) => y === 'cq'), '@13')
-  assertVerdict(await drop(run, ({ y, mi }) => y === 'aer' && mi === 2), '@14')
+  assertVerdict(
+    await drop(run, ({ y }) => y === 'cq'),
+    'N-4 does not join. No node ever sees the request, and Raft leaves it to the client to retry.',
+  )
+  assertVerdict(
+    await drop(run, ({ y, mi }) => y === 'aer' && mi === 2),
+    'Entry 2 still commits. N-1 needs 2 of the old voters and 3 of the new, and N-3’s reply completes that majority.',
+  )
 })
 
 test('a candidate still wins when every message is delivered by hand', async () => {
   const routes = ['12', '21', '12', '21', '13', '13', '31', '31']
-  const run = await play(`{timeout: N-1}, ${routes.map(([from, to]) => `{deliver: {from: N-${from}, to: N-${to}}}`)}`, '')
-  assertVerdict(await drop(run, ({ y }) => y === 'rvr'), '@15')
+  const run = await play(
+    `{timeout: N-1}, ${routes.map(([from, to]) => `{deliver: {from: N-${from}, to: N-${to}}}`)}`,
+    '',
+  )
+  assertVerdict(
+    await drop(run, ({ y }) => y === 'rvr'),
+    'N-1 still wins term 1. It needs only 2 votes, counting its own, and N-3’s vote completes that majority.',
+  )
 })
 
 test('without timers, the verdict says why nothing recovers', async () => {
-  const scenario = readFileSync(new URL('../../scenarios/reference/test_command_2_leaders_2.yaml', import.meta.url), 'utf8')
-  assertVerdict(await drop(await replayer.play({ scenario }), ({ y, f, t }) => y === 'rvr' && f === 3 && t === 2), '@16')
+  const scenario = readFileSync(
+    new URL('../../scenarios/reference/test_command_2_leaders_2.yaml', import.meta.url),
+    'utf8',
+  )
+  assertVerdict(
+    await drop(await replayer.play({ scenario }), ({ y, f, t }) => y === 'rvr' && f === 3 && t === 2),
+    '“add x 1” never commits. N-2 is still a candidate without a majority when the request arrives. Timers are off, so no node retries on its own.',
+  )
 })
 
 test('etcd has the same reasons, without its unknown election timer', async () => {
   const run = await play('{wait: 800}', 'implementation: etcd\ntimers: {mode: running}')
-  assertVerdict(await drop(run, ({ y }) => y === 'rvr'), '@17')
-  assertVerdict(await drop(run, ({ fn }) => fn === 'MsgHeartbeat'), '@18')
+  assertVerdict(
+    await drop(run, ({ y }) => y === 'rvr'),
+    'N-2 still wins term 1, 13 ms later. It needs only 2 votes, counting its own, and N-1’s vote completes that majority.',
+  )
+  assertVerdict(
+    await drop(run, ({ fn }) => fn === 'MsgHeartbeat'),
+    'N-2 stays leader of term 1. N-3 hears from N-2 again after 73 ms of silence, in time to prevent an election.',
+  )
 })

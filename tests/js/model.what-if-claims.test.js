@@ -4,25 +4,67 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { judgeComparison } from '../../static/js/model/comparison/verdict.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { STATE_PARTS } from '../../static/js/model/journal/reported-state.js'
 import { listBroadcast, startsStep } from '../../static/js/model/messages/broadcasts.js'
 import { ObservedRun, leads } from '../claims/observed-run.js'
 import { checkVerdict, unusedForms } from '../claims/verdicts.js'
 import { Replayer } from './replays.js'
-import { assertCoverage, sample } from './sample.js'
+import { IS_SAMPLE, assertCoverage, sample } from './sample.js'
 
-/** @import { Journal } from '../../static/js/model/journal/journal.js' */
 /** @import { Replay } from './replays.js' */
 
 const RANDOM_RUNS = 140
 const WHAT_IFS_PER_RUN = 8
 const MAX_PRESSES = 8
 const SCENARIOS = ['reference/test_command_1', 'reference/test_command_2_leaders_2']
-const TOGGLED_RULES = ['preVote', 'checkQuorum', 'sessions', 'voteComparesLogs', 'commitNeedsMajority', 'preVote', 'electionNeedsMajority']
+const TOGGLED_RULES = [
+  'preVote',
+  'checkQuorum',
+  'sessions',
+  'voteComparesLogs',
+  'commitNeedsMajority',
+  'preVote',
+  'electionNeedsMajority',
+]
+
+const SET = '{request: {node: N-1, command: set x 1}}'
+
+/** Runs that reach the sentences that random runs seldom do, and a rule to toggle in them. */
+const RARE_RUNS = [
+  {
+    scenario: `title: A joint configuration, a read and a needless pre-vote
+rules: {jointConsensus: true, readIndex: true, preVote: true}
+timers: {mode: running}
+steps: [{timeout: N-1}, {wait: 200}, {request: {node: N-1, command: join N-4}}, {wait: 300},
+  {request: {node: N-1, command: get x}}, {wait: 100}, {timeout: N-2}, {wait: 100}]`,
+  },
+  {
+    scenario: `title: A snapshot that is sent again
+timers: {mode: running}
+steps: [{timeout: N-1}, {wait: 100}, {crash: N-3}, ${SET}, {wait: 100}, {compact: N-1}, {restart: N-3}, {wait: 300}]`,
+  },
+  {
+    scenario: `title: A snapshot that is sent once
+steps: [{timeout: N-1}, drain, {crash: N-3}, ${SET}, drain, {compact: N-1}, {restart: N-3}, {heartbeat: N-1}, drain]`,
+  },
+  {
+    scenario: `title: A new leader repairs a log, and the old one returns
+steps: [{timeout: N-1}, drain, {crash: N-3}, ${SET}, drain, {isolate: N-1}, {restart: N-3}, {timeout: N-2}, drain,
+  heal, {crash: N-2}, {heartbeat: N-1}, drain]`,
+  },
+  {
+    scenario: `title: A candidate lacks a committed command
+steps: [{timeout: N-1}, drain, {isolate: N-3}, ${SET}, drain, {crash: N-1}, heal, {timeout: N-3}, drain]`,
+    rule: 'voteComparesLogs',
+  },
+]
 
 /** The time that a command needs at most in a healthy cluster, in simulated milliseconds. */
 const COMMAND_MS = 150
 
-const REPORTS_LOST_COMMAND = /” never commits|is lost|never learns|no result for|does not join/
+const REPORTS_LOST_COMMAND = /” never commits|is lost|never sent|never learns|no result for|does not join/
 
 /**
  * Chooses what-ifs that the page offers. Half of them pick the type of message first, because most arrows are heartbeats.
@@ -35,27 +77,46 @@ function chooseChanges(journal, seed) {
     state = (state * 48271) % 0x7fffffff
     return items[state % items.length]
   }
-  const arrows = journal.events().filter(({ k, n }) => (k === 'handle' || k === 'drop') && startsStep(journal, n)).map(({ m = 0 }) => journal.message(m))
+  const arrows = journal
+    .events()
+    .filter(({ k, n }) => (k === 'handle' || k === 'drop') && startsStep(journal, n))
+    .map(({ m = 0 }) => journal.message(m))
     // The simulator refuses to deliver or delay a message that a cut link holds.
-.filter(({ heldAt }) => !heldAt)
-  const kinds = arrows.map(({ message, outcome }) => (outcome === 'drop' ? outcome : [message.y, message.ok, Boolean(message.e)].join()))
+    .filter(({ heldAt }) => !heldAt)
+  const kinds = arrows.map(({ message, outcome }) =>
+    outcome === 'drop' ? outcome : [message.y, message.ok, Boolean(message.e)].join(),
+  )
   return Array.from({ length: Math.min(WHAT_IFS_PER_RUN, arrows.length) }, (_, i) => {
     const kind = pick([...new Set(kinds)])
     const { message, outcome } = pick(i % 2 ? arrows : arrows.filter((_, j) => kinds[j] === kind))
     const broadcast = listBroadcast(journal, message.id)
-    const siblings = arrows.filter(arrow => arrow.outcome === outcome && broadcast.includes(arrow.message.id)).map(arrow => arrow.message.id)
-    return [outcome === 'drop' ? 'deliver' : pick(['drop', 'drop', 'delay']), pick([[message.id], [message.id], siblings])]
+    const siblings = arrows
+      .filter(arrow => arrow.outcome === outcome && broadcast.includes(arrow.message.id))
+      .map(arrow => arrow.message.id)
+    return [
+      outcome === 'drop' ? 'deliver' : pick(['drop', 'drop', 'delay']),
+      pick([[message.id], [message.id], siblings]),
+    ]
   })
 }
 
 /** Lists the requests that succeed only in the original run, with their counterparts. @param {ObservedRun[]} runs */
 function listLostRequests([original, changed]) {
-  return original.requests.map((old, i) => ({ old, current: changed.requests.at(i) })).filter(({ old, current }) => old.result && !current?.result)
+  const hasSameRequests = original.requests.length === changed.requests.length
+  return original.requests
+    .map((old, i) => {
+      const occurrence = original.listRequests(old.command).indexOf(old)
+      return {
+        old,
+        current: hasSameRequests ? changed.requests.at(i) : changed.listRequests(old.command).at(occurrence),
+      }
+    })
+    .filter(({ old, current }) => old.result && !current?.result)
 }
 
 /** Reports whether a request fails because the replay leaves it out, misdirects it or ends too soon. @param {ObservedRun} changed @param {ReturnType<typeof listLostRequests>[number]} loss */
 function isLostByReplay(changed, { old, current }) {
-  if (!current) return true
+  if (!current) return !changed.steps.some(({ e }) => e.k === 'ask' && e.text?.endsWith(` ${old.command}`)) // It may wait for a session.
   const [{ seq, time, before: receiver }] = current.attempts
   const missesLeader = leads(old.attempts[0].before) && !leads(receiver) && changed.journal.at(seq).nodes.some(leads)
   const isCutOff = changed.end.run && changed.end.t - time < COMMAND_MS
@@ -65,7 +126,9 @@ function isLostByReplay(changed, { old, current }) {
 /** Reports whether the changed run deposes a leader that the original keeps, or more leaders. @param {ObservedRun[]} runs */
 function hasFallenLeader([original, changed]) {
   if (changed.stepDowns.length > original.stepDowns.length) return true
-  return changed.stepDowns.some(({ id, before: { term } }) => original.findWin(id, term) && !original.findStepDown(id, term))
+  return changed.stepDowns.some(
+    ({ id, before: { term } }) => original.findWin(id, term) && !original.findStepDown(id, term),
+  )
 }
 
 /** Returns the findings on a replay, without its journals. @param {Replay} replay @param {string} source */
@@ -94,22 +157,66 @@ function examine(replay, source) {
   }
 }
 
+/** Drops and delays one message for each distinct decision in the rare runs. @param {Replayer} replayer */
+async function examineRareRuns(replayer) {
+  const findings = []
+  for (const { scenario, rule } of IS_SAMPLE ? [] : RARE_RUNS) {
+    const run = await replayer.play({ scenario })
+    const [title] = scenario.split('\n')
+    const arrivals = run.journal
+      .events()
+      .filter(({ k, n, m = 0 }) => k === 'handle' && startsStep(run.journal, n) && !run.journal.message(m).heldAt)
+    const byDecision = new Map(arrivals.map(({ why = [], m = 0 }) => [why.map(([note]) => note).join(), m]))
+    for (const id of byDecision.values())
+      for (const verb of ['drop', 'delay']) findings.push(examine(await replayer.whatIf(run, verb, [id]), title))
+    if (rule) findings.push(examine(await replayer.toggleRule(run, rule), title))
+  }
+  return findings
+}
+
+/** Judges a dropped RequestVote as if the nodes did not report their terms. @param {Replayer} replayer */
+async function examineHiddenTerms(replayer) {
+  const run = await replayer.play({ scenario: 'title: Election\nsteps: [{timeout: N-1}, drain]' })
+  const replay = await replayer.whatIf(run, 'drop', [1])
+  const [original, changed] = [replay.original, replay.changed].map(side => {
+    const journal = new Journal(side.journal.initialNodeCount)
+    journal.append(
+      side.journal
+        .events()
+        .map(e => (e.k === 'start' ? { ...e, c: [...(e.c ?? []), ['unknown', STATE_PARTS.term]] } : e)),
+    )
+    return { ...side, journal }
+  })
+  return [true, false].map(isWhatIf =>
+    examine({ ...replay, verdict: judgeComparison(original, changed, { isWhatIf }) }, 'hidden terms'),
+  )
+}
+
 async function examineAll() {
   const replayer = new Replayer()
-  const scenarios = SCENARIOS.map(name => ({ name, scenario: readFileSync(new URL(`../../scenarios/${name}.yaml`, import.meta.url), 'utf8') }))
+  const scenarios = SCENARIOS.map(name => ({
+    name,
+    scenario: readFileSync(new URL(`../../scenarios/${name}.yaml`, import.meta.url), 'utf8'),
+  }))
   const seeds = Array.from({ length: RANDOM_RUNS }, (_, seed) => ({ name: `seed ${seed}`, seed }))
-  /** @type {Record<'whatIfs'|'presses'|'rules', ReturnType<typeof examine>[]>} */
-  const found = { whatIfs: [], presses: [], rules: [] }
+  /** @type {Record<'whatIfs'|'presses'|'rules'|'rare'|'hidden', ReturnType<typeof examine>[]>} */
+  const found = { whatIfs: [], presses: [], rules: [], rare: [], hidden: [] }
   try {
+    found.rare = await examineRareRuns(replayer)
+    found.hidden = await examineHiddenTerms(replayer)
     for (const [i, source] of sample([...[...seeds, ...scenarios].entries()])) {
       const run = await replayer.play(source)
       for (const [j, [verb, messages]] of chooseChanges(run.journal, i).entries()) {
-        const [first, ...rest] = await replayer.followButton(await replayer.whatIf(run, verb, messages), j < 2 ? MAX_PRESSES : 0)
+        const [first, ...rest] = await replayer.followButton(
+          await replayer.whatIf(run, verb, messages),
+          j < 2 ? MAX_PRESSES : 0,
+        )
         found.whatIfs.push(examine(first, source.name))
         found.presses.push(...rest.map((replay, press) => examine(replay, `${source.name}, press ${press + 1}`)))
       }
       const rule = TOGGLED_RULES[i % TOGGLED_RULES.length]
-      if (!run.journal.at(1).nodes[1].foreign) found.rules.push(examine(await replayer.toggleRule(run, rule), `${source.name}, ${rule}`))
+      if (!run.journal.at(1).nodes[1].foreign)
+        found.rules.push(examine(await replayer.toggleRule(run, rule), `${source.name}, ${rule}`))
     }
   } finally {
     replayer.close()
@@ -117,8 +224,8 @@ async function examineAll() {
   return found
 }
 
-const { whatIfs, presses, rules } = await examineAll()
-const everything = [...whatIfs, ...presses, ...rules]
+const { whatIfs, presses, rules, rare, hidden } = await examineAll()
+const everything = [...whatIfs, ...presses, ...rules, ...rare, ...hidden]
 
 /** @param {{label: string}[]} findings */
 const listLabels = findings => findings.map(({ label }) => label).join('\n')
@@ -128,7 +235,11 @@ test('the question of a what-if names the messages that were changed, and how', 
   for (const { verdict, verb, messages, label } of [...whatIfs, ...presses]) {
     const outcome = { drop: 'dropped', delay: 'delayed', deliver: 'not dropped' }[verb]
     assert.deepEqual(verdict.change?.messages.toSorted(), messages.toSorted(), label)
-    assert.match(verdict.change?.question ?? '', new RegExp(`from (N-\\d+|the client) .*(is|are) ${outcome}\\?$`), label)
+    assert.match(
+      verdict.change?.question ?? '',
+      new RegExp(`from (N-\\d+|the client) .*(is|are) ${outcome}\\?$`),
+      label,
+    )
   }
 })
 
@@ -139,15 +250,23 @@ test('every sentence of a verdict is true, and every form of sentence occurs', (
 })
 
 test('under 1% of verdicts omit a lost command or a fallen leader, or report a loss that the replay caused', t => {
-  for (const [name, findings] of Object.entries({ 'what-ifs': whatIfs, 'presses of the button': presses, 'comparisons of rules': rules })) {
+  for (const [name, findings] of Object.entries({
+    'what-ifs': whatIfs,
+    'presses of the button': presses,
+    'comparisons of rules': rules,
+  })) {
     const misleading = findings.filter(({ misleads }) => misleads)
     t.diagnostic(`${misleading.length} of ${findings.length} ${name} mislead`)
+    for (const { label } of misleading) t.diagnostic(label)
     assert.ok(misleading.length < 0.01 * findings.length, listLabels(misleading))
   }
 })
 
 test('at least 95% of harmless drops have a true reason, and so do 90% of the others', t => {
-  for (const { name, isHarmless, share } of [{ name: 'harmless', isHarmless: true, share: 0.95 }, { name: 'other', isHarmless: false, share: 0.9 }]) {
+  for (const { name, isHarmless, share } of [
+    { name: 'harmless', isHarmless: true, share: 0.95 },
+    { name: 'other', isHarmless: false, share: 0.9 },
+  ]) {
     const drops = whatIfs.filter(finding => finding.verb === 'drop' && finding.isHarmless === isHarmless)
     const unexplained = drops.filter(({ hasReason }) => !hasReason)
     t.diagnostic(`${drops.length - unexplained.length} of ${drops.length} ${name} drops have a true reason`)
@@ -156,6 +275,12 @@ test('at least 95% of harmless drops have a true reason, and so do 90% of the ot
 })
 
 test('a verdict has at most about 35 words, and points to an event', () => {
-  const faulty = everything.filter(({ verdict, hasFocus }) => !hasFocus || verdict.text.replace(/“.*?”/g, 'command').split(' ').length > 40)
+  const faulty = everything.filter(
+    ({ verdict, hasFocus }) => !hasFocus || verdict.text.replace(/“.*?”/g, 'command').split(' ').length > 40,
+  )
   assert.ok(faulty.length === 0, listLabels(faulty))
+})
+
+test('a verdict names no term that the nodes do not report', () => {
+  for (const { verdict } of hidden) assert.doesNotMatch(verdict.text, /term \d/)
 })

@@ -31,8 +31,7 @@ const playBoth = (source, rules) =>
   Promise.all(['', `rules: {${rules}}\n`].map(async line => toRun((await playScenario(line + source)).journal)))
 
 /** @param {JudgedRun[]} runs */
-const listVerdicts = runs =>
-  listOutcomes(runs).map(({ text }) => text)
+const listVerdicts = runs => listOutcomes(runs).map(({ text }) => text)
 
 const REJOIN = `title: A node rejoins
 nodes: 5
@@ -92,7 +91,10 @@ test('the same action is level in both runs', () => {
 
 test('a comparison with pre-vote opens at the disruption, not at the first difference', () => {
   const [plain, preVote] = rejoin
-  assert.match(judgeComparison(plain, preVote).text, /N-3 steps down, .* term 8\. N-1 heard nothing .* N-3 stays leader of term 1\.$/)
+  assert.match(
+    judgeComparison(plain, preVote).text,
+    /N-3 steps down, .* term 8\. N-1 heard nothing .* N-3 stays leader of term 1\.$/,
+  )
   const runs = [preVote, plain]
   const cursor = findCursorAfter(runs, judgeComparison(preVote, plain).focus)
   assert.equal(newestLeader(plain.journal.at(alignCursor(preVote, cursor, plain)))?.term, 8)
@@ -117,7 +119,10 @@ steps:
     .events()
     .findLast(e => e.c?.some(([field, value]) => field === 'role' && value === LEADER))
   unsafe.violations = [{ invariant: 'Leader Completeness', event: elected?.n ?? 0 }]
-  assert.deepEqual(listVerdicts([safe, unsafe]), ['“set x 1” survives', 'Leader Completeness is violated, and the committed command “set x 1” is overwritten'])
+  assert.deepEqual(listVerdicts([safe, unsafe]), [
+    '“set x 1” survives',
+    'Leader Completeness is violated, and the committed command “set x 1” is overwritten',
+  ])
   assert.equal(judgeComparison(safe, unsafe).logIndex, 2)
   const beforeOverwrite = { ...unsafe, journal: unsafe.journal.prefix(elected?.n ?? 0) }
   assert.deepEqual(listVerdicts([safe, beforeOverwrite]), ['No violation is found', 'Leader Completeness is violated'])
@@ -132,7 +137,8 @@ test('every verdict on two unrelated runs is true', () => {
       const end = run.journal.events().findLast(({ t = 0 }) => t <= Number(limit.replaceAll(',', '')))
       return new ObservedRun({ ...run, journal: run.journal.prefix(end?.n ?? 0) })
     })
-    for (const { text, isTrue } of checkVerdict({ verdict, messages: [] }, runs)) assert.ok(isTrue, `pair ${i}: ${text}`)
+    for (const { text, isTrue } of checkVerdict({ verdict, messages: [] }, runs))
+      assert.ok(isTrue, `pair ${i}: ${text}`)
   }
 })
 

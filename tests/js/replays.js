@@ -23,7 +23,7 @@ export class Replayer {
   }
 
   /** @param {object} request @param {PlayedRun} [parent] */
-async #request(request, parent) {
+  async #request(request, parent) {
     this.#process.stdin.write(`${JSON.stringify(request)}\n`)
     const { value } = await this.#lines.next()
     const { error, nodes, events, rules, shifts = [], violations = [], ...info } = JSON.parse(value)
@@ -46,7 +46,7 @@ async #request(request, parent) {
     journal.append(continuation?.events ?? [])
     const original = { ...parent, journal, violations: continuation?.violations ?? parent.violations }
     Object.assign(changed, { baseline: parent.root, root: parent.root ?? original })
-return { original, changed, verdict: judgeComparison(original, changed, { isWhatIf: Boolean(change.instead) }) }
+    return { original, changed, verdict: judgeComparison(original, changed, { isWhatIf: Boolean(change.instead) }) }
   }
 
   /** @param {PlayedRun} parent @param {string} verb @param {number[]} messages @returns {Promise<Replay>} */

@@ -26,8 +26,8 @@ export function getComparedBranches({ view, branch }) {
   return [branch, other].map(side => {
     const opposite = side === branch ? other : branch
     const lineage = []
-for (let b = view.branches?.get(side.info.id); b; b = view.branches?.get(b.info.parent)) lineage.push(b)
-const [shifts, baseline] = [listShifts(lineage), findBaseline(lineage, view.config)]
+    for (let b = view.branches?.get(side.info.id); b; b = view.branches?.get(b.info.parent)) lineage.push(b)
+    const [shifts, baseline] = [listShifts(lineage), findBaseline(lineage, view.config)]
     const run = toComparedBranch(extendOriginal(side, opposite), view.config)
     const { skipped = 0, redirects = [] } = side.info.parent === opposite.info.id ? side.info : {}
     return { ...run, ownLength: side.journal.length, shifts, ignoresTime, skipped, redirects, baseline }

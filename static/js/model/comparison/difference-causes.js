@@ -3,7 +3,7 @@
 import { findElection } from '../history/election-history.js'
 import { commandOf } from '../journal/entries.js'
 import { changedValue } from '../journal/state.js'
-import { LEADER } from '../journal/types.js'
+import { CANDIDATE, LEADER } from '../journal/types.js'
 import { formatClock } from '../text/format.js'
 import { nodeName } from '../text/names.js'
 import { explainDefeat, explainMissingCommit } from './quorum-reasons.js'
@@ -104,7 +104,11 @@ function explainFailedRequest(run, request) {
   const proposal = run.proposals.get(serial)
   if (proposal) return explainMissingCommit(run, proposal)
   const isRefused = attempt.outcome === 'handle' && responses.length > 0
-  if (!isRefused || run.nodeAt(attempt.ended, node).role === LEADER) return undefined
+  if (!isRefused) return undefined
+  const { role } = run.nodeAt(attempt.ended, node)
+  if (role === LEADER) return undefined
+  if (role === CANDIDATE)
+    return { text: `${nodeName(node)} is still a candidate without a majority when the request arrives.` }
   return { text: `${nodeName(node)} is not the leader when the request arrives.` }
 }
 
@@ -121,7 +125,7 @@ export function explainRetry({ changed, message, from }) {
 /** Returns the cause of a difference in the run that fares worse. @param {Comparison} comparison @param {Difference} difference @returns {Sentence|undefined} */
 export function explainDifference({ summaries, from }, { kind, side, request, leadership }) {
   const run = summaries[side]
-  if (request) return  explainFailedRequest(run, request)
+  if (request) return explainFailedRequest(run, request)
   if (!leadership) return undefined
   if (kind === 'stepDown') return explainStepDown(run, leadership)
   return explainLostElection(run, summaries[1 - side], leadership, from)

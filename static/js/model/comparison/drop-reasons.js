@@ -86,7 +86,7 @@ function explainByDefeat(whatIf) {
   const { original, changed, message, from } = whatIf
   const campaign = findCampaign(whatIf)
   if (!campaign) return undefined
- if (isReply(message) && !message.ok && !isUnknownField(message, 'ok'))
+  if (isReply(message) && !message.ok && !isUnknownField(message, 'ok'))
     return toReason(
       `This reply is a rejection, and only granted ${campaign.noun}s count toward ${nodeName(campaign.node)}’s majority.`,
     )
@@ -156,7 +156,12 @@ function describeLaterCommit(whatIf) {
   const index = original.journal.event(from).m === message.id && changedValue(original.journal.event(from), 'commit')
   if (!index || message.e || changed.hidesState) return undefined
   const news = changed.findArrival(from, message.o, (_, e) => (changedValue(e, 'commit') ?? 0) >= index)
-  return news && { text: `${nodeName(message.o)} learns ${describeWait(whatIf, news.seq)} that entry ${index} is committed.`, seq: news.seq }
+  return (
+    news && {
+      text: `${nodeName(message.o)} learns ${describeWait(whatIf, news.seq)} that entry ${index} is committed.`,
+      seq: news.seq,
+    }
+  )
 }
 
 /** Offers to drop the leader's next message, or its next broadcast. @param {WhatIf} whatIf @param {{seq: number, message: Message}} contact */
@@ -193,19 +198,27 @@ function explainByNextContact(whatIf) {
   const silence = previous ? ` again after ${formatClock(now - changed.timeOf(previous))} of silence,` : ''
   // Another implementation does not report its election timer.
   const remaining = before.foreign ? 0 : before.electionDue - now
-const margin = remaining > 0 ? `with ${formatClock(remaining)} left on its election timer` : 'before it starts an election'
-  return toReason(
-    `${follower} hears from ${leader}${silence} ${margin}.`,
-    seq,
-    offerNextContact(whatIf, contact),
-  )
+  const margin =
+    remaining > 0 ? `with ${formatClock(remaining)} left on its election timer` : 'in time to prevent an election'
+  return toReason(`${follower} hears from ${leader}${silence} ${margin}.`, seq, offerNextContact(whatIf, contact))
+}
+
+/** Reports whether the previous message on the same link was dropped too. @param {WhatIf} whatIf */
+function followsEarlierDrop({ changed: { journal }, message }) {
+  for (let id = message.id - 1; id > 0; id--) {
+    const { message: earlier, outcome } = journal.message(id)
+    if (earlier.f === message.f && earlier.o === message.o) return outcome === 'drop'
+  }
+  return false
 }
 
 /** @param {WhatIf} whatIf @returns {Reason|undefined} */
 function explainLeaderMessage(whatIf) {
   if (!isFromLeader(whatIf.message)) return undefined
-  const [copies, contact] = [explainByCopies(whatIf), explainByNextContact(whatIf)]
-const catchUp = describeCatchUp(whatIf) ?? describeLaterCommit(whatIf)
+  const contact = explainByNextContact(whatIf)
+  // After several drops in a row, the news is how close the follower is to its timeout.
+  const copies = contact && followsEarlierDrop(whatIf) ? undefined : explainByCopies(whatIf)
+  const catchUp = describeCatchUp(whatIf) ?? describeLaterCommit(whatIf)
   const sentences = [...(copies?.sentences ?? []), ...(catchUp ? [catchUp] : []), ...(contact?.sentences ?? [])]
   if (sentences.length === 0) return undefined
   return { sentences, next: contact?.next ?? copies?.next }
@@ -235,10 +248,10 @@ function explainByOldNews({ original, changed, message, from }) {
 
 /** @param {WhatIf} whatIf @returns {Reason|undefined} */
 function explainClientMessage(whatIf) {
-const { original, message } = whatIf
+  const { original, message } = whatIf
   if (message.y !== 'cq' && message.y !== 'ca') return undefined
   const retry = explainRetry(whatIf)
-if (retry) return { sentences: [retry] }
+  if (retry) return { sentences: [retry] }
   if (message.y === 'ca')
     return message.st === 'result'
       ? undefined
@@ -292,8 +305,8 @@ function findSeparation(run, from, leader, follower) {
 /** @param {WhatIf} whatIf @returns {Reason|undefined} */
 function explainByStoppedTimers({ changed, message, from }) {
   if (changed.isTimed(from) || changed.isTimed(changed.journal.length)) return undefined
-if (message.y === 'aer') return toReason(`Timers are off, so ${nodeName(message.o)} does not ask again on its own.`)
-if (!isFromLeader(message)) return undefined
+  if (message.y === 'aer') return toReason(`Timers are off, so ${nodeName(message.o)} does not ask again on its own.`)
+  if (!isFromLeader(message)) return undefined
   return toReason(
     `Timers are off, so ${nodeName(message.o)} does not time out, and ${nodeName(message.f)} does not retry on its own.`,
   )

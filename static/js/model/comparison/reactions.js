@@ -29,7 +29,6 @@ const REFUSALS = {
   redirected: 'it is not the leader',
   'no-leader': 'it is not the leader',
   'rejection-stale': 'the rejection is out of date',
-  'snapshot-old': 'it already has everything in the snapshot',
 }
 
 /**
@@ -50,8 +49,8 @@ export function findRefusal(run, seq) {
   const isSpareVote = message.y === 'rvr' && role === LEADER
   if (isSpareVote && !hasEffect) return { isRejected: false, reason: 'it has already won' }
   // A node that adopts the term of a message has not ignored it.
-if (hasEffect && !isRejected) return undefined
-const reason = e.why?.map(([note]) => REFUSALS[note]).find(Boolean)
+  if (hasEffect && !isRejected) return undefined
+  const reason = e.why?.map(([note]) => REFUSALS[note]).find(Boolean)
   return reason ? { isRejected, reason } : undefined
 }
 
@@ -67,13 +66,12 @@ function describeReplyEffect(run, e, reply) {
   if (term && !reply.ok) return `learns of the higher term ${term} from ${sender}`
   if (reply.ok && changedValue(e, 'granted') !== undefined) return 'counts the vote'
   if (changedValue(e, 'refused')) return 'records the rejection, which brings it no closer to a majority'
-if (commit) return `can then commit entry ${commit}`
+  if (commit) return `can then commit entry ${commit}`
   if (match) return `records that ${sender} has entry ${match}`
   if (hasNote(e, 'next-index-lowered')) return `goes back to an earlier entry for ${sender}`
   const isAcknowledgment = reply.y === 'aer' && reply.ok && !isUnknownField(reply, 'mi')
   const isKnown = reply.mi && before.match[reply.f] >= reply.mi
-  if (isAcknowledgment && isKnown && !e.new)
-    return `already knows that ${sender} has entry ${reply.mi}, so the reply changes nothing`
+  if (isAcknowledgment && isKnown && !e.new) return 'learns nothing new from it'
   return ''
 }
 
@@ -83,6 +81,7 @@ function describeRequestEffect(run, e, request) {
   if (e.new?.some(({ y, ok }) => y === 'rvr' && ok))
     return `grants its vote, because it has voted for no other node in term ${request.t}`
   if (hasNote(e, 'pre-vote-granted')) return 'grants the pre-vote, which does not bind it'
+  if (hasNote(e, 'snapshot-old')) return 'already has everything in the snapshot'
   if (request.y === 'is' && changedValue(e, 'snapshot')) return 'installs the snapshot'
   if (request.y === 'cq' && e.log) return `appends the command as entry ${log.lastIndex}`
   if (request.y !== 'ae') return ''

@@ -30,11 +30,11 @@ export class RunSummary {
   proposals = new Map()
   /** The user's requests, without those that only open a session. @type {import('../history/requests.js').ClientRequest[]} */
   requests = []
-  /** Whether a running node has hidden its log, its commit index or its leadership. */
-hidesState = false
-/** Whether a running node has hidden its term, or whether it leads. Only the other roles are ever inferred. */
-hidesLeaders = false
-highestTerm = { term: 0, seq: 0 }
+  /** Whether a running node has hidden its log, its commit index or its term. */
+  hidesState = false
+  /** Whether a running node has hidden its term. Every node reports whether it leads. */
+  hidesTerms = false
+  highestTerm = { term: 0, seq: 0 }
   /** The first event at which a node's code fails, or 0. */
   firstFault = 0
   /** The first committed command that a node replaces. @type {{seq: number, index: number, command: string} | undefined} */
@@ -71,7 +71,7 @@ highestTerm = { term: 0, seq: 0 }
     if (e.k === 'fault') this.firstFault ||= e.n
     this.overwrite ??= findOverwrite(this.journal, e)
     if (node.up) this.#trackHiddenParts(node)
-if (node.term > this.highestTerm.term) this.highestTerm = { term: node.term, seq: e.n }
+    if (node.term > this.highestTerm.term) this.highestTerm = { term: node.term, seq: e.n }
     this.#trackLeadership(e, node)
     this.#trackEntries(e, node)
     // A snapshot advances the commit index without confirming the entries that it replaces.
@@ -81,14 +81,14 @@ if (node.term > this.highestTerm.term) this.highestTerm = { term: node.term, seq
   }
 
   /** @param {NodeState} node */
-#trackHiddenParts({ unknown, inferred }) {
-const unreported = unknown | inferred
-if (unknown & STATE_PARTS.role || unreported & STATE_PARTS.term) this.hidesLeaders = true
-if (this.hidesLeaders || unreported & (STATE_PARTS.log | STATE_PARTS.commit)) this.hidesState = true
-}
+  #trackHiddenParts({ unknown, inferred }) {
+    const unreported = unknown | inferred
+    if (unreported & STATE_PARTS.term) this.hidesTerms = true
+    if (this.hidesTerms || unreported & (STATE_PARTS.log | STATE_PARTS.commit)) this.hidesState = true
+  }
 
-/** @param {Event} e @param {NodeState} node */
-#trackLeadership(e, { id, up, role, term }) {
+  /** @param {Event} e @param {NodeState} node */
+  #trackLeadership(e, { id, up, role, term }) {
     const current = this.#leaders.get(id)
     const leads = up && role === LEADER
     if (current && !leads) {

@@ -79,9 +79,9 @@ function describeSharedLeader(whatIf) {
   if (leader) return { text: `${describeTenure(leader)}.` }
   const [old, next] = summaries.map(run => run.leaderships.find(({ won }) => won >= from))
   if (old || next) return describeSharedWin(whatIf, next)
-const campaign = findCampaign(whatIf)
-if (campaign) return { text: `${nodeName(campaign.node)} does not win term ${campaign.term} in either run.` }
-return { text: 'Neither run elects a leader after that.' }
+  const campaign = findCampaign(whatIf)
+  if (campaign) return { text: `${nodeName(campaign.node)} does not win term ${campaign.term} in either run.` }
+  return { text: 'Neither run elects a leader after that.' }
 }
 
 /** Counts the commands that succeed in both runs, if there are any. @param {Comparison} comparison @returns {Sentence|undefined} */
@@ -98,8 +98,10 @@ export function describeSurvivor(whatIf) {
   const request = describeSharedRequest(whatIf)
   if (request) return request
   const hasSuccess = whatIf.summaries.some(run => run.requests.some(({ succeeded }) => succeeded))
-const commands = describeSharedCommands(whatIf) ?? { text: `No command succeeds in ${hasSuccess ? 'both runs' : 'either run'}.` }
-  if (whatIf.changed.hidesLeaders) return commands
+  const commands = describeSharedCommands(whatIf) ?? {
+    text: `No command succeeds in ${hasSuccess ? 'both runs' : 'either run'}.`,
+  }
+  if (whatIf.changed.hidesTerms) return commands
   return (
     describeSharedWin(whatIf, findCampaign(whatIf)) ??
     describeSharedCommit(whatIf) ??

@@ -76,13 +76,13 @@ const countWords = ({ text }) => text.replace(/“.*?”| ms\b/g, '_').split(' '
 /** Keeps the required sentences, and as many of the others as fit. @param {Draft[]} drafts @returns {Sentence[]} */
 function fitSentences(drafts) {
   const kept = new Set()
-let words = 0
-for (const draft of [...drafts].sort((a, b) => (a.priority ?? 0) - (b.priority ?? 0))) {
-  if (draft.priority && words + countWords(draft) > MAX_WORDS) continue
-  words += countWords(draft)
-  kept.add(draft)
-}
-return drafts.filter(draft => kept.has(draft)).map(({ text, seq, originalSeq }) => ({ text, seq, originalSeq }))
+  let words = 0
+  for (const draft of [...drafts].sort((a, b) => (a.priority ?? 0) - (b.priority ?? 0))) {
+    if (draft.priority && words + countWords(draft) > MAX_WORDS) continue
+    words += countWords(draft)
+    kept.add(draft)
+  }
+  return drafts.filter(draft => kept.has(draft)).map(({ text, seq, originalSeq }) => ({ text, seq, originalSeq }))
 }
 
 /** Says what happens in the changed run. @param {Difference} difference @param {string} [opening] @returns {Sentence} */
@@ -136,7 +136,12 @@ function describeStoppedTimers({ changed, message, verb, from }) {
 function findCause(whatIf, effects) {
   // A change of leader explains a lost command, unless the client's own message was changed.
   const ordered = whatIf.message.s ? effects : [...effects.filter(effect => effect.leadership), ...effects]
-  const [oldCause, cause] = [0, 1].map(side => ordered.filter(effect => effect.side === side).map(effect => explainDifference(whatIf, effect)).find(Boolean))
+  const [oldCause, cause] = [0, 1].map(side =>
+    ordered
+      .filter(effect => effect.side === side)
+      .map(effect => explainDifference(whatIf, effect))
+      .find(Boolean),
+  )
   const contrast = oldCause?.text.replace(/^[A-Z](?=[a-z])/, letter => letter.toLowerCase())
   return cause ?? explainRetry(whatIf) ?? (contrast ? { text: `Without this change, ${contrast}` } : undefined)
 }
@@ -149,7 +154,10 @@ function explainEffects(whatIf, effects) {
   const arrival = whatIf.verb === 'drop' ? undefined : describeArrival(whatIf)
   const isStuck = losses.some(({ kind }) => kind === 'command' || kind === 'election')
   const timers = isStuck ? describeStoppedTimers(whatIf) : []
-  const reasons = [cause, arrival, ...timers].flatMap(optional)
+  const keepsCommands = pairRequests(whatIf).every(([old, current]) => old.succeeded === current.succeeded)
+  const onlyLeadersDiffer = keepsCommands && effects.every(effect => effect.leadership)
+  const commands = onlyLeadersDiffer ? describeSharedCommands(whatIf) : undefined
+  const reasons = [cause, arrival, ...timers, commands].flatMap(optional)
   return { drafts: [...sentences, ...reasons], subject: sentences[0] }
 }
 
@@ -185,7 +193,11 @@ function explainSurvival(whatIf, horizon) {
   const isExpected = timing?.side === (whatIf.verb === 'deliver' ? 0 : 1)
   if (isExpected && timing.time <= horizon) drafts.push(...optional(describeChangedSide(timing)))
   const isUnknown = whatIf.changed.hidesState && answer.drafts.length === 0
-return { ...answer, drafts, notes: isUnknown ? ['These nodes do not report their state, so the reason is unknown.'] : [] }
+  return {
+    ...answer,
+    drafts,
+    notes: isUnknown ? ['These nodes do not report their state, so the reason is unknown.'] : [],
+  }
 }
 
 /** @param {WhatIf} whatIf @param {Difference[]} differences @returns {Answer} */
@@ -206,12 +218,14 @@ function answerWhatIf(whatIf, differences) {
   )
   const hasUnmentionedLeaders =
     later.some(({ kind }) => kind === 'election') && ![...effects, ...losses].some(other => other.leadership)
-  return hasUnmentionedLeaders ? { ...answer, notes: ['A later election ends differently, perhaps by chance.'] } : answer
+  return hasUnmentionedLeaders
+    ? { ...answer, notes: ['A later election ends differently, perhaps by chance.'] }
+    : answer
 }
 
 /** Describes runs that have the same leaders and results. @param {Comparison} comparison @returns {Sentence[]} */
 function describeAgreement({ summaries }) {
-  if (summaries.some(run => run.hidesLeaders)) return [{ text: 'The responses to clients do not differ.' }]
+  if (summaries.some(run => run.hidesTerms)) return [{ text: 'The responses to clients do not differ.' }]
   const [first, ...others] = summaries[1].leaderships
   if (!first) return [{ text: 'Neither run elects a leader.' }]
   if (others.length > 0) return [{ text: 'Both runs elect the same leaders in the same terms.' }]
@@ -234,14 +248,14 @@ function answerComparison(comparison, differences) {
   const { kind, side } = gravest
   const subject = describeSide(gravest, side)
   const notes = describeChance(comparison, differences)
-// These clauses for the changed run already say what happens in the original.
-const isSelfContained = ['timing', 'result'].includes(kind) || (kind === 'election' && side === 1)
-const stepDowns = others.filter(other => other.kind === 'stepDown').map(other => describeSide(other, other.side))
-if (isSelfContained) return { drafts: [describeSide(gravest, 1), ...stepDowns, ...commands], subject, notes }
-const losses = others.filter(other => other.kind === 'command').map(other => describeSide(other, other.side))
-const contrast = { ...describeSide(gravest, 1 - side), priority: PREFERRED }
-const cause = optional(explainDifference(comparison, gravest))
-return { drafts: [subject, ...cause, contrast, ...losses, ...stepDowns], subject, notes }
+  // These clauses for the changed run already say what happens in the original.
+  const isSelfContained = ['timing', 'result'].includes(kind) || (kind === 'election' && side === 1)
+  const stepDowns = others.filter(other => other.kind === 'stepDown').map(other => describeSide(other, other.side))
+  if (isSelfContained) return { drafts: [describeSide(gravest, 1), ...stepDowns, ...commands], subject, notes }
+  const losses = others.filter(other => other.kind === 'command').map(other => describeSide(other, other.side))
+  const contrast = { ...describeSide(gravest, 1 - side), priority: PREFERRED }
+  const cause = optional(explainDifference(comparison, gravest))
+  return { drafts: [subject, ...cause, contrast, ...losses, ...stepDowns], subject, notes }
 }
 
 /** Warns that random timeouts may have decided the gravest difference. One run suffices to prove a violation. @param {Comparison} comparison @param {Difference[]} differences */
@@ -294,15 +308,15 @@ function listNotes(comparison) {
  * @param {Comparison} comparison @param {Difference[]} reported
  */
 function recallEarlierLoss(comparison, reported) {
-const { baseline } = comparison.runs[1]
-if (!baseline) return []
+  const { baseline } = comparison.runs[1]
+  if (!baseline) return []
   const runs = [baseline, comparison.runs[1]]
   const differences = listDifferences({ ...comparison, runs, summaries: runs.map(run => summarizeRun(run.journal)) })
   const end = baseline.journal.at(baseline.journal.length)
   const loss = differences.find(({ kind, side, time }) => {
     const isCovered = !end.run || time <= end.t
     const isReported = reported.some(other => other.kind === kind && other.side === 1)
-return side === 1 && isCovered && !isReported
+    return side === 1 && isCovered && !isReported
   })
   return loss ? [`With all your changes, ${loss.clauses[1].text}.`] : []
 }
@@ -369,5 +383,8 @@ export function listOutcomes(runs) {
   const [gravest = compareTerms(comparison) ?? compareTiming(comparison)] = listDifferences(comparison)
   if (!gravest) return runs.map(() => ({ text: describeAgreement(comparison)[0].text.replace(/\.$/, '') }))
   const isFailure = gravest.kind === 'violation' || gravest.kind === 'fault'
-  return gravest.clauses.map(({ text, seq }) => ({ text: capitalize(text), tone: isFailure && seq ? 'bad' : undefined }))
+  return gravest.clauses.map(({ text, seq }) => ({
+    text: capitalize(text),
+    tone: isFailure && seq ? 'bad' : undefined,
+  }))
 }
