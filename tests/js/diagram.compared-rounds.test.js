@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { listUnfoldedRounds } from '../../static/js/diagram/compared-rounds.js'
 import { layoutDiagram } from '../../static/js/diagram/layout.js'
 import { selectAlignedExcerpts } from '../../static/js/export/excerpt.js'
 import { alignCursor } from '../../static/js/model/comparison/alignment.js'
@@ -36,3 +37,9 @@ for (const step of ['request: {node: N-3, command: set x 1}', 'drop: {from: N-1,
         assert.deepEqual(layoutDiagram({ ...excerpt, marksCursor: true }).origins, [], `at event ${cursor}`)
     }
   })
+
+test('the heartbeats that wait for a paused node stay folded', async () => {
+  const { journal } = await playRun('pause: N-1', 'wait: 2000')
+  const [rounds] = listUnfoldedRounds([{ journal, cursor: journal.length }, idle])
+  assert.ok(rounds.length <= 4, `${rounds.length} rounds`)
+})

@@ -15,6 +15,9 @@ import { listPendingMessages } from '../model/messages/pending.js'
  * @property {Set<number>} eventful  The rounds in which something is drawn because it is not a repeat.
  */
 
+/** The number of rounds that messages in flight can unfold. A partition or a paused node can hold up thousands. */
+const MAX_PENDING_ROUNDS = 2
+
 /** @type {WeakMap<Journal, HeartbeatIndex>} */
 const indexes = new WeakMap()
 
@@ -36,14 +39,14 @@ function getHeartbeatIndex(journal) {
   return index
 }
 
-/** Returns the current event, and those that created the messages in flight. @param {Journal} journal @param {number} cursor */
-function listEventsInProgress(journal, cursor) {
-  const lifecycles = listPendingMessages(journal.at(cursor)).map(({ m }) => journal.message(m.id))
-  // A partition can hold the messages of thousands of rounds.
-  const moving = lifecycles.filter(({ heldAt }) => !heldAt || heldAt > cursor)
+/** Returns the round of the current event, and the latest rounds with messages in flight. @param {Journal} journal @param {number} cursor */
+function listRoundsInProgress(journal, cursor) {
+  const repeats = getRepeatIndex(journal)
+  const rounds = listPendingMessages(journal.at(cursor)).map(({ m }) => repeats.roundOf(journal.message(m.id).created))
+  const latest = [...new Set(rounds)].sort((a, b) => b - a).slice(0, MAX_PENDING_ROUNDS)
   let current = cursor
   while (journal.event(current).k === 'clock') current-- // The passing of time has no mark.
-  return [current, ...moving.map(({ created }) => created)]
+  return [repeats.roundOf(current), ...latest]
 }
 
 /**
@@ -55,8 +58,8 @@ function listEventsInProgress(journal, cursor) {
 export function listUnfoldedRounds(sides) {
   const heartbeats = sides.flatMap(({ journal, divergence = 0, cursor }) => {
     const repeats = getRepeatIndex(journal)
-    const shown = cursor ? [divergence, ...listEventsInProgress(journal, cursor)] : [divergence]
-    const rounds = [...getHeartbeatIndex(journal).eventful, ...shown.map(seq => repeats.roundOf(seq))].filter(Boolean)
+    const inProgress = cursor ? listRoundsInProgress(journal, cursor) : []
+    const rounds = [...getHeartbeatIndex(journal).eventful, repeats.roundOf(divergence), ...inProgress].filter(Boolean)
     return rounds.map(seq => journal.event(seq)).filter(e => e.k === 'heartbeat')
   })
   const keys = [...new Set(heartbeats.map(identifyRound))]
