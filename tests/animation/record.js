@@ -38,7 +38,10 @@ async function performStory(app, recorder) {
   }
   await recorder.recordUntil(app.page.getByText('only 2 of the 3 votes'))
   await recorder.moveTo(RESTING_POINT)
-  recorder.freeze(1.5 * READING_MS)
+  recorder.freeze(READING_MS / 2)
+  await recorder.click(app.button(/Show the change/)) // The last frame is also the still, so it shows the lost votes.
+  await recorder.moveTo(RESTING_POINT)
+  recorder.freeze(READING_MS)
 }
 
 /** Encodes PNG frames as a WebP file, which loops if there are several. @param {string[]} frames @param {string} output */
