@@ -55,6 +55,10 @@ steps: [{timeout: N-1}, drain, {crash: N-3}, ${SET}, drain, {isolate: N-1}, {res
   heal, {crash: N-2}, {heartbeat: N-1}, drain]`,
   },
   {
+    scenario: `title: A follower lacks the previous entry
+steps: [{timeout: N-1}, drain, {crash: N-3}, ${SET}, drain, {restart: N-3}, {timeout: N-2}, drain]`,
+  },
+  {
     scenario: `title: A candidate lacks a committed command
 steps: [{timeout: N-1}, drain, {isolate: N-3}, ${SET}, drain, {crash: N-1}, heal, {timeout: N-3}, drain]`,
     rule: 'voteComparesLogs',

@@ -40,6 +40,8 @@ export class RunSummary {
   /** The first committed command that a node replaces. @type {{seq: number, index: number, command: string} | undefined} */
   overwrite
   #state
+  /** The event in which each request's first result arrives, by serial number. @type {Map<number|undefined, number>} */
+  #results = new Map()
   /** Keyed by "index term". @type {Map<string, Commit>} */
   #commits = new Map()
   /** For each node, the entry that it last stored at each index. A leader can commit an entry and compact it in one event. @type {Entry[][]} */
@@ -59,13 +61,21 @@ export class RunSummary {
     for (const e of events) this.#track(e)
     if (!events.some(e => e.k === 'ask' || isClient(e.at ?? 0))) return
     const requests = listClientRequests(this.journal, this.journal.length, 0, true)
-    this.requests = requests.filter(({ command }) => command !== REGISTER_COMMAND)
+    this.requests = requests
+      .filter(({ command }) => command !== REGISTER_COMMAND)
+      .map(request => {
+        // A request that has had a result stays successful even if the user sends it again.
+        const ended = this.#results.get(request.serial)
+        return ended ? { ...request, ended, succeeded: true } : request
+      })
   }
 
   /** @param {Event} e */
   #track(e) {
     const oldCommit = this.#state.nodes[e.at ?? 0]?.commit ?? 0
     applyEvent(this.#state, e)
+    const message = this.handledIn(e)
+    if (message?.st === 'result' && !this.#results.has(message.s)) this.#results.set(message.s, e.n)
     const node = e.at && this.#state.nodes[e.at]
     if (!node) return
     if (e.k === 'fault') this.firstFault ||= e.n
@@ -75,7 +85,7 @@ export class RunSummary {
     this.#trackLeadership(e, node)
     this.#trackEntries(e, node)
     // A snapshot advances the commit index without confirming the entries that it replaces.
-    if (this.handledIn(e)?.y === 'is' || e.k === 'restart') return
+    if (message?.y === 'is' || e.k === 'restart') return
     for (let index = oldCommit + 1; index <= node.commit; index++)
       this.#addCommit(e.n, index, this.#stored[node.id][index])
   }

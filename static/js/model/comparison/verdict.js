@@ -152,7 +152,8 @@ function explainEffects(whatIf, effects) {
   const losses = effects.filter(({ side }) => side === 1)
   const cause = findCause(whatIf, effects)
   const arrival = whatIf.verb === 'drop' ? undefined : describeArrival(whatIf)
-  const isStuck = losses.some(({ kind }) => kind === 'command' || kind === 'election')
+  // A lost election has an event only if another election makes up for it.
+  const isStuck = losses.some(({ kind, clauses }) => kind === 'command' || (kind === 'election' && !clauses[1].seq))
   const timers = isStuck ? describeStoppedTimers(whatIf) : []
   const keepsCommands = pairRequests(whatIf).every(([old, current]) => old.succeeded === current.succeeded)
   const onlyLeadersDiffer = keepsCommands && effects.every(effect => effect.leadership)
@@ -210,9 +211,7 @@ function answerWhatIf(whatIf, differences) {
       ? explainEffects(whatIf, effects)
       : (explainUncommittedEntry(whatIf) ?? explainSurvival(whatIf, horizon))
   const later = differences.filter(other => !direct.includes(other))
-  const losses = later.filter(
-    ({ kind, side }) => kind === 'command' || (kind === 'stepDown' && side === 1) || kind === 'result',
-  )
+  const losses = later.filter(({ kind, side }) => (kind === 'stepDown' ? side === 1 : kind !== 'election'))
   answer.drafts.push(
     ...losses.map((loss, i) => describeChangedSide(loss, i === 0 ? 'Later, perhaps by chance, ' : 'Also, ')),
   )
