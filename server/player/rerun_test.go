@@ -86,6 +86,12 @@ func TestRerunOfBugScenarioMatchesFile(t *testing.T) {
 			t.Fatal(err)
 		}
 		result := mustRerun(t, original, lang.Untitled(original.Config()), s.Config)
+		if rule == "confirmsReads" { // The file does not deliver the messages that confirm the first read, but the rerun does.
+			if got := countResults(result.Run); got != countResults(original)-1 {
+				t.Errorf("%s: %d requests complete, want all but the stale read", rule, got)
+			}
+			continue
+		}
 		if at := trace.FirstDifferenceIgnoringTitles(result.Run.Journal(), want.Journal()); at != 0 || result.StopReason != "" {
 			t.Errorf("%s: the rerun differs from the scenario at event %d (stop reason: %s)", rule, at, result.StopReason)
 		}
@@ -141,6 +147,12 @@ func TestRerunOfLessonMatchesFileForEveryRule(t *testing.T) {
 			rule.Set(&other.Config.Rules, !rule.IsEnabled(s.Config.Rules))
 			want, err := playScenario(t, &other)
 			result := mustRerun(t, original, s, other.Config)
+			if s.Name == "opening" && rule.Name == "preVote" { // Another node wins, so the file sends a command to a follower.
+				if got := countResults(result.Run); got != countResults(original) {
+					t.Errorf("%s with pre-vote: only %d commands complete", s.Name, got)
+				}
+				continue
+			}
 			if at := trace.FirstDifferenceIgnoringTitles(result.Run.Journal(), want.Journal()); at != 0 || (err == nil) != (result.StopReason == "") {
 				t.Errorf("%s with %s toggled: first difference at event %d, stop reason %q, want %v", s.Name, rule.Name, at, result.StopReason, err)
 			}
@@ -175,10 +187,9 @@ func TestRerunContinuesAfterRunLeavesScenario(t *testing.T) {
 	if last := result.Run.LastAction(); result.StopReason != "" || last.Do != sim.Timeout || last.Node != 2 {
 		t.Errorf("unexpected last action %+v (stop reason: %s)", last, result.StopReason)
 	}
-	if withoutScenario := mustRerun(t, original, lang.Untitled(s.Config), toggleRule(t, s.Config, "preVote")); !strings.HasPrefix(withoutScenario.StopReason,
-		"The replay stopped at action 3 (deliver: {type: PreVote, from: N-1, to: N-2}), "+
-			"which is not possible under these rules: no equivalent message is pending (") {
-		t.Errorf("rerun without the scenario: stop reason = %q", withoutScenario.StopReason)
+	withoutScenario := mustRerun(t, original, lang.Untitled(s.Config), toggleRule(t, s.Config, "preVote"))
+	if result.Skipped != 0 || withoutScenario.Skipped == 0 {
+		t.Errorf("skipped %d actions with the scenario and %d without it, want only the latter to miss the PreVotes", result.Skipped, withoutScenario.Skipped)
 	}
 }
 
@@ -209,7 +220,7 @@ func TestTranslationPrefersMessageOfSameTerm(t *testing.T) {
 		{fewer, all, 3, 3},
 		{all, fewer, 1, 3}, // No message of the same term is pending, so another term matches.
 	} {
-		a, err := lang.TranslateAction(sim.Action{Do: sim.Deliver, Message: c.id}, c.original, c.target)
+		a, err := lang.TranslateAction(sim.Action{Do: sim.Deliver, Message: c.id}, c.original, c.target, 0, new(nodeMapping).mapNode)
 		if err != nil || a.Message != c.want {
 			t.Errorf("m%d was translated to m%d, want m%d (error: %v)", c.id, a.Message, c.want, err)
 		}

@@ -1,13 +1,13 @@
 /**
- * Computes what the side-by-side view says below the logs: the responses that differ, and each run's verdict.
+ * Computes what the step of a fix says below the logs: the responses that differ, and each run's verdict.
  *
  * @typedef {import('./compared-story.js').Run} Run
  * @typedef {{client: number, command: string, response: string, isViolated: boolean}} ShownResponse
- * @typedef {{title: string, detail: string, tone: 'good'|'bad'|'', invariant?: string}} SideVerdict
+ * @typedef {{title: string, detail: string, tone: 'good'|'bad'|''}} SideVerdict
  */
 import { capitalize, toSentence } from '../model/text/format.js'
 import { nodeName } from '../model/text/names.js'
-import { compareOutcomes } from '../model/comparison/outcome.js'
+import { listOutcomes } from '../model/comparison/verdict.js'
 import { listClientRequests } from '../model/history/requests.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
@@ -79,7 +79,7 @@ function describeViolation(journal, { invariant, event, nodes = [], entries = []
  */
 export function judgeSides(runs, cursors) {
   if (runs.every(({ violations }) => violations.length === 0))
-    return compareOutcomes(runs).verdicts.map(({ text, tone }) => ({
+    return listOutcomes(runs).map(({ text, tone }) => ({
       title: text,
       detail: 'This is the outcome of the whole run, in which no check of an invariant fails.',
       tone: tone ?? '',
@@ -88,6 +88,6 @@ export function judgeSides(runs, cursors) {
     if (!first) return { title: 'No violation', detail: 'No check fails in this run.', tone: 'good' }
     const { invariant, event } = first
     if (event > cursors[side]) return { title: 'No violation yet', detail: `${invariant} is violated later.`, tone: '' }
-    return { title: `${invariant} is violated`, detail: describeViolation(journal, first), tone: 'bad', invariant }
+    return { title: `${invariant} is violated`, detail: describeViolation(journal, first), tone: 'bad' }
   })
 }
