@@ -138,10 +138,11 @@ chromiumTest(
 )
 
 chromiumTest(
-  'on a phone, a tap near an arrow opens its what-ifs, and buttons lead from a distant result to the change and back',
+  'on a phone, a tap near an arrow opens its what-ifs, and buttons lead to the change and the result',
   async (openPage, server) => {
     const app = await openPage(PHONE, await createSession(server, { config: FIRST_CLUSTER }))
     await app.passTime(200)
+    const { length } = await app.events()
     const [x, y] = await findArrow(app, 1)
     await app.page.touchscreen.tap(x, y - 18)
     await app.button('Delay all 4').tap()
@@ -151,6 +152,7 @@ chromiumTest(
     for (const node of [5, 1]) await app.button(RegExp(`^Drop N-${node}.* too$`)).tap()
     await waitForVerdict(app, /from N-1 to N-3/, /term 2/)
     await assertAccessible(app, 'a what-if on a phone')
+    await app.page.keyboard.press('End')
     await app.button('↑ Show the change').tap()
     await app.eventually(async () => {
       const { change, from, to } = await app.diagram.evaluate((/** @type {any} */ diagram) => ({
@@ -159,14 +161,15 @@ chromiumTest(
       }))
       assert.ok(from <= change && change <= to, `event ${change} should be among ${from} to ${to}`)
     })
+    await app.page.keyboard.press('Home')
     await app.button('↓ Show the result').tap()
-    await app.button('↑ Show the change').waitFor()
+    await app.button('↓ Show the result').waitFor({ state: 'detached' })
+    await app.waitForRole(3, 'leader', 2)
 
     for (const key of ['Escape', 'Escape', 'End']) await app.page.keyboard.press(key)
     await app.button('What happened').tap()
     await app.waitForRole(3, 'leader', 1)
     const readCursor = () => app.diagram.evaluate((/** @type {any} */ diagram) => diagram.model.cursor)
-    const { length } = await app.events()
     assert.ok((await readCursor()) > length, 'the tab should show how the original run would have continued')
     await app.nodeHeader(3).tap()
     assert.equal(await readCursor(), length, 'a node’s actions should show the moment at which they would happen')

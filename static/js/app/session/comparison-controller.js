@@ -36,7 +36,10 @@ export class ComparisonController {
   constructor(app) {
     this.#app = app
     this.#store = app.store
-    app.store.subscribe(() => this.#forgetIfClosed())
+    app.store.subscribe(changed => {
+      if (changed.has('session')) this.#origin = null // The next session can open with a comparison of its own.
+      this.#forgetIfClosed()
+    })
   }
 
   /** Makes the browser's Back button take back a change. Call it before the page listens for navigation. */
