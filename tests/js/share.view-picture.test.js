@@ -130,3 +130,11 @@ test('an image of a comparison has each run’s rules and one verdict, with the 
   assert.deepEqual(patterns.map(findSides), [['left'], ['right'], ['left', 'right'], ['left', 'right']])
   assert.equal(findSides(/N-3 .*(leader|step).*\./).length, 1)
 })
+
+test('an image of a lesson’s fix has the logs of both runs, and its whole run also has their diagrams', () => {
+  const runs = [1, 2].map(id => ({ ...createRun({}), shifts: [], branch: { info: { id } } }))
+  const shown = { runs, cursor: written.length, isFix: true, view: { viewMode: /** @type {const} */ ('cluster') } }
+  const svg = drawView(shown, {})
+  assert.match(svg, /The logs of two runs.*Left: Without the fix.*Right: With the fix/)
+  assert.match(drawView(expandToWholeRun(shown), {}), /The sequence diagrams and logs of two runs/)
+})

@@ -22,7 +22,7 @@ const CHIP = { fontSize: 13, height: 24, padding: 10, gap: 6 }
 const CALLOUT_PADDING = 10
 
 /** The text color of each tone. */
-export const TONE_COLORS = { good: '--success', bad: '--warn', '': '--text' }
+const TONE_COLORS = { good: '--success', bad: '--warn', '': '--text' }
 
 /** @param {number} x @param {number} y @param {SvgNode[]} parts @param {number} [scale] */
 export function translate(x, y, parts, scale = 1) {
