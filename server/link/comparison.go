@@ -35,13 +35,17 @@ type Comparison struct {
 	StoppedEarly bool `json:"stoppedEarly,omitempty"`
 	// IsWhatIf is true if the newer branch is a what-if on the older one, and has not been kept.
 	IsWhatIf bool `json:"isWhatIf,omitempty"`
-	// IsReplay is true if the newer branch replays the older one, and neither has grown since. They are then shown with equal durations.
+	// IsReplay is true if the newer branch replays the older one, and neither has grown since.
 	IsReplay bool `json:"isReplay,omitempty"`
 	// Skipped is the number of the older branch's actions that were impossible in the newer one.
 	Skipped int `json:"skipped,omitempty"`
 	// Redirects lists the faults that hit other nodes in the newer branch. Read it with [Comparison.RedirectsIn].
 	Redirects []api.Redirect `json:"redirects,omitempty"`
 }
+
+// ContinuesOlder reports whether the older branch is shown as if it lasted as long as the newer one. The verdict of a
+// what-if would otherwise miss a command that the older branch was about to commit.
+func (c *Comparison) ContinuesOlder() bool { return c.IsReplay || c.IsWhatIf }
 
 // RedirectsIn returns the redirects that are in order and name a fault of their node in newer, the run of the newer branch.
 // The others were forged, or belong to events that replay differently.

@@ -5,10 +5,11 @@
  * @typedef {object} Context
  * @property {ObservedRun} run  The run that the sentence is about.
  * @property {ObservedRun} other
- * @property {Message} message  The first message that a what-if changes.
+ * @property {Message} message  The first message with entries that a what-if changes, or else the first.
  * @property {number[]} messages
  * @property {number} from  The event that changes it.
  * @property {Step} step  The step that the sentence points to.
+ * @property {number} [occurrence]  The index in OCCURRENCES of the words before a repeated command.
  *
  * @typedef {Record<string, (context: Context, ...values: any[]) => unknown>} Claims
  */
@@ -93,7 +94,7 @@ function isShortBy(node, ids, count, needed, group) {
 /** @param {unknown[]} conditions */
 const all = (...conditions) => conditions.every(Boolean)
 
-/** @param {Message|undefined} request @param {NodeState} voter */
+/** @param {{lt?: number, li?: number}|undefined} request @param {NodeState} voter */
 function isLogBehind(request, { log }) {
   const { lt = 0, li = 0 } = request ?? {}
   return lt < log.lastTerm || (lt === log.lastTerm && li < log.lastIndex)
@@ -114,8 +115,17 @@ const listWinners = run =>
     .sort()
     .join()
 
+const OCCURRENCES = ['the first', 'the second', 'the third', 'the fourth', 'the fifth', 'a later']
+
+/** Lists the requests that a quotation can mean. A repeated command must say which one it is. @param {Context} c @param {string} command */
+function listNamedRequests({ run, occurrence }, command) {
+  const requests = run.listRequests(command)
+  if (occurrence === undefined) return requests.length === 1 ? requests : []
+  return requests.filter((_, i) => Math.min(i, OCCURRENCES.length - 1) === occurrence)
+}
+
 /** Lists a run's requests for a command that get no result. @param {Context} c @param {string} command */
-const listFailures = ({ run }, command) => run.listRequests(command).filter(({ result }) => !result)
+const listFailures = (c, command) => listNamedRequests(c, command).filter(({ result }) => !result)
 
 /** Pairs the requests for a command in the other run with those in this run. @param {Context} c @param {string} command */
 const listPairs = ({ run, other }, command) =>
@@ -144,7 +154,9 @@ const OUTCOMES = {
     run.commits.some(
       ({ index, entry }) => entry[2] === command && run.end.nodes.some(({ log }) => log.at(index)?.[2] === command),
     ),
-  'QUOTE succeeds': (c, command) => c.run.listRequests(command).some(({ result }) => result === c.step),
+  [`(.*)(${OCCURRENCES.join('|')}) (“.+)`]: (c, start, words, end) =>
+    check(OUTCOMES, { ...c, occurrence: OCCURRENCES.indexOf(words.toLowerCase()) }, start + end),
+  'QUOTE succeeds': (c, command) => listNamedRequests(c, command).some(({ result }) => result === c.step),
   'QUOTE is never sent, because the client fails to open a session for it': ({ run, other, step }, command) =>
     step.sent[0].x === 'register' && run.listRequests(command).length < other.listRequests(command).length,
   'QUOTE commits, but the client never learns that': (c, command) =>
@@ -361,21 +373,38 @@ const REASONS = {
   'this reply is a rejection, and only granted (?:pre-)?votes count toward NODE’s majority': ({ message }, node) =>
     all(message.y.endsWith('vr'), !message.ok, message.o === node),
   'NODE would have (rejected|ignored) the message anyway, because (.+)': (c, node, verb, reason) =>
-    checkRefusal({ ...c, step: findOriginalArrival(c) }, node, verb === 'rejected', reason),
+    checkRefusal({ ...c, run: c.other, step: findOriginalArrival(c) }, node, verb === 'rejected', reason),
   'NODE sends a snapshot again, and NODE gets it (?:NUM ms )?later': (c, leader, node, ms) =>
     all(c.step.handled?.y === 'is', isArrival(c, leader, node), isLaterBy(c, ms)),
   'NODE learns (?:NUM ms )?later that entry NUM is committed': (c, node, ms, index) =>
     all(c.step.id === node, c.step.before.commit < index, c.step.after.commit >= index, isLaterBy(c, ms)),
-  'a later message from NODE overtakes this one': (c, sender) =>
+  'a later message from NODE overtakes (?:this one|the one to NODE)': (c, sender, node) =>
     all(
+      node ? node === c.message.o : c.messages.length === 1,
       isArrival(c, sender, c.message.o),
       Number(c.step.handled?.id) > c.message.id,
       c.step.seq < c.run.journal.message(c.message.id).ended,
     ),
-  'NODE already has entry NUM from an earlier message': (c, node, index) =>
-    holdsCarried(c, c.run.journal.at(c.from).nodes[node], index),
+  'NODE (?:(already has)|gets) entry NUM from an earlier message': (c, node, hasIt, index) =>
+    hasIt ? holdsCarried(c, c.run.journal.at(c.from).nodes[node], index) : getsEntryEarlier(c, node, index),
   'NODE sends entry NUM again, and NODE gets it (?:NUM ms )?later': (c, leader, index, node, ms) =>
-    all(isArrival(c, leader, node), gainsEntry(c, index), isLaterBy(c, ms)),
+    all(isArrival(c, leader, node), isSentLater(c, c.step), gainsEntry(c, index), isLaterBy(c, ms)),
+  '(?:both|all NUM) followers get entry NUM from earlier messages': (c, count = 2, index = 0) =>
+    c.messages.length === count && listReceivers(c).every(id => getsEntryEarlier(c, id, index)),
+  'NODE sends entry NUM again, and (?:both|(?:all )?NUM) followers get it': (c, leader, index, count = 2) =>
+    listReceivers(c).filter(id =>
+      c.run
+        .listArrivals(id, 'ae', 'is')
+        .some(step => all(isSentLater(c, step), step.handled.f === leader, gainsEntry({ ...c, step }, index))),
+    ).length >= count,
+  'NODE comes closest to an election timeout, but hears from NODE with NUM ms left': (c, node, leader, margin) =>
+    all(
+      isArrival(c, leader, node),
+      c.step.before.electionDue === c.step.time + margin,
+      listTimelyContacts(c, leader).every(step => step && (step.before.electionDue || Infinity) >= step.time + margin),
+    ),
+  '(?:both|all NUM) followers hear from NODE in time to prevent an election': (c, count = 2, leader = 0) =>
+    c.messages.length === count && listTimelyContacts(c, leader).every(Boolean),
   'NODE gets entry NUM (?:NUM ms )?later, from the new leader NODE': (c, node, index, ms, leader) =>
     all(isArrival(c, leader, node), gainsEntry(c, index), isLaterBy(c, ms)),
   'NODE times out, but it wins no pre-vote, so it cannot raise the term and depose NODE': (c, node, leader) =>
@@ -394,6 +423,7 @@ const REASONS = {
       return all(
         isArrival(c, leader, node),
         !campaigns,
+        before.foreign || before.electionDue,
         !silence || previous?.time === time - silence,
         !margin || before.electionDue === time + margin,
       )
@@ -432,10 +462,37 @@ const REASONS = {
     ),
   'the messages? never arrives?': ({ run, messages }) =>
     !run.steps.some(({ handled }) => messages.includes(handled?.id ?? 0)),
-  'the message reaches (?:NODE|the client)(?: NUM ms)?(?: late)?': (c, node = 16, ms = undefined) =>
+  'the (?:delayed )?message reaches (?:NODE|the client)(?: NUM ms)?(?: later)?': (c, node = 16, ms = undefined) =>
     c.step.id === node && arrivesLate(c, ms),
-  'when (?:the|its) message arrives(?: NUM ms)?(?: late)?, NODE (.+)': (c, ms, node, reaction) =>
-    all(c.step.id === node, arrivesLate(c, ms), check(REACTIONS, c, reaction)),
+  'NODE (rejects|ignores) (?:the|its) (?:delayed )?message, because (.+)': (c, node, verb, reason) =>
+    arrivesLate(c) && checkRefusal(c, node, verb === 'rejects', reason),
+  'when (?:the|its) (?:delayed )?message arrives, NODE (.+)': (c, node, reaction) =>
+    all(c.step.id === node, arrivesLate(c), check(REACTIONS, c, reaction)),
+}
+
+/** @param {Context} c */
+const listReceivers = ({ run, messages }) => messages.map(id => run.journal.message(id).message.o)
+
+/** Reports whether a step follows the change, and handles a newer message than the changed one. @param {Context} c @param {Step} step */
+const isSentLater = ({ from, message }, { seq, handled }) => seq > from && Number(handled?.id) > message.id
+
+/** @param {Context} c @param {number} node @param {number} index */
+const getsEntryEarlier = (c, node, index) =>
+  c.run.steps.some(step => all(step.id === node, !isSentLater(c, step), gainsEntry({ ...c, step }, index)))
+
+/** Lists the step in which each receiver next hears from a leader, or undefined if it campaigns first. @param {Context} c @param {number} leader */
+function listTimelyContacts(c, leader) {
+  return listReceivers(c).map(id => {
+    const contact = c.run.listArrivals(id, 'ae', 'is').find(step => isSentLater(c, step) && step.handled.f === leader)
+    const campaigns = c.run.listSends(id, 'rv', 'pv').some(({ seq }) => seq > c.from && seq < Number(contact?.seq))
+    return campaigns ? undefined : contact
+  })
+}
+
+/** Reports whether the log of the message's sender is behind the receiver's when the message arrives. @param {Context} c */
+function isSenderBehind({ run, step }) {
+  const { log } = run.journal.at(step.seq).nodes[step.handled?.f ?? 0]
+  return isLogBehind({ lt: log.lastTerm, li: log.lastIndex }, step.before)
 }
 
 /** @param {Context} c @param {number} sender @param {number} receiver */
@@ -448,7 +505,7 @@ const holdsCarried = ({ message }, { log }, index) =>
 /** @param {Context} c @param {number} index */
 const gainsEntry = (c, index) => holdsCarried(c, c.step.after, index) && !holdsCarried(c, c.step.before, index)
 
-/** @param {Context} c @param {number|undefined} ms */
+/** @param {Context} c @param {number} [ms] */
 function arrivesLate(c, ms) {
   const message = c.step.handled
   if (!message || !c.messages.includes(message.id)) return false
@@ -474,7 +531,8 @@ const REFUSALS = {
   'it has already won|it is the leader': ({ step }) => leads(step.before),
   'it is not the leader': ({ step }) => !leads(step.after),
   'it has already voted in this term': ({ step }) => step.before.vote && step.before.term === step.handled?.t,
-  'the candidate’s log is behind its own': ({ step }) => isLogBehind(step.handled, step.before),
+  'the candidate’s log is behind its own': c => isLogBehind(c.step.handled, c.step.before) && isSenderBehind(c),
+  'the request describes an outdated log': c => isLogBehind(c.step.handled, c.step.before) && !isSenderBehind(c),
   'it has already reached the proposed term': ({ step }) => step.before.term >= Number(step.handled?.t),
   'it still has a leader': ({ step }) => step.before.leader,
   'its pre-vote is over': ({ step }) => step.before.role !== PRE_CANDIDATE,
@@ -484,8 +542,6 @@ const REFUSALS = {
 
 /** What a node does with a message. @type {Claims} */
 const REACTIONS = {
-  '(rejects|ignores) it, because (?!it lacks)(.+)': (c, verb, reason) =>
-    checkRefusal(c, c.step.id, verb === 'rejects', reason),
   'rejects it, because it lacks the leader’s entry NUM': ({ step }, index) =>
     !step.sent[0].ok && step.before.log.at(index)?.[0] !== step.handled?.pt,
   'counts the vote, which completes its majority': c => completesQuorum(c, c.message.f, 'vote'),
@@ -505,6 +561,7 @@ const REACTIONS = {
     all(step.before.match[message.f] >= lastIndexOf(message), keepsState(step), !step.sent.length),
   'grants its vote, because it has voted for no other node in term NUM': ({ step: { before, after, handled } }, term) =>
     all(after.vote === handled?.f, after.term === term, before.term < term || [0, after.vote].includes(before.vote)),
+  'does not grant its vote': ({ step }) => step.sent.some(({ y, ok }) => y === 'rvr' && !ok),
   'grants the pre-vote, which does not bind it': ({ step }) => step.sent[0].ok && step.before.vote === step.after.vote,
   'already has everything in the snapshot': ({ step }) => step.handled?.y === 'is' && keepsState(step),
   'installs the snapshot': ({ step }) => step.after.log.snapshotIndex > step.before.log.snapshotIndex,
@@ -562,7 +619,8 @@ const CHANGED_OPENING = /^(Now|(With this change|In the second run|Later, perhap
  */
 export function checkVerdict({ verdict, messages }, runs) {
   const from = verdict.change?.from ?? 1
-  const message = runs[1].journal.message(messages[0])?.message
+  const changed = messages.map(id => runs[1].journal.message(id).message)
+  const message = changed.find(({ e }) => e) ?? changed[0]
   let side = 1
   return verdict.sentences.map(({ text, seq, originalSeq }) => {
     // Outside a what-if, a sentence without an opening is about the same run as the one before it.

@@ -101,15 +101,54 @@ test('a dropped request is a loss even if the run ended before its commit, and a
 })
 
 test('a late message changes nothing once another has overtaken it', async () => {
-  const run = await play(`${COMMAND}, {wait: 400}`)
+  const run = await play(`${COMMAND}, {wait: 250}, {request: {node: N-3, command: set x 2}}, {wait: 400}`)
   assertVerdict(
     await delay(run, message => carriesCommand(message) && message.o === 4),
-    '“set x 1” still commits. A later message from N-3 overtakes this one. When the message arrives 11 ms late, N-4 already has entry 2, so its log does not change.',
+    '“set x 1” still commits. A later message from N-3 overtakes this one. When the delayed message arrives, N-4 already has entry 2, so its log does not change.',
   )
   assertVerdict(
     await delay(run, ({ y, mi }) => y === 'aer' && mi === 2),
-    '“set x 1” still commits. N-3 needs only 3 copies, counting its own, and N-4’s reply completes that majority. When the message arrives 28 ms late, N-3 learns nothing new from it.',
+    '“set x 1” still commits. N-3 needs only 3 copies, counting its own, and N-4’s reply completes that majority. When the delayed message arrives, N-3 learns nothing new from it.',
   )
+})
+
+test('a late reply only postpones a commit', async () => {
+  const steps =
+    '{timeout: N-1}, {wait: 50}, {request: {node: N-1, command: set x 1}}, {wait: 80}, {request: {node: N-1, command: set x 2}}, {wait: 80}'
+  assertVerdict(
+    await delay(await play(steps, 'seed: 3\ntimers: {mode: running}'), ({ mi }) => mi === 3),
+    '“set x 2” still commits, 14 ms later. N-1 needs only 2 copies, counting its own, and N-2’s reply completes that majority. When the delayed message arrives, N-1 learns nothing new from it.',
+  )
+})
+
+test('a late RequestVote does not make the winner’s log seem behind', async () => {
+  assertVerdict(
+    await delay(await play('{wait: 400}'), ({ y, o }) => y === 'rv' && o === 4),
+    'N-3 still wins term 1. It needs only 3 votes, counting its own, and N-5’s vote completes that majority. N-4 rejects the delayed message, because the request describes an outdated log.',
+  )
+})
+
+test('a dropped broadcast names only the follower that comes closest to its timeout', async () => {
+  assertVerdict(
+    await dropAll(await play('{wait: 400}'), ({ y }) => y === 'ae'),
+    'Entry 1 still commits, 52 ms later. N-3 sends entry 1 again, and all 4 followers get it. N-5 comes closest to an election timeout, but hears from N-3 with 132 ms left.',
+  )
+})
+
+test('a question calls a round heartbeats only if none of its messages has entries', async () => {
+  const run = await play(`${COMMAND}, {wait: 200}`)
+  const { verdict: single } = await drop(run, ({ y, e }) => y === 'ae' && !e)
+  assert.equal(single.change?.question, 'What if the heartbeat from N-3 to N-4 is dropped?')
+  const { verdict: mixed } = await dropAll(run, ({ y, e, pi }) => y === 'ae' && !e && pi === 2)
+  assert.equal(mixed.change?.question, 'What if all 4 AppendEntries messages from N-3 are dropped?')
+})
+
+test('a command that would commit only after the original run ends is lost too', async () => {
+  const run = await play(
+    '{wait: 2531}, {request: {node: N-3, command: set x 1}}, {timed: {count: 4}}, {crash: N-3}, {wait: 245}, {restart: N-3}',
+  )
+  const { verdict } = await dropAll(run, carriesCommand)
+  assert.match(verdict.text, /^“set x 1” is lost before it commits/)
 })
 
 test('a lost command is said not to have been committed', async () => {
@@ -132,6 +171,15 @@ test('a membership change has its own outcome, and needs both majorities', async
     await drop(run, ({ y, mi }) => y === 'aer' && mi === 2),
     'Entry 2 still commits. N-1 needs 2 of the old voters and 3 of the new, and N-3’s reply completes that majority.',
   )
+  // A node that is still joining has no election timer.
+  assertVerdict(
+    await drop(run, ({ o }) => o === 4),
+    'N-1 stays leader of term 1. N-1 sends entry 1 again, and N-4 gets it 2 ms later.',
+  )
+  // The first copy of entry 3 is still on its way to N-3 when the second round is dropped.
+  const [, secondRound] = run.journal.events().filter(e => e.new?.some(message => message.pi === 2 && message.e))
+  const { verdict } = await dropAll(run, ({ id }) => id === secondRound.new?.[0].id)
+  assert.equal(verdict.sentences[1].text, 'All 3 followers get entry 3 from earlier messages.')
 })
 
 test('a candidate still wins when every message is delivered by hand', async () => {
@@ -151,9 +199,14 @@ test('without timers, the verdict says why nothing recovers', async () => {
     new URL('../../scenarios/reference/test_command_2_leaders_2.yaml', import.meta.url),
     'utf8',
   )
+  const run = await replayer.play({ scenario })
   assertVerdict(
-    await drop(await replayer.play({ scenario }), ({ y, f, t }) => y === 'rvr' && f === 3 && t === 2),
-    '“add x 1” never commits. N-2 is still a candidate without a majority when the request arrives. Timers are off, so no node retries on its own.',
+    await drop(run, ({ y }) => y === 'ae'),
+    'The second “add x 1” never commits. N-2 does not win term 2. N-3 refuses to vote for N-2, whose log is behind. Timers are off, so no node retries on its own.',
+  )
+  assertVerdict(
+    await drop(run, ({ y, f, t }) => y === 'rvr' && f === 3 && t === 2),
+    'The second “add x 1” never commits. N-2 is still a candidate without a majority when the request arrives. Timers are off, so no node retries on its own.',
   )
 })
 

@@ -34,6 +34,12 @@ const SET = '{request: {node: N-1, command: set x 1}}'
 /** Runs that reach the sentences that random runs seldom do, and a rule to toggle in them. */
 const RARE_RUNS = [
   {
+    scenario: `title: A round repeats entries that are still on their way
+timers: {mode: running}
+steps: [{timeout: N-1}, {wait: 100}, {request: {node: N-1, command: join N-4}}, {wait: 300}, ${SET}, {wait: 100}]`,
+    dropsRounds: true,
+  },
+  {
     scenario: `title: A joint configuration, a read and a needless pre-vote
 rules: {jointConsensus: true, readIndex: true, preVote: true}
 timers: {mode: running}
@@ -164,7 +170,7 @@ function examine(replay, source) {
 /** Drops and delays one message for each distinct decision in the rare runs. @param {Replayer} replayer */
 async function examineRareRuns(replayer) {
   const findings = []
-  for (const { scenario, rule } of IS_SAMPLE ? [] : RARE_RUNS) {
+  for (const { scenario, rule, dropsRounds } of IS_SAMPLE ? [] : RARE_RUNS) {
     const run = await replayer.play({ scenario })
     const [title] = scenario.split('\n')
     const arrivals = run.journal
@@ -173,6 +179,9 @@ async function examineRareRuns(replayer) {
     const byDecision = new Map(arrivals.map(({ why = [], m = 0 }) => [why.map(([note]) => note).join(), m]))
     for (const id of byDecision.values())
       for (const verb of ['drop', 'delay']) findings.push(examine(await replayer.whatIf(run, verb, [id]), title))
+    const rounds = dropsRounds ? run.journal.events().flatMap(e => e.new?.find(message => message.e) ?? []) : []
+    for (const { id } of rounds)
+      findings.push(examine(await replayer.whatIf(run, 'drop', listBroadcast(run.journal, id)), title))
     if (rule) findings.push(examine(await replayer.toggleRule(run, rule), title))
   }
   return findings

@@ -111,7 +111,11 @@ func replayRun(parent *sim.Run, request runRequest) (player.WhatIfResult, error)
 	config := parent.Config()
 	rule.Set(&config.Rules, !rule.IsEnabled(config.Rules))
 	result, err := player.Rerun(parent, &lang.Scenario{}, config, budget.DefaultLimits())
-	return player.WhatIfResult{RerunResult: result}, err
+	if err != nil {
+		return player.WhatIfResult{}, err
+	}
+	result.Settle(budget.DefaultLimits())
+	return player.WhatIfResult{RerunResult: result}, nil
 }
 
 func playNewRun(request runRequest) (*sim.Run, error) {

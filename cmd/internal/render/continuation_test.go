@@ -24,15 +24,18 @@ func TestImageOfReplayContinuesTheOriginal(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	countCommits := func(isReplay bool) int {
-		c := &link.Comparison{IsOlder: true, OlderName: "main", NewerName: "what if", Shifts: result.Shifts, IsWhatIf: true, IsReplay: isReplay}
+	countCommits := func(isWhatIf, isReplay bool) int {
+		c := &link.Comparison{IsOlder: true, OlderName: "main", NewerName: "what if", Shifts: result.Shifts, IsWhatIf: isWhatIf, IsReplay: isReplay}
 		svg, _, err := SVG(View{Run: result.Run, Compared: run, Comparison: c}, Style{})
 		if err != nil {
 			t.Fatal(err)
 		}
 		return bytes.Count(svg, []byte("Commits #1"))
 	}
-	if with, without := countCommits(true), countCommits(false); with <= without {
-		t.Errorf("the image has %d commits with the continuation and %d without it, want the original to commit too", with, without)
+	without := countCommits(false, false)
+	for kind, with := range map[string]int{"what-if": countCommits(true, false), "replay": countCommits(false, true)} {
+		if with <= without {
+			t.Errorf("the image of a %s has %d commits and that of two branches has %d, want the original to commit too", kind, with, without)
+		}
 	}
 }

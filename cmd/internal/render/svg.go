@@ -118,7 +118,7 @@ func (v View) describeBranches() []api.BranchInfo {
 	newer.ID, newer.Parent, newer.Name = older.ID+1, older.ID, c.NewerName
 	newer.Shifts, newer.StopReason = c.Shifts, c.StopReason()
 	newer.Skipped, newer.Redirects = c.Skipped, c.RedirectsIn(newerRun)
-	if c.IsReplay {
+	if c.ContinuesOlder() {
 		newer.Continuation = player.ContinueOriginal(olderRun, newerRun, invariant.CheckJournal(olderRun.Journal()), func() {})
 	}
 	newer.WhatIf = c.IsWhatIf && v.Run.Config() == v.Compared.Config()

@@ -4,13 +4,20 @@
  *
  * @typedef {{label: string, messages: number[]}} NextDrop  A further what-if, on messages of the changed run.
  * @typedef {{sentences: Sentence[], next?: NextDrop}} Reason  The most important sentence comes first.
+ *
+ * @typedef {object} Contact  The first message to reach a follower among those that its leader sends after a dropped one.
+ * @property {Message} message
+ * @property {number} seq  The event that handles it.
+ * @property {boolean} timesOut  Whether the follower has asked for pre-votes in the meantime.
+ * @property {number} remaining  The simulated milliseconds left on its election timer: 0 if that is unknown, and Infinity if
+ *   it has no timer, as when it is still joining.
  */
 import { applyEvent, changedValue, cloneState, linkStatus } from '../journal/state.js'
 import { isClient } from '../journal/types.js'
-import { listBroadcast, startsStep } from '../messages/broadcasts.js'
+import { listBroadcast, quantifyAll, startsStep } from '../messages/broadcasts.js'
 import { isUnknownField } from '../messages/message-format.js'
 import { hasEntry } from '../quorum/majorities.js'
-import { formatClock, isReply, messageDisplayName, messageFamily } from '../text/format.js'
+import { capitalize, formatClock, isReply, messageDisplayName, messageFamily } from '../text/format.js'
 import { nodeName } from '../text/names.js'
 import { nameInSentence } from '../text/subject-text.js'
 import { explainRetry, findLastContact, isFromLeader, requestsVotes } from './difference-causes.js'
@@ -119,6 +126,10 @@ function explainByCopies(whatIf) {
   )
 }
 
+/** Returns one view of a what-if for each changed message. @param {WhatIf} whatIf @returns {WhatIf[]} */
+const splitByMessage = whatIf =>
+  whatIf.messages.map(id => ({ ...whatIf, message: whatIf.changed.journal.message(id).message }))
+
 /** Says how a follower gets the entries or the snapshot that it has missed. @param {WhatIf} whatIf @returns {Sentence|undefined} */
 function describeCatchUp(whatIf) {
   const { changed, message, from } = whatIf
@@ -144,10 +155,33 @@ function describeCatchUp(whatIf) {
   const retry = changed.findArrival(from, message.o, ({ y }, e) => (e.log || y === 'is') && isStored(e.n))
   if (!retry) return undefined
   const { seq, message: carrier } = retry
+  // A broadcast is dropped at once, so an earlier message can still be on its way.
+  if (carrier.id < message.id) return { text: `${follower} gets entry ${index} from an earlier message.` }
   const wait = describeWait(whatIf, seq)
   if (carrier.f !== message.f)
     return { text: `${follower} gets entry ${index} ${wait}, from the new leader ${nodeName(carrier.f)}.`, seq }
   return { text: `${leader} sends entry ${index} again, and ${follower} gets it ${wait}.`, seq }
+}
+
+/** Says how the receivers of the dropped messages catch up. It names one only if they fare differently. @param {WhatIf} whatIf @returns {Sentence|undefined} */
+function describeCatchUps(whatIf) {
+  const { changed, message, messages } = whatIf
+  const index = findCarriedEntry(whatIf)?.index
+  if (!index || messages.length === 1) return describeCatchUp(whatIf)
+  const catchUps = splitByMessage(whatIf)
+    .filter(part => findCarriedEntry(part)?.index === index)
+    .flatMap(part => describeCatchUp(part) ?? [])
+  const everyone = `${quantifyAll(messages.length)} followers`
+  const arrivals = catchUps.flatMap(({ seq }) => seq ?? [])
+  if (catchUps.length === messages.length && arrivals.length === 0)
+    return { text: `${capitalize(everyone)} get entry ${index} from earlier messages.` }
+  const retries = arrivals.filter(seq => changed.handledIn(changed.journal.event(seq))?.f === message.f)
+  if (retries.length < 2) return catchUps.find(({ seq }) => seq) ?? catchUps[0]
+  const receivers = retries.length === messages.length ? everyone : `${retries.length} followers`
+  return {
+    text: `${nodeName(message.f)} sends entry ${index} again, and ${receivers} get it.`,
+    seq: Math.min(...retries),
+  }
 }
 
 /** Says when a follower learns of the commit that a dropped heartbeat announces. @param {WhatIf} whatIf @returns {Sentence|undefined} */
@@ -175,32 +209,57 @@ function offerNextContact(whatIf, { seq, message }) {
   return messages.length > 0 ? { label: 'Drop the next round too', messages } : undefined
 }
 
-/** Says why a follower that misses a message from its leader does not depose that leader. @param {WhatIf} whatIf @returns {Reason|undefined} */
-function explainByNextContact(whatIf) {
-  const { changed, message, from } = whatIf
+/** Finds the next contact, unless the follower crashes or leaves the term first. @param {WhatIf} whatIf @returns {Contact|undefined} */
+function findNextContact({ changed, message, from }) {
   const { f: node, o: id, t: term = 0 } = message
-  const contact = changed.findArrival(from, id, other => isFromLeader(other) && other.f === node && other.t === term)
+  /** @param {Message} other */
+  const isFromSameLeader = other => isFromLeader(other) && other.f === node && other.t === term
+  const contact = changed.findArrival(from, id, other => other.id > message.id && isFromSameLeader(other))
   if (!contact || !changed.isTimed(contact.seq)) return undefined
-  const { seq } = contact
-  const [leader, follower] = [node, id].map(nodeName)
-  const before = changed.nodeAt(seq - 1, id)
-  const meanwhile = changed.journal.events(from, seq).filter(e => e.at === id)
+  const before = changed.nodeAt(contact.seq - 1, id)
+  const meanwhile = changed.journal.events(from, contact.seq).filter(e => e.at === id)
   if (meanwhile.some(e => e.k === 'crash') || before.term > term) return undefined
-  if (meanwhile.some(requestsVotes)) {
-    if (meanwhile.some(e => e.new?.some(({ y }) => y === 'rv'))) return undefined
-    return toReason(
-      `${follower} times out, but it wins no pre-vote, so it cannot raise the term and depose ${leader}.`,
-      seq,
-    )
-  }
-  const now = changed.timeOf(seq)
-  const previous = findLastContact(changed, seq, id, { node, term })
-  const silence = previous ? ` again after ${formatClock(now - changed.timeOf(previous))} of silence,` : ''
+  const campaigns = meanwhile.filter(requestsVotes)
+  if (campaigns.some(e => e.new?.some(({ y }) => y === 'rv'))) return undefined
   // Another implementation does not report its election timer.
-  const remaining = before.foreign ? 0 : before.electionDue - now
+  const remaining = before.foreign ? 0 : (before.electionDue || Infinity) - changed.timeOf(contact.seq)
+  return { ...contact, timesOut: campaigns.length > 0, remaining }
+}
+
+/** Says how close one follower comes to an election. @param {RunSummary} run @param {Contact} contact */
+function describeContact(run, { seq, message, remaining }) {
+  const { f: node, o: id, t: term = 0 } = message
+  const previous = findLastContact(run, seq, id, { node, term })
+  const silence = previous ? ` again after ${formatClock(run.timeOf(seq) - run.timeOf(previous))} of silence,` : ''
   const margin =
     remaining > 0 ? `with ${formatClock(remaining)} left on its election timer` : 'in time to prevent an election'
-  return toReason(`${follower} hears from ${leader}${silence} ${margin}.`, seq, offerNextContact(whatIf, contact))
+  return `${nodeName(id)} hears from ${nodeName(node)}${silence} ${margin}.`
+}
+
+/** Says how close several followers come to an election. @param {Contact[]} contacts  The closest one comes first. */
+function describeContacts(contacts) {
+  const [{ message, remaining }] = contacts
+  if (remaining > 0)
+    return `${nodeName(message.o)} comes closest to an election timeout, but hears from ${nodeName(message.f)} with ${formatClock(remaining)} left.`
+  return `${capitalize(quantifyAll(contacts.length))} followers hear from ${nodeName(message.f)} in time to prevent an election.`
+}
+
+/** Says why the followers that miss a message from their leader do not depose that leader. @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByNextContact(whatIf) {
+  const contacts = splitByMessage(whatIf).flatMap(part => findNextContact(part) ?? [])
+  const tooLate = contacts.find(({ timesOut }) => timesOut)
+  if (tooLate) {
+    const [leader, follower] = [tooLate.message.f, tooLate.message.o].map(nodeName)
+    return toReason(
+      `${follower} times out, but it wins no pre-vote, so it cannot raise the term and depose ${leader}.`,
+      tooLate.seq,
+    )
+  }
+  const [closest] = contacts.sort((a, b) => a.remaining - b.remaining)
+  if (!closest || closest.remaining === Infinity) return undefined
+  const coversBroadcast = contacts.length > 1 && contacts.length === whatIf.messages.length
+  const text = coversBroadcast ? describeContacts(contacts) : describeContact(whatIf.changed, closest)
+  return toReason(text, closest.seq, offerNextContact(whatIf, closest))
 }
 
 /** Reports whether the previous message on the same link was dropped too. @param {WhatIf} whatIf */
@@ -218,7 +277,8 @@ function explainLeaderMessage(whatIf) {
   const contact = explainByNextContact(whatIf)
   // After several drops in a row, the news is how close the follower is to its timeout.
   const copies = contact && followsEarlierDrop(whatIf) ? undefined : explainByCopies(whatIf)
-  const catchUp = describeCatchUp(whatIf) ?? describeLaterCommit(whatIf)
+  const laterCommit = contact && whatIf.messages.length > 1 ? undefined : describeLaterCommit(whatIf)
+  const catchUp = describeCatchUps(whatIf) ?? laterCommit
   const sentences = [...(copies?.sentences ?? []), ...(catchUp ? [catchUp] : []), ...(contact?.sentences ?? [])]
   if (sentences.length === 0) return undefined
   return { sentences, next: contact?.next ?? copies?.next }
@@ -356,5 +416,6 @@ export function explainHarmlessDelay(whatIf) {
   if (isClient(message.f) || isClient(message.o)) return undefined
   const later = changed.findArrival(from, message.o, ({ id, f }) => f === message.f && id > message.id)
   if (!later || later.seq > ended) return undefined
-  return { text: `A later message from ${nodeName(message.f)} overtakes this one.`, seq: later.seq }
+  const overtaken = whatIf.messages.length > 1 ? `the one to ${nodeName(message.o)}` : 'this one'
+  return { text: `A later message from ${nodeName(message.f)} overtakes ${overtaken}.`, seq: later.seq }
 }

@@ -50,8 +50,17 @@ export function findRefusal(run, seq) {
   if (isSpareVote && !hasEffect) return { isRejected: false, reason: 'it has already won' }
   // A node that adopts the term of a message has not ignored it.
   if (hasEffect && !isRejected) return undefined
+  if (describesOutdatedLog(run, e, message)) return { isRejected, reason: 'the request describes an outdated log' }
   const reason = e.why?.map(([note]) => REFUSALS[note]).find(Boolean)
   return reason ? { isRejected, reason } : undefined
+}
+
+/** Reports whether a voter rejects a candidate for a log that has since caught up. @param {RunSummary} run @param {Event} e @param {Message} request */
+function describesOutdatedLog(run, e, request) {
+  if (!hasNote(e, 'vote-log-behind') && !hasNote(e, 'pre-vote-log-behind')) return false
+  const [candidate, voter] = [request.f, request.o].map(id => run.nodeAt(e.n, id).log)
+  if (candidate.lastTerm !== voter.lastTerm) return candidate.lastTerm > voter.lastTerm
+  return candidate.lastIndex >= voter.lastIndex
 }
 
 /** @param {Event} e @param {string} name */
@@ -80,6 +89,7 @@ function describeRequestEffect(run, e, request) {
   const { log, commit } = run.nodeAt(e.n, request.o)
   if (e.new?.some(({ y, ok }) => y === 'rvr' && ok))
     return `grants its vote, because it has voted for no other node in term ${request.t}`
+  if (e.new?.some(reply => reply.y === 'rvr' && !isUnknownField(reply, 'ok'))) return 'does not grant its vote'
   if (hasNote(e, 'pre-vote-granted')) return 'grants the pre-vote, which does not bind it'
   if (hasNote(e, 'snapshot-old')) return 'already has everything in the snapshot'
   if (request.y === 'is' && changedValue(e, 'snapshot')) return 'installs the snapshot'
@@ -106,8 +116,6 @@ function describeRedundantAppend(e, { pi = 0, e: entries = [] }, lastIndex) {
 /** Says what a node does with the message that it handles in an event. @param {RunSummary} run @param {number} seq @param {Message} message */
 function describeReaction(run, seq, message) {
   if (isClient(message.o) || run.hidesState) return ''
-  const refusal = findRefusal(run, seq)
-  if (refusal) return `${refusal.isRejected ? 'rejects' : 'ignores'} it, because ${refusal.reason}`
   const e = run.journal.event(seq)
   // With a rule turned off, Raft's usual reasons do not apply.
   if (deviationTexts(e).length > 0) return ''
@@ -116,20 +124,25 @@ function describeReaction(run, seq, message) {
   return 'keeps its term, its role and its log'
 }
 
-/** Says when a delayed or delivered message arrives, and what its receiver does with it. @param {WhatIf} whatIf @returns {Sentence} */
+/** Says what the receiver does with a delayed or delivered message, or else when it arrives. @param {WhatIf} whatIf @returns {Sentence} */
 export function describeArrival({ original, changed, messages, verb }) {
   const arrival = messages.map(id => changed.journal.message(id)).find(({ outcome }) => outcome === 'handle')
   if (!arrival) return { text: messages.length > 1 ? 'The messages never arrive.' : 'The message never arrives.' }
   const { message, ended: seq } = arrival
+  const receiver = nameInSentence(message.o)
+  // The sentence before this one is often about another message.
+  const noun = verb === 'delay' ? 'delayed message' : 'message'
+  const subject = `${messages.length > 1 ? 'its' : 'the'} ${noun}`
+  const refusal = findRefusal(changed, seq)
+  if (refusal)
+    return {
+      text: `${receiver} ${refusal.isRejected ? 'rejects' : 'ignores'} ${subject}, because ${refusal.reason}.`,
+      seq,
+    }
+  const reaction = describeReaction(changed, seq, message)
+  if (reaction) return { text: `When ${subject} arrives, ${receiver} ${reaction}.`, seq }
+  if (verb !== 'delay') return { text: `The message reaches ${receiver}.`, seq }
   const { ended: due } = original.journal.message(message.id)
   const ms = due && changed.isTimed(seq) ? changed.timeOf(seq) - original.timeOf(due) : 0
-  const delay = ms > 0 ? ` ${formatClock(ms)} late` : ' late'
-  const lateness = verb === 'delay' ? delay : ''
-  const receiver = nameInSentence(message.o)
-  const reaction = describeReaction(changed, seq, message)
-  if (!reaction) return { text: `The message reaches ${receiver}${lateness}.`, seq }
-  return {
-    text: `When ${messages.length > 1 ? 'its' : 'the'} message arrives${lateness}, ${receiver} ${reaction}.`,
-    seq,
-  }
+  return { text: `The delayed message reaches ${receiver} ${ms > 0 ? `${formatClock(ms)} later` : 'later'}.`, seq }
 }

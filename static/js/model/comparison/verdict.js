@@ -122,7 +122,10 @@ function omitImpliedLeaderChange(differences) {
   if (!stepDown?.leadership || !election?.leadership) return differences
   const electionComesFirst = election.leadership.term <= stepDown.leadership.term
   if (electionComesFirst && stepDown.side === 1) return [...differences.filter(other => other !== stepDown), stepDown]
-  const implied = electionComesFirst ? stepDown : election
+  // A lost election explains a lost command, and a leader that stays does not.
+  const losesCommand = differences.some(({ kind, side }) => kind === 'command' && side === 1)
+  const explainsLoss = losesCommand && election.side === 1 && stepDown.side === 0
+  const implied = electionComesFirst || explainsLoss ? stepDown : election
   return differences.filter(other => other !== implied)
 }
 
