@@ -336,7 +336,7 @@ const REASONS = {
     run.steps.some(({ id, handled, before, after }) =>
       all(id === node, handled?.f === sender, before.term < term, after.term === term),
     ),
-  'NODE refuses to vote for NODE, whose log is behind': ({ run }, node, candidate) =>
+  'NODE does not vote for NODE, whose log is behind': ({ run }, node, candidate) =>
     run
       .listArrivals(node, 'rv', 'pv')
       .some(({ handled, before, sent }) => all(handled.f === candidate, isLogBehind(handled, before), !sent[0]?.ok)),

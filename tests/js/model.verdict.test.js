@@ -148,7 +148,7 @@ test('a command that would commit only after the original run ends is lost too',
     '{wait: 2531}, {request: {node: N-3, command: set x 1}}, {timed: {count: 4}}, {crash: N-3}, {wait: 245}, {restart: N-3}',
   )
   const { verdict } = await dropAll(run, carriesCommand)
-  assert.match(verdict.text, /^“set x 1” is lost before it commits/)
+  assert.match(verdict.text, /^“set x 1” is lost before it commits.* N-3 knows of only 1 of the 3 copies/)
 })
 
 test('a lost command is said not to have been committed', async () => {
@@ -176,9 +176,9 @@ test('a membership change has its own outcome, and needs both majorities', async
     await drop(run, ({ o }) => o === 4),
     'N-1 stays leader of term 1. N-1 sends entry 1 again, and N-4 gets it 2 ms later.',
   )
-  // The first copy of entry 3 is still on its way to N-3 when the second round is dropped.
-  const [, secondRound] = run.journal.events().filter(e => e.new?.some(message => message.pi === 2 && message.e))
-  const { verdict } = await dropAll(run, ({ id }) => id === secondRound.new?.[0].id)
+  // The first copy of entry 3 is still on its way to N-3 when the round that repeats it is dropped.
+  const round = run.journal.events().findLast(e => e.new?.some(message => message.pi === 2 && message.e))
+  const { verdict } = await dropAll(run, ({ id }) => id === round?.new?.[0].id)
   assert.equal(verdict.sentences[1].text, 'All 3 followers get entry 3 from earlier messages.')
 })
 
@@ -202,7 +202,7 @@ test('without timers, the verdict says why nothing recovers', async () => {
   const run = await replayer.play({ scenario })
   assertVerdict(
     await drop(run, ({ y }) => y === 'ae'),
-    'The second “add x 1” never commits. N-2 does not win term 2. N-3 refuses to vote for N-2, whose log is behind. Timers are off, so no node retries on its own.',
+    'The second “add x 1” never commits. N-2 does not win term 2. N-3 does not vote for N-2, whose log is behind. Timers are off, so no node retries on its own.',
   )
   assertVerdict(
     await drop(run, ({ y, f, t }) => y === 'rvr' && f === 3 && t === 2),

@@ -75,7 +75,7 @@ function explainLostElection(run, other, candidate, from) {
   const { node, term } = candidate
   const voter = findLogRejection(run, candidate)
   if (voter && !findLogRejection(other, candidate))
-    return { text: `${nodeName(voter)} refuses to vote for ${nodeName(node)}, whose log is behind.` }
+    return { text: `${nodeName(voter)} does not vote for ${nodeName(node)}, whose log is behind.` }
   const defeat =
     explainDefeat(run, { node, term, noun: 'vote' }, from) ?? explainDefeat(run, { node, term, noun: 'pre-vote' }, from)
   if (defeat || run.hidesState) return defeat

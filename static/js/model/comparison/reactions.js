@@ -133,10 +133,10 @@ export function describeArrival({ original, changed, messages, verb }) {
   // The sentence before this one is often about another message.
   const noun = verb === 'delay' ? 'delayed message' : 'message'
   const subject = `${messages.length > 1 ? 'its' : 'the'} ${noun}`
-  const refusal = findRefusal(changed, seq)
-  if (refusal)
+  const rejection = findRefusal(changed, seq)
+  if (rejection)
     return {
-      text: `${receiver} ${refusal.isRejected ? 'rejects' : 'ignores'} ${subject}, because ${refusal.reason}.`,
+      text: `${receiver} ${rejection.isRejected ? 'rejects' : 'ignores'} ${subject}, because ${rejection.reason}.`,
       seq,
     }
   const reaction = describeReaction(changed, seq, message)

@@ -137,8 +137,12 @@ function describeStoppedTimers({ changed, message, verb, from }) {
 
 /** Returns the cause of the earliest loss, or else what goes wrong in the original run. @param {WhatIf} whatIf @param {Difference[]} effects @returns {Sentence|undefined} */
 function findCause(whatIf, effects) {
-  // A change of leader explains a lost command, unless the client's own message was changed.
-  const ordered = whatIf.message.s ? effects : [...effects.filter(effect => effect.leadership), ...effects]
+  // A change of leader explains a lost command, unless the changed message had that command and deposes nobody.
+  const { s: serial, e: entries = [] } = whatIf.message
+  const carriesLoss = effects.some(({ request }) => request && entries.some(entry => entry[1] === request.serial))
+  const deposesLeader = effects.some(({ kind }) => kind === 'stepDown')
+  const isDirectLoss = serial || (carriesLoss && !deposesLeader)
+  const ordered = isDirectLoss ? effects : [...effects.filter(effect => effect.leadership), ...effects]
   const [oldCause, cause] = [0, 1].map(side =>
     ordered
       .filter(effect => effect.side === side)
