@@ -96,3 +96,14 @@ steps: [{timeout: N-1}, {timeout: N-2}, {handle: N-3}, {handle: N-3}, {drain: {n
   await app.page.locator('rp-comparison').waitFor({ state: 'detached' })
   await app.waitForRole(2, 'leader', 1)
 })
+
+chromiumTest('Back takes back a change of rules after a reload', async (openPage, server) => {
+  const app = await openPage(LAPTOP, await createSession(server, { source: REJOIN }))
+  await replayWithChange(app, 'Hold a pre-vote before an election')
+  await app.button('Back to my run').waitFor()
+  await app.page.reload()
+  await app.button('Back to my run').waitFor()
+  await app.page.evaluate(() => history.back())
+  await app.page.locator('rp-comparison').waitFor({ state: 'detached' })
+  await app.button(/^branch main/).waitFor()
+})

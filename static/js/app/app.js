@@ -673,6 +673,12 @@ export class App extends Viewer {
     void this.act({ do: 'run', policy: 'timed', count: 1 }, false)
   }
 
+  /** A comparison plays to its end, even if the user's own run is shorter. @override */
+  togglePlay() {
+    if (!this.store.view.playing && this.comparison.playsOtherRun) this.comparison.switchSides()
+    super.togglePlay()
+  }
+
   /** Also plays the rest of the scenario's script, if there is one. @override */
   skipToEnd() {
     return this.advanceScript('end')
@@ -741,7 +747,10 @@ export class App extends Viewer {
     if (saving) await saving
     if (session !== this.#session) return null
     const done = (await session?.request(frame)) ?? null
-    if (done && frame.instead) markTried(this.store, 'message')
+    if (done?.branch && frame.instead) {
+      markTried(this.store, 'message')
+      this.#actionQueue.recordUndoable(done.branch, 0)
+    }
     return done
   }
 

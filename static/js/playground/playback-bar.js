@@ -91,7 +91,8 @@ class PlaybackBar extends Component {
   #renderPlayButton() {
     const { playing } = this.state
     const { isComparing, atEnd } = this.app.store
-    const playLabel = isComparing && atEnd ? 'Replay' : 'Play'
+    const endsComparison = isComparing && atEnd && !this.app.comparison.playsOtherRun
+    const playLabel = endsComparison ? 'Replay' : 'Play'
     return h(
       'button',
       {

@@ -18,6 +18,8 @@ export class ComparisonHistory {
   #leftEntry = null
   /** The address of the last entry that this object handled, whose hashchange event is not a navigation. */
   #handledUrl = ''
+  /** The branch that `saveOriginBranch` recorded. Back needs it after the browser has left its entry. @type {number|undefined} */
+  originBranch = history.state?.originBranch
 
   /**
    * Create it before any other listener for popstate or hashchange events.
@@ -42,6 +44,13 @@ export class ComparisonHistory {
     if (this.#depth === 0 || !this.#ownsEntry) return
     this.#depth = Math.max(0, this.#depth - count)
     this.#synchronize()
+  }
+
+  /** Records which branch was replayed with other rules, so that the user can return to it after a reload. @param {number} [originBranch] */
+  saveOriginBranch(originBranch) {
+    if (!this.#ownsEntry) return
+    this.originBranch = originBranch
+    history.replaceState({ ...history.state, originBranch }, '')
   }
 
   /** Whether the current entry belongs to the session on screen. */
@@ -75,6 +84,7 @@ export class ComparisonHistory {
     this.#handledUrl = staysInComparison ? location.href : ''
     if (!staysInComparison) {
       this.#depth = depth ?? 0
+      this.originBranch = history.state?.originBranch
       return
     }
     event.stopImmediatePropagation()

@@ -105,7 +105,7 @@ export class ActionQueue {
     const done = this.#previousRequest.then(async () => {
       const frame = buildFrame()
       const done = await this.#send(frame)
-      if (done && isUndoable) this.#recordUndoable(done.branch ?? frame.branch, frame.at)
+      if (done && isUndoable) this.recordUndoable(done.branch ?? frame.branch, frame.at)
       if (done && position.navigationCount === this.#navigationCount()) this.#seekToResult(done)
       return done
     })
@@ -113,8 +113,11 @@ export class ActionQueue {
     return done
   }
 
-  /** @param {number} id  The branch that received an action. @param {number} at  The cursor at the time. */
-  #recordUndoable(id, at) {
+  /**
+   * Lets the user undo an action, or the change with which a what-if begins.
+   * @param {number} id  The branch that received it. @param {number} at  The cursor at the time, or 0 for a what-if.
+   */
+  recordUndoable(id, at) {
     const branch = this.#store.view.branches?.get(id)
     // A branch that starts at the cursor also gets the remaining events of the cursor's step.
     const event = branch?.journal.event(Math.max(at, branch.info.forkPoint) + 1)

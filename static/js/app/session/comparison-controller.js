@@ -31,6 +31,8 @@ export class ComparisonController {
   isOpening = false
   /** The name that the what-if on screen gets if it is kept. The view sets it. */
   whatIfName = ''
+  /** Makes the other run the current branch, without changing the picture. The view sets it. */
+  switchSides = () => {}
 
   /** @param {import('../app.js').App} app */
   constructor(app) {
@@ -59,7 +61,16 @@ export class ComparisonController {
     const { branches, branch, comparedBranch } = this.#store.view
     const newer = branches?.info(Math.max(branch, comparedBranch))
     if (!comparedBranch || newer?.parent !== Math.min(branch, comparedBranch)) return undefined
-    return newer.whatIf || newer.parent === this.#origin?.branch ? newer : undefined
+    const originBranch = this.#origin?.branch ?? this.#history?.originBranch
+    return newer.whatIf || newer.parent === originBranch ? newer : undefined
+  }
+
+  /** Whether playback must switch to the other run, because the current branch ends before its picture does. A phone hides that run. */
+  get playsOtherRun() {
+    const { branches, branch, comparedBranch, breakpoint } = this.#store.view
+    if (!this.#store.isComparing || breakpoint === 'phone') return false
+    const other = branches?.info(comparedBranch)
+    return other?.parent === branch && Boolean(other.continuation)
   }
 
   /** Returns where the user is. @returns {Origin} */
@@ -76,6 +87,7 @@ export class ComparisonController {
    */
   open(id, origin = null) {
     if (!this.#store.view.comparedBranch) this.#history?.add()
+    this.#history?.saveOriginBranch(origin?.branch)
     this.#origin = origin
     this.#show(id)
   }
@@ -149,8 +161,11 @@ export class ComparisonController {
       this.#history?.remove(Infinity)
       return this.close()
     }
+    // After closing a comparison, the user's own run can be a what-if that has not been kept.
+    /** @param {BranchInfo} info */
+    const isChange = ({ id, whatIf }) => whatIf && id !== this.#origin?.branch
     let parent = branches?.info(oldest.parent)
-    for (let taken = 1; taken < count && parent?.whatIf; taken++) {
+    for (let taken = 1; taken < count && parent && isChange(parent); taken++) {
       oldest = parent
       parent = branches?.info(oldest.parent)
     }
@@ -159,7 +174,7 @@ export class ComparisonController {
     app.switchBranch(oldest.parent)
     if (oldest.whatIf) void app.request({ do: 'discard', branch: oldest.id })
     this.#history?.remove(count)
-    if (parent?.whatIf) this.#show(parent.parent)
+    if (parent && isChange(parent)) this.#show(parent.parent)
     else this.#returnToOrigin()
   }
 
