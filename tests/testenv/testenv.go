@@ -57,6 +57,16 @@ func SkipIfShort(t testing.TB) {
 	}
 }
 
+// SkipUnlessAll skips a test unless RAFTPLAY_ALL_TESTS is set, and also under -short. It is for
+// tests so slow that their package could exceed the default timeout of go test on a busy machine.
+func SkipUnlessAll(t testing.TB) {
+	t.Helper()
+	SkipIfShort(t)
+	if !runsAllTests() {
+		t.Skip("set RAFTPLAY_ALL_TESTS=1 to run this slow test")
+	}
+}
+
 // SkipUnlessLong skips a test that measures CPU time or heap size, unless [IsLong] is true.
 func SkipUnlessLong(t testing.TB) {
 	t.Helper()

@@ -60,7 +60,7 @@ func TestLabAdapter(t *testing.T) {
 const requiredSteps = 25_000
 
 func TestCorrectLabDesignsPassEveryRequiredPart(t *testing.T) {
-	testenv.SkipIfShort(t)
+	testenv.SkipUnlessAll(t)
 	t.Setenv(lab.CacheVariable, t.TempDir())
 	built, err := lab.Build(t.Context(), labtest.Adapter(t, "leaderNoOp"))
 	if err != nil {

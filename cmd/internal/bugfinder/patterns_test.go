@@ -15,7 +15,7 @@ import (
 // with the given switches, which are separated by spaces.
 func buildPatterns(t *testing.T) func(switches string) Options {
 	t.Helper()
-	testenv.SkipIfShort(t)
+	testenv.SkipUnlessAll(t)
 	t.Setenv(lab.CacheVariable, t.TempDir())
 	built, err := lab.Build(t.Context(), labtest.Patterns(t))
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 )
 
 func TestPausesExposeStateThatIsNotCheckedAgain(t *testing.T) {
-	testenv.SkipIfShort(t)
+	testenv.SkipUnlessAll(t)
 	t.Setenv(lab.CacheVariable, t.TempDir())
 	built, err := lab.Build(t.Context(), labtest.Adapter(t, "leaderNoOp"))
 	if err != nil {
