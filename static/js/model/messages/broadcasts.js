@@ -1,5 +1,7 @@
 // Finds the messages that a what-if can change together.
 
+import { HELD_AT_LINK } from '../journal/types.js'
+
 /** @import { Journal } from '../journal/journal.js' */
 
 /** Returns "both" or a phrase such as "all 4". @param {number} count */
@@ -22,4 +24,15 @@ export function listBroadcast(journal, id) {
 export function startsStep(journal, seq) {
   const [previous, event] = [journal.event(seq - 1), journal.event(seq)]
   return previous?.a !== event.a || previous?.v !== event.v
+}
+
+/**
+ * Reports whether all messages of a broadcast could have been delayed just before the first of them ended. A message
+ * cannot be delayed while it is in an outbox or a cut link holds it.
+ * @param {Journal} journal @param {number[]} ids  At least one of these messages must have ended.
+ */
+export function canDelayAll(journal, ids) {
+  const first = Math.min(...ids.map(id => journal.message(id).ended || Infinity))
+  const sent = journal.at(first - 1).nodes.flatMap(node => node.in)
+  return ids.every(id => sent.some(({ m, hold }) => m.id === id && hold !== HELD_AT_LINK))
 }
