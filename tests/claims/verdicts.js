@@ -278,22 +278,21 @@ const REASONS = {
       checkCompletion(c, node, completion),
     )
   },
-  'NODE has only NUM of the NUM (vote|pre-vote)s that it needs(?: from the (old|new) voters)?( when it crashes)?': (
-    { run },
-    node,
-    count,
-    needed,
-    noun,
-    group,
-    crashes,
-  ) =>
-    run.listSends(node, noun === 'vote' ? 'rv' : 'pv').some(start => {
-      const later = run.steps.slice(start.seq).filter(({ id }) => id === node)
-      const end = later.find(step => !keepsState(step) || step.sent.some(({ y }) => y === 'pv'))
-      const votes = listVotes(run, node, end?.seq ?? Infinity, noun)
-      const wins = end?.handled?.ok && end.after.role > end.before.role
-      return all(!wins, !crashes || end?.e.k === 'crash', isShortBy(start.after, votes, count, needed, group))
-    }),
+  'NODE has only NUM of the NUM (vote|pre-vote)s that it needs(?: from the (old|new) voters)?(?: for term NUM)?( when it crashes)?':
+    ({ run }, node, count, needed, noun, group, term, crashes) =>
+      run.listSends(node, noun === 'vote' ? 'rv' : 'pv').some(start => {
+        const later = run.steps.slice(start.seq).filter(({ id }) => id === node)
+        const end = later.find(step => !keepsState(step) || step.sent.some(({ y }) => y === 'pv'))
+        const votes = listVotes(run, node, end?.seq ?? Infinity, noun)
+        const wins = end?.handled?.ok && end.after.role > end.before.role
+        const isForTerm = !term || start.sent.some(({ t }) => t === term)
+        return all(
+          isForTerm,
+          !wins,
+          !crashes || end?.e.k === 'crash',
+          isShortBy(start.after, votes, count, needed, group),
+        )
+      }),
   'NODE knows of only NUM of the NUM copies that it needs(?: from the (old|new) voters)?(?: when it (crashes|steps down))?':
     ({ run }, node, count, needed, group, ending) => {
       const lastSteps = run.steps.filter(({ id, before, after }) =>

@@ -47,7 +47,7 @@ test('the button drops one vote after another, until the election fails', async 
     chain[0],
     'N-3 still wins term 1. It needs only 3 votes, counting its own, and N-5’s vote completes that majority.',
   )
-  assertVerdict(chain[2], 'N-3 wins term 2 instead of term 1. N-3 has only 2 of the 3 votes that it needs.')
+  assertVerdict(chain[2], 'N-3 wins term 2 instead of term 1. N-3 has only 2 of the 3 votes that it needs for term 1.')
   const [{ verdict, changed }] = chain
   assert.match(verdict.next?.label ?? '', /^Drop N-\d’s vote too$/)
   assert.deepEqual(verdict.next?.messages, [changed.journal.event(verdict.focus.seq).m])

@@ -89,7 +89,10 @@ export function explainDefeat(run, campaign, from) {
   const shortfall = round && describeShortfall(round.tallies, `${campaign.noun}s`)
   if (!round || !shortfall) return undefined
   const crash = run.journal.event(round.seq)?.k === 'crash' ? ' when it crashes' : ''
-  return { text: `${nodeName(campaign.node)} has ${shortfall}${crash}.` }
+  // Without its term, the defeat would seem to contradict the later win.
+  const winsLater = run.leaderships.some(({ node, term }) => node === campaign.node && term > campaign.term)
+  const election = winsLater ? ` for term ${campaign.term}` : ''
+  return { text: `${nodeName(campaign.node)} has ${shortfall}${election}${crash}.` }
 }
 
 /**
