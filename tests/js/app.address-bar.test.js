@@ -1,7 +1,17 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { pauseAfterUpdate, syncAddressBar } from '../../static/js/app/navigation/address-bar.js'
-import { setTransport } from '../../static/js/net/transport.js'
+import { setTransport, transport } from '../../static/js/net/transport.js'
+
+/**
+ * Replaces the transport until the test ends, because other test files share this process.
+ * @param {import('node:test').TestContext} t @param {() => Promise<Response>} fetch
+ */
+function stubTransport(t, fetch) {
+  const original = transport
+  t.after(() => setTransport(original))
+  setTransport({ ...original, fetch })
+}
 
 test('a busy worker does not delay the next address of a short run', () => {
   assert.equal(pauseAfterUpdate(5000, 100), pauseAfterUpdate(1, 100))
@@ -11,7 +21,7 @@ test('a long run spends at most a tenth of the time on its address', () => {
   assert.ok(pauseAfterUpdate(500, 100_000) >= 5000)
 })
 
-test('a cursor at the end is saved as the end, even if events arrive while the link is created', async () => {
+test('a cursor at the end is saved as the end, even if events arrive while the link is created', async t => {
   const branch = { journal: { length: 3 }, info: { length: 3 }, storedLength: 3 }
   const branches = new Map([[1, branch]])
   const view = {
@@ -29,7 +39,7 @@ test('a cursor at the end is saved as the end, even if events arrive while the l
     branch.journal.length = branch.storedLength = branch.info.length = view.cursor = 6
     return Response.json({ link: 'L' })
   }
-  setTransport(/** @type {any} */ ({ fetch }))
+  stubTransport(t, fetch)
   const { run } = await new Promise(replaceState => {
     Object.assign(globalThis, { location: { hash: '#/s/S/K' }, history: { replaceState }, addEventListener() {} })
     syncAddressBar(/** @type {any} */ ({ view, branch, length: 3, subscribe() {} }), () => {})
@@ -37,7 +47,7 @@ test('a cursor at the end is saved as the end, even if events arrive while the l
   assert.deepEqual(run, { session: 'S', key: 'K', branch: 1, comparedBranch: 2, heading: null, cursor: 0, length: 6 })
 })
 
-test('the history entry leaves a discarded what-if without waiting for a link', () => {
+test('the history entry leaves a discarded what-if without waiting for a link', t => {
   const branch = { journal: { length: 3 }, info: { length: 3 }, storedLength: 3 }
   const branchIds = new Set([1, 2])
   const branches = { info: (/** @type {number} */ id) => branchIds.has(id) }
@@ -48,7 +58,7 @@ test('the history entry leaves a discarded what-if without waiting for a link', 
     replaceState: (/** @type {any} */ state) => void (history.state = state),
   }
   Object.assign(globalThis, { location: { hash: '#/r/L' }, history, addEventListener() {} })
-  setTransport(/** @type {any} */ ({ fetch: () => new Promise(() => {}) }))
+  stubTransport(t, () => new Promise(() => {}))
   let notify = (/** @type {Set<string>} */ _changed) => {}
   const subscribe = (/** @type {typeof notify} */ listener) => (notify = listener)
   syncAddressBar(/** @type {any} */ ({ view, branch, length: 3, subscribe }), () => {})

@@ -1,15 +1,17 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { afterEach, test } from 'node:test'
 import { SearchState } from '../../static/js/search/search-state.js'
 import { renderSearchButtons } from '../../static/js/search/search-buttons.js'
-import { stubFetch } from './stub-fetch.js'
+
+const originalFetch = globalThis.fetch
+afterEach(() => void (globalThis.fetch = originalFetch))
 
 /** Stubs fetch with a streaming search response, and returns a function that writes one JSON line to the stream. */
 function stubServer() {
   const lines = new TransformStream()
   const writer = lines.writable.getWriter()
   const sendLine = (/** @type {object} */ line) => writer.write(new TextEncoder().encode(`${JSON.stringify(line)}\n`))
-  stubFetch(async () => new Response(lines.readable))
+  globalThis.fetch = async () => new Response(lines.readable)
   return sendLine
 }
 
@@ -62,7 +64,7 @@ test('clicking Cancel just as a search ends does not start a new search', async 
   })
   await finished
   assert.deepEqual([...renderedButtons(searchState).keys()], ['search'], 'no other button may take the place of Cancel')
-  stubFetch(() => assert.fail('a new search was started'))
+  globalThis.fetch = () => assert.fail('a new search was started')
   const press = /** @type {() => void} */ (cancel?.onclick)
   press()
   assert.ok(!searchState.running && searchState.result, 'the result must be preserved')

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { afterEach, test } from 'node:test'
 import { INVARIANTS } from '../../static/js/model/schema/schema-rules.js'
 import { GOALS } from '../../static/js/model/schema/schema-search.js'
 import { streamSearch } from '../../static/js/net/search.js'
@@ -15,7 +15,9 @@ import {
   getScenarioBugSearch,
 } from '../../static/js/search/search-text.js'
 import { makeCluster, makeLog } from './states.js'
-import { stubFetch } from './stub-fetch.js'
+
+const originalFetch = globalThis.fetch
+afterEach(() => void (globalThis.fetch = originalFetch))
 
 const progress = {
   depth: 8,
@@ -167,7 +169,7 @@ function stubResponse(...pieces) {
       stream.close()
     },
   })
-  stubFetch(async () => new Response(body))
+  globalThis.fetch = async () => new Response(body)
 }
 
 const { moves: budget, bounds } = getPresetBudgets('small')
