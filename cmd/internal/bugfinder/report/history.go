@@ -1,6 +1,7 @@
 package report
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -37,6 +38,9 @@ func OpenHistory(dir, key string) (*History, error) {
 	data, _ := os.ReadFile(h.file) // Decode rejects the empty content of a file that cannot be read.
 	var stored storedHistory
 	err := record.Decode(data, historyVersion, &stored)
+	if bytes.HasPrefix(data, []byte("[")) { // A bare list of findings has no version, but it is not corrupted.
+		err = record.ErrUnsupportedVersion
+	}
 	if errors.Is(err, record.ErrUnsupportedVersion) {
 		return nil, fmt.Errorf("%s cannot be used because %w: delete that file to save findings again", h.file, err)
 	}

@@ -134,6 +134,7 @@ func TestHistoryFromAnotherBuildIsRejected(t *testing.T) {
 	dir := t.TempDir()
 	file := mustOpenHistory(t, dir, "lab").file
 	for content, want := range map[string]string{
+		`[{"id":"a"}]`:               "unsupported version",
 		`{"version":2,"findings":7}`: "unsupported version (format 2,",
 		`{"version":4,"findings":7}`: "unsupported version (format 4,",
 	} {
