@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"raftplay/scenarios"
 	"raftplay/server/api"
 )
 
@@ -85,12 +86,29 @@ type RecordExercises struct {
 	api.FrameHead
 	Name      string `json:"name"`
 	Exercises []int  `json:"exercises"` // positions among the lesson's questions and tasks, starting at 1
+
+	// ContentHash is the [api.HashContent] of the lesson that the student did. It is empty for a built-in
+	// lesson, which stays the same lesson across releases, and for a stored one, whose name is unique.
+	ContentHash string `json:"contentHash"`
+}
+
+// isForOtherLesson reports whether the student did a lesson that only shares its name with a, such as
+// a built-in lesson that the teacher's own file now shadows.
+func (r RecordExercises) isForOtherLesson(a *Assignment) bool {
+	if r.ContentHash != "" {
+		return r.ContentHash != a.Hash
+	}
+	builtIn, err := scenarios.Source(r.Name)
+	return err == nil && api.HashContent(string(builtIn)) != a.Hash
 }
 
 func (r RecordExercises) buildEntry(s *State, senderID int) (Entry, error) {
 	a, err := s.findAssigned(r.Name)
 	if err != nil {
 		return Entry{}, err
+	}
+	if r.isForOtherLesson(a) {
+		return Entry{}, api.Errorf(api.Stale, "the class assigns another version of this lesson; open it again from your assignments")
 	}
 	var known lessonProgress
 	if l := s.Student(senderID).lessons[a.Name]; l != nil {

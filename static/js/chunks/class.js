@@ -1,6 +1,7 @@
 // The lazily loaded chunk for classes: creating and joining a class, the teacher's view, the dashboard and the gradebook.
 
 import './first-screen.js'
+import './homework.js'
 import '../class/adjust-dialog.js'
 import '../class/ask-dialog.js'
 import '../class/assign-draft-dialog.js'
@@ -17,4 +18,5 @@ import '../class/gradebook.js'
 import '../class/lecture-dialog.js'
 import '../class/removal-dialogs.js'
 import '../class/roster-dialogs.js'
+import '../class/sign-out-dialogs.js'
 import '../class/student-dialogs.js'

@@ -1,7 +1,22 @@
-// The lazily loaded chunk that submits a student's work and shows what is due, outside the pages of a class.
+// The lazily loaded chunk that records the user's work, submits it to their classes and shows what is due.
 
 import './first-screen.js'
 import '../class/homework-views.js'
-import { getHomeworkReporter } from '../class/homework-reporter.js'
+import { parseRoute } from '../app/navigation/route.js'
+import { recordWork } from '../app/teaching/work-recorder.js'
+import { memberships } from '../class/membership.js'
+import { getApp } from '../components/component.js'
 
-getHomeworkReporter()
+/** The interval, in milliseconds, at which the page contacts a class that it could not reach. */
+const RETRY_INTERVAL_MS = 3000
+
+let retryTimer = 0
+memberships.addEventListener('change', () => {
+  clearTimeout(retryTimer)
+  const unreachable = memberships.all.filter(({ state }) => state === 'unreachable')
+  if (unreachable.length === 0) return
+  retryTimer = window.setTimeout(() => unreachable.forEach(membership => membership.reconcile()), RETRY_INTERVAL_MS)
+})
+document.addEventListener('visibilitychange', () => document.hidden || memberships.reconcile())
+recordWork(getApp().store, () => void memberships.reconcile())
+if (parseRoute(location.hash).page !== 'class') void memberships.reconcile() // A class's page connects by itself.

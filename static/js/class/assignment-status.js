@@ -3,7 +3,6 @@
 
 import { PASS_MARK } from '../model/teaching/course.js'
 
-/** @import { Attempt, DoneExercise } from '../app/teaching/class-keys.js' */
 /** @import { Assignment, CurrentStudent } from '../net/classes.js' */
 
 /**
@@ -11,32 +10,33 @@ import { PASS_MARK } from '../model/teaching/course.js'
  * @property {('open'|'pending'|'recorded')[]} exercises  The state of each exercise. It is empty if there is no lesson.
  * @property {'none'|'open'|'attempted'|'solved'} challenge  What the class has recorded, or 'none' if there is no challenge.
  * @property {number} stars  The stars of the best recorded solution.
- * @property {boolean} hasPendingAttempt  Whether an attempt at the challenge is waiting to be sent.
+ * @property {boolean} hasPendingSolution  Whether a better solution to the challenge is waiting to be sent.
  * @property {boolean} isPending  Whether any work is waiting to be sent.
  */
 
 /**
  * @param {Assignment} assignment
  * @param {Pick<CurrentStudent, 'lessons'|'submissions'>|undefined} student
- * @param {(Attempt|DoneExercise)[]} outbox
+ * @param {import('../app/teaching/progress.js').ScenarioProgress} [work]  The student's saved progress in the assignment.
  * @returns {AssignmentStatus}
  */
-export function computeStatus({ name, exercises, challenge }, student, outbox) {
+export function computeStatus({ name, exercises, challenge }, student, work = {}) {
   const { completed, recorded = [] } = student?.lessons?.find(lesson => lesson.name === name) ?? {}
-  const pending = outbox.flatMap(item => ('name' in item && item.name === name ? [item.exercise] : []))
-  const hasPendingAttempt = outbox.some(item => 'challenge' in item && item.challenge === name)
+  const states = Array.from({ length: exercises }, (_, i) => {
+    if (completed || recorded.includes(i + 1)) return 'recorded'
+    return work.exercises?.includes(i + 1) ? 'pending' : 'open'
+  })
   const best = student?.submissions?.find(submission => submission.challenge === name)
   const result = best?.solved ? 'solved' : 'attempted'
   const challengeState = best ? result : 'open'
+  const improvesScore = !best?.solved || (work.stars ?? 0) > (best.stars ?? 0)
+  const hasPendingSolution = Boolean(challenge && work.solution && improvesScore)
   return {
-    exercises: Array.from({ length: exercises }, (_, i) => {
-      if (completed || recorded.includes(i + 1)) return 'recorded'
-      return pending.includes(i + 1) ? 'pending' : 'open'
-    }),
+    exercises: states,
     challenge: challenge ? challengeState : 'none',
     stars: best?.stars ?? 0,
-    hasPendingAttempt,
-    isPending: hasPendingAttempt || pending.length > 0,
+    hasPendingSolution,
+    isPending: hasPendingSolution || states.includes('pending'),
   }
 }
 
@@ -46,14 +46,14 @@ const isChallengeUnsolved = ({ challenge }) => challenge === 'open' || challenge
 /** Reports whether the student has nothing left to do, although some work may not be sent yet. @param {AssignmentStatus} status */
 export function isFinished(status) {
   if (status.exercises.includes('open')) return false
-  return status.hasPendingAttempt || !isChallengeUnsolved(status)
+  return status.hasPendingSolution || !isChallengeUnsolved(status)
 }
 
 /** Lists the parts that the student still has to do, as short phrases. @param {AssignmentStatus} status */
 export function listRemainingWork(status) {
   return [
     ...(status.exercises.includes('open') ? ['lesson not complete'] : []),
-    ...(isChallengeUnsolved(status) && !status.hasPendingAttempt ? ['challenge not solved'] : []),
+    ...(isChallengeUnsolved(status) && !status.hasPendingSolution ? ['challenge not solved'] : []),
   ]
 }
 

@@ -5,13 +5,7 @@ import { formatMoment } from './deadline.js'
 /** @import { Gradebook, Score } from '../net/classes.js' */
 
 /** @typedef {{name: string, title: string, deadline?: string, score: Score|null}} Homework  `deadline` includes any extension. */
-/**
- * What the page knows about a class that it has not entered.
- * @typedef {object} ClassReport
- * @property {'checking'|'current'|'unreachable'|'waiting'|'refused'} state  With 'waiting', the teacher has yet to admit
- *   this device. With 'refused', the class is gone or rejects the key.
- * @property {Homework[]} homework  The assignments as of the last successful request.
- */
+/** @typedef {{state: import('./membership.js').MembershipState, homework: Homework[]}} ClassReport  `homework` is as of the last contact. */
 
 /** Lists the assignments that accept work. @param {Gradebook} grades @returns {Homework[]} */
 export const listHomework = ({ columns, rows }) =>
@@ -35,6 +29,7 @@ export function describeDueWork({ state, homework }, now) {
   if (state === 'unreachable') return 'Could not check what is due.'
   if (state === 'waiting') return 'Waiting for approval.'
   if (state === 'refused') return 'You have no access to this class now.'
+  if (state === 'unclaimed') return 'Your work is not submitted yet.'
   const [next] = listOwed(homework)
   if (!next) return 'Nothing is due.'
   if (!next.deadline) return `To do: ${next.title}`
@@ -44,11 +39,10 @@ export function describeDueWork({ state, homework }, now) {
 /**
  * Says whether a class has recorded the work on a scenario, and what to do if it has not.
  * @param {ClassReport} report
- * @param {{name: string, classTitle: string, isPending: boolean, rejection?: string}} work  `isPending` says that some
- *   of it is in the outbox, and `rejection` is the class's reason for rejecting some of it.
+ * @param {{name: string, classTitle: string, rejection?: string}} work  `rejection` is the class's reason for rejecting it.
  * @returns {{text: string, isSubmitted?: boolean, link?: string}} `link` labels a link to the assignment in the class.
  */
-export function describeSubmission({ state, homework }, { name, classTitle, isPending, rejection }) {
+export function describeSubmission({ state, homework }, { name, classTitle, rejection }) {
   const title = `“${classTitle}”`
   if (state === 'checking') return { text: `Checking with ${title}…` }
   if (state === 'refused')
@@ -57,12 +51,13 @@ export function describeSubmission({ state, homework }, { name, classTitle, isPe
     return {
       text: `Not submitted yet, because ${title} has not approved you. Your work is saved on this device. Open Raftplay here again after the approval.`,
     }
-  if (isPending)
-    return { text: `Not submitted to ${title} yet. It is saved on this device, and will be sent when you are online.` }
+  if (state === 'unclaimed') return { text: `Not submitted to ${title} until you say whether the saved work is yours.` }
   if (state === 'unreachable')
-    return { text: `Cannot reach ${title}. If this is homework, keep this page open until it is submitted.` }
+    return {
+      text: `Cannot reach ${title}. Your work is saved on this device, and will be sent when you open Raftplay online.`,
+    }
   const assigned = homework.find(other => other.name === name)
-  if (!assigned) return { text: `Not submitted, because ${title} has no graded assignment for it.` }
+  if (!assigned) return { text: `${title} has no graded assignment for this yet. Your work is saved on this device.` }
   if (rejection) return { text: `${title} rejected this work. ${rejection}`, link: 'Do it in the class' }
   const { finished, late, lesson, submission } = assigned.score ?? {}
   if (finished) {

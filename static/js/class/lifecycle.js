@@ -55,6 +55,7 @@ export function enterClass(app, code, projector) {
   updateLayout(classroom)
   unsubscribeStore = app.store.subscribe(() => updateLayout(classroom))
   addEventListener('hashchange', leaveOnNavigation)
+  addEventListener('storage', leaveIfSignedOut)
   document.body.addEventListener('keydown', blockShortcuts)
   classroom.start()
   return classroom
@@ -65,6 +66,11 @@ export function enterClass(app, code, projector) {
     removeEventListener('hashchange', leaveOnNavigation)
     if (currentClassroom() === classroom) leaveClass(app)
   }
+}
+
+/** Keeps the next user of the browser from answering in the name of a student who signed out in another tab. */
+function leaveIfSignedOut() {
+  if (currentClassroom()?.isSignedOut) location.hash = '#/'
 }
 
 /** Keeps the shortcuts from changing the presented run while another tab hides it. @param {KeyboardEvent} event */

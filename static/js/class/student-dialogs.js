@@ -1,4 +1,4 @@
-// A student's dialogs for their own scores, for continuing on another device and for signing out or leaving.
+// A student's dialogs for their own scores, for continuing on another device and for leaving the class.
 
 import { deleteClassKeys } from '../app/teaching/class-keys.js'
 import { defineComponent } from '../components/component.js'
@@ -45,7 +45,6 @@ class MyWorkDialog extends ClassDialog {
   connectedCallback() {
     super.connectedCallback()
     const unsubscribe = this.classroom.subscribe(() => (this.isConnected ? this.refresh() : unsubscribe()))
-    void this.classroom.assignments.loadGrades()
     this.addEventListener(
       'click',
       event => /** @type {Element} */ (event.target).matches('li > button') && this.close(),
@@ -105,34 +104,7 @@ class OtherDeviceDialog extends ClassDialog {
 }
 defineComponent('rp-other-device-dialog', OtherDeviceDialog)
 
-class SignOutDialog extends ClassDialog {
-  get heading() {
-    return 'Sign out on this device?'
-  }
-
-  get submitLabel() {
-    return 'Sign out'
-  }
-
-  renderBody() {
-    const { code, keys, assignments } = this.classroom
-    return [
-      h('p', null, 'Your scores stay in the class. To come back, use this link, which your teacher can also give you.'),
-      assignments.outbox.length > 0 &&
-        h('p', { class: 'warn' }, 'Some of your work has not been submitted yet and will be lost.'),
-      renderPersonalLink(code, keys.key),
-    ]
-  }
-
-  async submit() {
-    deleteClassKeys(this.classroom.code)
-    location.hash = '#/learn'
-    return true
-  }
-}
-defineComponent('rp-sign-out-dialog', SignOutDialog)
-
-class LeaveClassDialog extends SignOutDialog {
+class LeaveClassDialog extends ClassDialog {
   get heading() {
     return 'Leave the class?'
   }
@@ -163,7 +135,10 @@ class LeaveClassDialog extends SignOutDialog {
 
   async submit() {
     const { classroom } = this
-    return Boolean((await classroom.request({ do: 'leave' })) || classroom.connection === 'ended') && super.submit()
+    if (!(await classroom.request({ do: 'leave' })) && classroom.connection !== 'ended') return false
+    deleteClassKeys(classroom.code)
+    location.hash = '#/learn'
+    return true
   }
 }
 defineComponent('rp-leave-class-dialog', LeaveClassDialog)

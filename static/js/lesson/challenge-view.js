@@ -4,7 +4,7 @@ import { h } from '../components/vdom.js'
 import { openDialog } from '../components/lazy.js'
 import { renderInline } from '../components/markdown.js'
 import { starRating } from '../catalog/stars.js'
-import { computeStars } from '../app/teaching/goal-status.js'
+import { computeStars, countSolutionMoves } from '../app/teaching/goal-status.js'
 import { capitalize } from '../model/text/format.js'
 import { listClusterActions, renderConditions } from './goal-view.js'
 import { pluralize } from '../model/text/names.js'
@@ -24,9 +24,6 @@ const ACTION_LABELS = {
   campaign: 'Start an election',
   stepdown: 'Step down',
 }
-
-/** Returns the number of moves that it took to solve the challenge. @param {ChallengeStatus} status */
-export const countSolutionMoves = ({ actions, solvedAt }) => actions.filter(({ event }) => event <= solvedAt).length
 
 /** Renders the goal with the state of each of its conditions. @param {ChallengeStatus} status @param {Scenario} scenario */
 export const renderGoal = (status, scenario) =>

@@ -3,6 +3,7 @@
 
 import { site } from '../../net/site.js'
 import { currentLocalScenario } from '../teaching/local-scenarios.js'
+import { loadProgressEpoch } from '../teaching/progress.js'
 import { isValidAnswer } from '../teaching/questions.js'
 
 /** @import { Answer } from '../teaching/questions.js' */
@@ -13,6 +14,7 @@ import { isValidAnswer } from '../teaching/questions.js'
  * @property {string} key  The session's key, or '' if a reload must start a new session to read the file again.
  * @property {string} scenario
  * @property {string} [scenarioHash]  The version of the scenario, if it is one of a static site's own.
+ * @property {number} [epoch]  The epoch of the saved progress in which the answers were given.
  * @property {number} step
  * @property {ReadonlyMap<string, Answer|null>} answers
  * @property {ReadonlyMap<string, Answer[]>} [wrongAnswers]
@@ -22,8 +24,14 @@ import { isValidAnswer } from '../teaching/questions.js'
  * @property {number} cursor
  */
 
-/** Returns the position that the current history entry holds, if any. @returns {PlayerPosition|undefined} */
-export const readHistoryPosition = () => history.state?.player
+/**
+ * Returns the position that the current history entry holds, unless its user has signed out.
+ * @returns {PlayerPosition|undefined}
+ */
+export function readHistoryPosition() {
+  const position = history.state?.player
+  return (position?.epoch ?? 0) === loadProgressEpoch() ? position : undefined
+}
 
 /** @param {string} name */
 const findScenarioHash = name => Object.entries(site.static?.scenarioHashes ?? {}).find(([key]) => key === name)?.[1]
@@ -39,12 +47,14 @@ export function savePlayerPosition(store, hash) {
   const { session, key, scenario, playerStep, answers, wrongAnswers, revealedHints, branch, cursor } = store.view
   if (!scenario || playerStep === null) return
   const isAttempt = store.challenge || store.branch?.info.attempt
+  const previous = history.state?.player
   /** @type {PlayerPosition} */
   const player = {
     session,
     key: currentLocalScenario(store) ? '' : key,
     scenario: scenario.name,
     scenarioHash: findScenarioHash(scenario.name),
+    epoch: previous?.session === session ? previous.epoch : loadProgressEpoch(),
     step: playerStep,
     answers,
     wrongAnswers,
@@ -54,7 +64,7 @@ export function savePlayerPosition(store, hash) {
     cursor: isAttempt ? cursor : 0,
   }
   // Browsers limit the rate of history updates, so skip those that change nothing.
-  if (hash === location.hash && serialize(player) === serialize(readHistoryPosition())) return
+  if (hash === location.hash && serialize(player) === serialize(previous)) return
   try {
     history.replaceState({ ...history.state, player }, '', hash === location.hash ? undefined : hash)
   } catch {

@@ -1,5 +1,6 @@
 // Downloads a run in one of the server's export formats.
 
+import { exportProgress } from '../teaching/progress.js'
 import * as api from '../../net/api.js'
 
 /** @import { App } from '../app.js' */
@@ -46,3 +47,7 @@ export function download(content, name) {
   link.click()
   URL.revokeObjectURL(url)
 }
+
+/** Saves the student's progress as a file. */
+export const downloadProgress = () =>
+  download(new Blob([exportProgress()], { type: 'application/json' }), 'raftplay-progress.json')

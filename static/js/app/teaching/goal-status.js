@@ -94,6 +94,9 @@ export function getTaskStatus({ branch, view }) {
   return { ...computeGoalStatus(task, attempt ?? untouched, cursor), task, isStuck }
 }
 
+/** Returns the number of moves that it took to solve the challenge. @param {ChallengeStatus} status */
+export const countSolutionMoves = ({ actions, solvedAt }) => actions.filter(({ event }) => event <= solvedAt).length
+
 /**
  * Returns the number of stars, from 0 to 3, that a solution with the given number of actions earns.
  * @param {Challenge} challenge
