@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { assertAccessible } from './axe.js'
-import { chromiumTest, crossBrowserTest, fetchFromServer } from './harness.js'
+import { PHONE, assignFromCatalog, createClass } from './class-actions.js'
+import { chromiumTest, crossBrowserTest, fetchFromServer, serverTest } from './harness.js'
 
 /** @import { AppPage } from './app-page.js' */
 
@@ -70,39 +71,75 @@ chromiumTest('the summary prints on one page, and counts as progress', async (op
   await app.waitForText('1 of 21 completed')
 })
 
-chromiumTest('the final test has a pass mark, and links each wrong answer to its part', async (openPage, server) => {
-  const app = await openPage({ reducedMotion: 'reduce' }, `${server.url}/#/learn/summary`)
-  const { sections } = await fetchFromServer('api/scenarios/final-test')
-  const isDone = () => app.page.evaluate(() => JSON.parse(localStorage['raftplay.progress'])['final-test'].done)
-  /** @param {number} wrongCount */
-  const takeTest = async wrongCount => {
-    await app.button('Start').press('Enter')
-    for (const [i, { title, steps }] of sections.slice(0, -1).entries()) {
-      await app.page.getByRole('heading', { name: title }).waitFor()
-      await app.skipCaptions()
-      const isMissed = i < wrongCount
-      const { question } = steps.find((/** @type {any} */ step) => step.question)
-      const choice = question.choices.findIndex((/** @type {any} */ { correct }) => correct !== isMissed)
-      await app.page.getByRole('radio').nth(choice).check()
-      await app.button('Check answer').press('Enter')
-      if (isMissed) await app.button('Show the answer and full explanation').click()
-      await app.skipCaptions()
-      await app.button('Continue').press('Enter')
+chromiumTest(
+  'the final test survives interruptions, has a pass mark, and links each wrong answer to its part',
+  async (openPage, server) => {
+    const app = await openPage({ reducedMotion: 'reduce' }, `${server.url}/#/learn/summary`)
+    const { sections } = await fetchFromServer('api/scenarios/final-test')
+    const isDone = () => app.page.evaluate(() => JSON.parse(localStorage['raftplay.progress'])['final-test'].done)
+    const reopen = async () => {
+      await app.page.goto('about:blank')
+      await app.page.goto(`${server.url}/#/learn`)
+      await link(app, 'Continue').click()
     }
-    await app.page.getByRole('heading', { name: 'One rule is missing' }).waitFor()
-    await app.leaveStep()
+    /** @param {number} wrongCount */
+    const takeTest = async wrongCount => {
+      await app.button('Start').press('Enter')
+      for (const [i, { title, steps }] of sections.slice(0, -1).entries()) {
+        await app.page.getByRole('heading', { name: title }).waitFor()
+        await app.skipCaptions()
+        const isMissed = i < wrongCount
+        const { question } = steps.find((/** @type {any} */ step) => step.question)
+        const choice = question.choices.findIndex((/** @type {any} */ { correct }) => correct !== isMissed)
+        await app.page.getByRole('radio').nth(choice).check()
+        await app.button('Check answer').press('Enter')
+        if (isMissed) await app.button('Show the answer and full explanation').click()
+        await app.skipCaptions()
+        await app.button('Continue').press('Enter')
+        if (isMissed && i === 4) await reopen()
+      }
+      await reopen()
+      await app.page.getByRole('heading', { name: 'One rule is missing' }).waitFor()
+      await app.leaveStep()
+    }
+    await app.button('Final test').click()
+    await takeTest(5)
+    await reopen()
+    await app.waitForText('Test not passed · 11 of 16 first answers correct')
+    assert.equal(await isDone(), false)
+    assert.equal(await app.page.locator('.player-text a[href*="?part="]').count(), 5)
+    await app.button('Take the test again').click()
+    await takeTest(4)
+    await app.waitForText('Test passed · 12 of 16 first answers correct')
+    assert.equal(await isDone(), true)
+    await app.page.reload()
+    await app.waitForText('Test passed · 12 of 16 first answers correct')
+    await app.button('Take the test again').waitFor()
+    await app.button('Open playground').click()
+    await app.page.locator('rp-playground').waitFor()
+  },
+)
+
+serverTest('an assigned final test continues in its class', async (openPage, { url }) => {
+  const teacher = await openPage({}, `${url}/#/class/new`)
+  const code = await createClass(teacher)
+  await assignFromCatalog(teacher, 'final-test', '2999-01-01')
+  const student = await openPage(PHONE, `${url}/#/c/${code}`)
+  await student.page.getByLabel('Your nickname').fill('Ada')
+  await student.button('Join').press('Enter')
+  await student.waitForText('Following the teacher')
+  const openAssignment = async () => {
+    await student.page.goto('about:blank')
+    await student.page.goto(`${url}/#/`)
+    await link(student, 'Open Final test').click()
   }
-  await app.button('Final test').click()
-  await takeTest(5)
-  await app.waitForText('Test not passed · 11 of 16 first answers correct')
-  assert.equal(await isDone(), false)
-  assert.equal(await app.page.locator('.player-text a[href*="?part="]').count(), 5)
-  await app.button('Take the test again').click()
-  await takeTest(4)
-  await app.waitForText('Test passed · 12 of 16 first answers correct')
-  assert.equal(await isDone(), true)
-  await app.button('Open playground').click()
-  await app.page.locator('rp-playground').waitFor()
+  await openAssignment()
+  await student.button('Start').press('Enter')
+  await student.waitForStep()
+  await student.page.getByRole('radio').first().check()
+  await student.button('Check answer').press('Enter')
+  await openAssignment()
+  await student.page.getByRole('heading', { name: 'Long or recent' }).waitFor()
 })
 
 crossBrowserTest('no line breaks between a glossary term and its punctuation', async (openPage, server) => {

@@ -1,6 +1,6 @@
 // Combines the course with the catalog's cards, and finds the student's place on the path.
 
-import { FINAL_TEST, SUMMARY } from '../model/teaching/course.js'
+import { SUMMARY } from '../model/teaching/course.js'
 import { COURSE } from '../model/schema/schema-course.js'
 
 /** @import { Progress } from '../app/teaching/progress.js' */
@@ -35,13 +35,13 @@ export function buildPath(catalog) {
 }
 
 /**
- * Reports whether the student is partway through a card's questions. The final test and scenarios without questions always open at their start.
+ * Reports whether the student is partway through a card's questions. Scenarios without questions always open at their start.
  * @param {Card} card
  * @param {Progress} progress
  */
 export function isStarted({ name, questions }, progress) {
   const { done, position, answers = {} } = progress[name] ?? {}
-  if (!questions || done || name === FINAL_TEST) return false
+  if (!questions || done) return false
   return (position?.step ?? 0) > 1 || Object.keys(answers).length > 0
 }
 

@@ -6,25 +6,28 @@ import { FINAL_TEST, PASS_MARK } from '../../model/teaching/course.js'
 /** @import { Scenario } from '../../net/wire.js' */
 /** @typedef {Pick<import('../store.js').View, 'answers'|'wrongAnswers'>} Answers */
 
-/** @param {Scenario} scenario */
-const listExercises = ({ sections }) =>
-  sections.flatMap(({ steps }, section) =>
+/** Lists the exercises in order, each with its key and the title of its section. @param {Scenario} scenario */
+export const listExercises = ({ sections }) =>
+  sections.flatMap(({ title, steps }, section) =>
     steps.flatMap(({ question, task }, step) =>
-      question || task ? [{ key: `${section + 1}.${step + 1}`, question }] : [],
+      question || task ? [{ key: `${section + 1}.${step + 1}`, title, question, task }] : [],
     ),
   )
 
 /**
  * Reports for each exercise whether the reader has done it in the open run. A question needs an answer, which may be
- * wrong, so revealing or skipping it is not enough.
+ * wrong, so revealing or skipping it is not enough. In the final test, revealing it counts as a wrong answer, because the
+ * attempt could otherwise never end.
  * @param {Scenario} scenario
  * @param {Answers} view
  * @param {string} [solvedTask]  The key of a task that the reader has solved but not left yet.
  */
 export const checkExercises = (scenario, { answers, wrongAnswers }, solvedTask) =>
-  listExercises(scenario).map(({ key, question }) =>
-    question ? Boolean(answers.get(key) ?? wrongAnswers.get(key)?.length) : answers.has(key) || key === solvedTask,
-  )
+  listExercises(scenario).map(({ key, question }) => {
+    if (!question) return answers.has(key) || key === solvedTask
+    if (scenario.name === FINAL_TEST && answers.has(key)) return true
+    return Boolean(answers.get(key) ?? wrongAnswers.get(key)?.length)
+  })
 
 /** Reports whether a scenario has no pass mark, or enough of the reader's first answers are correct. @param {Scenario} scenario @param {Answers} view */
 export function meetsPassMark(scenario, { answers, wrongAnswers }) {

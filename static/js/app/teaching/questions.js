@@ -2,6 +2,7 @@
 
 import { nodeName } from '../../model/text/names.js'
 import { isInCatalog, recordAnswer } from './progress.js'
+import { saveTestAnswer } from './test-attempt.js'
 
 /** @import { Question, Scenario } from '../../net/wire.js' */
 /** @import { Store } from '../store.js' */
@@ -118,6 +119,7 @@ export function submitAnswer(store, open, answer) {
   const isNew = answer && !isRuledOut(store.view, key, answer)
   const right = Boolean(isNew && checkAnswer(open, answer).right)
   if (isNew && scenario && isInCatalog(store.view)) recordAnswer(scenario.name, open.number, right)
+  saveTestAnswer(store.view, key, isNew ? answer : null)
   if (isNew && !right)
     store.set({ wrongAnswers: new Map([...wrongAnswers, [key, [...(wrongAnswers.get(key) ?? []), answer]]]) })
   else store.set({ answers: new Map([...answers, [key, right ? answer : null]]), pickedAnswer: null })
