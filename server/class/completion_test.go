@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"raftplay/scenarios"
 	"raftplay/server/api"
 )
 
@@ -59,6 +60,41 @@ func TestLessonIsCompleteWhenItsReportsAddUp(t *testing.T) {
 	tc.expectLesson(kiwi, 0, "null")
 	tc.mustDo(teacherID, RequireSchoolID{On: true})
 	tc.mustDo(lynx, Leave{})
+}
+
+func TestLessonIsNotCreditedFromAnotherOfTheSameName(t *testing.T) {
+	source, err := scenarios.Source("first-election")
+	if err != nil {
+		t.Fatal(err)
+	}
+	builtIn := api.HashContent(string(source))
+	for _, test := range []struct {
+		name, lesson, assignedHash, sentHash string
+		isCredited                           bool
+	}{
+		{"built-in lesson", "first-election", builtIn, "", true},
+		{"shadowed built-in lesson", "first-election", "file", "", false},
+		{"shadowing file", "first-election", "file", "file", true},
+		{"file that no longer shadows", "first-election", builtIn, "file", false},
+		{"same file", "own", "file", "file", true},
+		{"other file", "own", "file", "other", false},
+		{"stored lesson", api.StoredLessonPrefix + "a", "upload", "", true},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			tc, lynx := newEmptyClass(t)
+			assign := assignLesson(test.lesson, 1)
+			assign.content.Hash = test.assignedHash
+			tc.mustDo(teacherID, assign)
+			report := RecordExercises{Name: test.lesson, Exercises: []int{1}, ContentHash: test.sentHash}
+			if !test.isCredited {
+				tc.expectRejected(lynx, report, api.Stale, "another version")
+				return
+			}
+			if e := tc.mustDo(lynx, report); e.Do != entryLessonProgress {
+				t.Errorf("the report was not stored: %+v", e)
+			}
+		})
+	}
 }
 
 func TestEditingALessonTakesNoCreditAway(t *testing.T) {

@@ -38,17 +38,16 @@ test('work is called submitted only if the class has just confirmed all of it', 
   const describe = (state, score, work) =>
     describeSubmission(
       { state, homework: [{ name: 'a', title: 'A', score: { points: 0, ...score } }] },
-      { name: 'a', classTitle: 'C', isPending: false, ...work },
+      { name: 'a', classTitle: 'C', ...work },
     )
   const finished = { finished: true }
   assert.deepEqual(describe('current', { ...finished, late: true }), {
     text: 'Submitted late to “C”.',
     isSubmitted: true,
   })
-  for (const state of /** @type {const} */ (['checking', 'unreachable', 'refused']))
+  for (const state of /** @type {const} */ (['checking', 'unreachable', 'waiting', 'unclaimed', 'refused']))
     assert.ok(!describe(state, finished).isSubmitted, state)
-  for (const work of [{ isPending: true }, { rejection: 'No.' }, { name: 'b' }])
-    assert.ok(!describe('current', finished, work).isSubmitted)
+  for (const work of [{ rejection: 'No.' }, { name: 'b' }]) assert.ok(!describe('current', finished, work).isSubmitted)
   assert.deepEqual(describe('current', { lesson: { recorded: 2, exercises: 4 } }), {
     text: 'Your assignment in “C” is not finished. Questions and tasks recorded: 2 of 4.',
     link: 'Finish it in the class',

@@ -126,7 +126,8 @@ export class Assignments {
     const { membership, grades } = this
     clearTimeout(this.#expiryTimer)
     if (grades) this.#expiryTimer = window.setTimeout(() => void membership.reconcile(), getLifetime(grades))
-    if (membership.state === 'unclaimed' && !this.#hasAskedAboutWork) {
+    const needsClaim = membership.state === 'unclaimed' && !this.#classroom.isSignedOut
+    if (needsClaim && !this.#hasAskedAboutWork) {
       this.#hasAskedAboutWork = true
       void openDialog('rp-claim-work-dialog', { membership })
     }

@@ -5,7 +5,7 @@ import { deleteClassKeys, listStudentClasses, loadClassKeys, saveClassKeys } fro
 import { clearProgress, countWork, readProgress, updateSolution } from '../app/teaching/progress.js'
 import { loadSolutionLink } from '../app/teaching/work-recorder.js'
 import { toSentence } from '../model/text/format.js'
-import { ApiError, errorMessage, isTransientError } from '../net/api.js'
+import { errorMessage, isTransientError } from '../net/api.js'
 import { fetchGradebook } from '../net/classes.js'
 import { LiveConnection, RequestRejectedError } from '../net/live.js'
 import { computeStatus, isFinished } from './assignment-status.js'
@@ -19,14 +19,21 @@ import { computeStatus, isFinished } from './assignment-status.js'
  * @typedef {'checking'|'current'|'unreachable'|'waiting'|'unclaimed'|'refused'} MembershipState
  */
 
-/** The time, in milliseconds, after which a short-lived connection is presumed dead. */
+/** The time, in milliseconds, after which a contact has failed, so that a dead connection cannot block later ones. */
 const CONTACT_TIMEOUT_MS = 30_000
 
 /** Reports whether a failed request may succeed later. @param {unknown} error */
 function isTemporary(error) {
-  if (error instanceof ApiError) return isTransientError(error)
-  const temporaryCodes = ['offline', 'rate-limited', 'internal', 'limit-reached']
-  return error instanceof RequestRejectedError && temporaryCodes.includes(error.code)
+  if (!(error instanceof RequestRejectedError)) return isTransientError(error)
+  return ['offline', 'rate-limited', 'internal', 'limit-reached'].includes(error.code)
+}
+
+/** @template T @param {Promise<T>} contact @returns {Promise<T>} */
+function withTimeout(contact) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new Error('The class does not respond.')), CONTACT_TIMEOUT_MS)
+    void contact.then(resolve, reject).finally(() => clearTimeout(timer))
+  })
 }
 
 /**
@@ -36,7 +43,7 @@ function isTemporary(error) {
  */
 function withConnection(code, key, use) {
   let close = () => {}
-  return new Promise((resolve, reject) => {
+  const contact = new Promise((resolve, reject) => {
     /** @type {Connection} */
     const connection = { frame: null, send: request => live.request(request) }
     const fail = (/** @type {string} */ why) => reject(new RequestRejectedError('The class cannot be reached.', why))
@@ -55,13 +62,10 @@ function withConnection(code, key, use) {
         if (state === 'reconnecting') fail('offline')
       },
     })
-    const timer = setTimeout(() => fail('offline'), CONTACT_TIMEOUT_MS)
-    close = () => {
-      clearTimeout(timer)
-      live.stop()
-    }
+    close = () => live.stop()
     live.start()
-  }).finally(() => close())
+  })
+  return withTimeout(contact).finally(close)
 }
 
 /** The student's membership in one class. */
@@ -131,8 +135,8 @@ export class Membership {
 
   /** @returns {Promise<MembershipState>} */
   async #contact() {
-    if (!this.keys) return 'refused'
-    if (this.connection) return this.#exchange(this.connection)
+    if (!this.keys) return 'unreachable' // The class has not refused the key, and the student may sign in with it again.
+    if (this.connection) return withTimeout(this.#exchange(this.connection))
     return withConnection(this.code, this.#key, connection => this.#exchange(connection))
   }
 
@@ -178,20 +182,29 @@ export class Membership {
       const link = await loadSolutionLink(name, solution)
       const verdict = await connection.send({ do: 'submit', challenge: name, link })
       const isConfirmed = verdict.solved && (verdict.stars ?? 0) >= stars
-      if (!isConfirmed) throw new Error('The challenge has changed since you solved it, so solve it again.')
+      if (!isConfirmed)
+        throw new RequestRejectedError('The challenge has changed since you solved it, so solve it again.', 'stale')
+      updateSolution(name, solution, { wasRejected: undefined })
     } catch (error) {
-      if (!isTemporary(error)) updateSolution(name, solution, { wasRejected: true })
+      if (isTemporary(error)) throw error
+      // The solution is not at fault if the teacher has just ended the assignment.
+      const { columns } = await fetchGradebook(this.code, this.#key)
+      const isAssigned = columns.some(column => column.name === name && !column.unassigned)
+      if (isAssigned) updateSolution(name, solution, { wasRejected: true })
       throw error
     }
   }
 
   /** @param {Partial<import('../app/teaching/class-keys.js').ClassKeys>} changes */
   #save(changes) {
-    if (this.keys) saveClassKeys(this.code, changes)
+    const { keys } = this
+    // Saving reorders the classes, and can overwrite what another tab saves at the same moment.
+    const isChanged = JSON.stringify({ ...keys, ...changes }) !== JSON.stringify(keys)
+    if (keys && isChanged) saveClassKeys(this.code, changes)
   }
 }
 
-/** One page's view of the student's classes. A 'change' event follows each change of their state. */
+/** One page's view of the student's classes. A 'change' event follows each change of their state. @internal */
 export class Memberships extends EventTarget {
   /** The memberships by the student's key. @type {Map<string, Membership>} */
   #byKey = new Map()
@@ -220,6 +233,7 @@ export class Memberships extends EventTarget {
   signOut(kept) {
     for (const membership of this.all) if (membership !== kept) deleteClassKeys(membership.code)
     clearProgress()
+    void kept?.claimProgress()
     return this.reconcile()
   }
 
