@@ -66,7 +66,8 @@ function listReporterFlags(files) {
 
 /** @param {string[]} files @returns {Promise<number>} the worker's exit code */
 async function runWorker(files) {
-  const args = [...listReporterFlags(files), fileURLToPath(import.meta.url), '0', ...files]
+  // Node.js 20 has a WebSocket client only with this flag.
+  const args = ['--experimental-websocket', ...listReporterFlags(files), fileURLToPath(import.meta.url), '0', ...files]
   const worker = spawn(process.execPath, args, { stdio: 'inherit' })
   const [code] = await once(worker, 'exit')
   if (code !== 0)
