@@ -28,6 +28,31 @@ func TestNamesMatchTheRosterUnlessTheyDifferOrAreTrivial(t *testing.T) {
 		{"Ana Maria Silva", "Ana Maria Costa", false},
 		{"Ada Ben Cleo Byron Ng", "Ada Byron", false},
 		{"...", "", false},
+
+		// A word that can be a particle counts only where the roster uses it as a name.
+		{"Priya Das", "Das, Priya Kumari", true},
+		{"Priya Das", "Priya Kumari Das", true},
+		{"Priya K. Das", "Das, Priya Kumari", true},
+		{"Priya Kumari Das", "Das, Priya", true},
+		{"Du Wei", "Du, Wei Ming", true},
+		{"Arun De", "Arun Kumar De Jr.", true},
+		{"Arun De", "Arun Kumar De, Jr.", true},
+		{"Wei Kevin Du", "Du Wei", true},
+		{"Bin Kevin Du", "Du, Bin", true},
+		{"Das", "Das, Priya Kumari", false},
+		{"P. K. Das", "Das, Priya Kumari", false},
+		{"Anita Das", "Das, Priya Kumari", false},
+		{"Anita Kumari Das", "Das, Priya Kumari", false},
+		{"Priya Das De Du", "Das, Priya Kumari", false},
+		{"de de", "De, Maria de Lourdes", false},
+		{"Maria das", "Maria das Neves", false},
+		{"Maria das", "Neves, Maria das", false},
+		{"Du Bois", "Du Bois, William", false},
+		{"William Du", "Du Bois William", false},
+		{"Vincent van", "Gogh van, Vincent", false},
+		{"Jan der", "Berg Jan van der", false},
+		{"Van Nguyen", "Nguyen, Van An", false},
+		{"Martin Jr", "Martin King Jr.", false},
 	} {
 		if got := matchesRosterName(c.entered, c.listed); got != c.want {
 			t.Errorf("matchesRosterName(%q, %q) = %v", c.entered, c.listed, got)

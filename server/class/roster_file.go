@@ -311,6 +311,8 @@ func parseRosterList(text string, maxStudents int) (*rosterFile, error) {
 				emails = append(emails, word)
 			case hasOnlyIDs || strings.ContainsFunc(word, unicode.IsDigit):
 				ids = append(ids, word)
+			case len(name) > 0 && strings.Contains(line, name[len(name)-1]+", "+word):
+				name[len(name)-1] += ", " + word // The comma shows which words are the family name.
 			default:
 				name = append(name, word)
 			}

@@ -42,6 +42,7 @@ var readableRosters = map[string]string{
 	"\nID,Name\r1,Ada,,\r\r2\r": "ID|Name by ID: Ada (1); 2",
 
 	"20001 Ada Byron\n\nBen Ng, 20002\n20003\tCleo\tO'Neil\n": " by ID: Ada Byron (20001); Ben Ng (20002); Cleo O'Neil (20003)",
+	"20001 Das, Priya Kumari\nNeves, Maria das, 20002\n":      " by ID: Das, Priya Kumari (20001); Neves, Maria das (20002)",
 	"abyron\n20002,\n": " by ID: abyron; 20002",
 	"Ada Byron <ada@example.edu>;\nben@example.edu": " by Email: Ada Byron (ada@example.edu); ben@example.edu",
 }
