@@ -83,10 +83,19 @@ func (s *State) requestsFor(row int) (requests []deviceRequest) {
 	return requests
 }
 
+// countRequests returns the number of a row's requests with a matching name, or with one that does not match.
+// It includes the withdrawn ones.
+func (s *State) countRequests(row int, isMismatch bool) int {
+	return len(slices.DeleteFunc(s.requestsFor(row), func(r deviceRequest) bool { return r.isMismatch != isMismatch }))
+}
+
+// hasMismatch reports whether a row has a request whose name does not match. A request with the matching
+// name may then be a guess, or an impostor's while the owner waits under a nickname.
+func (s *State) hasMismatch(row int) bool { return s.countRequests(row, true) > 0 }
+
 // isRowFull reports whether a row has no place for another request with a matching name, or with one that does not match.
 func (s *State) isRowFull(row int, isMismatch bool) bool {
-	sameKind := slices.DeleteFunc(s.requestsFor(row), func(r deviceRequest) bool { return r.isMismatch != isMismatch })
-	return len(sameKind) >= maxPendingDevices
+	return s.countRequests(row, isMismatch) >= maxPendingDevices
 }
 
 // deviceView is the wire format of a pending device.
@@ -98,6 +107,8 @@ type deviceView struct {
 	Mismatch  bool   `json:"mismatch,omitempty"`
 	Contested bool   `json:"contested,omitempty"` // sent only to the teacher
 	Unclaimed bool   `json:"unclaimed,omitempty"` // sent only to the device; true if the row has no device that could approve it
+
+	RowHasMismatch bool `json:"rowHasMismatch,omitempty"` // sent only to the teacher; see [State.hasMismatch]
 }
 
 // describe returns the part of the request that all parties may see.
@@ -109,10 +120,11 @@ func (r *deviceRequest) describe() deviceView {
 
 // listDevicesForTeacher returns all devices that wait for a row.
 func (s *State) listDevicesForTeacher(row int) (views []deviceView) {
+	hasMismatch := s.hasMismatch(row)
 	for _, r := range s.requestsFor(row) {
 		if !r.isWithdrawn {
 			view := r.describe()
-			view.Name, view.Contested = r.name, s.Student(row).isContested
+			view.Name, view.Contested, view.RowHasMismatch = r.name, s.Student(row).isContested, hasMismatch
 			views = append(views, view)
 		}
 	}
@@ -153,7 +165,8 @@ func (r joinRequest) buildDeviceEntry(s *State, row int, name string, isMismatch
 	}
 	now := currentTime()
 	e := Entry{Do: entryRequestDevice, Device: s.nextDeviceID(now), Key: r.key, Name: name, On: isMismatch, Into: row, Time: now}
-	if len(s.requestsFor(row)) > 0 && !s.Student(row).isContested {
+	hasRival := !isMismatch && s.countRequests(row, false) > 0
+	if hasRival && !s.Student(row).isContested {
 		e.prelude = []Entry{{Do: entryContest, StudentID: row, On: true}}
 	}
 	return e, nil
@@ -218,13 +231,18 @@ type expireRequests struct {
 }
 
 func (r expireRequests) buildEntry(s *State, _ int) (Entry, error) {
+	return s.buildEndEntry(func(request deviceRequest) bool { return !r.now.Before(request.expires) }), nil
+}
+
+// buildEndEntry returns the entry that ends every request for which shouldEnd returns true.
+func (s *State) buildEndEntry(shouldEnd func(deviceRequest) bool) Entry {
 	var ends []Entry
 	for _, request := range s.requests {
-		if !r.now.Before(request.expires) {
+		if shouldEnd(request) {
 			ends = append(ends, Entry{Do: entryEndRequest, Device: request.id})
 		}
 	}
-	return chainEntries(ends), nil
+	return chainEntries(ends)
 }
 
 // endExpiredRequests must be called from the class's goroutine.
@@ -314,6 +332,14 @@ func (r RejectDevice) buildEntry(s *State, senderID int) (Entry, error) {
 	return Entry{Do: entryRejectDevice, StudentID: senderID, Device: r.Device}, nil
 }
 
+// RejectMismatches is the teacher's request to end all requests whose names do not match the roster, including
+// the withdrawn ones. A contested row stays contested, or else an impostor could clear the mark with a wrong name.
+type RejectMismatches struct{ teacherOnly }
+
+func (RejectMismatches) buildEntry(s *State, _ int) (Entry, error) {
+	return s.buildEndEntry(func(request deviceRequest) bool { return request.isMismatch }), nil
+}
+
 // ApproveUncontested is the teacher's request to approve several pending devices. It skips a device if its
 // name does not match the roster, or if its row is online, has rejected it or has been asked for by another device.
 type ApproveUncontested struct {
@@ -327,7 +353,7 @@ func (r ApproveUncontested) buildEntry(s *State, _ int) (Entry, error) {
 	var approvals []Entry
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(r.Devices))) {
 		request := s.findRequest(id)
-		if request == nil || request.isRejected || request.isMismatch {
+		if request == nil || request.isRejected || s.hasMismatch(request.row) {
 			continue
 		}
 		if !r.online[request.row] && !s.Student(request.row).isContested {

@@ -91,7 +91,7 @@ func (rc *randomClass) pickRequest(step int) (int, Request) {
 		AdjustScore{StudentID: one, Column: column, Adjustment: Adjustment{Excused: true}}, CountColumn{Column: column, Counted: rc.pickFlag()},
 		sampleQuestion(), RevealAnswer{Question: question, Revealed: true}, CloseQuestion{Question: question},
 		SetCorrectAnswer{Question: question, Answer: new(rc.IntN(2))}, SetLectureRule{Lecture: 1, Participation: rc.pickFlag()},
-		assignLesson("own", 1+rc.IntN(3)), Unassign{Name: "own"},
+		assignLesson("own", 1+rc.IntN(3)), Unassign{Name: "own"}, RejectMismatches{},
 	}
 	return teacherID, requests[rc.IntN(len(requests))]
 }

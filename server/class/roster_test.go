@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftplay/server/api"
 )
@@ -276,6 +277,72 @@ func TestWrongNamesNeitherLockOutTheOwnerNorLetAGuessTakeTheRow(t *testing.T) {
 	if _, err := c.Gradebook(joined.Key, 0); api.CodeOf(err) != api.Refused {
 		t.Errorf("the waiting device gets the error %v for its scores, want one that says that it waits", err)
 	}
+}
+
+func TestTwoRequestsOfTheTeacherClearAFloodOfWrongNames(t *testing.T) {
+	const students = 200
+	registries, _ := newRegistries(t, 1)
+	c := openClass(t, registries[0], routerIP)
+	var roster []byte
+	for n := range students {
+		roster = fmt.Appendf(roster, "%d Ada Byron\n", n+1)
+	}
+	if _, err := c.ImportRoster(c.state.Load().Key, RosterImport{File: roster}); err != nil {
+		t.Fatal(err)
+	}
+	tc := newTestClass(t)
+	tc.State = c.state.Load().clone() // This spares the test 1,200 writes to the store.
+	var owners []int
+	for n := range students {
+		for range maxPendingDevices {
+			tc.joinWithID("Eve Stone", fmt.Sprint(n+1))
+		}
+		owners = append(owners, tc.joinWithID("Ada Byron", fmt.Sprint(n+1)))
+	}
+	tc.mustDo(teacherID, ApproveUncontested{Devices: owners})
+	if n := tc.CountAdmitted(); n != 0 {
+		t.Fatalf("%d names that may be guesses were approved", n)
+	}
+	tc.mustDo(teacherID, RejectMismatches{})
+	tc.mustDo(teacherID, ApproveUncontested{Devices: owners})
+	if n := tc.CountAdmitted(); n != students || len(tc.requests) != 0 {
+		t.Errorf("%d students are admitted, and %d requests remain", n, len(tc.requests))
+	}
+	tc.expectKeyOwner("Eve Stone", 0)
+	tc.expectRejected(1, RejectMismatches{}, api.Forbidden, "only the teacher")
+}
+
+func TestRejectingMismatchesIncludesWithdrawnRequests(t *testing.T) {
+	tc := newTestClass(t)
+	tc.importRoster("1 Ada Byron", "")
+	for range maxPendingDevices {
+		tc.mustDo(tc.joinWithID("Eve Stone", "1"), Leave{})
+	}
+	approval := ApproveUncontested{Devices: []int{tc.joinWithID("Ada Byron", "1")}}
+	tc.mustDo(teacherID, approval)
+	if views := tc.listDevicesForTeacher(1); len(views) != 1 || !views[0].RowHasMismatch {
+		t.Fatalf("the teacher sees %+v, want one request with a warning", views)
+	}
+	tc.mustDo(teacherID, RejectMismatches{})
+	tc.mustDo(teacherID, approval)
+	tc.expectKeyOwner("Ada Byron", 1)
+	if stored := tc.eraseAndReplay(); strings.Contains(stored, "Eve") {
+		t.Errorf("the store still has a rejected name: %s", stored)
+	}
+}
+
+func TestRejectingMismatchesLeavesARowContested(t *testing.T) {
+	tc := newTestClass(t)
+	tc.importRoster("1 Ada Byron", "")
+	tc.mustDo(teacherID, SetJoinPolicy{JoinPolicy: JoinWithApproval})
+	tc.joinWithID("Ada Byron", "1")
+	tc.joinWithID("Byron Ada", "1")
+	tc.mustDo(teacherID, expireRequests{now: time.Now().Add(requestLifetime)})
+	tc.joinWithID("Eve Stone", "1")
+	impostor := tc.joinWithID("Byron Ada", "1")
+	tc.mustDo(teacherID, RejectMismatches{})
+	tc.mustDo(teacherID, ApproveUncontested{Devices: []int{impostor}})
+	tc.expectKeyOwner("Byron Ada", 0)
 }
 
 func TestGivingBackARowEndsItsKeysAndConnections(t *testing.T) {

@@ -58,7 +58,7 @@ type Student struct {
 	stored      storageUsage
 
 	deviceKeys  []string // keys of the approved devices, in addition to Key
-	isContested bool     // whether several devices have asked for this row since the teacher last decided
+	isContested bool     // whether several devices have asked for this row with a matching name since the teacher last decided
 	releases    int      // number of times that the row was given back
 	isPreview   bool     // whether this is the student of the teacher's preview
 	mergedInto  int      // ID of the member that this former member was merged into, or 0

@@ -86,3 +86,27 @@ serverTest('devices are approved, an impostor is ousted and a mistyped ID is mer
   for (const device of [ben, typo]) await device.waitForText(/^The teacher has moved/)
   await waitForStudent(await openPage(PHONE, link), 'Ben')
 })
+
+serverTest('the teacher rejects all mismatched names and approves the rest', async (openPage, server) => {
+  const teacher = await openPage({}, `${server.url}/#/class/new`)
+  const { request } = teacher.page
+  const created = teacher.page.waitForResponse(`${server.url}/api/classes`)
+  const classUrl = `${server.url}/api/classes/${await createClass(teacher)}`
+  const { key } = await (await created).json()
+  const ids = ['20001', '20002']
+  await request.post(`${classUrl}/roster`, {
+    headers: { Authorization: `Bearer ${key}` },
+    data: { file: btoa(ids.map(id => `${id} Das, Priya Kumari`).join('\n')) },
+    failOnStatusCode: true,
+  })
+  for (const name of [...Array(5).fill('Eve Stone'), 'Priya Das']) {
+    await Promise.all(ids.map(schoolId => request.post(`${classUrl}/students`, { data: { name, schoolId } })))
+  }
+  const notice = `${ids.length * 6} devices waiting for approval`
+  await teacher.page.getByText(notice).filter({ visible: true }).first().waitFor()
+  await teacher.button('Review devices…').click()
+  await teacher.button('Reject all mismatched names').click()
+  await teacher.button('Approve all').click()
+  await teacher.waitForText('No device is waiting.')
+  assert.equal((await (await request.get(classUrl)).json()).students, ids.length)
+})

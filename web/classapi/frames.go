@@ -62,6 +62,7 @@ var classRequestDecoders = map[string]func(text []byte) (class.Request, error){
 	"approve-device":    decodeClassFrame[class.ApproveDevice],
 	"approve-devices":   decodeClassFrame[class.ApproveUncontested],
 	"reject-device":     decodeClassFrame[class.RejectDevice],
+	"reject-mismatches": decodeClassFrame[class.RejectMismatches],
 	"move":              decodeClassFrame[class.MoveStudent],
 	"merge":             decodeClassFrame[class.MergeStudents],
 	"lock":              decodeClassFrame[class.LockControls],

@@ -39,12 +39,20 @@ class DeviceRequestsDialog extends ClassDialog {
     const devices = requests.filter(({ conflict }) => !conflict).map(({ device }) => device)
     const skipped = requests.length - devices.length
     const approveAll = () => void classroom.request({ do: 'approve-devices', devices })
+    const rejectMismatches = () => void classroom.request({ do: 'reject-mismatches' })
     return [
       h(
         'p',
         null,
         'An approved device can see the student’s scores and answer in their name. Anyone who knows an ID can ask, so compare the code with the student’s screen. If someone else has taken the ID, choose “Move to this device…”, which signs out the other devices.',
       ),
+      requests.some(({ rowHasMismatch }) => rowHasMismatch) &&
+        h(
+          'p',
+          { class: 'row', key: 'mismatches' },
+          h('button', { class: 'btn', onclick: rejectMismatches }, 'Reject all mismatched names'),
+          h('span', { class: 'small' }, 'You can then approve the rest.'),
+        ),
       devices.length > 0 &&
         requests.length > 1 &&
         h(

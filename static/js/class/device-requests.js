@@ -8,10 +8,11 @@
  */
 
 /** @param {Student} student @param {PendingDevice} device */
-function describeConflict({ online }, { rejected, mismatch, contested }) {
+function describeConflict({ online }, { rejected, mismatch, contested, rowHasMismatch }) {
   if (mismatch) return 'The name does not match the roster, so the ID may be mistyped.'
   if (rejected) return 'A device that is signed in with this ID rejected the request.'
   if (contested) return 'Several devices have asked for this ID.'
+  if (rowHasMismatch) return 'Another request for this ID has a name that does not match the roster.'
   return online ? 'Another device is online with this ID.' : ''
 }
 

@@ -46,9 +46,11 @@ import { apiFetch, postJSON } from './api.js'
 /**
  * A device that waits for approval to use a student's row. It shows `code` on its screen. Only teachers receive the `name`
  * that it entered. `rejected` means that one of the student's devices has rejected it, `mismatch` that the name differs
- * from the roster's, `contested` that several devices have asked for the row, and `unclaimed` that the row has no device.
+ * from the roster's, `rowHasMismatch` that any request for the row has such a name, `contested` that several devices have
+ * asked for the row with a matching name, and `unclaimed` that the row has no device.
  * @typedef {{
- *   device: number, code: string, name?: string, rejected?: boolean, mismatch?: boolean, contested?: boolean, unclaimed?: boolean
+ *   device: number, code: string, name?: string, rejected?: boolean, mismatch?: boolean, rowHasMismatch?: boolean,
+ *   contested?: boolean, unclaimed?: boolean
  * }} PendingDevice
  */
 /**
