@@ -333,7 +333,6 @@ async function workOfflineOnThursday(week) {
 
   week.server = await startServer('--data', week.dataDir, '--addr', new URL(url).host)
   await ben.page.goto(`${url}/#/class/${week.code}`)
-  await ben.button('Back to class').click()
   await ben.button('Continue Votes').click()
   await ben.waitForText('Which message makes N-1 the leader?')
   await ben.waitForStep()

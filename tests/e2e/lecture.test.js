@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
+import { assignFromCatalog, openTab } from './class-actions.js'
 import { chromiumTest, serverTest } from './harness.js'
 
 /** @import { Page } from 'playwright-core' */
@@ -45,6 +46,16 @@ async function assertOnlyPuzzle(page, minPixels) {
   assert.ok(pixels >= minPixels, `the terms are only ${pixels} pixels high`)
 }
 
+/** Asserts that a page shows a question's prompt and all of its choices without scrolling. @param {Page} page */
+async function assertQuestionFits(page) {
+  const hiddenPixels = await page.locator('.class-question').evaluate(question => {
+    const scroller = /** @type {Element} */ (question.closest('.player-text, .puzzle-stage')).getBoundingClientRect()
+    const { top, bottom } = question.getBoundingClientRect()
+    return Math.max(scroller.top - top, bottom - Math.min(scroller.bottom, innerHeight))
+  })
+  assert.ok(hiddenPixels < 1, `${hiddenPixels} pixels of the question are out of view`)
+}
+
 serverTest(
   'one press asks each question of a lesson once, even after a double press, a branch and a reload',
   async (openPage, server) => {
@@ -56,6 +67,7 @@ serverTest(
       const prompt = await projector.locator('.class-question > h2').innerText()
       await student.page.getByRole('region', { name: prompt }).getByRole('button').first().waitFor()
       for (const page of [projector, student.page]) assert.equal(await page.locator('.answer.correct').count(), 0)
+      await assertQuestionFits(student.page)
       return prompt
     }
 
@@ -84,6 +96,10 @@ serverTest(
 
     await next.click()
     assert.equal(await waitForQuestion(2), 'What will N-2 do?')
+    const prose = student.page.locator('.player-prose')
+    await prose.waitFor({ state: 'hidden' })
+    await student.page.getByText('Lesson text').press('Enter')
+    await prose.waitFor()
     await projector.locator('rp-cluster').waitFor()
     await teacher.button('End question').click()
     await teacher.button('Ask again').waitFor()
@@ -95,6 +111,7 @@ serverTest(
     await teacher.page.reload()
     await next.click()
     assert.equal(await waitForQuestion(3), 'What will N-2 do with its log?')
+    await prose.waitFor({ state: 'hidden' })
     await student
       .button(/^N-1, leader/)
       .first()
@@ -155,6 +172,56 @@ serverTest(
     await teacher.button('Ask again').waitFor()
     await teacher.button('Play').click()
     await student.button(/^N-1, follower, term 1/).waitFor()
+  },
+  CLOSED_SOCKETS,
+)
+
+serverTest(
+  'the class link opens the lecture, and a reload stays in the homework',
+  async (openPage, server) => {
+    const { teacher, student, projector } = await startLecture(openPage, server.url, 'first-election')
+    await projector.close()
+    const dashboard = teacher.page.getByRole('complementary', { name: 'Students' })
+    const following = dashboard.getByText('following you')
+    await following.waitFor()
+    const qrCode = dashboard.getByRole('img', { name: /^QR code/ })
+    assert.ok(await qrCode.isVisible(), 'the dashboard should keep its QR code')
+    const classLink = String(await qrCode.getAttribute('alt')).replace('QR code for ', '')
+
+    await assignFromCatalog(teacher, 'elect-n2', '2999-01-01')
+    await openTab(teacher, 'Live')
+    await student.button('Start Elect N-2').click()
+    await student.waitForStep()
+    await student.chooseNodeAction(2, 'Time out')
+    await student.waitForText('1 move used')
+    await following.waitFor({ state: 'detached' })
+
+    const newTab = await student.page.context().newPage()
+    await newTab.goto(classLink)
+    await newTab.getByText('Following the teacher').waitFor()
+    await following.waitFor()
+    await newTab.close()
+
+    await student.page.reload()
+    await student.waitForText('1 move used')
+    await following.waitFor({ state: 'detached' })
+
+    // A bookmark that was made during the homework is a class link too.
+    const bookmark = student.page.url()
+    await student.page.goto('about:blank')
+    await student.page.goto(bookmark)
+    await student.button('Continue Elect N-2').click()
+    await student.waitForText('1 move used')
+    await student.button('Back to class').click()
+
+    // A history entry does not get around the lock.
+    await student.button('Try it myself').click()
+    await student.waitForText('Working on your own run')
+    await student.page.goto('about:blank')
+    await teacher.button('Lock controls').click()
+    await dashboard.getByRole('button', { name: 'Lock controls', pressed: true }).waitFor()
+    await student.page.goBack()
+    await student.button('Controls are locked').waitFor()
   },
   CLOSED_SOCKETS,
 )

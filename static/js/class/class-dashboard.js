@@ -11,7 +11,7 @@ import { answerLabel } from './class-questions.js'
 import { MAX_INDIVIDUAL_TILES, groupStudents, countByStatus, groupLabel, describeStatus } from './student-status.js'
 import { renderPendingDevicesNotice } from './device-notices.js'
 import { renderMemoryWarning } from './grades-page.js'
-import { renderInvitation } from './invitation.js'
+import { renderInvitation, renderInvitationTile } from './invitation.js'
 import { studentButton } from './student-button.js'
 import { clusterThumbnail } from './cluster-thumbnail.js'
 import { pluralWord } from '../model/text/names.js'
@@ -146,6 +146,7 @@ class ClassDashboard extends ClassComponent {
         : h(
             'ul',
             { class: 'tiles' },
+            renderInvitationTile(classroom.code),
             groups.map(group =>
               group.students.length > 1 ? this.#renderGroupTile(group) : this.#renderStudentTile(group),
             ),

@@ -36,3 +36,17 @@ export function renderInvitation(code) {
       ),
   )
 }
+
+/** Renders the QR code and its address as a tile of the dashboard, for students who join later. @param {string} code */
+export function renderInvitationTile(code) {
+  const url = pageUrl(`c/${code}`)
+  const isReachable = getAddressScope(location.hostname) !== 'machine'
+  return h(
+    'li',
+    { class: 'invitation-tile', key: 'invitation' },
+    qrCode(url),
+    isReachable
+      ? h('p', { class: 'muted', translate: 'no' }, withoutScheme(url))
+      : h('p', { class: 'warn' }, `Phones cannot reach ${location.hostname}.`),
+  )
+}
