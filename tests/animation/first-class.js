@@ -41,12 +41,14 @@ const STUDENTS = [
  * @param {[code: string, shown: string]} codes  both in the form "KQM RWF"
  */
 async function replaceCode([code, shown]) {
+  const [codeInUrl, shownInUrl] = [code, shown].map(text => text.replace(' ', ''))
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
   for (let text = texts.nextNode(); text; text = texts.nextNode()) {
     if (text.nodeValue?.includes(code)) text.nodeValue = text.nodeValue.replace(code, shown)
+    if (text.nodeValue?.includes(codeInUrl)) text.nodeValue = text.nodeValue.replace(codeInUrl, shownInUrl)
   }
   for (const image of document.images) {
-    image.src = image.src.replace(code.replace(' ', ''), shown.replace(' ', ''))
+    image.src = image.src.replace(codeInUrl, shownInUrl)
     await image.decode()
   }
   ;/** @type {HTMLElement|null} */ (document.activeElement)?.blur()
