@@ -3,12 +3,25 @@
 import './first-screen.js'
 import '../class/homework-views.js'
 import { parseRoute } from '../app/navigation/route.js'
+import { loadProgressEpoch } from '../app/teaching/progress.js'
 import { recordWork } from '../app/teaching/work-recorder.js'
 import { memberships } from '../class/membership.js'
 import { getApp } from '../components/component.js'
 
 /** The interval, in milliseconds, at which the page contacts a class that it could not reach. */
 const RETRY_INTERVAL_MS = 3000
+
+let epoch = loadProgressEpoch()
+
+/** Closes the lesson or challenge of a user who has signed out, so that the next user does not continue it. */
+function closePreviousUsersRun() {
+  if (epoch === loadProgressEpoch()) return
+  epoch = loadProgressEpoch()
+  const isInScenario = parseRoute(location.hash).page === 'scenario'
+  if (isInScenario) location.hash = '#/'
+}
+addEventListener('storage', closePreviousUsersRun)
+memberships.addEventListener('change', closePreviousUsersRun)
 
 let retryTimer = 0
 memberships.addEventListener('change', () => {

@@ -122,15 +122,18 @@ export class Assignments {
     classroom.app.showToast(`Your teacher assigned “${added.at(-1)?.title}”${more}.`)
   }
 
+  /** Asks the student whether the saved progress is theirs. */
+  askAboutWork() {
+    this.#hasAskedAboutWork = true
+    void openDialog('rp-claim-work-dialog', { membership: this.membership })
+  }
+
   #showContactResult() {
     const { membership, grades } = this
     clearTimeout(this.#expiryTimer)
     if (grades) this.#expiryTimer = window.setTimeout(() => void membership.reconcile(), getLifetime(grades))
     const needsClaim = membership.state === 'unclaimed' && !this.#classroom.isSignedOut
-    if (needsClaim && !this.#hasAskedAboutWork) {
-      this.#hasAskedAboutWork = true
-      void openDialog('rp-claim-work-dialog', { membership })
-    }
+    if (needsClaim && !this.#hasAskedAboutWork) this.askAboutWork()
     const { store } = this.#classroom.app
     store.set({ revision: store.view.revision + 1 }) // The lesson player shows whether the lesson is complete.
     this.#classroom.notify()

@@ -102,6 +102,11 @@ export class Membership {
     return !isReconciled && countWork() > 0
   }
 
+  /** Whether the student has yet to say whether the saved work is theirs. */
+  get hasUnclaimedWork() {
+    return !this.keys?.ownsProgress && countWork() > 0
+  }
+
   /** Returns the saved work on an assignment, if it is this student's. @param {string} name */
   findWork(name) {
     return this.keys?.ownsProgress ? readProgress().progress[name] : undefined
