@@ -1,11 +1,18 @@
 // Tests that assigned work counts outside the pages of its class, and that a phone catches up when it is unlocked.
 
 import assert from 'node:assert/strict'
+import { AppPage } from './app-page.js'
 import { assertAccessible } from './axe.js'
-import { PHONE, askAboutMajority, assignFromCatalog, createClass, finishLesson, openTab } from './class-actions.js'
+import {
+  PHONE,
+  askAboutMajority,
+  assignFromCatalog,
+  createClass,
+  finishLesson,
+  openTab,
+  readDeviceCode,
+} from './class-actions.js'
 import { serverTest } from './harness.js'
-
-/** @import { AppPage } from './app-page.js' */
 
 /** @param {AppPage} student @param {string} url @param {string} code */
 async function join(student, url, code) {
@@ -22,6 +29,10 @@ async function electN2(student) {
   for (const name of ['from N-2 to N-1', 'from N-1 to N-2'])
     await student.page.locator('rp-cluster').getByRole('button', { name }).click()
 }
+
+/** @param {AppPage} teacher @param {string} title @param {string} count  such as "1 of 2" */
+const waitForFinished = ({ page }, title, count) =>
+  page.getByRole('listitem').filter({ hasText: title }).getByText(`${count} finished`).waitFor()
 
 /** @param {AppPage} app */
 const showPage = ({ page }) => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
@@ -83,11 +94,57 @@ serverTest(
 )
 
 serverTest(
-  'a lesson that was finished without a class counts after joining and going back',
+  'work counts after its student has corrected a name, was rejected and has joined again',
+  async (openPage, { url }) => {
+    const teacher = await openPage({}, `${url}/#/class/new`)
+    const code = await createClass(teacher, { asksForId: true })
+    for (const name of ['one-node', 'elect-n2']) await assignFromCatalog(teacher, name, '2999-01-01')
+    await openTab(teacher, 'Gradebook')
+    await teacher.button('Roster…').click()
+    await teacher.dialog.getByLabel('Paste the roster').fill('20005 Ada Byron')
+    await teacher.button('Preview').click()
+    await teacher.button('Import roster').click()
+    await teacher.waitForText('1 student, 1 not joined')
+    const student = await openPage(PHONE, `${url}/#/c/${code}`)
+    const joinAs = async (/** @type {string} */ name) => {
+      await student.page.getByLabel('Your full name').fill(name)
+      await student.page.getByLabel('Student ID').fill('20005')
+      await student.button('Join').press('Enter')
+    }
+    await joinAs('Aida Biron')
+    await student.waitForText('The ID and the name do not match')
+    await student.page.goto(`${url}/#/scenario/one-node`)
+    await finishLesson(student)
+    await student.waitForText(/has not approved you/)
+
+    await student.page.goto(`${url}/#/c/${code}`)
+    await student.button('Change ID or name').click()
+    await joinAs('Countess')
+    await student.button('Yes, it is mine').click()
+    const deviceCode = await readDeviceCode(student)
+    await student.page.goto(`${url}/#/scenario/elect-n2`)
+    await electN2(student)
+    await student.waitForText(/has not approved you/)
+
+    await teacher.button('Review devices…').click()
+    await teacher.button(`Reject ${deviceCode}`).click()
+    await teacher.waitForText('No device is waiting.')
+    await student.page.goto(`${url}/#/c/${code}`)
+    await student.page.getByRole('link', { name: 'Join again' }).click()
+    await joinAs('Ada Byron')
+    await student.button('Yes, it is mine').click()
+    await student.button('My work').click()
+    await student.waitForText('Total: 6 of 6 points')
+  },
+  { expected: /status of 403|closed before the connection/ },
+)
+
+serverTest(
+  'work from before joining counts once the student claims it, even if it is assigned later',
   async (openPage, { url }) => {
     const teacher = await openPage({}, `${url}/#/class/new`)
     const code = await createClass(teacher)
-    await assignFromCatalog(teacher, 'one-node', '2999-01-01')
+    await assignFromCatalog(teacher, 'elect-n2', '2999-01-01')
     /** @type {string[]} */
     const requests = []
     const student = await openPage(
@@ -97,15 +154,115 @@ serverTest(
     )
     await student.page.getByRole('link', { name: 'Start the first lesson' }).click()
     await finishLesson(student)
-    await student.waitForText(/^Not submitted to a class/)
+    assert.equal(await student.page.locator('rp-submission-status').textContent(), '')
+    await student.page.goto(`${url}/#/scenario/elect-n2`)
+    await electN2(student)
+    await student.button('Copy my solution').waitFor()
     assert.deepEqual(
       requests.filter(address => address.includes('/api/classes')),
       [],
     )
+
+    // A student who dismisses the question must answer it before adding to the saved work.
     await join(student, url, code)
-    await student.page.goBack()
-    await student.waitForText('Submitted to “Week 5”.')
+    await student.waitForText('This browser has saved work on 2 lessons or challenges.')
+    await assertAccessible(student, 'the question of whose work it is')
+    await student.page.keyboard.press('Escape')
+    await student.button('Start Elect N-2').click()
+    await waitForFinished(teacher, 'Elect N-2', '0 of 1')
+    await student.button('Yes, it is mine').click()
+    await waitForFinished(teacher, 'Elect N-2', '1 of 1')
+
+    await student.page.goto('about:blank')
+    await assignFromCatalog(teacher, 'one-node', '2999-01-01')
+    await student.page.goto(`${url}/#/`)
+    await student.waitForText('Nothing is due.')
+    await waitForFinished(teacher, 'One node, one value', '1 of 1')
   },
+  { expected: /closed before the connection/ },
+)
+
+serverTest(
+  'students who share a browser get credit only for their own work',
+  async (openPage, { url }) => {
+    const teacher = await openPage({}, `${url}/#/class/new`)
+    const code = await createClass(teacher)
+    await assignFromCatalog(teacher, 'elect-n2', '2999-01-01')
+
+    // A visitor leaves a solution behind, which Ada does not claim.
+    const lab = await openPage(PHONE, `${url}/#/scenario/elect-n2`)
+    const waitForName = (/** @type {string} */ name) => lab.waitForText(`${name} Not you?`)
+    await electN2(lab)
+    await lab.button('Copy my solution').waitFor()
+    await join(lab, url, code)
+    await lab.button('No, it is someone else’s').click()
+    await lab.button('Remove').click()
+    await lab.dialog.waitFor({ state: 'detached' })
+
+    // Ada leaves a finished lesson open in a second tab.
+    const otherTab = new AppPage(await lab.page.context().newPage())
+    await otherTab.page.goto(`${url}/#/scenario/one-node`)
+    await otherTab.waitForText('Ada Not you?')
+    await finishLesson(otherTab)
+    await otherTab.waitForText('has no graded assignment')
+    await assignFromCatalog(teacher, 'one-node', '2999-01-01')
+
+    await lab.page.goto(`${url}/#/`)
+    await waitForName('Ada')
+    await lab.page.getByRole('link', { name: 'Open Elect N-2' }).click()
+    await lab.waitForText('Solve it to submit it automatically.')
+    await waitForName('Ada')
+    await lab.button('Not you?').click()
+    await lab.waitForText('Ada will be signed out')
+    await assertAccessible(lab, 'signing out')
+    await lab.button('Sign out').click()
+    assert.equal(await lab.page.getByLabel('Your nickname').inputValue(), '')
+    await lab.page.getByLabel('Your nickname').fill('Ben')
+    await lab.button('Join').press('Enter')
+    await lab.button('Start Elect N-2').click()
+    await electN2(lab)
+    await lab.waitForText('Submitted. Your best is 3 of 3 stars.')
+    await waitForName('Ben')
+
+    // The second tab has closed Ada's lesson, and Back does not restore her answers.
+    await otherTab.page.waitForURL(`${url}/#/`)
+    await otherTab.page.goBack()
+    await otherTab.waitForStep()
+    await otherTab.page.goto(`${url}/#/`)
+    await otherTab.page.getByRole('link', { name: 'Open One node, one value' }).waitFor()
+    for (const title of ['Elect N-2', 'One node, one value']) await waitForFinished(teacher, title, '1 of 2')
+  },
+  { expected: /closed before the connection/ },
+)
+
+serverTest(
+  'signing out warns about work that it cannot send, and sends it once it can',
+  async (openPage, { url }) => {
+    const teacher = await openPage({}, `${url}/#/class/new`)
+    const code = await createClass(teacher)
+    let isOffline = false
+    const student = await openPage(PHONE, `${url}/#/learn`, page =>
+      page.routeWebSocket(/classes/, route => void (isOffline ? route.close() : route.connectToServer())),
+    )
+    await join(student, url, code)
+    await student.page.goto(`${url}/#/scenario/elect-n2`)
+    isOffline = true
+    await electN2(student)
+    await student.waitForText(/^Cannot reach “Week 5”/)
+    await assignFromCatalog(teacher, 'elect-n2', '2999-01-01')
+    await student.button('Not you?').click()
+    await student.button('Sign out').click()
+    await student.waitForAlert(/^The saved work could not be sent to “Week 5”/)
+    isOffline = false
+    await student.button('Sign out anyway').click()
+    await student.page.getByLabel('Your nickname').waitFor()
+    await waitForFinished(teacher, 'Elect N-2', '1 of 1')
+    await student.page.goBack()
+    await student.waitForStep()
+    assert.equal(await student.button('Copy my solution').count(), 0)
+    assert.equal(await student.page.evaluate(() => localStorage['raftplay.progress']), '{}')
+  },
+  { expected: /closed before the connection/ },
 )
 
 serverTest(
