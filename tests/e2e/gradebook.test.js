@@ -465,7 +465,7 @@ serverTest(
 )
 
 serverTest(
-  'a lesson that ends in a challenge earns both scores, and earlier practice earns none',
+  'a lesson that ends in a challenge earns both scores, and someone else’s practice earns none',
   async openPage => {
     const dir = await mkdtemp(join(tmpdir(), 'raftplay-'))
     const challenge = `challenge:
@@ -490,6 +490,8 @@ serverTest(
       await student.page.goto(`${server.url}/#/c/${code}`)
       await student.page.getByLabel('Your nickname').fill('Wolfgang Amadeus Mozart')
       await student.button('Join').press('Enter')
+      await student.button('No, it is someone else’s').click()
+      await student.button('Remove').click()
       await teacher.page.getByRole('tab', { name: 'Assignments' }).click()
       await teacher.button('Class menu').click()
       await teacher.menuItem('Ask for a student ID').click()

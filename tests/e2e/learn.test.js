@@ -106,7 +106,7 @@ chromiumTest(
     await takeTest(5)
     await reopen()
     await app.waitForText('Test not passed · 11 of 16 first answers correct')
-    assert.equal(await isDone(), false)
+    assert.ok(!(await isDone()))
     assert.equal(await app.page.locator('.player-text a[href*="?part="]').count(), 5)
     await app.button('Take the test again').click()
     await takeTest(4)

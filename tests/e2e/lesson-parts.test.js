@@ -45,7 +45,7 @@ chromiumTest('the address follows the part, and skipping ahead completes nothing
   await assertAccessible(app, 'the end of a skipped lesson')
   assert.equal(await countEntries(), entries)
   const progress = await app.page.evaluate(() => JSON.parse(localStorage['raftplay.progress']))
-  assert.equal(progress[LESSON].done, false)
+  assert.ok(!progress[LESSON].done)
 
   for (const link = app.button(/^Go to part/); await link.isVisible(); await waitForPart(app, 'end')) {
     await link.click()
