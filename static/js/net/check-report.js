@@ -53,6 +53,7 @@ import { site } from './site.js'
  * @property {boolean} [lab]  Whether the subject is a solution to the course's lab.
  * @property {string} checkedAt
  * @property {'noViolation'|'violation'|'incomplete'} outcome
+ * @property {string} [safetyAlert]  Says how many warnings concern safety, if any do.
  * @property {Finding[]} findings
  * @property {string[]} fixed
  * @property {string[]} [stillFailing]  The saved findings that recurred but are not listed in `findings`.

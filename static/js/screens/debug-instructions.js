@@ -25,7 +25,7 @@ export const renderInstructions = () => [
       ),
       renderGuideLinks({ debugging: 'Debug your Raft', nodeProtocol: 'The node protocol' }),
       renderCommand(
-        'The MIT 6.5840 (6.824) lab, or TinyKV',
+        'The MIT 6.5840 (6.824) lab, or TinyKV (experimental)',
         'Pass the directory of your solution. Raftplay builds a copy with your Go toolchain and does not modify your files.',
         'raftplay check --open ~/6.5840',
       ),

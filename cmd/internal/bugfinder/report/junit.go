@@ -37,7 +37,7 @@ func (r *Report) WriteJUnit(w io.Writer, site Site) error {
 		}
 		suite.AddTestcase(test)
 	}
-	problems := strings.Join(r.Problems, "\n")
+	problems := strings.TrimSpace(r.SafetyAlert + "\n" + strings.Join(r.Problems, "\n"))
 	if r.Outcome == Incomplete {
 		suite.AddTestcase(junit.Testcase{Name: "Completes the check", Classname: "checks", Error: &junit.Result{Message: "The check is incomplete.", Data: problems}})
 	} else if problems != "" {
