@@ -22,8 +22,8 @@ import (
 
 var long = flag.Bool("long", false, "check every core rule, and search correct implementations for longer")
 
-// quickSteps is enough for calibration, the targeted schedules and a few random ones.
-const quickSteps = 20_000
+// longRandomSteps is the size of the random search that correct implementations get with -long.
+const longRandomSteps = 150_000
 
 // labNode returns the options of a node that resembles a solution to the lab, with the named rules
 // turned off. It hides its state and appends no no-ops.
@@ -41,10 +41,16 @@ func intercepted(change func(id int, request *nodeproto.Request, reply *nodeprot
 	return node
 }
 
+// mustCheck plays the whole plan, which is expensive. Prefer one of the functions below.
 func mustCheck(t *testing.T, opts Options) *Result {
 	t.Helper()
+	return mustPlay(t.Context(), t, opts, (*search).runPlan)
+}
+
+func mustPlay(ctx context.Context, t *testing.T, opts Options, plan func(*search)) *Result {
+	t.Helper()
 	opts.Name = "test"
-	result, err := Check(t.Context(), opts)
+	result, err := checkWithPlan(ctx, opts, plan)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,31 +58,59 @@ func mustCheck(t *testing.T, opts Options) *Result {
 	return result
 }
 
-// checkUntilViolation stops at the first violation, or after the given number of steps.
-func checkUntilViolation(t *testing.T, newNode func() (nodeproto.Node, error), steps int) *Result {
+// mustCalibrate only calibrates and retries the saved findings.
+func mustCalibrate(t *testing.T, opts Options) *Result {
+	t.Helper()
+	return mustPlay(t.Context(), t, opts, func(*search) {})
+}
+
+// checkBriefly plays only the first targeted schedule of each rule, with its endings.
+func checkBriefly(t *testing.T, opts Options) *Result {
+	t.Helper()
+	return mustPlay(t.Context(), t, opts, func(s *search) {
+		isPlayed := map[string]bool{}
+		for i, schedule := range s.applicableSchedules() {
+			if !isPlayed[schedule.name] && schedule.needs&(longLogs|delays) == 0 {
+				isPlayed[schedule.name] = true
+				s.playTargeted(schedule, opts.Seed+uint64(i))
+			}
+		}
+	})
+}
+
+// checkUntil plays the plan, and interrupts it as soon as isDone returns true. isDone replaces opts.OnProgress.
+func checkUntil(t *testing.T, opts Options, isDone func(Progress) bool) *Result {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	opts := Options{Name: "test", NewNode: newNode, Course: MIT, Steps: steps, OnProgress: func(p Progress) {
-		if p.Finding != nil && p.Finding.Severity == Violation {
+	opts.OnProgress = func(p Progress) {
+		if isDone(p) {
 			cancel()
 		}
-	}}
-	result, err := Check(ctx, opts)
-	if err != nil {
-		t.Fatal(err)
 	}
-	requireSameVerdicts(t, result)
-	return result
+	return mustPlay(ctx, t, opts, (*search).runPlan)
+}
+
+func reportsViolation(p Progress) bool { return p.Finding != nil && p.Finding.Severity == Violation }
+
+// begins returns a condition for [checkUntil] that holds when a phase begins.
+func begins(phase Phase) func(Progress) bool {
+	return func(p Progress) bool { return p.Phase == phase }
+}
+
+// checkUntilViolation stops at the first violation.
+func checkUntilViolation(t *testing.T, newNode func() (nodeproto.Node, error)) *Result {
+	t.Helper()
+	return checkUntil(t, Options{NewNode: newNode, Course: MIT}, reportsViolation)
 }
 
 // checkBuggy stops at the first violation, unless the tests run with -long.
 func checkBuggy(t *testing.T, node externaltest.Options) *Result {
 	t.Helper()
 	if *long {
-		return mustCheck(t, Options{NewNode: externaltest.Factory(node), Course: MIT, Steps: 5 * quickSteps})
+		return mustCheck(t, Options{NewNode: externaltest.Factory(node), Course: MIT})
 	}
-	return checkUntilViolation(t, externaltest.Factory(node), 5*quickSteps)
+	return checkUntilViolation(t, externaltest.Factory(node))
 }
 
 func describe(result *Result) string {
@@ -180,9 +214,9 @@ func TestCorrectImplementationsAreNotAccused(t *testing.T) {
 			continue
 		}
 		t.Run(test.name, func(t *testing.T) {
-			opts := Options{NewNode: test.newNode, Course: MIT, Steps: quickSteps}
+			opts := Options{NewNode: test.newNode, Course: MIT, RandomSteps: 2000}
 			if *long {
-				opts.Steps *= 10
+				opts.RandomSteps = longRandomSteps
 			}
 			result := mustCheck(t, opts)
 			if len(result.Findings)+len(result.HostFailures)+len(result.Nondeterminism) > 0 {
@@ -259,8 +293,8 @@ func TestSlowElectionIsOnlyAWarning(t *testing.T) {
 		{Options{Course: MIT, CommitLimit: time.Minute}, ""},
 		{Options{}, ""},
 	} {
-		test.opts.NewNode, test.opts.Steps = externaltest.Factory(node), 1
-		result := mustCheck(t, test.opts)
+		test.opts.NewNode = externaltest.Factory(node)
+		result := mustCalibrate(t, test.opts)
 		if test.want == "" && len(result.Findings) == 0 {
 			continue
 		}
@@ -282,7 +316,7 @@ func TestUnfinishedPartsAreSkipped(t *testing.T) {
 			return ignorer{externaltest.New(unsnapshotted), nodeproto.TakeSnapshot}, nil
 		},
 	} {
-		result := mustCheck(t, Options{NewNode: newNode, Course: MIT, Steps: quickSteps / 6})
+		result := checkBriefly(t, Options{NewNode: newNode, Course: MIT})
 		if result.Features != want || len(result.Findings) > 0 || len(result.NotChecked) == 0 {
 			t.Errorf("got %+v, want %+v and no findings:\n%s", result.Features, want, describe(result))
 		}
@@ -299,7 +333,7 @@ func TestForgottenTermIsNotMistakenForMissingPersistence(t *testing.T) {
 	}
 	for seed := range uint64(20) {
 		for _, node := range []externaltest.Options{labNode("persistsTerm"), node} {
-			if result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Course: MIT, Steps: 1, Seed: seed}); !result.Features.Persistence {
+			if result := mustCalibrate(t, Options{NewNode: externaltest.Factory(node), Course: MIT, Seed: seed}); !result.Features.Persistence {
 				t.Errorf("seed %d: %s", seed, describe(result))
 			}
 		}
@@ -341,7 +375,7 @@ func (n *lateCompactor) Handle(request *nodeproto.Request) (*nodeproto.Reply, er
 }
 
 func TestSnapshotsAreDetectedIfAnOldRequestRepairsTheFollower(t *testing.T) {
-	result := mustCheck(t, Options{Steps: 1, NewNode: func() (nodeproto.Node, error) {
+	result := mustCalibrate(t, Options{NewNode: func() (nodeproto.Node, error) {
 		return &lateCompactor{Node: externaltest.New(labNode())}, nil
 	}})
 	if !result.Features.Snapshots || len(result.Findings) > 0 {
@@ -359,9 +393,8 @@ func TestSavedFindingIsRetried(t *testing.T) {
 	damaged := Saved{Schedule: Schedule{Nodes: 3, Moves: []Move{{Do: "?", Node: 1}, {Do: doTimer, Node: 200}, {Do: doHeal, Node: 9},
 		{Do: doTick, Node: 1, Amount: -1}, {Do: doDeliver, Message: MessageRef{Origin: -1}}}}}
 	for stillFailing, node := range map[bool]externaltest.Options{true: buggy, false: labNode()} {
-		result := mustCheck(t, Options{
+		result := mustCalibrate(t, Options{
 			NewNode: externaltest.Factory(node),
-			Steps:   1000,
 			Saved:   []Saved{saved, damaged, {Schedule: Schedule{Nodes: raft.MaxNodes + 1}}},
 		})
 		if want := []Retried{{Saved: saved, StillFailing: stillFailing}, {Saved: damaged}}; !reflect.DeepEqual(result.Retried, want) {
@@ -372,7 +405,7 @@ func TestSavedFindingIsRetried(t *testing.T) {
 
 func TestOneBugDoesNotHideAnother(t *testing.T) {
 	testenv.SkipIfSample(t)
-	result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm", "keepsMatchingEntries")), Steps: quickSteps / 3})
+	result := checkBriefly(t, Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm", "keepsMatchingEntries"))})
 	if len(result.Findings) != 2 {
 		t.Error(describe(result))
 	}
@@ -387,7 +420,7 @@ func TestHostFailureIsNotAFinding(t *testing.T) {
 		}
 		return nil
 	}
-	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: quickSteps / 3})
+	result := mustCheck(t, Options{NewNode: externaltest.Factory(node)})
 	if len(result.Findings) > 0 || len(result.HostFailures) == 0 || slices.Contains(result.Passed, votesOnce) {
 		t.Error(result.Passed, describe(result))
 	}
@@ -401,7 +434,7 @@ func TestUnreadableSnapshotsAreSkippedWithTheReason(t *testing.T) {
 		}
 		return nil
 	}
-	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: quickSteps / 6})
+	result := checkBriefly(t, Options{NewNode: externaltest.Factory(node)})
 	if len(result.Findings) > 0 || result.Features.Snapshots || len(result.HostFailures) != 1 || !strings.Contains(result.HostFailures[0], "unreadable snapshot") {
 		t.Error(result.Features, describe(result))
 	}
@@ -409,7 +442,7 @@ func TestUnreadableSnapshotsAreSkippedWithTheReason(t *testing.T) {
 
 func TestProblemThatDoesNotRecurIsNotReported(t *testing.T) {
 	hasFailed := false
-	result := mustCheck(t, Options{Steps: 1000, NewNode: externaltest.Factory(intercepted(func(_ int, request *nodeproto.Request, reply *nodeproto.Reply) {
+	result := mustCalibrate(t, Options{NewNode: externaltest.Factory(intercepted(func(_ int, request *nodeproto.Request, reply *nodeproto.Reply) {
 		if request.Op == nodeproto.TakeSnapshot && !hasFailed {
 			hasFailed, reply.Fault = true, &nodeproto.Fault{Kind: nodeproto.Panic}
 		}

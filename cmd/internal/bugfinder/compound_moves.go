@@ -199,7 +199,6 @@ func (r *run) isMajority(peers []raft.NodeID) bool { return 2*(len(peers)+1) > r
 // sendEntries makes the followers store the leader's log, and stops before a heartbeat tells them what has
 // been committed, or after an exchange that does not end.
 func (r *run) sendEntries(leader raft.NodeID, followers ...raft.NodeID) {
-	followers = r.withAllies(leader, followers)
 	for round, isRejected := 0, true; round < 10 && isRejected && r.isLeader(leader); round++ {
 		linked, start := r.resetLinks(leader, followers), len(r.steps)
 		r.fireTimer(leader)

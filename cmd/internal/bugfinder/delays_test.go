@@ -18,8 +18,8 @@ func TestBlockedCallsAndDelaysAreFoundAtTheirMethods(t *testing.T) {
 	options := buildPatterns(t)
 	calibrate := func(t *testing.T, switches string, saved ...Saved) *Result {
 		opts := options(switches)
-		opts.Steps, opts.Saved = 1, saved
-		return mustCheck(t, opts)
+		opts.Saved = saved
+		return mustCalibrate(t, opts)
 	}
 	keepsTimer := ruleCause(raft.RuleStrictTimerReset)
 	for switches, want := range map[string]struct {
@@ -68,12 +68,12 @@ func TestOnlyNodesThatResetTheirTimersGetTheWarning(t *testing.T) {
 	testenv.SkipIfSample(t)
 	for seed := range uint64(5) {
 		for _, d := range unusualDesigns {
-			if result := mustCheck(t, Options{NewNode: designed(withRules(d.on), d.design), Course: MIT, Steps: 1, Seed: seed}); len(result.Findings) > 0 {
+			if result := mustCalibrate(t, Options{NewNode: designed(withRules(d.on), d.design), Course: MIT, Seed: seed}); len(result.Findings) > 0 {
 				t.Errorf("%s, seed %d: %s", d.name, seed, describe(result))
 			}
 		}
 		for _, course := range []Course{MIT, TinyKV, ""} {
-			result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("strictTimerReset")), Course: course, Steps: 1, Seed: seed})
+			result := mustCalibrate(t, Options{NewNode: externaltest.Factory(labNode("strictTimerReset")), Course: course, Seed: seed})
 			if f := onlyFinding(t, result); f.Cause != ruleCause(raft.RuleStrictTimerReset) {
 				t.Errorf("course %q, seed %d: %s", course, seed, describe(result))
 			}
@@ -125,18 +125,16 @@ func TestMainPartsThatCouldNotRunAreUnchecked(t *testing.T) {
 	noSnapshots := labNode()
 	noSnapshots.Capabilities = []nodeproto.Capability{nodeproto.CanRestart, nodeproto.CanTick}
 	for name, test := range map[string]struct {
-		node  externaltest.Options
-		steps int
-		want  Part
+		node externaltest.Options
+		want Part
 	}{
-		"the host fails on a command":  {failsOn(nodeproto.Propose), quickSteps / 2, replication},
-		"the host fails on a restart":  {failsOn(nodeproto.Restart), quickSteps, persistence},
-		"the host fails on a snapshot": {failsOn(nodeproto.TakeSnapshot), quickSteps, snapshots},
-		"a warning ends calibration":   {spins, quickSteps / 2, replication},
-		"the budget is too small":      {labNode(), 1, elections | replication | persistence | snapshots},
-		"a part is not implemented":    {noSnapshots, quickSteps, NoPart},
+		"the host fails on a command":  {failsOn(nodeproto.Propose), replication},
+		"the host fails on a restart":  {failsOn(nodeproto.Restart), persistence},
+		"the host fails on a snapshot": {failsOn(nodeproto.TakeSnapshot), snapshots},
+		"a warning ends calibration":   {spins, replication},
+		"a part is not implemented":    {noSnapshots, NoPart},
 	} {
-		result := mustCheck(t, Options{NewNode: externaltest.Factory(test.node), Course: MIT, Steps: test.steps})
+		result := checkBriefly(t, Options{NewNode: externaltest.Factory(test.node), Course: MIT})
 		if got := result.Unchecked; got&test.want != test.want || test.want == NoPart && got != NoPart {
 			t.Errorf("%s: got the parts %b, want %b:\n%s", name, got, test.want, describe(result))
 		}

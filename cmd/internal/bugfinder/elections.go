@@ -43,14 +43,12 @@ func (r *run) campaign(candidates ...raft.NodeID) {
 		}
 		r.deliverUntil(r.fireTimerAmong(id, peers...), maxDeliveries, func() bool { return r.term(id) > term })
 		r.expect(r.term(id) > term, "%s did not start an election", id)
-		r.exchange(id, r.withAllies(id, nil)...)
 	}
 }
 
 // elect makes a candidate leader with the votes of the given nodes, and stops as soon as it wins. The new
 // leader's first messages stay in flight.
 func (r *run) elect(candidate raft.NodeID, voters ...raft.NodeID) {
-	voters = r.withAllies(candidate, voters)
 	for _, voter := range voters {
 		if r.isLeader(candidate) && r.term(voter) > r.term(candidate) {
 			r.depose(candidate, voter)

@@ -35,7 +35,7 @@ func rulesWith(names ...string) raft.Rules {
 // checkExtensions calibrates, and then plays only the schedules for reads, transfers and membership changes.
 func checkExtensions(t *testing.T, newNode func() (nodeproto.Node, error)) *Result {
 	t.Helper()
-	s, err := newSearch(t.Context(), Options{Name: "test", NewNode: newNode, Steps: 1 << 30})
+	s, err := newSearch(t.Context(), Options{Name: "test", NewNode: newNode})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -229,7 +229,7 @@ func TestCorrectDesignsForMembershipTransfersAndReadsPass(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			result := checkExtensions(t, newNode)
 			if *long {
-				result = mustCheck(t, Options{NewNode: newNode, Steps: 20 * quickSteps})
+				result = mustCheck(t, Options{NewNode: newNode, RandomSteps: longRandomSteps})
 			}
 			if len(result.Findings)+len(result.HostFailures)+len(result.Nondeterminism) > 0 {
 				t.Fatal(describe(result))

@@ -58,14 +58,16 @@ func TestAReplacedFindingRemainsAsASymptom(t *testing.T) {
 
 func TestFixedIsRetractedAsSoonAsTheSearchFindsTheBugAgain(t *testing.T) {
 	var outcomes []Retried
-	harmless := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm")), Steps: 300}).Findings[0].Saved
+	opts := Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm"))}
+	harmless := checkUntil(t, opts, reportsViolation).Findings[0].Saved
 	harmless.Schedule, harmless.FaultyMove = Schedule{Nodes: 3}, 0
-	result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm")), Steps: 300, Saved: []Saved{harmless},
-		OnProgress: func(p Progress) {
-			if p.Retried != nil {
-				outcomes = append(outcomes, *p.Retried)
-			}
-		}})
+	opts.Saved = []Saved{harmless}
+	result := checkUntil(t, opts, func(p Progress) bool {
+		if p.Retried != nil {
+			outcomes = append(outcomes, *p.Retried)
+		}
+		return reportsViolation(p)
+	})
 	if len(outcomes) != 2 || outcomes[0].StillFailing || !outcomes[1].FoundAgain {
 		t.Errorf("the outcomes are %+v", outcomes)
 	}

@@ -14,9 +14,6 @@ import (
 	"raftplay/tests/testenv"
 )
 
-// labSteps is the budget of a search through the lab adapter. It takes well under 60 s of CPU time.
-const labSteps = 40_000
-
 func TestLabAdapter(t *testing.T) {
 	if !*long {
 		t.Skip("pass -long to run this test")
@@ -33,7 +30,7 @@ func TestLabAdapter(t *testing.T) {
 		}
 		command := built
 		command.Env = append(slices.Clip(built.Env), labtest.RulesVariable+"="+string(encoded))
-		result := checkUntilViolation(t, func() (nodeproto.Node, error) { return process.Start(command) }, labSteps)
+		result := checkUntilViolation(t, func() (nodeproto.Node, error) { return process.Start(command) })
 		if len(result.HostFailures)+len(result.Nondeterminism) > 0 {
 			t.Error(describe(result))
 		}
@@ -55,9 +52,6 @@ func TestLabAdapter(t *testing.T) {
 		}
 	})
 }
-
-// requiredSteps is the budget that the guide's results use. It must be enough to check every part of the lab.
-const requiredSteps = 25_000
 
 func TestCorrectLabDesignsPassEveryRequiredPart(t *testing.T) {
 	testenv.SkipUnlessAll(t)
@@ -86,7 +80,7 @@ func TestCorrectLabDesignsPassEveryRequiredPart(t *testing.T) {
 			command.Env = append(slices.Clip(built.Env), labtest.SwitchesVariable+"="+test.switches, labtest.RulesVariable+"="+test.rules)
 			required := []Part{elections, replication, persistence, snapshots}
 			newNode := func() (nodeproto.Node, error) { return process.Start(command) }
-			result := mustCheck(t, Options{NewNode: newNode, Course: MIT, Steps: requiredSteps, Required: required})
+			result := mustCheck(t, Options{NewNode: newNode, Course: MIT, Required: required})
 			isAccused := slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Severity == Violation })
 			isIncomplete := slices.ContainsFunc(result.NotChecked, func(o Omission) bool { return slices.ContainsFunc(required, o.Affects) })
 			if isAccused || isIncomplete || len(result.HostFailures)+len(result.Nondeterminism) > 0 {

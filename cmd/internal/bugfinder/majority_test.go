@@ -2,7 +2,6 @@ package bugfinder
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"raftplay/raft"
@@ -132,27 +131,5 @@ func TestFigure8PassesOnlyIfItsSituationIsReachedOnFiveNodes(t *testing.T) {
 		if s.finish(); slices.Contains(s.result.Passed, commitsOwnTerm) != passes || isOmitted(&s.result, "N-5 was not elected") == passes {
 			t.Error(s.result.Passed, describe(&s.result))
 		}
-	}
-}
-
-func TestShrinkingLeavesTheReservedPhasesTheirBudget(t *testing.T) {
-	const steps = 2000
-	finished := map[Phase]string{}
-	result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("voteComparesLogs")), Steps: steps, OnProgress: func(p Progress) {
-		finished[p.Phase] = p.Detail
-	}})
-	isEmpty := func(p Phase) bool { return finished[p] == "" || strings.HasPrefix(finished[p], "0 ") }
-	if len(result.Findings) == 0 || isEmpty(FiveNodes) || isEmpty(Probes) {
-		t.Error(finished, describe(result))
-	}
-}
-
-func TestExaminingAProblemIsNotChargedToTheSearch(t *testing.T) {
-	s := newCalibratedSearch(t, externaltest.Factory(labNode("votesOncePerTerm")))
-	r := s.start(3, 0)
-	targetedSchedules[0].play(r)
-	s.opts.Steps = s.result.Steps + 1
-	if s.collectFindings(r); s.spent() <= 1 || !s.hasBudget() {
-		t.Errorf("shrinking ended the targeted schedules after %d of %d steps", s.result.Steps, s.opts.Steps)
 	}
 }

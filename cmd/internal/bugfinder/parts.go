@@ -85,7 +85,7 @@ func (s *search) skipMissingParts() {
 		}
 		capability := capabilityOfPart[p]
 		isUndeclared := capability != "" && !s.impl.Can(capability)
-		// A reason that applies to all parts, such as a spent budget, would suggest that a longer check could cover an undeclared one.
+		// A reason that applies to all parts, such as an interruption, would suggest that a complete check could cover an undeclared one.
 		explains := func(o Omission) bool { return o.Affects(p) && (o.Part != AllParts || !isUndeclared) }
 		if slices.ContainsFunc(s.evidence, func(e *evidence) bool { return e.isReached && e.needs.mostAdvanced() == p }) ||
 			slices.ContainsFunc(s.result.NotChecked, explains) {

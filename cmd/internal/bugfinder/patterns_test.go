@@ -24,7 +24,7 @@ func buildPatterns(t *testing.T) func(switches string) Options {
 	return func(switches string) Options {
 		command := built
 		command.Env = append(slices.Clip(built.Env), labtest.SwitchesVariable+"="+switches)
-		return Options{NewNode: func() (nodeproto.Node, error) { return process.Start(command) }, Course: MIT, Steps: requiredSteps}
+		return Options{NewNode: func() (nodeproto.Node, error) { return process.Start(command) }, Course: MIT}
 	}
 }
 

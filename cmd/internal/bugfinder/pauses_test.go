@@ -122,20 +122,10 @@ func TestPausesExposeStateThatIsNotCheckedAgain(t *testing.T) {
 	})
 	t.Run("a node that checks again", func(t *testing.T) {
 		s := open(t, "all")
-		if s.opts.Steps = 16_000; *long {
-			s.opts.Steps = 400_000
-		}
 		s.runPauses()
 		s.finish()
 		if len(s.result.Findings)+len(s.result.HostFailures)+len(s.result.Nondeterminism) > 0 || !slices.Contains(s.result.Passed, rechecksState) {
 			t.Error(describe(&s.result))
-		}
-	})
-	t.Run("a budget that is already spent", func(t *testing.T) {
-		s := open(t, "all")
-		s.opts.Steps, s.result.Steps, s.result.Features.Snapshots = 1000, 5000, false
-		if s.runPauses(); s.result.Schedules == 0 || s.result.Steps > 6000 {
-			t.Errorf("got %d schedules and %d steps", s.result.Schedules, s.result.Steps)
 		}
 	})
 	t.Run("a pause that nothing ends", func(t *testing.T) {

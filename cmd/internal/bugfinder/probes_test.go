@@ -106,23 +106,13 @@ func TestProbesReachTheirSituationsInUnusualDesigns(t *testing.T) {
 }
 
 func TestRuleDoesNotPassWithoutItsProbes(t *testing.T) {
-	t.Run("the budget runs out", func(t *testing.T) {
-		s := newProbingSearch(t, externaltest.Factory(labNode()))
-		s.opts.Steps = 10
-		want := Omission{Part: AllParts, What: keepsLog, Reason: "the budget ran out", IsRule: true}
-		if result := probeOnly(s, keepsLog); slices.Contains(result.Passed, keepsLog) || !slices.Contains(result.NotChecked, want) {
-			t.Error(result.Passed, describe(result))
-		}
-	})
-	t.Run("no probe reaches its situation", func(t *testing.T) {
-		s := newProbingSearch(t, externaltest.Factory(labNode()))
-		s.evidence = []*evidence{{name: keepsVote, needs: persistence, isReached: true}, {name: stepsDown, isReached: true}}
-		result := probeOnly(s)
-		want := Omission{Part: persistence, What: keepsVote, Reason: "no probe could make two candidates compete for one vote", IsRule: true}
-		if !slices.Contains(result.NotChecked, want) || !slices.Contains(result.Passed, stepsDown) {
-			t.Error(result.Passed, describe(result))
-		}
-	})
+	s := newProbingSearch(t, externaltest.Factory(labNode()))
+	s.evidence = []*evidence{{name: keepsVote, needs: persistence, isReached: true}, {name: stepsDown, isReached: true}}
+	result := probeOnly(s)
+	want := Omission{Part: persistence, What: keepsVote, Reason: "no probe could make two candidates compete for one vote", IsRule: true}
+	if !slices.Contains(result.NotChecked, want) || !slices.Contains(result.Passed, stepsDown) {
+		t.Error(result.Passed, describe(result))
+	}
 }
 
 func TestAttackIsMarkedIfTheCauseIsUnknown(t *testing.T) {

@@ -91,7 +91,7 @@ func TestReportedLogsAreChecked(t *testing.T) {
 		}
 		return nil
 	}}
-	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: 1500})
+	result := mustCalibrate(t, Options{NewNode: externaltest.Factory(node)})
 	i := slices.IndexFunc(result.Findings, func(f Finding) bool { return strings.Contains(f.Title, invariant.LogMatching.String()) })
 	if i < 0 || result.Findings[0].Severity != Warning || len(result.Findings[i].Steps) > 15 {
 		t.Fatalf("want a short warning about Log Matching, and no violation:\n%s", describe(result))

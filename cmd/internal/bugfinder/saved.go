@@ -14,7 +14,7 @@ func (s *search) retrySaved() {
 	for i, saved := range s.opts.Saved {
 		s.reportCount(Retrying, i, len(s.opts.Saved))
 		schedule := saved.Schedule
-		if schedule.Nodes < 1 || schedule.Nodes > raft.MaxNodes || s.isOverdue() {
+		if schedule.Nodes < 1 || schedule.Nodes > raft.MaxNodes || s.mustStop() {
 			continue
 		}
 		r := s.start(schedule.Nodes, schedule.Seed)

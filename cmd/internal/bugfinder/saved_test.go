@@ -10,7 +10,7 @@ import (
 )
 
 func TestASavedFindingIsFixedOnlyIfItsScheduleStillTestsIt(t *testing.T) {
-	saved := onlyFinding(t, checkUntilViolation(t, externaltest.Factory(labNode("persistsVote")), 5*quickSteps)).Saved
+	saved := onlyFinding(t, checkUntilViolation(t, externaltest.Factory(labNode("persistsVote")))).Saved
 	withoutRestarts, withPreVote := labNode("persistsVote"), labNode("persistsVote")
 	withoutRestarts.Capabilities = []nodeproto.Capability{nodeproto.CanTick}
 	withPreVote.Rules.PreVote = true
@@ -34,7 +34,7 @@ func TestASavedFindingIsFixedOnlyIfItsScheduleStillTestsIt(t *testing.T) {
 		{panicking, false, "its schedule now ends in another finding"},
 	} {
 		var first *Retried
-		mustCheck(t, Options{NewNode: externaltest.Factory(c.node), Steps: 1, Saved: []Saved{saved}, OnProgress: func(p Progress) {
+		mustCalibrate(t, Options{NewNode: externaltest.Factory(c.node), Saved: []Saved{saved}, OnProgress: func(p Progress) {
 			if p.Retried != nil {
 				first = p.Retried
 			} else if first == nil && p.Phase != Calibrating && p.Phase != Retrying {
@@ -51,20 +51,11 @@ func TestARequiredPartIsListedUnlessItWasChecked(t *testing.T) {
 	testenv.SkipIfSample(t)
 	limited := labNode()
 	limited.Capabilities = []nodeproto.Capability{nodeproto.CanTick}
-	for _, c := range []struct {
-		node    externaltest.Options
-		steps   int
-		checked []Part
-	}{
-		{limited, quickSteps, Parts[:2]},
-		{labNode(), 1, nil},
-	} {
-		result := mustCheck(t, Options{NewNode: externaltest.Factory(c.node), Steps: c.steps, Required: Parts})
-		checked := slices.DeleteFunc(slices.Clone(Parts), func(p Part) bool {
-			return slices.ContainsFunc(result.NotChecked, func(o Omission) bool { return o.Affects(p) })
-		})
-		if !slices.Equal(checked, c.checked) {
-			t.Errorf("the check covered %v, want %v:\n%s", checked, c.checked, describe(result))
-		}
+	result := mustCheck(t, Options{NewNode: externaltest.Factory(limited), Required: Parts})
+	checked := slices.DeleteFunc(slices.Clone(Parts), func(p Part) bool {
+		return slices.ContainsFunc(result.NotChecked, func(o Omission) bool { return o.Affects(p) })
+	})
+	if want := Parts[:2]; !slices.Equal(checked, want) {
+		t.Errorf("the check covered %v, want %v:\n%s", checked, want, describe(result))
 	}
 }

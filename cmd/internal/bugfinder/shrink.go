@@ -12,7 +12,7 @@ const (
 	// shrinkSteps is the number of simulator actions that shrinking one problem may take. A stall gets a third of that.
 	shrinkSteps = 30_000
 	// maxStepsWithoutImprovement is the number of simulator actions after which shrinking stops if none
-	// of them has led to a shorter run. That leaves the budget to the search when a long run cannot be
+	// of them has led to a shorter run. That saves time when a long run cannot be
 	// shortened.
 	maxStepsWithoutImprovement = 6_000
 	// shrinkImpatience shortens the liveness check while shrinking. The replay uses the full check.
@@ -67,7 +67,7 @@ func (k *shrinker) hasBudget() bool {
 		limit /= 3
 	}
 	isImproving := k.search.result.Steps-k.improved < maxStepsWithoutImprovement
-	return k.spent() < limit && isImproving && !k.search.isOverdue()
+	return k.spent() < limit && isImproving && !k.search.mustStop()
 }
 
 // try replays the moves, and keeps them if they show the problem in fewer steps.

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
 	"raftplay/tests/testenv"
 )
@@ -42,7 +41,7 @@ func TestUnusualDesignsReachEverySituation(t *testing.T) {
 				}
 			}
 			if *long {
-				result := mustCheck(t, Options{NewNode: designed(withRules(d.on), d.design), Steps: 3 * quickSteps})
+				result := mustCheck(t, Options{NewNode: designed(withRules(d.on), d.design), RandomSteps: longRandomSteps / 5})
 				if len(result.Findings)+len(result.HostFailures) > 0 || !slices.Contains(result.Passed, commitsOwnTerm) {
 					t.Error(describe(result))
 				}
@@ -79,28 +78,12 @@ func TestMutantsAreFound(t *testing.T) {
 			if !m.isQuick && !*long {
 				t.Skip("pass -long to run this test")
 			}
-			result := checkUntilViolation(t, designed(labNode(), m.design), 5*quickSteps)
+			result := checkUntilViolation(t, designed(labNode(), m.design))
 			if len(result.Findings) == 0 || result.Findings[0].Severity != Violation {
 				t.Error(describe(result))
 			}
 			t.Log(result.Steps, "steps")
 		})
-	}
-}
-
-func TestSchedulesForThreeNodesReachTheirSituationsOnFive(t *testing.T) {
-	s := newCalibratedSearch(t, externaltest.Factory(labNode()))
-	for _, schedule := range s.applicableSchedules() {
-		if schedule.nodes == 3 {
-			r := s.start(5, 0)
-			r.hasAllies = true
-			s.play(schedule, r)
-		}
-	}
-	for _, e := range s.evidence {
-		if !e.isReached {
-			t.Errorf("%s: %s", e.name, e.missed)
-		}
 	}
 }
 

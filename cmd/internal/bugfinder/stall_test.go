@@ -371,7 +371,7 @@ func TestUnusualTimeoutsAreNotStalls(t *testing.T) {
 	for _, timeouts := range [][2]int64{{10, 2}, {150, 100}, {30_000, 1000}, {120_000, 30_000}} {
 		node := labNode()
 		node.ElectionMs, node.HeartbeatMs, node.Rules.PreVote = timeouts[0], timeouts[1], timeouts[0] == 30_000
-		result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: quickSteps / 4})
+		result := checkBriefly(t, Options{NewNode: externaltest.Factory(node)})
 		if len(result.Findings) > 0 || result.Features != (Features{true, true, true, true}) {
 			t.Errorf("timeouts %v: %+v\n%s", timeouts, result.Features, describe(result))
 		}
@@ -392,11 +392,11 @@ func TestBrokenPartsAreNotMistakenForMissingOnes(t *testing.T) {
 		"a declared restart loses everything": {labNode("persistsTerm", "persistsVote", "persistsLog"), "", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			opts := Options{NewNode: externaltest.Factory(test.node), Course: test.course, Steps: 1}
+			opts := Options{NewNode: externaltest.Factory(test.node), Course: test.course}
+			result := mustCalibrate(t, opts)
 			if test.id == "" {
-				opts.Steps = quickSteps
+				result = checkUntil(t, opts, reportsViolation)
 			}
-			result := mustCheck(t, opts)
 			if len(result.Findings) == 0 || result.Findings[0].Severity != Violation || test.id != "" && result.Findings[0].ID != test.id {
 				t.Error(describe(result))
 			}
@@ -414,7 +414,7 @@ func TestStallsInTheLabAreExplained(t *testing.T) {
 	check := func(t *testing.T, stall string) *Result {
 		command := built
 		command.Env = append(slices.Clip(built.Env), labtest.SwitchesVariable+"="+stall)
-		return mustCheck(t, Options{NewNode: func() (nodeproto.Node, error) { return process.Start(command) }, Course: MIT, Steps: 1})
+		return mustCalibrate(t, Options{NewNode: func() (nodeproto.Node, error) { return process.Start(command) }, Course: MIT})
 	}
 	for stall, isCulprit := range map[string]func(nodeproto.Wait) bool{
 		"channel": func(w nodeproto.Wait) bool { return w.On == "a channel send" && w.HoldsLock },

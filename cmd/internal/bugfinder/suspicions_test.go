@@ -58,7 +58,7 @@ func TestSuspicionIsAWarningThatCanBeRetried(t *testing.T) {
 	}
 	for stillFailing, newNode := range map[bool]func() (nodeproto.Node, error){true: buggy, false: externaltest.Factory(labNode())} {
 		var early Retried
-		result := mustCheck(t, Options{NewNode: newNode, Steps: 1, Saved: []Saved{f.Saved}, OnProgress: func(p Progress) {
+		result := mustCalibrate(t, Options{NewNode: newNode, Saved: []Saved{f.Saved}, OnProgress: func(p Progress) {
 			if p.Retried != nil {
 				early = *p.Retried
 			}
@@ -92,7 +92,7 @@ func TestReplyToARequestThatMayHaveTimedOutCanBeIgnored(t *testing.T) {
 
 func TestMisleadingFieldDoesNotFailARequiredPart(t *testing.T) {
 	testenv.SkipIfSample(t)
-	result := mustCheck(t, Options{Steps: quickSteps, NewNode: externaltest.Factory(intercepted(func(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) {
+	result := mustCheck(t, Options{NewNode: externaltest.Factory(intercepted(func(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) {
 		if reply.Inferred != nil && reply.Inferred.Log != nil { // The field named commitIndex holds the last index of the log.
 			reply.Inferred.CommitIndex = new(endOf(reply.Inferred.Log))
 		}

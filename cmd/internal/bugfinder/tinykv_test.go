@@ -1,7 +1,6 @@
 package bugfinder
 
 import (
-	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -20,22 +19,11 @@ func TestTinyKV(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// check stops at the first violation.
-	check := func(t *testing.T, switches string, steps int) *Result {
-		ctx, cancel := context.WithCancel(t.Context())
-		defer cancel()
+	untilViolation := func(t *testing.T, opts Options) *Result { return checkUntil(t, opts, reportsViolation) }
+	check := func(t *testing.T, switches string, play func(*testing.T, Options) *Result) *Result {
 		command := built
 		command.Env = append(slices.Clip(built.Env), labtest.SwitchesVariable+"="+switches)
-		result, err := Check(ctx, Options{Name: "test", Course: TinyKV, Steps: steps,
-			NewNode: func() (nodeproto.Node, error) { return process.Start(command) },
-			OnProgress: func(p Progress) {
-				if p.Finding != nil && p.Finding.Severity == Violation {
-					cancel()
-				}
-			}})
-		if err != nil {
-			t.Fatal(err)
-		}
+		result := play(t, Options{Course: TinyKV, NewNode: func() (nodeproto.Node, error) { return process.Start(command) }})
 		if len(result.HostFailures)+len(result.Nondeterminism) > 0 {
 			t.Error(describe(result))
 		}
@@ -59,7 +47,7 @@ func TestTinyKV(t *testing.T) {
 			if !test.isQuick && !*long {
 				t.Skip("pass -long to run this test")
 			}
-			result := check(t, test.mistake, 200_000)
+			result := check(t, test.mistake, untilViolation)
 			if len(result.Findings) == 0 || result.Findings[0].Severity != Violation {
 				t.Fatalf("no violation was found:\n%s", describe(result))
 			}
@@ -74,17 +62,17 @@ func TestTinyKV(t *testing.T) {
 		})
 	}
 	t.Run("does not blame the solution for the Ready loop", func(t *testing.T) {
-		if result := check(t, "keepsMessages", 100); len(result.Findings) == 0 || !strings.Contains(describe(result), "never becomes idle") {
+		if result := check(t, "keepsMessages", mustCalibrate); len(result.Findings) == 0 || !strings.Contains(describe(result), "never becomes idle") {
 			t.Error(describe(result))
 		}
 	})
-	steps := 1_000
+	play := checkBriefly
 	if *long {
-		steps = 20_000
+		play = mustCheck
 	}
 	for _, design := range []string{"", "ignoresApplied clockAsRandom compactsLate alwaysReady", "only2A"} {
 		t.Run("finds nothing in "+design, func(t *testing.T) {
-			result := check(t, design, steps)
+			result := check(t, design, play)
 			if f := result.Features; len(result.Findings) > 0 || !f.Replication || !f.Persistence || f.Snapshots == strings.Contains(design, "only2A") {
 				t.Errorf("got %+v:\n%s", result.Features, describe(result))
 			}

@@ -14,7 +14,7 @@ import (
 func TestRuleDoesNotPassIfAFindingFromAnyPhaseMayInvolveIt(t *testing.T) {
 	testenv.SkipIfSample(t)
 	s := newCalibratedSearch(t, externaltest.Factory(labNode()))
-	s.runTargeted()
+	s.runPlan()
 	calibrated := s.result.Passed
 	judge := func(kind Kind, cause Cause, moves ...string) []string {
 		f := Finding{Kind: kind, Cause: cause}
@@ -102,10 +102,7 @@ func TestNoBrokenRulePasses(t *testing.T) {
 			if !isQuick && !*long {
 				t.Skip("pass -long to run this test")
 			}
-			var result *Result
-			for steps := quickSteps; steps <= 8*quickSteps && (result == nil || len(result.Findings) == 0); steps *= 2 {
-				result = mustCheck(t, Options{NewNode: newNode, Course: MIT, Steps: steps})
-			}
+			result := mustCheck(t, Options{NewNode: newNode, Course: MIT})
 			t.Log(len(result.Findings), "findings,", len(result.Passed), "passed")
 			if slices.ContainsFunc(broken[name], func(rule string) bool { return slices.Contains(result.Passed, rule) }) {
 				t.Errorf("want none of %q among %q:\n%s", broken[name], result.Passed, describe(result))

@@ -20,15 +20,15 @@ func TestAttackIsMarkedWithoutBeingCalledTheCause(t *testing.T) {
 	}
 }
 
-func TestSummarySaysThatTheBudgetRanOut(t *testing.T) {
-	r := New(Run{}, &bugfinder.Result{
+func TestAnInterruptedReportListsWhatWasNotChecked(t *testing.T) {
+	r := New(Run{Interrupted: true}, &bugfinder.Result{
 		Findings: []bugfinder.Finding{{Kind: bugfinder.LostCommit, Severity: bugfinder.Violation}},
 		NotChecked: []bugfinder.Omission{
-			{What: "First rule", Reason: bugfinder.OutOfBudget, IsRule: true},
+			{What: "First rule", Reason: "the check ended early", IsRule: true},
 			{What: "Second rule", Reason: "the host failed", IsRule: true},
 		},
 	})
-	if text := r.Text(Site{}, false); !strings.Contains(text, "The budget ran out with 1 rule left to check.") {
+	if text := r.Text(Site{}, false); !strings.Contains(text, "First rule (the check ended early)") {
 		t.Error(text)
 	}
 }

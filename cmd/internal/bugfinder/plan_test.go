@@ -50,19 +50,19 @@ func isOmitted(result *Result, text string) bool {
 	return slices.ContainsFunc(result.NotChecked, func(o Omission) bool { return strings.Contains(o.String(), text) })
 }
 
-func TestAStallLeavesTheBudgetToTheTargetedSchedules(t *testing.T) {
+func TestAStallDoesNotEndThePlan(t *testing.T) {
 	testenv.SkipIfSample(t)
-	result := mustCheck(t, Options{NewNode: rejectingCovered, Course: MIT, Steps: 25_000})
+	result := mustCheck(t, Options{NewNode: rejectingCovered, Course: MIT})
 	if !slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Cause == SnapshotIndexing && len(f.Steps) < 25 }) ||
-		isOmitted(result, "the budget ran out") || isOmitted(result, coveredEntries) || slices.Contains(result.Passed, coveredEntries) {
+		isOmitted(result, endedEarly) || isOmitted(result, coveredEntries) || slices.Contains(result.Passed, coveredEntries) {
 		t.Error(result.Steps, describe(result))
 	}
 }
 
-func TestASpentBudgetDoesNotHideAMissingCapability(t *testing.T) {
+func TestAnInterruptionDoesNotHideAMissingCapability(t *testing.T) {
 	unchanged := mutant(labNode(), func(_ *nodeproto.Request, _, _ *nodeproto.Reply) {})
-	result := mustCheck(t, Options{NewNode: unchanged, Course: MIT, Steps: 50, Required: []Part{reads}})
-	if !isOmitted(result, "the budget ran out") || !isOmitted(result, "do not declare the capability") {
+	result := checkUntil(t, Options{NewNode: unchanged, Course: MIT, Required: []Part{reads}}, begins(Targeted))
+	if !isOmitted(result, endedEarly) || !isOmitted(result, "do not declare the capability") {
 		t.Error(result.NotChecked)
 	}
 }
@@ -85,7 +85,7 @@ func TestAKnownStallIsCheap(t *testing.T) {
 }
 
 func TestAnElectionAtBootIsNotPersistence(t *testing.T) {
-	result := mustCheck(t, Options{Course: MIT, Steps: 1, NewNode: func() (nodeproto.Node, error) {
+	result := mustCalibrate(t, Options{Course: MIT, NewNode: func() (nodeproto.Node, error) {
 		node := externaltest.New(labNode("persistsTerm", "persistsVote", "persistsLog"))
 		return wrapped{node, func(request *nodeproto.Request) (*nodeproto.Reply, error) {
 			reply, err := node.Handle(request)
@@ -103,7 +103,7 @@ func TestAnElectionAtBootIsNotPersistence(t *testing.T) {
 
 func TestAStallIsNotBlamedOnMissingSnapshots(t *testing.T) {
 	testenv.SkipIfSample(t)
-	result := mustCheck(t, Options{Course: MIT, Steps: 1, NewNode: func() (nodeproto.Node, error) {
+	result := mustCalibrate(t, Options{Course: MIT, NewNode: func() (nodeproto.Node, error) {
 		node, err := rewriting(labNode(), func(m *raft.Message, state *nodeproto.State) bool {
 			return m.Type != raft.AppendEntries || len(state.Log.Entries) > 0 || len(m.Entries)+int(m.PrevLogIndex) < calibrationCommands
 		})()
@@ -115,8 +115,8 @@ func TestAStallIsNotBlamedOnMissingSnapshots(t *testing.T) {
 }
 
 func TestUncheckedRulesAndPartsAreNamed(t *testing.T) {
-	result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode()), Course: TinyKV, Steps: 1})
-	if !slices.Contains(result.NotChecked, Omission{Part: AllParts, What: commitsOwnTerm, Reason: "the budget ran out", IsRule: true}) ||
+	result := checkUntil(t, Options{NewNode: externaltest.Factory(labNode()), Course: TinyKV}, begins(Targeted))
+	if !slices.Contains(result.NotChecked, Omission{Part: AllParts, What: commitsOwnTerm, Reason: endedEarly, IsRule: true}) ||
 		!isOmitted(result, "schedules for membership") || !isOmitted(result, "schedules for transfer") {
 		t.Error(describe(result))
 	}
@@ -142,5 +142,39 @@ func TestAStallWithIndexesFromZeroIsDescribedFromOne(t *testing.T) {
 	if i := slices.IndexFunc(steps, func(s Step) bool { return s.Repeats }); !strings.Contains(steps[i].Text, "entries 3 to") ||
 		!strings.Contains(p.stall.text, "prevLogIndex 2,") {
 		t.Error(steps[i].Text, p.stall.text)
+	}
+}
+
+func TestNoRulePassesBeforeThePlanHasEnded(t *testing.T) {
+	var finished []Phase
+	result := checkUntil(t, Options{NewNode: externaltest.Factory(labNode()), Required: Parts}, func(p Progress) bool {
+		if p.Fraction == 1 {
+			finished = append(finished, p.Phase)
+		}
+		return p.Phase == Probes
+	})
+	if want := []Phase{Calibrating, Targeted, Endings}; !slices.Equal(finished, want) {
+		t.Errorf("the phases %q have finished, want %q", finished, want)
+	}
+	for _, what := range []string{string(Probes), string(Pauses), keepsLog, stepsDown} {
+		isListed := func(o Omission) bool { return o.What == what && o.Part == AllParts && o.Reason == endedEarly }
+		if slices.Contains(result.Passed, what) || !slices.ContainsFunc(result.NotChecked, isListed) {
+			t.Errorf("%q is not listed as unchecked:\n%s", what, describe(result))
+		}
+	}
+	if want := elections | replication | persistence | snapshots; result.Unchecked != want {
+		t.Errorf("the unchecked parts are %b, want %b", result.Unchecked, want)
+	}
+}
+
+func TestRandomSchedulesRunOnlyOnRequest(t *testing.T) {
+	s := newCalibrated(t, externaltest.Factory(labNode()))
+	for _, steps := range []int{0, 500} {
+		before := s.result.Steps
+		s.opts.RandomSteps = steps
+		s.runRandom()
+		if spent := s.result.Steps - before; spent < steps || spent > 10*steps {
+			t.Errorf("a random search of %d steps took %d", steps, spent)
+		}
 	}
 }
