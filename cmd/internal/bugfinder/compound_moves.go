@@ -155,9 +155,9 @@ func (r *run) sendAgain(leader, follower raft.NodeID) {
 	}
 }
 
-// hold delays the messages from one node to another until release.
-func (r *run) hold(from, to raft.NodeID) {
-	r.expect(slices.ContainsFunc(r.inFlight, onLink(from, to, false)), "%s sent %s no message that could be delayed", from, to)
+// hold delays all messages from one node to another until release. It expects one of them to be of the given kind.
+func (r *run) hold(from, to raft.NodeID, kind messageKind) {
+	r.expect(r.hasSent(from, to, kind), "%s sent %s no %s that could be delayed", from, to, kind)
 	for i, m := range r.inFlight {
 		r.inFlight[i].held = m.held || onLink(from, to, false)(m)
 	}

@@ -194,6 +194,9 @@ func (m *logModel) appendEntries(s *step, v *nodeproto.View) {
 	if !accepted || v.PrevLogIndex == nil || isMissent {
 		return
 	}
+	if term < termOf(s.before) && !isLogUnreadable && s.onlyReportsTerm() {
+		return // The sender steps down when it sees the reply's term, so the claim of success does no harm.
+	}
 	prev, source := *v.PrevLogIndex, m.leaderLogs[term]
 	if term < termOf(s.before) {
 		m.conclude(blame(s, raft.RuleRejectsStaleLeaders, "accepted AppendEntries from term %d, although it was in term %d.", term, termOf(s.before)))

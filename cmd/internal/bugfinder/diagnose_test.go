@@ -283,7 +283,7 @@ func TestBadValueIsTracedToItsStep(t *testing.T) {
 			WrongSnapshot, PersistsSnapshot, "N-1 restarts", "did not load its snapshot"},
 		"truncation with the term -1 at index 0": {withConvention(labNode("keepsMatchingEntries"), "term -1 at index 0"), 3, func(r *run) {
 			r.elect(n1, n2)
-			r.hold(n1, n2)
+			r.hold(n1, n2, appendRequest)
 			r.commit(1, n1, n2)
 			r.release(n1, n2)
 			r.takeOver(n2)
@@ -362,7 +362,7 @@ func TestLogThatGrewIsNotSaidToHaveLostEntries(t *testing.T) {
 	r.elect(n1, n2)
 	r.propose(n1, 1)
 	r.fireTimer(n1)
-	r.hold(n1, n2)
+	r.hold(n1, n2, appendRequest)
 	r.commit(1, n1, n2)
 	r.snapshot(n2)
 	r.release(n1, n2)

@@ -111,7 +111,7 @@ func (p probe) replaceEntries(r *run, isLate bool) bool {
 	r.sendAgain(leader, follower)
 	switch {
 	case len(voters) == 0:
-		r.hold(leader, follower)
+		r.hold(leader, follower, entriesRequest)
 		voters = []raft.NodeID{follower}
 	case isLate:
 		r.holdSentDuring(func() { r.deliver(leader, follower) })

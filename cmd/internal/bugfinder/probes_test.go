@@ -107,10 +107,10 @@ func TestProbesReachTheirSituationsInUnusualDesigns(t *testing.T) {
 
 func TestRuleDoesNotPassWithoutItsProbes(t *testing.T) {
 	s := newProbingSearch(t, externaltest.Factory(labNode()))
-	s.evidence = []*evidence{{name: keepsVote, needs: persistence, isReached: true}, {name: stepsDown, isReached: true}}
+	s.evidence = []*evidence{{name: keepsVote, needs: persistence, isReached: true}, {name: countsVotes, isReached: true}}
 	result := probeOnly(s)
 	want := Omission{Part: persistence, What: keepsVote, Reason: "no probe could make two candidates compete for one vote", IsRule: true}
-	if !slices.Contains(result.NotChecked, want) || !slices.Contains(result.Passed, stepsDown) {
+	if !slices.Contains(result.NotChecked, want) || !slices.Contains(result.Passed, countsVotes) {
 		t.Error(result.Passed, describe(result))
 	}
 }

@@ -37,7 +37,7 @@ func keepConflicts(r *run) {
 // loseAcknowledgedEntry delivers a delayed request to N-2 after it has acknowledged a later entry.
 func loseAcknowledgedEntry(r *run) {
 	r.elect(n1, n2)
-	r.hold(n1, n2)
+	r.hold(n1, n2, appendRequest)
 	r.propose(n1, 1)
 	r.sendEntries(n1, n2)
 	r.release(n1, n2)

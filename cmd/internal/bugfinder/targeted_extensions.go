@@ -130,7 +130,7 @@ var extensionSchedules = []targetedSchedule{
 	{handsOver, 3, transfers | membership, func(r *run) { // The target is being removed.
 		r.electAndCommit(1, n1, n2, n3)
 		r.transfer(n1, n2)
-		r.hold(n1, n2)
+		r.hold(n1, n2, timeoutNow)
 		r.reconfigure(n1, "leave N-2")
 		r.replicate(n1, n3)
 		r.release(n1, n2)
@@ -147,7 +147,7 @@ var extensionSchedules = []targetedSchedule{
 	{lateTransfers, 3, transfers, func(r *run) { // TimeoutNow arrives in a later term.
 		r.electAndCommit(1, n1, n2, n3)
 		r.transfer(n1, n2)
-		r.hold(n1, n2)
+		r.hold(n1, n2, timeoutNow)
 		r.electAndCommit(1, n3, n1, n2)
 		r.release(n1, n2)
 	}},
@@ -178,7 +178,7 @@ var extensionSchedules = []targetedSchedule{
 		r.read(n3)
 		r.deliver(n3, n1)
 		r.exchange(n1, n2)
-		r.hold(n1, n3)
+		r.hold(n1, n3, readMessage)
 		r.commit(1, n1, n2)
 		r.dropBetween(n1, n3)
 		r.read(n3)
@@ -240,11 +240,11 @@ func confirmLate(r *run, first raft.NodeID, repeat func()) {
 	if r.read(first); first != n1 {
 		r.performOnAll(doDuplicate, onLink(first, n1, false))
 		r.deliverUntil(onLink(first, n1, false), 1, nil)
-		r.hold(first, n1)
+		r.hold(first, n1, readMessage)
 	}
 	r.fireTimer(n1)
 	r.deliver(n1, n3)
-	r.hold(n3, n1)
+	r.hold(n3, n1, acknowledgment)
 	r.exchange(n1, n2)
 	r.electAndCommit(1, n2, n3)
 	r.read(n1)

@@ -72,7 +72,7 @@ type InstallSnapshotArgs struct {
 	Term, LeaderId, LastIncludedIndex, LastIncludedTerm int
 	Data                                                []byte
 }
-type InstallSnapshotReply struct{ Term int }
+type InstallSnapshotReply struct{ Term, Stored int }
 
 func (rf *Raft) last() int        { return rf.lastIncludedIndex + len(rf.log) - 1 }
 func (rf *Raft) termAt(i int) int { return rf.log[i-rf.lastIncludedIndex].Term }
@@ -105,10 +105,18 @@ func (rf *Raft) persist() {
 	rf.persister.Save(w.Bytes(), rf.snapshot)
 }
 func (rf *Raft) observe(term int) {
-	if term > rf.currentTerm {
-		rf.currentTerm, rf.votedFor, rf.role = term, -1, Follower
+	if term > rf.currentTerm && has("OLDVOTE") { // OLDVOTE: only RequestVote clears the vote, and a "repeated" vote skips the comparison of logs.
+		rf.currentTerm, rf.role = term, Follower
 		rf.persist()
+	} else if term > rf.currentTerm {
+		rf.stepDown(term)
 	}
+}
+
+// stepDown is correct only for a later term.
+func (rf *Raft) stepDown(term int) {
+	rf.currentTerm, rf.votedFor, rf.role = term, -1, Follower
+	rf.persist()
 }
 func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 	rf.mu.Lock()
@@ -131,8 +139,14 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 	if has("STEPDOWN") && args.Term > rf.currentTerm && rf.role != Follower { // STEPDOWN (not a bug): a node that steps down starts a new timer.
 		rf.resetTimer()
 	}
-	rf.observe(args.Term)
+	if args.Term > rf.currentTerm {
+		rf.stepDown(args.Term)
+	}
 	reply.Term = rf.currentTerm
+	if has("OLDVOTE") && args.Term == rf.currentTerm && rf.votedFor == args.CandidateId {
+		reply.VoteGranted = true
+		return
+	}
 	t := rf.termAt(rf.last())
 	if args.Term == rf.currentTerm && (rf.votedFor == -1 || rf.votedFor == args.CandidateId) &&
 		(args.LastLogTerm > t || args.LastLogTerm == t && args.LastLogIndex >= rf.last()) {
@@ -148,6 +162,7 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
 	defer rf.mu.Unlock()
 	rf.observe(args.Term)
 	if reply.Term = rf.currentTerm; args.Term < rf.currentTerm {
+		reply.Success = has("STALEOK") // STALEOK (not a bug): the request is ignored, and only the reply's term says so.
 		return
 	}
 	rf.role, rf.contact = Follower, time.Now()
@@ -201,6 +216,9 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapsho
 		rf.persist()
 	}
 	if n <= rf.commitIndex {
+		if has("SNAPACK") { // SNAPACK: an ignored snapshot is acknowledged with the end of the log, which may conflict with the leader's.
+			reply.Stored = rf.last()
+		}
 		return
 	}
 	log, term := []Entry{{Term: args.LastIncludedTerm}}, args.LastIncludedTerm
@@ -208,7 +226,8 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapsho
 		term = args.Term
 	}
 	// SUFFIX: the entries after the snapshot are kept although the log conflicts with the snapshot.
-	if n <= rf.last() && (rf.termAt(n) == term || has("SUFFIX")) {
+	// WIPE: a snapshot beyond commitIndex deletes the whole log, even if the log matches it.
+	if !has("WIPE") && n <= rf.last() && (rf.termAt(n) == term || has("SUFFIX")) {
 		log = append(log, rf.log[n+1-rf.lastIncludedIndex:]...)
 	}
 	rf.log, rf.lastIncludedIndex, rf.commitIndex, rf.snapshot = log, n, n, args.Data
@@ -273,6 +292,17 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 func (rf *Raft) broadcast() {
 	for p := range rf.peers {
 		if prev := rf.nextIndex[p] - 1; p == rf.me {
+		} else if prev < rf.lastIncludedIndex && has("ASKFIRST") { // ASKFIRST (not a bug): as in TinyKV, a snapshot follows the reply to an empty heartbeat.
+			args := &InstallSnapshotArgs{rf.currentTerm, rf.me, rf.lastIncludedIndex, rf.log[0].Term, rf.snapshot}
+			go func(p int) {
+				var reply AppendEntriesReply
+				if rf.peers[p].Call("Raft.AppendEntries", &AppendEntriesArgs{Term: args.Term, LeaderId: rf.me}, &reply) {
+					rf.mu.Lock()
+					rf.observe(reply.Term)
+					rf.mu.Unlock()
+					rf.sendSnapshot(p, args)
+				}
+			}(p)
 		} else if prev < rf.lastIncludedIndex {
 			go rf.sendSnapshot(p, &InstallSnapshotArgs{rf.currentTerm, rf.me, rf.lastIncludedIndex, rf.log[0].Term, rf.snapshot})
 		} else {
@@ -289,11 +319,14 @@ func (rf *Raft) sendSnapshot(p int, args *InstallSnapshotArgs) {
 	if rf.peers[p].Call("Raft.InstallSnapshot", args, &reply) {
 		rf.mu.Lock()
 		defer rf.mu.Unlock()
+		if has("LOWERSNAP") && reply.Term > args.Term { // LOWERSNAP: this reply's term is compared with the request's, so a late one lowers the term or clears the vote.
+			rf.stepDown(reply.Term)
+		}
 		if has("SNAPREPLY") && reply.Term > args.Term { // SNAPREPLY: a later term in this reply is ignored.
 			return
 		}
 		if rf.observe(reply.Term); rf.currentTerm == args.Term {
-			rf.matched(p, args.LastIncludedIndex)
+			rf.matched(p, max(args.LastIncludedIndex, min(reply.Stored, rf.last())))
 		}
 	}
 }
@@ -321,7 +354,9 @@ func (rf *Raft) matched(p, n int) {
 	}
 	rf.nextIndex[p] = rf.matchIndex[p] + 1
 	// OLDTERM: old entries are committed by counting, and the leader omits itself until its first Start.
-	for n := rf.last(); n > rf.commitIndex && (has("OLDTERM") || rf.termAt(n) == rf.currentTerm); n-- {
+	// MIXEDACK: the term of the acknowledged entry is checked, instead of that of the entry that has the majority.
+	skipsTerm := has("OLDTERM") || has("MIXEDACK") && n >= rf.lastIncludedIndex && rf.termAt(n) == rf.currentTerm
+	for n := rf.last(); n > rf.commitIndex && (skipsTerm || rf.termAt(n) == rf.currentTerm); n-- {
 		count := 0
 		for _, m := range rf.matchIndex {
 			if m >= n {
@@ -353,6 +388,9 @@ func (rf *Raft) campaign() {
 			}
 			rf.mu.Lock()
 			defer rf.mu.Unlock()
+			if has("LOWERVOTE") && reply.Term > args.Term && reply.Term != rf.currentTerm { // LOWERVOTE: a late refusal lowers the term.
+				rf.stepDown(reply.Term)
+			}
 			if rf.observe(reply.Term); !reply.VoteGranted || rf.currentTerm != args.Term {
 				return
 			}
