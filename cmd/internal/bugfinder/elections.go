@@ -25,6 +25,7 @@ func (s *search) calibrateMoves() {
 	r.propose(n1, 1)
 	r.sendEntries(n1, n2, n3)
 	s.commitsLate = r.oracle.Nodes[n1].Applied < r.oracle.LastAccepted
+	s.hidesEntries = !slices.ContainsFunc(r.steps, func(e step) bool { return len(view(e.message.Message).Entries) > 0 })
 	s.isSticky = slices.ContainsFunc([]raft.NodeID{n1, n3}, func(voter raft.NodeID) bool {
 		c := r.clone()
 		c.elect(n2, voter)

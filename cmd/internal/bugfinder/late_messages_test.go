@@ -32,11 +32,11 @@ func TestMistakesWithLateMessagesAreFound(t *testing.T) {
 		play     func(*search)
 	}{
 		{"LOWERVOTE", Violation, TermOnlyIncreases, func(s *search) { probeOnly(s, countsVotes) }},
-		{"LOWERSNAP", Violation, TermOnlyIncreases, func(s *search) { probeOnly(s, keepsSnapshot) }},
+		{"LOWERSNAP", Violation, TermOnlyIncreases, func(s *search) { probeOnly(s, stepsDown) }},
 		{"MIXEDACK", Violation, ruleCause(raft.RuleCommitsOwnTermOnly), playRule(commitsOwnTerm, 5, replication)},
 		{"OLDVOTE", Warning, ruleCause(raft.RuleVoteComparesLogs), playRule(comparesLogs, 5, replication)},
 		{"WIPE ASKFIRST", Violation, ruleCause(raft.RuleSnapshotKeepsSuffix), playRule(lateSnapshots, 3, snapshots)},
-		{"SNAPACK", Violation, ruleCause(raft.RuleReportsMatchedOnly), playRule(countsReplicas, 3, snapshots)},
+		{"SNAPACK", Violation, ruleCause(raft.RuleMatchIndexFromRequest), playRule(countsReplicas, 3, snapshots)},
 		{"SUFFIX", Warning, ruleCause(raft.RuleSnapshotDiscardsLog), playRule(sendsSnapshots, 3, snapshots)},
 	} {
 		t.Run(test.switches, func(t *testing.T) {

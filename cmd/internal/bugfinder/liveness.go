@@ -244,7 +244,8 @@ func (c *livenessCheck) playRound(ids []raft.NodeID) {
 	}
 	c.proposedAt, c.proposedTerm = c.now, c.term(leader)
 	accepted := c.oracle.ProposalCount()
-	if c.propose(leader, 1); c.oracle.ProposalCount() > accepted && c.replies[leader].Accepted != nil {
+	c.perform(Move{Do: doPropose, Node: leader}) // The leader may reject the command, for example during a transfer.
+	if c.oracle.ProposalCount() > accepted && c.replies[leader].Accepted != nil {
 		c.firstIndex, c.termIndex = cmp.Or(c.firstIndex, c.oracle.LastAccepted), cmp.Or(c.termIndex, c.oracle.LastAccepted)
 	}
 	c.deliverAll(used)

@@ -2,6 +2,7 @@ package bugfinder
 
 import (
 	"slices"
+	"strings"
 
 	"raftplay/raft"
 )
@@ -14,6 +15,7 @@ const (
 	grantedVote     messageKind = "vote"
 	appendRequest   messageKind = "AppendEntries" // appendRequest includes heartbeats.
 	entriesRequest  messageKind = "entries"
+	appendReply     messageKind = "AppendEntriesReply"
 	acknowledgment  messageKind = "acknowledgment"
 	rejection       messageKind = "rejection"
 	snapshotRequest messageKind = "InstallSnapshot"
@@ -29,15 +31,17 @@ func (m message) mayBe(kind messageKind) bool {
 		return true
 	}
 	mayAccept := v.OK == nil || *v.OK
+	// TinyKV and etcd answer a heartbeat without looking at the log.
+	isAboutLog := v.Type == "AppendEntriesReply" && !strings.HasPrefix(m.Name, "MsgHeartbeat")
 	switch kind {
 	case grantedVote:
 		return v.Type == "RequestVoteReply" && mayAccept
 	case entriesRequest:
 		return v.Type == "AppendEntries" && len(v.Entries) > 0
 	case acknowledgment:
-		return v.Type == "AppendEntriesReply" && mayAccept
+		return isAboutLog && mayAccept
 	case rejection:
-		return v.Type == "AppendEntriesReply" && !valueOf(v.OK)
+		return isAboutLog && !valueOf(v.OK)
 	case snapshotReply: // etcd and TinyKV acknowledge a snapshot as they do entries.
 		return v.Type == "InstallSnapshotReply" || m.mayBe(acknowledgment)
 	default:
@@ -47,6 +51,9 @@ func (m message) mayBe(kind messageKind) bool {
 
 // hasSent reports whether a message that may be of the given kind is in flight from one node to another, and is not held.
 func (r *run) hasSent(from, to raft.NodeID, kind messageKind) bool {
+	if kind == entriesRequest && r.search.hidesEntries {
+		kind = appendRequest
+	}
 	return slices.ContainsFunc(r.inFlight, func(m message) bool { return onLink(from, to, false)(m) && m.mayBe(kind) })
 }
 
@@ -59,6 +66,14 @@ func (r *run) awaitRequest(leader, follower raft.NodeID, kind messageKind) {
 		r.fireTimer(leader)
 		r.deliverUntil(between(leader, follower), maxDeliveries, isDone)
 	}
+}
+
+// holdReply delivers a leader's requests to a follower, continues the exchange until the follower sends a reply of the given
+// kind, and holds that reply.
+func (r *run) holdReply(follower, leader raft.NodeID, kind messageKind) {
+	r.deliver(leader, follower)
+	r.deliverUntil(between(leader, follower), maxDeliveries, func() bool { return r.hasSent(follower, leader, kind) })
+	r.hold(follower, leader, kind)
 }
 
 // holdRequest waits for a leader's request of the given kind, and holds it.

@@ -37,6 +37,7 @@ var extensionSchedules = []targetedSchedule{
 	}},
 	{changesMembers, 3, membership, func(r *run) { // Only a learner stores a command, and is then promoted.
 		r.electAndCommit(1, n1, n2, n3)
+		r.requireSupport("learner N-4")
 		r.change("learner N-4", n2, n3, n4)
 		r.commit(2, n1, n4)
 		r.reconfigure(n1, "join N-4")
@@ -44,13 +45,15 @@ var extensionSchedules = []targetedSchedule{
 	}},
 	{changesMembers, 3, membership, func(r *run) { // Only the new voters learn of a change of several voters.
 		r.electAndCommit(1, n1, n2, n3)
-		r.expect(r.reconfigure(n1, "members N-1 N-4 N-5"), "N-1 rejected a change of several voters")
+		r.requireSupport("members N-1 N-4 N-5")
+		r.reconfigure(n1, "members N-1 N-4 N-5")
 		r.propose(n1, 2)
 		r.replicate(n1, n4, n5)
 	}},
 	{changesMembers, 3, membership, func(r *run) { // A leader is replaced in the middle of a change of several voters.
 		r.electAndCommit(1, n1, n2, n3)
-		r.expect(r.reconfigure(n1, "members N-3 N-4 N-5"), "N-1 rejected a change of several voters")
+		r.requireSupport("members N-3 N-4 N-5")
+		r.reconfigure(n1, "members N-3 N-4 N-5")
 		r.sendEntries(n1, n2, n4)
 		r.elect(n2, n3, n4, n5)
 	}},
@@ -193,6 +196,11 @@ func (r *run) reconfigure(leader raft.NodeID, command string) bool {
 	return r.replies[leader] != before && r.replies[leader].Accepted != nil
 }
 
+// requireSupport marks the schedule as inapplicable if the leader N-1 would reject a kind of change that is optional.
+func (r *run) requireSupport(command string) {
+	r.isInapplicable = r.missed == "" && !r.clone().reconfigure(n1, command)
+}
+
 // change makes N-1, which must be the leader, complete a membership change with the help of the followers.
 func (r *run) change(command string, followers ...raft.NodeID) {
 	target, _, _ := configurationOf(r.replies[n1]).MembershipTarget(command)
@@ -244,7 +252,7 @@ func confirmLate(r *run, first raft.NodeID, repeat func()) {
 	}
 	r.fireTimer(n1)
 	r.deliver(n1, n3)
-	r.hold(n3, n1, acknowledgment)
+	r.hold(n3, n1, appendReply)
 	r.exchange(n1, n2)
 	r.electAndCommit(1, n2, n3)
 	r.read(n1)

@@ -65,7 +65,7 @@ func TestRuleIsNotCheckedIfItsSituationIsNotReached(t *testing.T) {
 	}
 	s.judgeRules()
 	if slices.Contains(s.result.Passed, commitsOwnTerm) || !slices.ContainsFunc(s.result.NotChecked, func(o Omission) bool {
-		return o.Part == replication && o.What == commitsOwnTerm && strings.HasSuffix(o.Reason, "N-5 was not elected by N-3, N-4")
+		return o.Part == replication && o.What == commitsOwnTerm && strings.HasSuffix(o.Reason, "N-3 was not elected by N-2")
 	}) {
 		t.Error(s.result.Passed, s.result.NotChecked)
 	}
