@@ -73,6 +73,39 @@ func serveTestNode(rulesFile string) {
 	}
 }
 
+// interrupter is a standard error that calls interrupt once its output matches a pattern.
+type interrupter struct {
+	output    strings.Builder
+	pattern   *regexp.Regexp
+	interrupt func()
+}
+
+func (w *interrupter) Write(text []byte) (int, error) {
+	w.output.Write(text)
+	if w.pattern.MatchString(w.output.String()) {
+		w.interrupt()
+	}
+	return len(text), nil
+}
+
+// These patterns match the progress that a check prints.
+const (
+	afterCalibration = `(?m)^  Calibration `
+	afterRetrying    = `(?m)^  Saved findings `
+	afterTargeted    = `(?m)^  Targeted schedules `
+	afterFinding     = `(?m)^  Found after `
+)
+
+// raftplayUntil runs a command, and interrupts it as Ctrl+C does once its standard error matches pattern.
+func raftplayUntil(pattern string, args ...string) (out, stderr string, status int) {
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	var stdout strings.Builder
+	progress := &interrupter{pattern: regexp.MustCompile(pattern), interrupt: cancel}
+	status = runCLI(ctx, args, strings.NewReader(""), &stdout, progress)
+	return stdout.String(), progress.output.String(), status
+}
+
 func TestCheckReportsABugUntilItIsFixed(t *testing.T) {
 	testenv.SkipIfShort(t)
 	dir := t.TempDir()
@@ -82,17 +115,17 @@ func TestCheckReportsABugUntilItIsFixed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	check := func(ignoredRule string, wantStatus int) (r report.Report) {
+	check := func(ignoredRule, until string, wantStatus int) (r report.Report) {
 		t.Helper()
 		writeFiles(t, dir, map[string]string{"rules": ignoredRule})
-		out, stderr, status := raftplay("", "check", "--format", "json", "--max-steps", "300",
+		out, stderr, status := raftplayUntil(until, "check", "--format", "json",
 			"--exec", shellquote.Join(program, testNodeArgument, filepath.Join(dir, "rules")))
 		if err := json.Unmarshal([]byte(out), &r); err != nil || status != wantStatus || strings.Contains(stderr, "\r") {
 			t.Fatalf("status %d, want %d; %v\n%s\n%s", status, wantStatus, err, stderr, out)
 		}
 		return r
 	}
-	first := check("votesOncePerTerm", exitFailure).Findings[0]
+	first := check("countsCurrentVotesOnly", afterFinding, exitFailure).Findings[0]
 	if first.StillFailing || first.Cause == nil || !slices.Contains(first.Steps[first.Cause.Step-1].Debug, privateText) {
 		t.Errorf("the first finding is %+v", first)
 	}
@@ -103,24 +136,25 @@ func TestCheckReportsABugUntilItIsFixed(t *testing.T) {
 	if !strings.Contains(html, `"events":[`) || strings.Contains(html, privateText) || strings.Contains(html, testNodeArgument) {
 		t.Errorf("the shared finding does not play, or contains private text: %s", stderr)
 	}
-	if again := check("votesOncePerTerm", exitFailure); !again.Findings[0].StillFailing || len(again.Fixed) > 0 {
+	if again := check("countsCurrentVotesOnly", afterRetrying, exitFailure); !again.Findings[0].StillFailing || len(again.Fixed) > 0 {
 		t.Errorf("the second report is %+v", again)
 	}
-	// The budget is too small to check the main parts, so the check is incomplete.
-	if fixed := check("", exitUsage); len(fixed.Fixed) == 0 || len(fixed.Findings) > 0 {
+	// An interrupted check without a violation is incomplete.
+	if fixed := check("", afterRetrying, exitUsage); len(fixed.Fixed) == 0 || len(fixed.Findings) > 0 {
 		t.Errorf("the report after the fix is %+v", fixed)
 	}
 }
 
-// checkTestNode checks the test node with a quirk and without a rule, either of which may be empty.
-func checkTestNode(t *testing.T, quirk, ignoredRule string, args ...string) (r report.Report, status int) {
+// checkTestNode checks the test node with a quirk and without a rule, either of which may be empty. It stops
+// when the progress matches until.
+func checkTestNode(t *testing.T, quirk, ignoredRule, until string, args ...string) (r report.Report, status int) {
 	t.Helper()
 	t.Setenv(quirkVariable, quirk)
 	program, _ := os.Executable()
 	dir := t.TempDir()
 	writeFiles(t, dir, map[string]string{"rules": ignoredRule})
 	command := shellquote.Join(program, testNodeArgument, filepath.Join(dir, "rules"))
-	out, stderr, status := raftplay("", append([]string{"check", "--format", "json", "--no-save", "--exec", command}, args...)...)
+	out, stderr, status := raftplayUntil(until, append([]string{"check", "--format", "json", "--no-save", "--exec", command}, args...)...)
 	if err := json.Unmarshal([]byte(out), &r); err != nil {
 		t.Fatalf("status %d; %v\n%s\n%s", status, err, stderr, out)
 	}
@@ -129,7 +163,7 @@ func checkTestNode(t *testing.T, quirk, ignoredRule string, args ...string) (r r
 
 func TestRequiringCrashesFailsANodeThatDoesNotDeclareRestarts(t *testing.T) {
 	testenv.SkipIfShort(t)
-	r, status := checkTestNode(t, "no capabilities", "persistsLog", "--max-steps", "300", "--require", "persistence, reads", "--require", "reads")
+	r, status := checkTestNode(t, "no capabilities", "persistsLog", afterFinding, "--require", "persistence, reads", "--require", "reads")
 	if status != exitUsage || len(r.Required) != 2 || r.Required[0].Checked || !strings.Contains(r.Required[0].Reason, `capability "restart"`) {
 		t.Errorf("status %d, with the requirements %+v", status, r.Required)
 	}
@@ -137,11 +171,11 @@ func TestRequiringCrashesFailsANodeThatDoesNotDeclareRestarts(t *testing.T) {
 
 func TestOnlyAnAdaptersMistakePreventsTheSearch(t *testing.T) {
 	testenv.SkipIfShort(t)
-	r, status := checkTestNode(t, "omits no-ops", "", "--max-steps", "300")
+	r, status := checkTestNode(t, "omits no-ops", "", afterFinding)
 	if status != exitUsage || len(r.Findings) > 0 || len(r.Problems) != 1 || !strings.HasPrefix(r.Problems[0], "The adapter does not follow") {
 		t.Errorf("with a mistake in the adapter, the status is %d and the report is %+v", status, r)
 	}
-	r, status = checkTestNode(t, "", "persistsTerm", "--max-steps", "6000")
+	r, status = checkTestNode(t, "", "persistsTerm", afterTargeted)
 	if status != exitFailure || len(r.Problems) == 0 || !strings.Contains(r.Problems[0], "either a Raft bug or the adapter") {
 		t.Errorf("with a Raft bug, the status is %d and the problems are %q", status, r.Problems)
 	}
@@ -154,14 +188,14 @@ func TestCheckLinksToLessonsAtThePublicURL(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	writeFiles(t, dir, map[string]string{"rules": "votesOncePerTerm"})
+	writeFiles(t, dir, map[string]string{"rules": "countsCurrentVotesOnly"})
 	command := shellquote.Join(program, testNodeArgument, filepath.Join(dir, "rules"))
 	for flags, want := range map[string]string{
 		"":                                      ", run raftplay and open http://127.0.0.1:8080/#/scenario/",
 		"--public-url https://example.edu/raft": ", open https://example.edu/raft/#/scenario/",
 		"--public-url https://example.edu/raft --format junit": ", open https://example.edu/raft/#/scenario/",
 	} {
-		out, stderr, status := raftplay("", append([]string{"check", "--no-save", "--max-steps", "300", "--exec", command}, strings.Fields(flags)...)...)
+		out, stderr, status := raftplayUntil(afterFinding, append([]string{"check", "--no-save", "--exec", command}, strings.Fields(flags)...)...)
 		if status != exitFailure || !strings.Contains(out, want) {
 			t.Errorf("check %s: status %d, want %d and %q in\n%s%s", flags, status, exitFailure, want, out, stderr)
 		}
@@ -209,7 +243,7 @@ func TestTheSummarySaysWhyAProgramExited(t *testing.T) {
 	// The first failure prevents the check, and the second is listed in its report.
 	for _, op := range []nodeproto.Op{nodeproto.Start, nodeproto.Propose} {
 		t.Setenv(exitVariable, string(op))
-		out, stderr, _ := raftplay("", "check", "--format", "json", "--no-save", "--max-steps", "50",
+		out, stderr, _ := raftplayUntil(afterCalibration, "check", "--format", "json", "--no-save",
 			"--exec", shellquote.Join(program, testNodeArgument, os.DevNull))
 		if !strings.Contains(out+stderr, "exit status 1 ("+exitReason+")") {
 			t.Errorf("after an exit during %s, the output is\n%s%s", op, stderr, out)
@@ -248,8 +282,7 @@ func TestCheckThatCannotRunExitsWithStatus2(t *testing.T) {
 		"directory cannot be combined with --exec": {"--exec", "true", "a"},
 		`unknown format "csv"`:                     {"--format", "csv"},
 		"--open cannot be combined":                {"--open", "--format", "json"},
-		"--max-time must be positive":              {"--max-time", "0s"},
-		"--max-steps must be positive":             {"--max-steps", "0"},
+		"--random-steps must not be negative":      {"--random-steps", "-1"},
 		`"snapshot" (did you mean snapshots?)`:     {"--require", "elections,snapshot"},
 		`unknown part ""`:                          {"--require", ""},
 		"no-such-program":                          {"--exec", "no-such-program"},

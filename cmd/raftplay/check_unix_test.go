@@ -68,7 +68,7 @@ func TestInterruptEndsAHungNodeOrBuildAndLeavesNothingBehind(t *testing.T) {
 }
 
 func TestSecondInterruptEndsACheckThatIsStuck(t *testing.T) {
-	cmd := exec.Command(executable(t), "check", "--no-save", "--impl", "etcd", "--max-time", "1h")
+	cmd := exec.Command(executable(t), "check", "--no-save", "--impl", "etcd", "--random-steps", "1000000000")
 	// The report cannot be printed, because the pipe is full.
 	reader, writer, _ := os.Pipe()
 	defer reader.Close()

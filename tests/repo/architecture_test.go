@@ -99,8 +99,8 @@ var impurePackages = []string{"time", "math/rand", "crypto/rand", "os", "io", "n
 // not depend on the number of workers.
 const modelChecker = module + "raft/modelcheck"
 
-// bugFinder has a time limit and draws its schedules from a seeded generator. It ranges over maps only
-// to compute sets, which do not depend on the order.
+// bugFinder can be canceled, gives simulated time as durations, and draws its schedules from a seeded generator.
+// It ranges over maps only to compute sets, which do not depend on the order.
 const bugFinder = module + "cmd/internal/bugfinder"
 
 // allowedImpureImports lists the impure packages that a core package may import.

@@ -178,3 +178,18 @@ func TestRandomSchedulesRunOnlyOnRequest(t *testing.T) {
 		}
 	}
 }
+
+func TestANodeThatKeepsHangingEndsTheCheck(t *testing.T) {
+	node, hangs, isHanging := labNode(), 0, false
+	node.Intercept = func(_ int, request *nodeproto.Request, _ *nodeproto.Reply) error {
+		if isHanging && request.Op == nodeproto.Receive {
+			hangs++
+			return nodeproto.ErrHung
+		}
+		return nil
+	}
+	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), OnProgress: func(p Progress) { isHanging = p.Phase != Calibrating }})
+	if hangs != 3 || !result.Abandoned {
+		t.Errorf("the check ended after %d hangs, want 3:\n%s", hangs, describe(result))
+	}
+}

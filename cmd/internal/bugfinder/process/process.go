@@ -55,10 +55,9 @@ const (
 	maxShortNameBytes = 64
 )
 
-// These are the ways in which a process can fail. Use [errors.Is] to tell them apart.
+// These are the ways in which a process can fail, besides [nodeproto.ErrHung]. Use [errors.Is] to tell them apart.
 var (
 	ErrExited  = errors.New("the program exited")
-	ErrHung    = errors.New("the program did not reply")
 	ErrFlood   = errors.New("the program wrote too much output")
 	ErrGarbage = errors.New("the program wrote something other than a valid reply")
 	ErrMemory  = errors.New("the program used too much memory")
@@ -66,7 +65,7 @@ var (
 
 // Error describes the failure of a process, which is no longer running.
 type Error struct {
-	Kind   error  // Kind is ErrExited, ErrHung, ErrFlood, ErrGarbage, ErrMemory or [context.Canceled].
+	Kind   error  // Kind is ErrExited, ErrFlood, ErrGarbage, ErrMemory, [nodeproto.ErrHung] or [context.Canceled].
 	Detail string // Detail gives the exit status, the limit or the mistake.
 	// Debug holds the last lines that the process printed, such as a stack trace or an invalid reply.
 	// They are private to the node's author, so the error's text does not include them.

@@ -158,8 +158,8 @@ func TestEachFailureHasItsOwnError(t *testing.T) {
 		detail  string
 	}{
 		{op: "exit", kind: ErrExited, detail: "exit status 7"},
-		{op: "block", limits: Limits{WallTime: 20 * time.Millisecond}, kind: ErrHung, detail: "flush"},
-		{op: "spin", limits: Limits{CPUTime: 50 * time.Millisecond}, kind: ErrHung, detail: "CPU time"},
+		{op: "block", limits: Limits{WallTime: 20 * time.Millisecond}, kind: nodeproto.ErrHung, detail: "flush"},
+		{op: "spin", limits: Limits{CPUTime: 50 * time.Millisecond}, kind: nodeproto.ErrHung, detail: "CPU time"},
 		{op: "allocate", limits: Limits{MemoryBytes: 64 << 20}, kind: ErrMemory, detail: "64 MiB"},
 		{op: "floodStdout", kind: ErrFlood, detail: "longer than"},
 		{op: "floodStderr", kind: ErrFlood, detail: "standard error"},
