@@ -78,6 +78,25 @@ func checkBriefly(t *testing.T, opts Options) *Result {
 	})
 }
 
+// checkProcesses suits nodes that run as processes, for which the whole plan is too slow unless the tests run with -long.
+// It otherwise plays the short targeted schedules, without their endings.
+func checkProcesses(t *testing.T, opts Options) *Result {
+	t.Helper()
+	if *long {
+		return mustCheck(t, opts)
+	}
+	return mustPlay(t.Context(), t, opts, func(s *search) {
+		for i, schedule := range s.applicableSchedules() {
+			if schedule.needs&(longLogs|delays) != 0 {
+				continue
+			}
+			if r := s.begin(playedSchedule{targetedSchedule: schedule, seed: uint64(i)}); r != nil {
+				s.conclude(schedule, r)
+			}
+		}
+	})
+}
+
 // checkUntil plays the plan, and interrupts it as soon as isDone returns true. isDone replaces opts.OnProgress.
 func checkUntil(t *testing.T, opts Options, isDone func(Progress) bool) *Result {
 	t.Helper()

@@ -80,7 +80,7 @@ func TestCorrectLabDesignsPassEveryRequiredPart(t *testing.T) {
 			command.Env = append(slices.Clip(built.Env), labtest.SwitchesVariable+"="+test.switches, labtest.RulesVariable+"="+test.rules)
 			required := []Part{elections, replication, persistence, snapshots}
 			newNode := func() (nodeproto.Node, error) { return process.Start(command) }
-			result := mustCheck(t, Options{NewNode: newNode, Course: MIT, Required: required})
+			result := checkProcesses(t, Options{NewNode: newNode, Course: MIT, Required: required})
 			isAccused := slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Severity == Violation })
 			isIncomplete := slices.ContainsFunc(result.NotChecked, func(o Omission) bool { return slices.ContainsFunc(required, o.Affects) })
 			if isAccused || isIncomplete || len(result.HostFailures)+len(result.Nondeterminism) > 0 {

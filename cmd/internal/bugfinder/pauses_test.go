@@ -122,7 +122,11 @@ func TestPausesExposeStateThatIsNotCheckedAgain(t *testing.T) {
 	})
 	t.Run("a node that checks again", func(t *testing.T) {
 		s := open(t, "all")
-		s.runPauses()
+		interleavings := s.applicableInterleavings()
+		if !*long {
+			interleavings = interleavings[:len(activities)] // These are the first changes of the activities.
+		}
+		runPhase(s, Pauses, interleavings, s.playInterleaving)
 		s.finish()
 		if len(s.result.Findings)+len(s.result.HostFailures)+len(s.result.Nondeterminism) > 0 || !slices.Contains(s.result.Passed, rechecksState) {
 			t.Error(describe(&s.result))

@@ -66,13 +66,9 @@ func TestTinyKV(t *testing.T) {
 			t.Error(describe(result))
 		}
 	})
-	play := checkBriefly
-	if *long {
-		play = mustCheck
-	}
 	for _, design := range []string{"", "ignoresApplied clockAsRandom compactsLate alwaysReady", "only2A"} {
 		t.Run("finds nothing in "+design, func(t *testing.T) {
-			result := check(t, design, play)
+			result := check(t, design, checkProcesses)
 			if f := result.Features; len(result.Findings) > 0 || !f.Replication || !f.Persistence || f.Snapshots == strings.Contains(design, "only2A") {
 				t.Errorf("got %+v:\n%s", result.Features, describe(result))
 			}
