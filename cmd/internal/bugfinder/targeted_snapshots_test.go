@@ -12,7 +12,7 @@ import (
 )
 
 // TestTargetedSchedulesReachEachSnapshotSituation requires the situations in which public solutions
-// have bugs to occur early, before the random schedules begin.
+// have bugs to occur in the targeted schedules, without a random search.
 func TestTargetedSchedulesReachEachSnapshotSituation(t *testing.T) {
 	// delivery describes a message, the request that it answers, and its receiver before it arrives.
 	type delivery struct {

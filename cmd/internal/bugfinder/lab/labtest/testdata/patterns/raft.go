@@ -113,7 +113,7 @@ func (rf *Raft) observe(term int) {
 	}
 }
 
-// stepDown is correct only for a later term.
+// stepDown makes the node a follower and clears its vote, which is safe only if term is later than the current term.
 func (rf *Raft) stepDown(term int) {
 	rf.currentTerm, rf.votedFor, rf.role = term, -1, Follower
 	rf.persist()
