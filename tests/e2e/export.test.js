@@ -111,7 +111,7 @@ crossBrowserTest('a whole run is exported as SVG in both themes', async (openPag
   assert.ok(dark.includes('#14161a') && !dark.includes('#fbfaf8'))
 })
 
-chromiumTest('by default, an image has the visible events and the marks at the cursor', async (openPage, server) => {
+chromiumTest('a long run’s image has the visible events and the marks at the cursor', async (openPage, server) => {
   const app = await openFinishedScenario(openPage, server, 'test_command_2_leaders_2')
   await app.page.keyboard.press('ArrowLeft')
   await app.inspectNode(1)
@@ -132,8 +132,10 @@ async function readPreviewedRange(app) {
   return { from: Number(from), to: Number(to) }
 }
 
-const BUSY_RUN = `title: Three elections
-steps: [{timeout: N-1}, drain, {timeout: N-2}, drain, {crash: N-1}, {timeout: N-3}, drain]`
+const EARLIER_ELECTIONS = [1, 2, 3, 2, 1, 3, 2].map(id => `{timeout: N-${id}}, drain`).join(', ')
+/** A run that is too long for its image to start at the first action. */
+const BUSY_RUN = `title: Ten elections
+steps: [${EARLIER_ELECTIONS}, {timeout: N-1}, drain, {timeout: N-2}, drain, {crash: N-1}, {timeout: N-3}, drain]`
 
 chromiumTest('an image has the events that were on screen when the share dialog opened', async (openPage, server) => {
   const app = await openPage({}, await createSession(server, { source: BUSY_RUN }))
@@ -163,7 +165,7 @@ chromiumTest('an image includes a mark that is partly hidden by the node headers
     await createSession(server, { source: BUSY_RUN }),
   )
   await app.skipAll()
-  const mark = app.diagram.locator('.mark', { hasText: 'Candidate, term 2' })
+  const mark = app.diagram.locator('.mark', { hasText: 'Candidate, term 9' })
   const seq = Number(await mark.getAttribute('data-seq'))
   await app.eventually(async () => {
     const firstCentered = await mark.evaluate(async element => {
@@ -177,6 +179,19 @@ chromiumTest('an image includes a mark that is partly hidden by the node headers
   })
   await openImageDialog(app)
   assert.equal((await readPreviewedRange(app)).from, seq)
+})
+
+chromiumTest('an image skips the starting point and has the stall notice', async (openPage, server) => {
+  const request = { config: { nodes: 2 }, startingPoint: 'stable-leader' }
+  const app = await openPage({}, await createSession(server, request))
+  await app.skipAll()
+  const { at } = await app.position()
+  await app.chooseNodeAction(1, 'Crash')
+  const notice = await app.page.locator('.stall p').innerText()
+  const { svg } = await exportSvg(app)
+  assert.ok(Number(/events (\d+) to/.exec(svg)?.[1]) > at)
+  assert.ok(svg.includes(notice.slice(0, 20)), notice)
+  await assertLinkHasSameImage(app, svg)
 })
 
 chromiumTest('an image has both sides of a comparison, even on a phone', async (openPage, server) => {

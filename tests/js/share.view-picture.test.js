@@ -41,17 +41,84 @@ test('the settings of a new cluster or of a profile are not listed as changes', 
   assert.deepEqual(listChanges({ maxEntries: 3 }), ['Batch size: 3'])
 })
 
-test('the node headers show the state at the cursor, except above a whole run', () => {
-  /** @param {string} svg */
-  const listHeaderTerms = svg => [...svg.matchAll(/>term (\d)</g)].slice(0, 3).map(([, term]) => term)
-  const shown = { runs: [createRun({})], cursor: written.length, view: {}, panes: [{ from: 1 }] }
-  assert.deepEqual(listHeaderTerms(drawView(shown, {})), ['1', '1', '1'])
-  assert.deepEqual(listHeaderTerms(drawView(expandToWholeRun(shown), {})), ['0', '0', '0'])
-  const scrolledUp = drawView({ ...shown, panes: [{ from: 1, to: 3 }] }, {})
-  assert.deepEqual(listHeaderTerms(scrolledUp), ['1', '1', '1'])
-  assert.ok(scrolledUp.includes(`nodes after event ${written.length}<`))
-  const request = { branches: [createRun({}).branch.info], style: {} }
-  assert.deepEqual(listHeaderTerms(drawRequestedImage(written, request).svg), ['0', '0', '0'])
+/** @param {string} steps */
+const play = async steps => (await playScenario(`title: A run\nsteps: [${steps}]`)).journal
+/** @param {number} x */
+const write = x => `{request: {node: N-1, command: set x ${x}}}, {wait: 120}`
+const STABLE_LEADER = `{timers: running}, {timeout: N-1}, {wait: 60}, ${write(1)}, ${write(2)}`
+
+/** Draws the end of a run, of which the screen shows `pane`. @param {Journal} journal @param {{from: number, to?: number}} pane */
+const drawScreen = (journal, pane) =>
+  drawView({ runs: [{ ...createRun({}), journal }], cursor: journal.length, view: {}, panes: [pane] }, {})
+/** @param {string} svg */
+const readStart = svg => Number(/events (\d+) to/.exec(svg)?.[1])
+
+test('an image starts at the first action after the starting point, or else at the start', async () => {
+  for (const [steps, kind] of [
+    [`${STABLE_LEADER}, {pause: N-1}, {wait: 400}`, 'pause'],
+    [`${STABLE_LEADER}, ${write(3)}, {crash: N-2}`, 'ask'],
+    ['{timers: running}, {wait: 500}, {crash: N-2}, {wait: 100}', 'crash'],
+    ['{timers: running}, {wait: 500}', ''],
+    [STABLE_LEADER, ''],
+    [WRITE, ''],
+  ]) {
+    const journal = await play(steps)
+    const want = journal.events().findLast(({ k }) => k === kind)?.n ?? 1
+    assert.equal(readStart(drawScreen(journal, { from: journal.length - 1 })), want, steps)
+  }
+})
+
+test('an image has the events on screen if the run is long or the diagram is scrolled back', async () => {
+  const long = await play([1, 2, 3, 2, 1, 3, 1, 2, 1, 3].map(id => `{timeout: N-${id}}, drain`).join())
+  assert.equal(readStart(drawScreen(long, { from: 150 })), 150)
+  assert.match(drawScreen(written, { from: 7, to: 12 }), /events 7 to 12 of (\d+) · logs after event \1</)
+})
+
+test('the node headers show the state at the top, and the legend has no terms', async () => {
+  const svg = drawScreen(await play(`${STABLE_LEADER}, {pause: N-1}, {wait: 400}`), { from: 1 })
+  assert.match(svg, /Leader, term 2/)
+  assert.deepEqual(svg.match(/>term \d</g), Array(3).fill('>term 1<'))
+})
+
+test('the lane of a node that joins later has a name', async () => {
+  const journal = await play('{timeout: N-1}, drain, {request: {node: N-1, command: join N-4}}, drain')
+  assert.ok(draw(journal, { viewMode: 'diagram' }).texts.includes('N-4'))
+})
+
+test('an image has the ring only if it is enlarged or shows a partition or a selected quorum', async () => {
+  /** @param {Journal} journal @param {unknown} view */
+  const countNames = (journal, view) => draw(journal, view).texts.filter(text => text === 'N-2').length
+  assert.equal(countNames(written, { panel: 'cluster' }), 2, 'the header and the log')
+  assert.equal(countNames(written, { viewMode: 'cluster' }), 2, 'the ring and the log')
+  assert.equal(countNames(written, { panel: 'cluster', selection: { kind: 'node', id: 1 } }), 3)
+  assert.equal(countNames(await play(`${WRITE}, {isolate: N-1}`), { panel: 'cluster' }), 3)
+})
+
+test('an image has no story strip, and compares logs only for a selected message', () => {
+  const { n: at, m: id } = written.events().find(({ k }) => k === 'handle') ?? assert.fail()
+  /** @param {unknown} view */
+  const hasComparison = view => draw(written, view, { at }).texts.some(text => text.endsWith('from N-1'))
+  assert.ok(!hasComparison({}))
+  assert.ok(hasComparison({ panel: 'inspector', selection: { kind: 'message', id } }))
+  assert.ok(!draw(written, { viewMode: 'cluster' }).texts.includes('So far'))
+})
+
+test('an image of the end of a stalled run has the stall notice', () => {
+  const branches = [{ id: 1, config: {}, hint: { stall: ['N-3 is down.'], text: 'Restart it, then press Play.' } }]
+  const notice = 'N-3 is down. Restart it.'
+  assert.ok(draw(written, {}, { branches }).texts.includes(notice))
+  assert.ok(!draw(written, {}, { branches, at: 10 }).texts.includes(notice))
+})
+
+test('an image states the settings that a node overrides', async () => {
+  const run = await playScenario(`title: A slow disk
+disk: {mode: buffered, latency: 1}
+overrides: {N-2: {disk: {latency: 175}, rules: {preVote: true}}}
+steps: [{timeout: N-1}]`)
+  assert.deepEqual(
+    listSettingChips({ ...createRun({}), ...run }, run.journal.length).map(({ text }) => text),
+    ['N-2: disk latency 175 ms', 'Simulate disk latency: on', 'Disk latency elsewhere: 1 ms'],
+  )
 })
 
 test('both diagrams of a comparison have a band at the first difference, once they reach it', async () => {

@@ -35,7 +35,8 @@ type View struct {
 	At           *int     `json:"at,omitempty"`           // last event to draw; nil is the end of the section or run
 	// Only selects the "cluster", the "logs" or the "diagram" for a 16:9 slide. A slide cannot show a comparison.
 	Only string `json:"only,omitempty"`
-	// Page is the value of [link.Run.View]. If it is set, the diagram has only the last screen of events.
+	// Page is the value of [link.Run.View]. If it is set, the diagram starts at the user's first action,
+	// or has the last screen of events if the run is long.
 	Page string `json:"page,omitempty"`
 
 	// Comparison describes Compared, the run beside Run. Both are nil for an image of one run.
@@ -80,8 +81,8 @@ func SVG(v View, style Style) (svg []byte, omittedTo int, err error) {
 	return []byte(result.SVG), result.OmittedTo, err
 }
 
-// addAnswer adds the explanations or the checklist that the view's open panel shows, which a page would request
-// from its server. Like the page, it ignores a view or a question that is invalid.
+// addAnswer adds the stall notice, and the explanations or the checklist that the view's open panel shows, which a
+// page would request from its server. Like the page, it ignores a view or a question that is invalid.
 func (r *drawRequest) addAnswer() {
 	var page struct {
 		Invariant string
@@ -90,8 +91,10 @@ func (r *drawRequest) addAnswer() {
 	if json.Unmarshal([]byte(r.Page), &page) != nil {
 		return
 	}
+	checker := invariant.CheckJournal(r.Run.Journal())
+	r.Branches[0].Hint = checklist.Suggest(r.Run, checker)
 	if page.Invariant != "" {
-		r.Explanations = violation.Explain(violation.RunOf(r.Run), invariant.CheckJournal(r.Run.Journal()).Violations(), nil)
+		r.Explanations = violation.Explain(violation.RunOf(r.Run), checker.Violations(), nil)
 	}
 	if page.WhyNot == nil || r.At == nil {
 		return

@@ -124,7 +124,18 @@ export function drawHeaders(state, m, context) {
     const label = clientLabel(m, id)
     return label ? [drawText(make, label, m.x(id), headersHeight(m) - 22 * m.scale, 11.5 * m.scale, style)] : []
   })
-  return [...clients, ...headers]
+  return [...clients, ...headers, ...drawLaterNames(state, m)]
+}
+
+/** Names the lanes of the nodes that do not exist yet, and so have no role or term. @param {State} state @param {Metrics} m */
+function drawLaterNames(state, m) {
+  const style = { fill: '--muted', 'font-weight': 600, 'text-anchor': 'middle' }
+  const names = []
+  for (let id = state.nodes.length; id <= m.nodes; id++) {
+    const name = headerName(id, headerWidth(m) / m.scale)
+    names.push(drawText(make, name, m.x(id), headersHeight(m) / 2, 12 * m.scale, style))
+  }
+  return names
 }
 
 /**

@@ -75,7 +75,7 @@ export function drawSideBySide(sides, options) {
   const heading = drawHeading(
     options,
     width,
-    endsEarly ? [{ text: 'The node headers and the logs are from a later moment than the diagrams.' }] : [],
+    endsEarly ? [{ text: 'The logs are from a later moment than the diagrams.' }] : [],
   )
   const above = stackBlocks([
     heading,

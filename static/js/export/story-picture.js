@@ -1,4 +1,4 @@
-// Draws the story strip of an exported image.
+// Draws the story strip of a printed page.
 
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { VISIBLE_MOMENTS, isFault } from '../model/key-moments/key-moments.js'

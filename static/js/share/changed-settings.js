@@ -5,6 +5,9 @@ import { getRuleTitle, summarizeRules } from '../app/settings/restore-rules.js'
 import { CONFIG_SETTINGS, createDraft, findProfile } from '../app/settings/settings.js'
 import { findNetworkSettings } from '../model/history/network-settings.js'
 import { listChangedRules, listDisabledRules } from '../model/rules/disabled-rules.js'
+import { formatOverrides } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
+import { listLinkOverrides } from '../model/text/network-text.js'
 
 /** @import { ComparedBranch } from '../app/session/compared-runs.js' */
 /** @import { ConfigSetting, SettingValue } from '../app/settings/settings.js' */
@@ -44,17 +47,37 @@ function formatValue({ choices, switchValues, unit, scale = 100 }, value) {
 }
 
 /**
- * Returns a chip for the profile and for each setting that is changed after event `seq`. A setting is unchanged if it has
- * the value that a scenario or a new playground cluster starts with.
+ * Returns a chip for each node that overrides a setting. Its rules have their own chips.
+ * @param {import('../model/journal/types.js').State} state @returns {Chip[]}
+ */
+function listOverrideChips({ nodes }) {
+  return nodes.flatMap(({ id, own }) => {
+    const settings = own.split(', ').filter(setting => !/ (on|off)$/.test(setting))
+    const text = formatOverrides(settings.join(', '))
+    return text ? { text: `${nodeName(id)}: ${text}` } : []
+  })
+}
+
+/**
+ * Returns a chip for the profile, for the overrides, and for each setting that is changed after event `seq`. A setting is
+ * unchanged if it has the value that a scenario or a new playground cluster starts with.
  * @param {ComparedBranch} run @param {number} seq @returns {Chip[]}
  */
 export function listSettingChips({ journal, config }, seq) {
   const { profile, values } = createDraft({ ...config, network: findNetworkSettings(journal, seq) ?? config.network })
   const scenario = createDraft({ profile })
   const defaults = [scenario, applyPlaygroundProfile(scenario, profile, {})]
-  const settings = CONFIG_SETTINGS.filter(({ path }) => !OMITTED_SETTINGS.includes(path))
+  const state = journal.at(seq)
+  const overrides = [...listOverrideChips(state), ...listLinkOverrides(state).map(({ text }) => ({ text }))]
+  /** @param {ConfigSetting} setting */
+  const describe = setting => {
+    const isOverridden = overrides.some(({ text }) => new RegExp(`[:,] ${setting.title}`, 'i').test(text))
+    return `${setting.title}${isOverridden ? ' elsewhere' : ''}: ${formatValue(setting, values[setting.path])}`
+  }
+  const clusterWide = CONFIG_SETTINGS.filter(({ path }) => !OMITTED_SETTINGS.includes(path))
     .filter(({ path }) => defaults.every(draft => String(values[path]) !== String(draft.values[path])))
-    .map(setting => ({ text: `${setting.title}: ${formatValue(setting, values[setting.path])}` }))
+    .map(setting => ({ text: describe(setting) }))
+  const settings = [...overrides, ...clusterWide]
   const hasRules = values.implementation === scenario.values.implementation
   const hasOtherProfile = hasRules && profile !== findProfile().name
   return hasOtherProfile ? [{ text: `Profile: ${profile}` }, ...settings] : settings

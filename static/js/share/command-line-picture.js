@@ -43,7 +43,9 @@ export function drawRequestedImage(journal, request) {
   const view = parseView(request.page)
   const runs = listRuns(journal, request)
   const showsScreen = view && !only
-  const range = showsScreen ? {} : { panes: runs.map(() => ({ from })), headersShowStart: true }
+  const range = showsScreen
+    ? { hint: request.branches[0].hint }
+    : { panes: runs.map(() => ({ from })), hasFixedRange: true }
   const shown = { runs, cursor, view: view ?? {}, title, note, explanations, checklist, ...range }
   if (only) return drawSlide(journal, { ...describeSingleRun(shown), ...style, only })
   return { svg: drawView({ ...shown, title: title || request.defaultTitle, hasCaption: Boolean(view) }, style) }

@@ -69,7 +69,7 @@ class ImageExportDialog extends Dialog {
       if (!this.#shown) throw new RangeError('the run is still loading. Close this dialog and try again')
       const svg = drawView(range === 'whole' ? expandToWholeRun(this.#shown) : this.#shown, { theme })
       if (format === 'png' && !choosePngScale(parseSvgSize(svg)))
-        throw new RangeError('the image is too large for PNG. Export what is on screen, or use SVG')
+        throw new RangeError('the image is too large for PNG. Choose the automatic range, or use SVG')
       Object.assign(this.#cachedImage, { svg, url: URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' })) })
     } catch (error) {
       if (!(error instanceof RangeError)) throw error
@@ -85,7 +85,7 @@ class ImageExportDialog extends Dialog {
         'div',
         { class: 'image-options' },
         this.#renderSelect('range', 'Range', [
-          ['view', 'On screen'],
+          ['view', 'Automatic'],
           ['whole', 'Whole run'],
         ]),
         this.#renderSelect('format', 'Format', [
@@ -146,7 +146,7 @@ class ImageExportDialog extends Dialog {
       this.refresh()
     }
     const scale = choosePngScale(parseSvgSize(svg))
-    if (!scale) return showStatus('The image is too large to copy. Export what is on screen.')
+    if (!scale) return showStatus('The image is too large to copy. Choose the automatic range.')
     showStatus('Copying…')
     try {
       await navigator.clipboard.write([new ClipboardItem({ 'image/png': convertToPng(svg, scale) })])

@@ -107,5 +107,5 @@ export function readShownView(store, panes = readPanes()) {
   if (moment)
     return { ...shown, ...moment, isFix: true, view: { viewMode: 'cluster' }, lesson: getFixDisplay(view.scenario) }
   const isPlayground = view.sessionScreen === 'playground' && !view.presenting
-  return isPlayground ? shown : limitToStage(shown)
+  return isPlayground ? { ...shown, hint: branch.info.hint } : limitToStage(shown)
 }

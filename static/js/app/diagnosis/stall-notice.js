@@ -1,0 +1,13 @@
+// The text of the stall notice, for the page and for its image.
+
+/**
+ * Returns the cause of a stall and its remedy, or '' if the hint is not about a stall.
+ * @param {import('../../net/wire.js').ServerHint | undefined} hint
+ * @param {boolean} canPressPlay  Whether the reader has a Play button.
+ */
+export function describeStall(hint, canPressPlay) {
+  const { text = '', stall = [], rule } = hint ?? {}
+  if (stall.length === 0 && !rule) return ''
+  const remedy = canPressPlay ? text : text.replace(', then press Play.', '.')
+  return [...stall, remedy].join(' ')
+}
