@@ -20,10 +20,10 @@ export const LESSONS = listNames('lesson')
 export const INCIDENTS = listNames('incident')
 
 /** The name of the Learn page's tab that summarizes the course. */
-export const [SUMMARY] = listNames('summary')
+export const SUMMARY = listNames('summary')[0]
 
 /** The scenario name of the final test. */
-export const [FINAL_TEST] = listNames('test')
+export const FINAL_TEST = listNames('test')[0]
 
 /** The number of correct first answers that passes the final test. */
 export const PASS_MARK = 12
