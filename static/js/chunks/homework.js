@@ -5,7 +5,7 @@ import '../class/homework-views.js'
 import { parseRoute } from '../app/navigation/route.js'
 import { loadProgressEpoch } from '../app/teaching/progress.js'
 import { recordWork } from '../app/teaching/work-recorder.js'
-import { memberships } from '../class/membership.js'
+import { memberships } from '../class/class-membership.js'
 import { getApp } from '../components/component.js'
 
 /** The interval, in milliseconds, at which the page contacts a class that it could not reach. */

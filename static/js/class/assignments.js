@@ -3,7 +3,7 @@
 import { openDialog } from '../components/lazy.js'
 import { isFinished } from './assignment-status.js'
 import { getLifetime } from './gradebook-model.js'
-import { memberships } from './membership.js'
+import { memberships } from './class-membership.js'
 
 /** @import { Assignment } from '../net/classes.js' */
 /** @import { Step } from '../app/teaching/scenario-kind.js' */

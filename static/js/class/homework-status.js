@@ -5,7 +5,7 @@ import { formatMoment } from './deadline.js'
 /** @import { Gradebook, Score } from '../net/classes.js' */
 
 /** @typedef {{name: string, title: string, deadline?: string, score: Score|null}} Homework  `deadline` includes any extension. */
-/** @typedef {{state: import('./membership.js').MembershipState, homework: Homework[]}} ClassReport  `homework` is as of the last contact. */
+/** @typedef {{state: import('./class-membership.js').MembershipState, homework: Homework[]}} ClassReport  `homework` is as of the last contact. */
 
 /** Lists the assignments that accept work. @param {Gradebook} grades @returns {Homework[]} */
 export const listHomework = ({ columns, rows }) =>
