@@ -120,6 +120,8 @@ type diagramBuilder struct {
 	first, last    int                    // first and last are the numbers of the current section's first and last events.
 	lastTransition [raft.MaxNodes + 1]int // lastTransition holds the last event in the section that changed each node's role or term.
 	elements       []diagramElement
+	// newestDelivered holds the newest message that the section has delivered for each sender and receiver, ignoring duplicates.
+	newestDelivered map[[2]raft.NodeID]trace.MessageID
 }
 
 func (w *diagramBuilder) startSection(p *runSection) {
@@ -127,6 +129,7 @@ func (w *diagramBuilder) startSection(p *runSection) {
 	w.state = w.journal.StateAt(w.first - 1)
 	w.lastTransition = [raft.MaxNodes + 1]int{}
 	w.elements = nil
+	w.newestDelivered = map[[2]raft.NodeID]trace.MessageID{}
 }
 
 // addNodeStates adds a note with the current state of each node.
@@ -284,11 +287,17 @@ func (w *diagramBuilder) addArrow(id trace.MessageID, end deliveryStatus) {
 	}
 	// An arrow is drawn where its message ends, so it must not suggest that the sender sent it in its current role and term.
 	senderMovedOn := m.From <= raft.MaxNodes && w.lastTransition[m.From] > lifetime.sent
+	link := [2]raft.NodeID{m.From, m.To}
+	if end == delivered && m.Parent == 0 {
+		w.newestDelivered[link] = max(w.newestDelivered[link], id)
+	}
 	switch {
 	case end == inFlight:
 		remarks = append(remarks, inFlightRemark)
 	case lifetime.sent == 0:
 		remarks = append(remarks, "in the outbox")
+	case id < w.newestDelivered[link]:
+		remarks = append(remarks, "sent earlier", "overtaken")
 	case lifetime.sent < w.first, senderMovedOn:
 		remarks = append(remarks, "sent earlier")
 	}
