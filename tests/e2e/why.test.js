@@ -158,7 +158,7 @@ chromiumTest('a retry that would repeat a command gets a warning and the safe fo
   const app = await openPage({}, await createSession(server, scenario(steps)))
   await app.skipAll()
   await app.clientHeader('client').click()
-  await app.page.getByText('A retry can apply “add x 5” twice').waitFor()
+  await app.page.getByText('a retry repeats “add x 5” only if').waitFor()
   await app.page.getByText('Why no result?').click()
   await answer(app).getByText('“add x 5” has already been applied').waitFor()
   await answer(app).getByRole('button', { name: 'Replay with the rule on' }).waitFor()

@@ -94,7 +94,7 @@ test('a client’s menu acts on its latest request', () => {
   assert.match(menu(6, 17)[1].disabledReason, /no request sent yet/)
 })
 
-test('every retry of a write that may have been applied has a warning, unless the nodes detect duplicates', () => {
+test('every retry of a write that may have been applied has a note, unless the nodes detect duplicates', () => {
   const state = journalWithRequests().at(7)
   const request = {
     serial: 1,
@@ -109,7 +109,7 @@ test('every retry of a write that may have been applied has a warning, unless th
   /** @param {Partial<typeof request>} changes @param {Record<string, boolean>} rules */
   const notes = (changes, rules) => {
     const retry = clientCommands(state, [{ ...request, ...changes }], rules)[1]
-    return [retry, ...(retry.submenu ?? [])].map(({ note }) => note?.includes('can apply “add x 5” twice'))
+    return [retry, ...(retry.submenu ?? [])].map(({ note }) => note?.includes('repeats “add x 5” only if'))
   }
   assert.ok(notes({}, {}).every(Boolean))
   for (const safe of [
@@ -118,6 +118,7 @@ test('every retry of a write that may have been applied has a warning, unless th
     notes({ mayBeApplied: false }, {}),
   ])
     assert.ok(!safe.some(Boolean))
+  assert.match(describeRetryRisk({ ...request, succeeded: true }, {}, state), /can apply “add x 5” twice/)
   assert.equal(describeRetryRisk({ ...request, command: 'get x' }, {}, state), '')
 })
 

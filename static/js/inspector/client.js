@@ -92,7 +92,7 @@ class ClientDetails extends Component {
           'sent ',
           sent.map((seq, i) => [i > 0 && ', ', this.#renderAttempt(seq)]),
         ),
-        risk && h('p', { class: 'small warn' }, risk),
+        risk && h('p', { class: 'small muted' }, risk),
         h(
           'div',
           { class: 'row' },

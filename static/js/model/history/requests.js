@@ -78,16 +78,19 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
 const WRITE_COMMAND = /^(set|add|delete) /
 
 /**
- * Warns that a retry can repeat a write, unless it is known not to have been applied or every node detects duplicates.
+ * Says when a retry repeats a write, unless it is known not to have been applied or every node detects duplicates.
+ * Until the client has a result, only "Why not?" judges a particular retry, by trying it (see raft/why/checklist/harm.go).
  * @param {ClientRequest} request
  * @param {Record<string, boolean>|undefined} clusterRules
  * @param {import('../journal/types.js').State} state
  * @returns {string} a sentence, or '' if a retry is safe
  */
-export function describeRetryRisk({ command, mayBeApplied }, clusterRules, state) {
+export function describeRetryRisk({ command, mayBeApplied, succeeded }, clusterRules, state) {
   if (!mayBeApplied || !WRITE_COMMAND.test(command)) return ''
   const overridden = state.nodes.slice(1).map(({ own }) => ({ ...clusterRules, ...parseNodeOverrides(own).rules }))
   // Use the rules from the start of the run, because a rule that is turned on later has no record of earlier requests.
   const detectsDuplicates = [clusterRules, ...overridden].every(rules => rules?.exactlyOnce || rules?.sessions)
-  return detectsDuplicates ? '' : `A retry can apply “${command}” twice, because exactlyOnce is off.`
+  if (detectsDuplicates) return ''
+  if (succeeded) return `A retry can apply “${command}” twice, because exactlyOnce is off.`
+  return `With exactlyOnce off, a retry repeats “${command}” only if an earlier attempt also commits.`
 }
