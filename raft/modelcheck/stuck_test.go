@@ -81,7 +81,7 @@ func TestLivenessVerdictsGiveReasons(t *testing.T) {
 	at := func(verb sim.Verb, id raft.NodeID) sim.Action { return sim.Action{Do: verb, Node: id} }
 	request := func(command string) sim.Action { return sim.Action{Do: sim.Request, Node: 1, Command: command} }
 	drain, deaf := sim.Action{Do: sim.RunPolicy, Policy: sim.Drain}, actions{cut(2, 1), cut(3, 1)}
-	const blocked = "if you reconnect the link from N-2 to N-1."
+	const blocked = "The link from N-2 to N-1 is cut. The link from N-3 to N-1 is cut. The cluster recovers if you heal the network."
 	for name, c := range map[string]struct {
 		nodes   int
 		rules   string  // the rules to turn on
@@ -95,15 +95,15 @@ func TestLivenessVerdictsGiveReasons(t *testing.T) {
 		"mute leader":                   {3, "preVote leaderStickiness", actions{cut(1, 2), cut(1, 3)}, ""},
 		"one follower is free":          {3, "", append(actions{cut(1, 3)}, deaf...), ""},
 		"one follower is free, pre-vote": {3, "preVote", append(actions{cut(1, 3)}, deaf...),
-			"if you reconnect N-1 and N-3."},
-		"one-way ring":                {3, "checkQuorum", actions{cut(1, 2), cut(2, 3), cut(3, 1)}, "if you reconnect the link from N-1 to N-2."},
+			"if you heal the network."},
+		"one-way ring":                {3, "checkQuorum", actions{cut(1, 2), cut(2, 3), cut(3, 1)}, "if you heal the network."},
 		"paused majority":             {3, "", actions{at(sim.Pause, 2), at(sim.Pause, 3)}, "if you resume N-2."},
 		"crashed majority":            {3, "", actions{at(sim.Crash, 2), at(sim.Crash, 3)}, ""},
-		"only a learner is connected": {3, "", actions{request("demote N-3"), drain, at(sim.Isolate, 1)}, "if you reconnect N-1 and N-2."},
+		"only a learner is connected": {3, "", actions{request("demote N-3"), drain, at(sim.Isolate, 1)}, "if you heal the network."},
 		"joint configuration": {2, "jointConsensus", actions{at(sim.Isolate, 2), request("leave N-2")},
-			"if you reconnect N-1 and N-2"},
+			"and then reconnect N-1 and N-2."},
 		"outdated hub": {5, "", actions{cut(1, 2), request("set x 1"), drain, at(sim.Isolate, 1), cut(3, 4), cut(4, 5), cut(5, 3)},
-			"if you reconnect N-1 and N-"},
+			"if you heal the network."},
 	} {
 		run := newRun(t, func(config *sim.Config) {
 			config.Nodes = c.nodes

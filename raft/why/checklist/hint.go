@@ -30,7 +30,7 @@ const (
 
 // Hint is a suggested next step. The zero value means that there is no suggestion.
 type Hint struct {
-	Text string `json:"text"`
+	Text string `json:"text"` // If a remedy has several steps, Text has a numbered line for each.
 	// Stall holds sentences that say why the cluster cannot make progress until the user acts. They describe the
 	// symptom, and Text gives the cause and the remedy.
 	Stall []string `json:"stall,omitempty"`

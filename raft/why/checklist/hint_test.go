@@ -71,8 +71,8 @@ func TestHintFitsTheState(t *testing.T) {
 		{"", committed + ", pause: N-1", "Click N-2 and choose Time out to hold an election without N-1."},
 		{"", committed + ", isolate: N-1", "N-1 cannot commit. Click N-2 and choose Time out to replace it."},
 		{"", committed + ", crash: N-1, crash: N-2", "Restart N-1, then press Play."},
-		{"", committed + ", crash: N-1, isolate: N-2", "Reconnect N-2 and N-3, then press Play."},
-		{"", "isolate: N-1, isolate: N-2", "Reconnect N-1 and N-2, then press Play."},
+		{"", committed + ", crash: N-1, isolate: N-2", "Heal the network, then press Play."},
+		{"", "isolate: N-1, isolate: N-2", "Heal the network, then press Play."},
 		// N-2 misses the command, so only N-3 can win after the leader crashes.
 		{"", "isolate: N-2, " + committed + ", heal, crash: N-1", "Click N-3 and choose Time out to hold an election without N-1."},
 		{"profile: production", committed + ", crash: N-1", "Advance time by 150 ms, then click N-2 and choose Time out."},

@@ -27,7 +27,9 @@ func (a *advisor) diagnose(t target, maxEvents int) stall.Diagnosis {
 		return stall.Diagnosis{}
 	}
 	isSafe := func(actions []sim.Action) bool { return a.findHarm(actions) == harm{} }
-	return stall.Diagnose(a.cluster, stall.Options{Goal: t.goal, Extra: t.inputs, IsSafe: isSafe, MaxEvents: maxEvents, Yield: a.yield})
+	return stall.Diagnose(a.cluster, stall.Options{
+		Goal: t.goal, Extra: t.inputs, IsSafe: isSafe, PrefersStability: !t.impliesStability, MaxEvents: maxEvents, Yield: a.yield,
+	})
 }
 
 // addRemedy adds the cause, the repeating round and the remedy to an answer that has an obstacle.
@@ -87,7 +89,7 @@ func (a *advisor) describeLoad(t target, d stall.Diagnosis) []string {
 
 func isTimingChange(c stall.Change) bool { return c.Kind == stall.TimingChange }
 
-// describeCause states the rules and settings that the remedy in d corrects, unless it also needs a change of another kind. The
+// describeCause states the rules and settings that the remedy in d corrects, unless it also ends a fault of another kind. The
 // checklist itself reports crashes, held messages and cut links, except for links that only make leaders unstable.
 func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
 	needsTiming, h := slices.ContainsFunc(d.Changes, isTimingChange), c.readHistory()
@@ -103,6 +105,9 @@ func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
 		cause = append(cause, timing)
 	}
 	for _, change := range d.Changes {
+		if change.Kind == stall.InputChange {
+			continue // An input, such as a retry, corrects no fault.
+		}
 		if isReported := change.Fact == "" || change.Kind == stall.CutChange; isReported && !c.isUnstable {
 			return nil
 		}
@@ -133,8 +138,11 @@ func (a *advisor) finishByHand(t target) bool {
 func (a *advisor) newRemedy(d stall.Diagnosis) Hint {
 	instruction := sentence.Capitalize(d.Instruction())
 	h := Hint{Text: instruction + ", then press Play.", Fix: &Fix{instruction, d.Repairs}, Actions: slices.Concat(d.Repairs, d.Wait)}
-	if len(d.Changes) > 1 {
-		h.Fix.Label = fmt.Sprintf("Make these %d changes", len(d.Changes))
+	if steps := d.Steps(); len(steps) > 1 {
+		h.Text, h.Fix.Label = "Take these steps, then press Play.", fmt.Sprintf("Take these %d steps", len(steps))
+		for i, step := range steps {
+			h.Text += fmt.Sprintf("\n(%d) %s.", i+1, sentence.Capitalize(step))
+		}
 	} else if h.Rule = d.Changes[0].Rule; h.Rule != "" {
 		h.Fix.Label = "Turn on the rule" // A rule's title is too long for a button on a phone.
 	}

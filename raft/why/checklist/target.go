@@ -18,9 +18,11 @@ type target struct {
 	holds  goal           // holds is the same goal as a condition on a state, or nil if it is not one.
 	inputs []stall.Change // inputs are the actions that it may be waiting for.
 	since  int            // since is the event that created the entry or the request, or 0 for other targets.
+	// impliesStability is true if the goal itself requires a stable leader.
+	impliesStability bool
 }
 
-var stableLeader = target{goal: stall.StableLeader}
+var stableLeader = target{goal: stall.StableLeader, impliesStability: true}
 
 // goalOf converts a condition on a cluster's state to a goal.
 func goalOf(holds goal) stall.Goal {
@@ -114,13 +116,14 @@ func (a *advisor) findEntryTarget(q Question) (t target) {
 // settleTimeouts is how long the cluster gets to elect a leader or to catch up before an input, in multiples of the longest election timeout.
 const settleTimeouts = 5
 
-// settle returns the actions that let the cluster run by itself for a while, and how many milliseconds they take.
-func (a *advisor) settle() (actions []sim.Action, ms int64) {
+// settle returns the input that lets the cluster run by itself for a while.
+func (a *advisor) settle() stall.Change {
+	var actions []sim.Action
 	if !a.state.Running {
 		actions = append(actions, sim.Action{Do: sim.SetTimers, Running: true})
 	}
-	ms = min(settleTimeouts*a.cluster.Config().Timers.ElectionMax, sim.MaxElapsedMs)
-	return append(actions, stall.WaitAction(ms)), ms
+	ms := min(settleTimeouts*a.cluster.Config().Timers.ElectionMax, sim.MaxElapsedMs)
+	return stall.Input(fmt.Sprintf("let the timers run for %d ms", ms), append(actions, stall.WaitAction(ms))...)
 }
 
 // listElectionInputs returns the ways to give the node id another chance to win.
@@ -130,9 +133,8 @@ func (a *advisor) listElectionInputs(id raft.NodeID) []stall.Change {
 		transfer := sim.Action{Do: sim.Transfer, Node: a.leader.ID, To: id}
 		inputs = append(inputs, stall.Input(fmt.Sprintf("transfer leadership from %s to %s", a.leader.ID, id), transfer))
 	}
-	wait, ms := a.settle()
-	instruction := fmt.Sprintf("let the timers run for %d ms and force an election at %s", ms, id)
-	return append(inputs, stall.Input(instruction, append(wait, sim.Action{Do: sim.Campaign, Node: id})...))
+	campaign := func(*sim.Cluster) []sim.Action { return []sim.Action{{Do: sim.Campaign, Node: id}} }
+	return append(inputs, a.settle().Then("force an election at "+id.String(), campaign))
 }
 
 // findRequestTarget returns the target of a successful response to the request id.
@@ -149,8 +151,7 @@ func (a *advisor) findRequestTarget(id raft.RequestID) (t target) {
 	if a.leader != nil {
 		t.inputs = append(t.inputs, stall.Input(fmt.Sprintf("retry request %s at %s", id, a.leader.ID), retryAt(a.leader.ID)))
 	}
-	wait, ms := a.settle()
-	later := stall.Input(fmt.Sprintf("let the timers run for %d ms and retry request %s at the leader", ms, id), wait...).Then(func(c *sim.Cluster) []sim.Action {
+	later := a.settle().Then(fmt.Sprintf("retry request %s at the leader", id), func(c *sim.Cluster) []sim.Action {
 		leaders := slices.DeleteFunc(c.State().Nodes[1:], func(n trace.NodeState) bool { return !n.Up || n.Role != raft.Leader })
 		if len(leaders) == 0 {
 			return nil

@@ -45,12 +45,7 @@ func (c *checklist) explainRequest(id raft.RequestID) bool {
 		c.explainAttempt(c.node(sent.Node), c.trackMessage(sent.Seq, isRequest), c.trackMessage(sent.Seq, isResponse))
 	default:
 		c.Title = fmt.Sprintf("Why hasn’t request %s succeeded?", id)
-		response := c.run.Journal().Message(end.Message)
-		c.fail(say("The response is an error"), c.describeLostMajority()...)
-		if c.run.Journal().StateAt(sent.Seq).Nodes[response.From].Role == raft.Leader {
-			c.addReasons(c.describeStepDown(response.From, sent.Seq)...)
-		}
-		c.addReasons(c.describeResponse(response))
+		c.explainError(sent, c.run.Journal().Message(end.Message))
 	}
 	if applied := c.listApplications()[id]; len(applied) > 0 && applied[0].seq <= c.state.Seq {
 		c.Reasons = append(c.Reasons, c.Obstacle+".")[:1] // What happened to the entry no longer matters.
@@ -81,14 +76,32 @@ func (c *checklist) explainAttempt(n *trace.NodeState, request, response deliver
 	}
 }
 
-// describeResponse says which error the client received, and why the node sent it.
-func (a *advisor) describeResponse(m trace.Message) string {
+// explainError explains the error response that the client received after its latest attempt, which is the event sent.
+func (c *checklist) explainError(sent *trace.Event, response trace.Message) {
+	responded := c.findCreation(response)
+	wasLeaderAt := func(seq int) bool { return c.run.Journal().StateAt(seq).Nodes[response.From].Role == raft.Leader }
+	isDeposed := responded.Seq > sent.Seq && wasLeaderAt(sent.Seq) && !wasLeaderAt(responded.Seq)
+	if !isDeposed {
+		c.fail(strings.TrimSuffix(describeResponse(response, responded), "."), c.describeLostMajority()...)
+		return
+	}
+	c.fail(say("%s lost its leadership before it could return a result", response.From), c.describeLostMajority()...)
+	c.addReasons(c.describeStepDown(response.From, sent.Seq)...)
+	c.addReasons(describeResponse(response, responded))
+}
+
+// findCreation returns the event that created m, or its original if m is a duplicate.
+func (a *advisor) findCreation(m trace.Message) *trace.Event {
 	for m.Parent != 0 {
 		m = a.run.Journal().Message(m.Parent)
 	}
-	e := a.findLastEvent(func(e *trace.Event) bool {
+	return a.findLastEvent(func(e *trace.Event) bool {
 		return slices.ContainsFunc(e.Created, func(other trace.Message) bool { return other.ID == m.ID })
 	})
+}
+
+// describeResponse says which error m reports to the client, and why the node created it in the event e.
+func describeResponse(m trace.Message, e *trace.Event) string {
 	// A node that steps down fails all of its requests in one event, whose other notes are about something else.
 	note := findNote(e, withSubject(raft.NoteDeposed, uint64(m.Serial)))
 	if note.Code == 0 {

@@ -7,14 +7,19 @@ import (
 	"github.com/dustin/go-humanize/english"
 )
 
-// Instruction returns the changes as one imperative phrase, such as "restart N-2 and heal the network".
-func (d Diagnosis) Instruction() string {
-	var instructions []string
-	for _, c := range d.Changes {
-		instructions = append(instructions, c.Instruction)
+// Steps returns the changes as imperative phrases, in the order in which the user must make them.
+func (d Diagnosis) Steps() (steps []string) {
+	for _, c := range sortChanges(d.Changes) {
+		steps = append(steps, c.Instruction)
+		if c.then != nil {
+			steps = append(steps, c.thenText)
+		}
 	}
-	return english.WordSeries(instructions, "and")
+	return steps
 }
+
+// Instruction returns the steps as one phrase for use inside a sentence, such as "heal the network and then restart N-2".
+func (d Diagnosis) Instruction() string { return english.WordSeries(d.Steps(), "and then") }
 
 // Facts returns the sentences that state what the changes correct, or "" if there are none.
 func (d Diagnosis) Facts() string { return joinFacts(d.Changes) }

@@ -63,8 +63,7 @@ func (s *search) runTrial(changes []Change, timeouts int64, seed uint64) *Trial 
 		t.Cluster.Reseed(seed)
 	}
 	holds := s.Goal(t)
-	// A node must have its new settings before it restarts, and its links before it sends.
-	for _, change := range slices.SortedStableFunc(slices.Values(changes), func(x, y Change) int { return int(x.Kind - y.Kind) }) {
+	for _, change := range sortChanges(changes) {
 		t.repair(change.actions(t.Cluster))
 		if change.then != nil {
 			t.repair(change.then(t.Cluster))
@@ -143,6 +142,13 @@ func StableLeader(t *Trial) func() bool {
 		}
 		return false
 	}
+}
+
+// becomesStable reports whether another copy that continues the trial gets a stable leader.
+func (t *Trial) becomesStable() bool {
+	probe := t.search.copyCluster(t.Cluster)
+	probe.runUntil(StableLeader(probe), trialTimeouts)
+	return probe.isReached
 }
 
 // canCommit reports whether the leader commits a command that it receives now, or one from its backlog. It uses another

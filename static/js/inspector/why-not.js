@@ -67,7 +67,7 @@ const renderAnswer = ({ title, fact, obstacle, cause = [], reasons = [], remedy 
       h('strong', null, noWrapNames(`${obstacle}.`)),
       noWrapNames(['', ...cause, ...reasons].join(' ')),
     ),
-  remedy?.text && h('p', null, noWrapNames(remedy.text)),
+  remedy?.text && h('p', { class: 'remedy' }, noWrapNames(remedy.text)),
 ]
 
 /** Renders the parts of an answer that start folded. @param {WhyNotAnswer} answer */
