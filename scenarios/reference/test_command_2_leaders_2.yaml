@@ -72,9 +72,9 @@ sections:
           commit: {N-1: 2, N-2: 4, N-3: 4}
   - title: Letting old leader rejoin network and delivering all lost messages
     text: |
-      The partition heals, and the held messages arrive in the order in which they were sent. The first message from
-      term 2 makes the old leader step down. Stale replies are ignored, and entries that arrive twice are stored
-      only once.
+      The partition heals, and the held messages arrive in the order in which they were sent. N-1 grants the PreVote
+      and still leads, because a pre-vote changes no term. The RequestVote for term 2 then makes it step down. Stale
+      replies are ignored, and entries that arrive twice are stored only once.
     tests: [network partition, messages delayed by a partition]
     steps:
       - rejoin: {node: N-1, mode: deliver, recorded: false}

@@ -73,3 +73,11 @@ chromiumTest(
     assert.equal(await locateChip(challenge).getByRole('button').count(), 0)
   },
 )
+
+chromiumTest('a profile is one chip that lists its rules and leaves room for the story', async (openPage, server) => {
+  const app = await openPage({ viewport: { width: 1366, height: 657 } }, `${server.url}/#/scenario/test_command_1`)
+  await app.skipAll()
+  await app.button('Profile: raftengine').click()
+  await app.page.getByRole('menuitem', { name: /^Send the term of the last entry/ }).waitFor()
+  await app.page.locator('.screen-header > .story-strip').getByText('N-1 restarts').waitFor()
+})

@@ -2,7 +2,11 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { listRestoringActions, summarizeRules } from '../../static/js/app/settings/restore-rules.js'
+import {
+  findDeviatingProfile,
+  listRestoringActions,
+  summarizeRules,
+} from '../../static/js/app/settings/restore-rules.js'
 import { listChangedRules, listDisabledRules } from '../../static/js/model/rules/disabled-rules.js'
 import { RULES } from '../../static/js/model/schema/schema-rules.js'
 import { playScenario } from './journals.js'
@@ -26,6 +30,18 @@ test('every safety rule is listed when it is off, and no other rule is', async (
 test('the rules that a profile turns off are listed', async () => {
   const { rules } = await play('profile: raftengine')
   assert.ok(rules.some(({ name }) => name === 'sendsLastEntryTerm'))
+})
+
+test('a profile stands for the disabled rules only if it accounts for all of them', async () => {
+  for (const [settings, changedRules, name] of /** @type {[string, Record<string, boolean>, string?][]} */ ([
+    ['', {}, 'raftengine'],
+    ['rules: {preVote: false}', { preVote: false }, 'raftengine'],
+    ['rules: {persistsVote: false}', { persistsVote: false }],
+    ['overrides: {N-2: {rules: {persistsVote: false}}}', {}],
+  ])) {
+    const { rules, config } = await play(`profile: raftengine\n${settings}`)
+    assert.equal(findDeviatingProfile(rules, config.rules, changedRules)?.name, name, settings)
+  }
 })
 
 test('the summary names the nodes only if every rule is off on exactly those nodes', async () => {

@@ -165,6 +165,24 @@ test('snapshots, reads, disks and membership changes have their own marks', asyn
     assert.match((await draw([...ELECT, ...steps], { keys })).texts.join(), pattern)
 })
 
+test('no other label hides a change of role at any width', async () => {
+  const shortLog = [...ELECT, COMMAND, 'drop: {to: N-3}', 'drain', 'timeout: N-3', 'drain']
+  for (const [steps, pattern] of /** @type {[string[], RegExp][]} */ ([
+    [shortLog, /Steps down[^|]* · Rejects/],
+    [['timeout: N-1', 'timeout: N-2', 'drain'], /Follower/],
+  ])) {
+    const { journal } = await draw(steps, { keys: 'nodes: 5' })
+    for (const width of [393, 700, 1000])
+      assert.match(listTexts(layoutModel({ journal, cursor: journal.length }, width).scene).join('|'), pattern)
+  }
+})
+
+test('a leader that advances nextIndex before the reply names the entry that it retries', async () => {
+  const missed = ['crash: N-3', COMMAND, 'drain', COMMAND, 'drain', 'restart: N-3', 'heartbeat: N-1', 'drain']
+  const { texts } = await draw([...ELECT, ...missed], { keys: 'profile: raftengine' })
+  assert.match(texts.join(), /Retries from #2/)
+})
+
 test('an image can name every message', async () => {
   const { scene } = await draw([...ELECT, COMMAND, 'drain'], { namesMessages: true })
   for (const { id } of scene.arrows) assert.ok(scene.labels.some(({ message }) => message === id))

@@ -27,6 +27,16 @@ function draw(journal, view, request) {
 /** @param {import('../../static/js/net/wire.js').Config} config @returns {any} a run with the events of `written` */
 const createRun = config => ({ journal: written, config, violations: [], branch: { info: { id: 1 } } })
 
+test('a profile is one chip, and its deviations are explained unless a lesson conceals them', async () => {
+  const { journal, config } = await playScenario('title: Profile\nprofile: raftengine\nsteps: [{campaign: N-1}, drain]')
+  const shown = { runs: [{ ...createRun(config), journal }], cursor: journal.length, view: {} }
+  const svg = drawView(shown, {})
+  assert.deepEqual(svg.match(/>(Profile|Rule off): \w+</g), ['>Profile: raftengine<'])
+  assert.doesNotMatch(svg, /Rule off/)
+  assert.match(svg, />Deviation at event \d+\. sendsLastEntryTerm is off/)
+  assert.doesNotMatch(drawView({ ...shown, concealedRules: { disabled: true, changed: false } }, {}), /Deviation at/)
+})
+
 test('the settings of a new cluster or of a profile are not listed as changes', () => {
   /** @param {any} config */
   const listChanges = config =>

@@ -15,7 +15,7 @@ import {
 import { deviationTexts } from '../model/text/format.js'
 import { isHidden } from '../model/teaching/hidden.js'
 import { captionKeyMoment } from '../model/key-moments/key-moment-captions.js'
-import { holdsRequest, isFault, listKeyMoments } from '../model/key-moments/key-moments.js'
+import { holdsClientMessage, isFault, listKeyMoments } from '../model/key-moments/key-moments.js'
 import { electionTallies } from '../model/quorum/majorities.js'
 import { formatList, nodeName } from '../model/text/names.js'
 import { isClient } from '../model/journal/types.js'
@@ -200,11 +200,11 @@ export function captionStop(journal, { seq, moments, event }) {
 
 /**
  * Returns the latest caption at `cursor`. It skips the start of a section, which the player's heading already names, and the
- * delay that keeps a client's request in flight.
+ * delay that keeps a client's request or its response in flight.
  * @param {Journal} journal @param {number} cursor @param {boolean} [describesRoutine]
  */
 export function findPlayerCaption(journal, cursor, describesRoutine) {
-  const isSkipped = (/** @type {Event} */ e) => e.k === 'section' || holdsRequest(e, journal)
+  const isSkipped = (/** @type {Event} */ e) => e.k === 'section' || holdsClientMessage(e, journal)
   let caption = captionAt(journal, Math.min(cursor, journal.length), describesRoutine)
   while (caption && isSkipped(journal.event(caption.seq)))
     caption = captionAt(journal, caption.seq - 1, describesRoutine)

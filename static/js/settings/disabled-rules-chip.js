@@ -1,13 +1,21 @@
 // The chips that name the safety rules that are off, and the other rules that differ from the profile. Their labels
-// lead to the rules' switches, and the cross turns the safety rules back on.
+// lead to the rules' switches, and the cross turns the safety rules back on. If only the profile turns safety rules
+// off, the chip names the profile instead.
 
-import { couldRevealAnswer, getRuleTitle, restoreRules, summarizeRules } from '../app/settings/restore-rules.js'
+import {
+  couldRevealAnswer,
+  findDeviatingProfile,
+  getRuleTitle,
+  restoreRules,
+  summarizeRules,
+} from '../app/settings/restore-rules.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { openMenu } from '../components/menu.js'
 import { h } from '../components/vdom.js'
 import { listDisabledRules } from '../model/rules/disabled-rules.js'
+import { PROFILES, RULES } from '../model/schema/schema-rules.js'
 import { listShownChanges } from './disabled-rules-slot.js'
 
 /** @import { ChangedRule } from '../model/rules/disabled-rules.js' */
@@ -73,9 +81,11 @@ class DisabledRulesChip extends RulesChip {
   #isRestoring = false
 
   render() {
-    const { config, state } = this.app.store
+    const { branch, config, state } = this.app.store
     const rules = state ? listDisabledRules(config.rules ?? {}, state) : []
     if (!state || rules.length === 0) return []
+    const profile = findDeviatingProfile(rules, config.rules, branch?.info.changedRules)
+    if (profile) return [this.#renderProfile(profile)]
     if (couldRevealAnswer(rules, this.state))
       return [
         renderStaticLabel(
@@ -100,6 +110,16 @@ class DisabledRulesChip extends RulesChip {
         icon('close'),
       ),
     ]
+  }
+
+  /** @param {(typeof PROFILES)[number]} profile */
+  #renderProfile({ name, description }) {
+    const attributes = { class: 'disabled-rules-label profile-label', title: description }
+    const text = h('span', null, `Profile: ${name}`)
+    if (!this.canChangeRules) return h('span', attributes, text)
+    const onclick = (/** @type {any} */ event) =>
+      openDifferences(this.app.store.config.rules ?? {}, event.currentTarget)
+    return h('button', { ...attributes, 'aria-haspopup': 'menu', onclick }, text)
   }
 
   /** @param {ChangedRule[]} rules */
@@ -129,6 +149,21 @@ function openRules(rules, nodeCount, title, opener) {
     run: () => openSwitch(rule),
   }))
   openMenu({ title, opener, items })
+}
+
+/**
+ * Opens a menu of the cluster's rules that differ from the paper, with the safety rules first.
+ * @param {Record<string, boolean>} clusterRules @param {HTMLElement} opener
+ */
+function openDifferences(clusterRules, opener) {
+  const items = RULES.filter(({ name }) => clusterRules[name] !== PROFILES[0].rules[name])
+    .sort((a, b) => Number(b.kind === 'safety') - Number(a.kind === 'safety'))
+    .map(({ name, title }) => ({
+      label: title,
+      note: clusterRules[name] ? 'On' : 'Off',
+      run: () => void openDialog('rp-settings', { query: title }),
+    }))
+  openMenu({ title: 'Rules that differ from the Raft paper', opener, items })
 }
 
 /** Opens Settings, or the overrides of the first node that changes the rule. @param {ChangedRule} rule */

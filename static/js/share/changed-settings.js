@@ -1,7 +1,7 @@
 // Lists the rules and settings of a run that a reader of its image would not expect.
 
 import { applyPlaygroundProfile } from '../app/settings/new-cluster.js'
-import { getRuleTitle, summarizeRules } from '../app/settings/restore-rules.js'
+import { findDeviatingProfile, getRuleTitle, summarizeRules } from '../app/settings/restore-rules.js'
 import { CONFIG_SETTINGS, createDraft, findProfile } from '../app/settings/settings.js'
 import { findNetworkSettings } from '../model/history/network-settings.js'
 import { listChangedRules, listDisabledRules } from '../model/rules/disabled-rules.js'
@@ -34,6 +34,18 @@ export function listRuleChips({ branch, journal, config }, seq, concealed) {
     ...warnings.map(text => ({ text, isWarning: true })),
     ...(concealed?.changed ? [] : changed.map(text => ({ text }))),
   ]
+}
+
+/**
+ * Replaces the warnings among a run's chips with one chip for its profile, if they are exactly the profile's.
+ * @param {Chip[]} chips @param {ComparedBranch} run @param {number} seq @returns {Chip[]}
+ */
+export function foldProfileChips(chips, { branch, journal, config }, seq) {
+  const disabled = listDisabledRules(config.rules ?? {}, journal.at(seq))
+  const profile = findDeviatingProfile(disabled, config.rules, branch.info.changedRules)
+  if (!profile || chips.filter(chip => chip.isWarning).length !== disabled.length) return chips
+  const text = `Profile: ${profile.name}`
+  return [{ text }, ...chips.filter(chip => !chip.isWarning && chip.text !== text)]
 }
 
 /** @param {ConfigSetting} setting @param {SettingValue} value */

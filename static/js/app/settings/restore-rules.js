@@ -3,7 +3,7 @@
 import { listDisabledRules } from '../../model/rules/disabled-rules.js'
 import { nodeName } from '../../model/text/names.js'
 import { parseNodeOverrides } from '../../model/rules/node-config.js'
-import { RULES } from '../../model/schema/schema-rules.js'
+import { PROFILES, RULES } from '../../model/schema/schema-rules.js'
 import { hasOpenQuestion } from '../teaching/questions.js'
 import { findScriptBranch } from '../teaching/script-branches.js'
 
@@ -28,6 +28,18 @@ export function summarizeRules(rules, nodeCount) {
   const haveSameNodes = rules.every(rule => String(rule.nodes) === String(nodes))
   if (!haveSameNodes || nodes.length === nodeCount) return summary
   return `${summary} ${value === 'on' ? 'for' : 'on'} ${nodes.length > 2 ? `${nodes.length} nodes` : nodes.map(nodeName).join(' and ')}`
+}
+
+/**
+ * Returns the profile that a run is based on, if that profile alone accounts for the safety rules that are off.
+ * @param {ChangedRule[]} disabled  The safety rules that are off.
+ * @param {Record<string, boolean>} [clusterRules]
+ * @param {Record<string, boolean>} [changedRules]  The cluster's rules that differ from its profile.
+ */
+export function findDeviatingProfile(disabled, clusterRules = {}, changedRules = {}) {
+  if (disabled.length === 0 || disabled.some(rule => !rule.isClusterWide)) return undefined
+  const inherited = RULES.filter(({ name, kind }) => kind === 'safety' || !(name in changedRules))
+  return PROFILES.find(({ rules }) => inherited.every(({ name }) => rules[name] === clusterRules[name]))
 }
 
 /**
