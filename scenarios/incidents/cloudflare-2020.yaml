@@ -9,7 +9,7 @@ description: |
 takeaway: A node that cannot win can still depose a working leader by raising the term, unless pre-vote makes it ask first.
 tags: [incident, election, partition]
 steps:
-  - campaign: N-3 # This skips the pre-vote, so the replay with the fix first differs at N-1's timeout.
+  - timeout: N-3
   - drain
 sections:
   - title: A reconstruction
@@ -61,24 +61,10 @@ sections:
               text: N-2 accepted the heartbeat. Every node is still in term 1, so N-3 has no reason to step down.
               steps: [{heartbeat: N-3}, drain]
       - expect: {leaders: none, term: 2}
-  - title: No leader, no writes
-    stage: cluster
-    text: |
-      Until some node wins an election, the cluster cannot accept `set x 2`. At Cloudflare, the elections repeated until the switch recovered.
-    steps:
-      - request: {node: N-3, command: set x 2}
-      - drain: {allowNoEffect: true} # With the fix, this replicates the command.
-      - expect: {leaders: none, log: {N-3: [1, 1]}, stateMachine: {N-3: {x: 1}}}
-    fix:
-      rules: {preVote: true}
-      text: |
-        With *pre-vote*, a node asks whether it could win before it raises its term. N-2 says no, so no term changes, and N-3
-        commits `set x 2`. The later study says that pre-vote might have prevented the outage.
-      expect: {leaders: N-3, term: 1, responses: [result x = 1, result x = 2]}
   - title: A way out
     stage: cluster
     text: |
-      Back in the run without pre-vote, the link is still broken, and there is no leader. Any node may time out next.
+      The link is still broken, and there is no leader. Any node may time out next.
     steps:
       - question:
           prompt: Which node could win and then stay the leader?
@@ -91,3 +77,29 @@ sections:
       - timeout: N-2
       - drain
       - expect: {leaders: N-2, leaderId: {N-1: N-2, N-3: N-2}}
+  - title: No leader, no writes
+    stage: cluster
+    startOver:
+      steps:
+        - campaign: N-3 # This skips the pre-vote, so the replay with the fix first differs at N-1's timeout.
+        - drain
+        - cut: {between: [N-1, N-3]}
+        - request: {node: N-3, command: set x 1}
+        - drain
+        - timeout: N-1
+        - drain
+        - heartbeat: N-3
+        - drain
+    text: |
+      Whenever N-3 leads, N-1 deposes it, as it has here. Until some node wins an election, the cluster cannot accept `set x 2`.
+      At Cloudflare, the elections repeated until the switch recovered.
+    steps:
+      - request: {node: N-3, command: set x 2}
+      - drain: {allowNoEffect: true} # With the fix, this replicates the command.
+      - expect: {leaders: none, log: {N-3: [1, 1]}, stateMachine: {N-3: {x: 1}}}
+    fix:
+      rules: {preVote: true}
+      text: |
+        With *pre-vote*, a node asks whether it could win before it raises its term. N-2 says no, so no term changes, and N-3
+        commits `set x 2`. The later study says that pre-vote might have prevented the outage.
+      expect: {leaders: N-3, term: 1, responses: [result x = 1, result x = 2]}

@@ -11,7 +11,6 @@ tags: [incident, durability, crash]
 nodes: 5
 disk: buffered
 rules: {acksAfterFlush: false}
-show: [disk]
 steps:
   - timeout: N-5
   - drain
@@ -59,6 +58,8 @@ sections:
     stage: cluster
     text: |
       Now N-4 and N-5 are cut off instead. N-1, which never received `set x 1`, has timed out.
+    show: [disk]
+    highlight: [N-3]
     steps:
       - partition: [N-4, N-5]
       - timeout: N-1

@@ -51,9 +51,9 @@ sections:
             - correct: Yes, N-3 and N-4 will vote for it
               explanation: N-5's log is as up to date as theirs. With their votes and its own, it has three of five.
               outcome: {elected: N-5}
-            - incorrect: No, N-2 will reject it
-              explanation: N-2 will reject it, but a candidate does not need every vote.
-              outcome: {never: {elected: N-5}}
+            - incorrect: Yes, every running node will vote for it
+              explanation: N-2's log is more up to date, so it will reject N-5. But a candidate does not need every vote.
+              outcome: {vote: {N-2: N-5}}
       - drain: {until: elected}
       - expect: {leaders: N-5, term: {N-5: 3}}
   - title: Two entries, one index
@@ -134,15 +134,14 @@ sections:
   - title: A committed command is lost
     stage: cluster
     text: |
-      N-1 had applied `add x 10`, and could have told a client so. Followers trust their leader to have every committed entry, so N-1 replaced it.
+      N-1 had applied `add x 10`, and could have told a client so. Followers trust their leader to have every committed entry, so N-1 will replace it.
       That violates *State Machine Safety*: all nodes apply the same command at each index.
     highlight: [{node: N-1, index: 2}, {node: N-5, index: 2}]
     tests: [log repair]
     steps:
       - restart: N-1
       - heartbeat: {node: N-5, to: N-1}
-      - drain
-      - expect: {log: [1 set x 1, 3 add x 2], stateMachine: {N-1: {x: 3}, N-5: {x: 3}}}
+      - expect: {log: {N-1: [1, 2 add x 10], N-5: [1, 3 add x 2]}}
       - question:
           prompt: Which decision was the mistake?
           outcome: none
@@ -153,9 +152,8 @@ sections:
               explanation: Followers must give up conflicting entries, or the logs could never agree again.
             - correct: N-1 committed `add x 10`
               explanation: Counting copies works only in the term that created the entry. In term 4, N-1 made a promise while N-5 could still win.
-      - heartbeat: N-5
       - drain
-      - expect: {stateMachine: {all: {x: 3}}}
+      - expect: {log: [1 set x 1, 3 add x 2], stateMachine: {N-1: {x: 3}, N-5: {x: 3}}}
     fix:
       rules: {commitsOwnTermOnly: true}
       text: |

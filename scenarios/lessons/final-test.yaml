@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schema.json
 title: Final test
-summary: Sixteen questions and one task.
+summary: Sixteen questions and a finale.
 description: |
-  The test has 16 questions about the whole course, and then one task without hints. Only your first answer to each question counts, and you
+  The test has 16 questions about the whole course, and then a task as an ungraded finale. Only your first answer to each question counts, and you
   need 12 to pass. It starts with five puzzles, in which each row is a node's log.
 takeaway: If each node follows every rule, Raft keeps every committed entry, whatever the network does to the messages.
 tags: [replication, election, safety]
@@ -295,34 +295,35 @@ sections:
       - heartbeat: N-1
       - drain
       - expect: {applied: {N-3: 2}}
-  - title: A change at a new leader
-    highlight: [N-2]
+  - title: Old and new voters
+    highlight: [{node: N-1, index: 2}]
     startOver:
-      rules: {jointConsensus: false}
       steps:
         - timeout: N-1
         - drain
-        - heartbeat: N-1
-        - drain
-        - timeout: N-2
-        - drain: {until: {elected: N-2}}
     text: |
-      N-2 has just won term 2, and its first messages are in flight. A client now asks it to remove N-3.
+      N-4 and N-5 are replacing N-2 and N-3. Entry 2 is the joint configuration, and only N-1, N-2 and N-3 store it.
     steps:
+      - request: {node: N-1, command: members N-1 N-4 N-5}
+      - drain: {nodes: [N-4, N-5]}
+      - deliver: {from: [N-4, N-5], to: N-1}
+      - drain: {nodes: [N-1, N-2, N-3]}
+      - expect: {members: {N-3: {old: [N-1, N-2, N-3], new: [N-1, N-4, N-5]}}, matchIndex: {N-1: {N-2: 2, N-3: 2}}, commit: {N-1: 1}}
       - question:
-          prompt: When may N-2 start that change?
+          prompt: Which other copies does entry 2 need to commit?
           choices:
-            - correct: Once its own entry commits
-              explanation: An earlier leader may have left another change uncommitted. This commit rules it out.
-              outcome: {notes: {N-2: nothing-committed-yet}}
-            - incorrect: At once, as only one voter goes
-              explanation: Together with an earlier leader's unfinished change, that could allow two separate majorities.
-              outcome: {members: {N-2: [N-1, N-2]}}
-            - incorrect: Once N-3 has agreed to leave
-              explanation: A node may be removed because it is down, so it has no say.
+            - correct: One, on either N-4 or N-5
+              explanation: It needs a majority of the old voters and a majority of the new ones. N-1 counts in both.
+              outcome: {commit: {N-1: 2}, log: {N-5: [1]}}
+            - incorrect: None, as three of five are enough
+              explanation: Each group needs its own majority, and only one of the three new voters has the entry.
               outcome: none
-      - request: {node: N-2, command: leave N-3}
-      - expect: {members: {N-2: [N-1, N-2, N-3]}}
+            - incorrect: Two, on N-4 and N-5
+              explanation: A majority of the new voters is enough, and N-1 is one of them.
+              outcome: {commit: {N-1: 1}}
+      - deliver: {from: N-1, to: N-4}
+      - deliver: {from: N-4, to: N-1}
+      - expect: {notes: joint-committed}
   - title: One rule is missing
     show: [logComparison]
     startOver:
@@ -333,8 +334,8 @@ sections:
         - heartbeat: N-1
         - drain
     text: |
-      These followers delete everything after the last entry of each AppendEntries, even if nothing conflicts. N-1 leads
-      term 1, and its messages with entry 2 are in flight.
+      This finale is not graded. These followers delete everything after the last entry of each AppendEntries, even if nothing conflicts.
+      N-1 has just sent entry 2.
     steps:
       - request: {node: N-1, command: set x 1}
       - expect: {leaders: N-1, log: {N-1: [1, 1], N-2: [1], N-3: [1]}, pending: 2}
@@ -357,4 +358,21 @@ sections:
             - timeout: N-2
             - deliver: {from: N-2, to: N-3}
             - deliver: {from: N-3, to: N-2}
+          mistakes:
+            - expect: {roles: {N-1: leader}, commit: {N-1: at least 3}, log: {N-2: same as N-1}, pending: {N-2: 0}}
+              text: Entry 3 is committed, but N-2 has no earlier AppendEntries left to receive, so it will keep the entry.
+              steps:
+                - deliver: {from: N-1, to: N-2}
+                - deliver: {from: N-2, to: N-1}
+                - request: {node: N-1, command: set y 2}
+                - deliver: {from: N-1, to: N-2}
+                - deliver: {from: N-2, to: N-1}
+            - expect: {roles: {N-1: leader}, commit: {N-1: at least 3}, log: {N-3: same as N-1}, pending: {N-3: 0}}
+              text: Entry 3 is committed, but N-3 has no earlier AppendEntries left to receive, so it will keep the entry.
+              steps:
+                - deliver: {from: N-1, to: N-3}
+                - deliver: {from: N-3, to: N-1}
+                - request: {node: N-1, command: set y 2}
+                - deliver: {from: N-1, to: N-3}
+                - deliver: {from: N-3, to: N-1}
       - expect: {violations: Leader Completeness}

@@ -61,9 +61,9 @@ sections:
             - correct: No, it is from a previous term
               explanation: "This is the *commit rule*: a leader counts copies only for entries from its current term."
               outcome: {commit: {N-1: 1}, notes: {N-1: commit-old-term}}
-            - incorrect: Yes, after changing the entry's term to 4
-              explanation: An entry keeps the term in which it was created. Log Matching depends on that.
-              outcome: {log: {N-1: [1, 4]}}
+            - incorrect: No, it needs N-5's copy as well
+              explanation: No commit needs every node, or one crash would stop the cluster. Look at the entry's term.
+              outcome: none
       - drain
       - expect: {matchIndex: {N-1: {N-2: 2, N-3: 2, N-4: 2}}, commit: {N-1: 1}}
   - title: Safe entries

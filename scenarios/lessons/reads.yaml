@@ -127,9 +127,9 @@ sections:
             - incorrect: Yes, 1, once a heartbeat is answered
               explanation: A reply confirms a leader only if it is from that leader's term. Look at the terms of N-2 and N-3.
               outcome: {responses: result x = 1}
-            - incorrect: Yes, 2, which it fetches from N-2
-              explanation: The reply to a heartbeat carries a term, but no entries or values.
-              outcome: {stateMachine: {N-1: {x: 2}}}
+            - incorrect: No, but it will remain the leader
+              explanation: The replies to its heartbeats carry a term, and no leader ignores a higher one.
+              outcome: {roles: {N-1: leader}}
             - correct: No, it will step down
               explanation: The first reply carries term 2, so N-1 tells the client to retry. Inside a partition, it would keep waiting.
               outcome: {roles: {N-1: follower}, responses: retry}

@@ -95,9 +95,9 @@ sections:
             - correct: Yes, a rejection does not reset it
               explanation: A follower resets its timer when it grants a vote or hears from the current leader. A candidate does so on starting a term.
               outcome: {notes: {N-3: already-voted}, electionTimer: {N-3: 1-200}}
-            - incorrect: No, a tie stops every timer
-              explanation: No node can see that the vote is split. If the timers stopped, nothing would ever start the next term.
-              outcome: {electionTimer: {N-3: none}}
+            - incorrect: Yes, only a leader can reset it
+              explanation: Granting a vote resets the timer too, which gives that candidate time to win.
+              outcome: none
       - deliver: {from: N-1, to: N-3}
       - expect: {vote: {N-3: N-2}, electionTimer: {N-3: 1-200}}
   - title: Timing out too soon

@@ -82,7 +82,8 @@ sections:
     stage: diagram
     text: |
       N-1 was a *stale leader*: it had been replaced but did not know it. A node rejects every request from an earlier
-      term, so N-3, N-4 and N-5 rejected its heartbeat. Their replies carried term 2, and N-1 *stepped down* to follower.
+      term, so three nodes rejected its heartbeat. Their replies carried term 2, and N-1 *stepped down* to follower.
+      Terms prevent *split brain*: two leaders making conflicting commits.
     highlight: [N-1]
     tests: [rejecting a stale leader, stepping down]
     steps:
@@ -113,9 +114,9 @@ sections:
       - question:
           prompt: Can N-1 commit `set x 1`?
           choices:
-            - incorrect: Yes, N-2's copy is enough
-              explanation: A majority of five is three. If two nodes were enough, each side could commit a different command at index 2.
-              outcome: {commit: {N-1: 2}, log: {N-5: [1, 2]}}
+            - incorrect: No, N-1 knows that it is stale
+              explanation: No message has shown term 2 to N-1 yet, so it still acts as the leader and counts copies.
+              outcome: none
             - correct: No, N-5 will reject it
               explanation: Any majority includes one of N-3's voters, which rejects term 1. N-1 will step down, unable to tell its client the outcome.
               outcome: {commit: {N-1: 1}, notes: {N-5: append-stale-term}}

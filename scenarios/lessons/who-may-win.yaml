@@ -50,7 +50,7 @@ sections:
             - drop: {to: N-5}
             - drain
             - timeout: N-4
-            - drain
+            - drain: {until: elected}
           hints:
             - You decide which followers get the entry. Try a number, and see who votes for N-4.
             - A node that stores the entry rejects a candidate that lacks it. How many votes does N-4 need?
@@ -68,11 +68,11 @@ sections:
             - expect: *otherLeader
               text: Another node has won, and has made the logs match its own. The next leader has to be N-4.
               steps: [{drop: {from: N-1, all: true}}, {timeout: N-3}, drain]
-      - expect: {leaders: N-4, log: [1 no-op, 2 no-op]}
+      - expect: {leaders: N-4, log: {N-1: [1, 1 set x 1], N-2: [1, 1 set x 1], N-4: [1, 2 no-op]}}
   - title: A command is lost
     stage: cluster
     text: |
-      Two of the five nodes stored `set x 1`. Then N-4 won term 2, and its no-op took index 2 in every log. The command is gone.
+      Two of the five nodes store `set x 1`. But N-4 has won term 2, and its no-op is about to replace both copies.
     show: []
     highlight: [{node: N-1, index: 2}, {node: N-2, index: 2}]
     steps:
@@ -86,9 +86,8 @@ sections:
               explanation: No majority stored it, so the client was never told that it succeeded. Raft protects only committed entries.
             - incorrect: No, a new leader may replace any entry
               explanation: If a leader replaced a committed entry, a client that was told of success would have been misled.
-      - heartbeat: N-4
-      - drain
-      - expect: {commit: 2, stateMachine: {all: {}}, violations: none}
+      - drain: {nodes: [N-1, N-2]}
+      - expect: {log: {N-1: [1, 2 no-op], N-2: [1, 2 no-op]}, stateMachine: {all: {}}, violations: none}
   - title: This time, a majority
     stage: cluster
     startOver:
@@ -126,15 +125,6 @@ sections:
               outcome: {notes: {N-3: vote-log-behind}}
       - deliver: {from: N-5, to: N-3}
       - expect: {vote: {N-3: none}, term: {N-3: 2}}
-  - title: Leader Completeness
-    stage: cluster
-    text: |
-      A majority stored entry 2 *in the term that created it*, so every majority of voters includes a node like N-3, which
-      rejects any candidate without it. This gives *Leader Completeness*: every later leader has every committed entry.
-      (Lesson 11 shows why the term matters.)
-    highlight: [{node: N-3, index: 2}, N-5, N-3]
-    steps:
-      - expect: {leaders: none}
   - title: Who can win?
     stage: cluster
     text: |
@@ -157,6 +147,15 @@ sections:
       - timeout: N-3
       - drain: {until: elected}
       - expect: {leaders: N-3, vote: {N-2: none, N-4: N-3, N-5: N-3}}
+  - title: Leader Completeness
+    stage: cluster
+    text: |
+      A majority stored entry 2 *in the term that created it*. Two majorities always overlap, so every winner's voters include a node like N-3, which
+      rejects candidates without it. This gives *Leader Completeness*: every later leader has every committed entry.
+      (Lesson 11 shows why the term matters.)
+    highlight: [{node: N-3, index: 2}, N-3]
+    steps:
+      - expect: {leaders: N-3, log: {N-3: [1, 1 set x 1, 3 no-op], N-4: [1], N-5: [1]}}
   - title: Logs that end in different terms
     stage: cluster
     startOver:

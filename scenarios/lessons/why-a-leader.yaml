@@ -17,8 +17,8 @@ sections:
   - title: Five nodes, one leader
     stage: cluster
     text: |
-      These five nodes form a *cluster*. N-1, with the crown, is the *leader*, and the others are *followers*. Unit 2
-      explains how the leader is chosen. A client has sent `set x 1` to N-2, a follower.
+      These five nodes form a *cluster*. Getting them to agree on one log is called *consensus*. N-1, with the crown, is the *leader*
+      (unit 2 explains why), and the others are *followers*. A client has sent `set x 1` to N-2.
     highlight: [N-2]
     tests: [redirect]
     steps:

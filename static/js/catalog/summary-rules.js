@@ -53,7 +53,7 @@ export const SUMMARY_RULES = [
     bug: 'appliesCommittedOnly',
   },
   {
-    rule: 'Save currentTerm, votedFor and the log before you reply, or count your own vote or copy.',
+    rule: 'Save currentTerm, votedFor and the log before you reply, and before you count your own vote or copy.',
     section: 'Figure 2',
     property: '',
     meaning: 'A reply is a promise that must survive a crash.',

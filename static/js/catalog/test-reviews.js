@@ -20,5 +20,5 @@ export const TEST_REVIEWS = {
   'A lost response': ['client-asks-again', 'The same command twice'],
   'A read at a new leader': ['reads', 'A new leader can be behind too'],
   'A follower far behind': ['compaction', 'The log keeps growing'],
-  'A change at a new leader': ['new-node', 'A change under a new leader'],
+  'Old and new voters': ['joint-consensus', 'Two groups of voters'],
 }
