@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createClusterDraft } from '../../static/js/app/settings/new-cluster.js'
 import { buildConfig } from '../../static/js/app/settings/settings.js'
+import { captionAt } from '../../static/js/model/captions/captions.js'
 import { PROFILES } from '../../static/js/model/schema/schema-rules.js'
 import { listSettingChips } from '../../static/js/share/changed-settings.js'
 import { drawRequestedImage } from '../../static/js/share/command-line-picture.js'
@@ -118,6 +119,28 @@ test('an image of the end of a stalled run has the stall notice', () => {
   const notice = 'N-3 is down. Restart it.'
   assert.ok(draw(written, {}, { branches }).texts.includes(notice))
   assert.ok(!draw(written, {}, { branches, at: 10 }).texts.includes(notice))
+})
+
+test('an image has a caption only if it is about one moment', () => {
+  /** @param {Partial<import('../../static/js/share/view-picture.js').ShownView>} changes */
+  const hasCaption = changes => {
+    const shown = { runs: [createRun({})], cursor: written.length, view: {}, hasCaption: true, ...changes }
+    return drawView(shown, {}).includes(captionAt(written, shown.cursor)?.text ?? assert.fail())
+  }
+  assert.ok(!hasCaption({}))
+  assert.ok(hasCaption({ cursor: written.length - 1 }))
+  assert.ok(hasCaption({ view: { selection: { kind: 'node', id: 1 } } }))
+  assert.ok(hasCaption({ view: { viewMode: 'cluster' } }))
+  assert.ok(hasCaption({ lesson: {} }))
+})
+
+test('an image of the end of a run leaves out pending messages only if they are routine', async () => {
+  const split = `${STABLE_LEADER}, {isolate: N-3}, {wait: 30}`
+  const journal = await play(split)
+  assert.match(draw(journal, { selection: { kind: 'node', id: 1 } }).texts.join(), /in flight/)
+  assert.doesNotMatch(draw(journal, {}).texts.join(), /in flight|Success/)
+  for (const steps of ['{request: {node: N-1, command: set x 3}}', '{pause: N-2}, {wait: 60}', '{timeout: N-2}'])
+    assert.match(drawScreen(await play(`${split}, ${steps}`), { from: 1 }), /in flight/, steps)
 })
 
 test('an image states the settings that a node overrides', async () => {

@@ -25,7 +25,7 @@ import { estimateTextWidth } from './text-width.js'
 const RING_MARGIN = 8
 
 /**
- * @param {import('./logs-picture.js').LogsModel} model
+ * @param {import('./logs-picture.js').LogsModel & {omitsTraffic?: boolean}} model
  * @param {number} width
  * @param {import('./logs-picture.js').LogsKey} key
  * @returns {import('./blocks.js').Block}
@@ -37,10 +37,11 @@ export function drawCluster(model, width, key) {
   const { shared } = findQuorums(shown)
   const logs = drawLogs({ ...shown, shared }, width - ringWidth - 2 * MARGIN, nodes > 5 ? 27 : 36, key)
   const height = Math.max(Math.min(ringWidth + 60, nodes > 5 ? 420 : 350), logs.height + 2 * MARGIN)
-  const clients = model.config?.clients?.count ?? 1
+  const clients = model.omitsTraffic ? 0 : (model.config?.clients?.count ?? 1)
   const ring = layoutRing({ width: ringWidth, height: height - 2 * RING_MARGIN, nodes, clients, hasQuorums: true })
+  const scene = layoutCluster(shown, ring, estimateTextWidth)
   const elements = [
-    translate(0, RING_MARGIN, drawRing(layoutCluster(shown, ring, estimateTextWidth))),
+    translate(0, RING_MARGIN, drawRing(model.omitsTraffic ? { ...scene, flights: [] } : scene)),
     make('path', { d: `M0 0.5H${roundToTenth(width)}`, fill: 'none', stroke: '--border' }),
     translate(ringWidth + MARGIN, (height - logs.height) / 2, logs.elements),
   ]
