@@ -25,7 +25,6 @@ type Attempt struct {
 	actions          []UserAction
 	solvedAt         int
 	deadEndAt        int
-	stuckAt          []int  // see [Evaluation.StuckAt]
 	firstDisallowed  int    // 1-based index in actions of the first disallowed action, or 0 if there is none
 	disallowedReason string // explains why the first disallowed action is not allowed
 	responses        *responseLog
@@ -43,7 +42,6 @@ type Evaluation struct {
 	ActionCount      int          `json:"actionCount"`                // total number of user actions
 	SolvedAt         int          `json:"solvedAt,omitempty"`         // event that reached the goal, or 0
 	DeadEndAt        int          `json:"deadEndAt,omitempty"`        // event from which the goal is proven to be unreachable, or 0
-	StuckAt          []int        `json:"stuckAt,omitempty"`          // last events of the most recent actions whose outlook is [Stuck]
 	Stars            int          `json:"stars,omitempty"`            // stars earned, 0 to 3
 	DisallowedAt     int          `json:"disallowedAt,omitempty"`     // event of the first disallowed action, or 0 if none; such an action fails the attempt
 	DisallowedReason string       `json:"disallowedReason,omitempty"` // explains why the action at DisallowedAt is not allowed
@@ -94,9 +92,6 @@ func (a *Attempt) IsChallenge() bool { return a.stars[0] > 0 }
 // MarkDeadEnd records that the goal is proven to be unreachable from the given event on.
 func (a *Attempt) MarkDeadEnd(event int) { a.deadEndAt = cmp.Or(a.deadEndAt, event) }
 
-// MarkStuck records that the action that ends with the given event has the outlook [Stuck].
-func (a *Attempt) MarkStuck(event int) { a.stuckAt = append(a.stuckAt, event) }
-
 // metConditions reports, for each goal condition, whether it holds.
 func (a *Attempt) metConditions() (met []bool) {
 	for _, flips := range a.conditionChanges {
@@ -113,15 +108,12 @@ func (a *Attempt) Fork(run *sim.Run) *Attempt {
 		return nil
 	}
 	f := &Attempt{task: a.task, stars: a.stars, setupEvents: a.setupEvents, eventsSeen: min(a.eventsSeen, at), actionsSeen: run.Journal().Event(at).Action}
-	until := func(events []int) []int {
-		n, _ := slices.BinarySearch(events, at+1)
-		return slices.Clone(events[:n])
-	}
 	for _, flips := range a.conditionChanges {
-		f.conditionChanges = append(f.conditionChanges, until(flips))
+		n, _ := slices.BinarySearch(flips, at+1)
+		f.conditionChanges = append(f.conditionChanges, slices.Clone(flips[:n]))
 	}
 	n, _ := slices.BinarySearchFunc(a.actions, at+1, func(act UserAction, seq int) int { return act.Event - seq })
-	f.actions, f.stuckAt = slices.Clone(a.actions[:n]), until(a.stuckAt)
+	f.actions = slices.Clone(a.actions[:n])
 	if n > 0 && f.actions[n-1].MistakeAt > at {
 		f.clearLastMistake()
 	}
@@ -292,7 +284,6 @@ func (a *Attempt) Evaluation() *Evaluation {
 		ActionCount:      len(a.actions),
 		SolvedAt:         a.solvedAt,
 		DeadEndAt:        a.deadEndAt,
-		StuckAt:          slices.Clone(a.stuckAt[max(0, len(a.stuckAt)-maxEvaluationItems):]),
 		DisallowedReason: a.disallowedReason,
 	}
 	for i, flips := range a.conditionChanges {

@@ -168,7 +168,7 @@ func (s *Session) applyToBranch(job *Job, b *branch, c storedChange) {
 	b.divergence = cmp.Or(b.divergence, divergence)
 	behavesAsRecorded := b.divergence == nil && c.BehaviorVersion == sim.LatestVersion().Version
 	if b.attempt != nil && behavesAsRecorded {
-		b.markOutlook(c)
+		b.markDeadEnd(c)
 	}
 }
 

@@ -191,31 +191,21 @@ func startSourceTask(t *testing.T, h *Hub, source string) *student {
 	return startTaskNumber(t, h, must[*lang.Scenario](t)(lang.Parse("task.yaml", []byte(source))), 1)
 }
 
-func TestMistakeAndFailedSearchAreStoredAndUndone(t *testing.T) {
+func TestMistakeIsStoredAndUndone(t *testing.T) {
 	h := newTaskHub(t)
 	s := startSourceTask(t, h, openTaskSource)
 	s.mustAct(&drainAction)
 	before := s.attempt()
-	if before.UserActions[0].Mistake != 1 || !slices.Equal(before.StuckAt, []int{s.at}) || before.DeadEndAt != 0 {
-		t.Fatalf("the attempt is %+v, want mistake 1 and a failed search at event %d, but no proof", before, s.at)
+	if before.UserActions[0].Mistake != 1 || before.DeadEndAt != 0 {
+		t.Fatalf("the attempt is %+v, want mistake 1, but no proof of a dead end", before)
 	}
 	if s.p = mustJoinAsEditor(t, reopen(t, h, s.p.session)); !reflect.DeepEqual(s.attempt(), before) {
 		t.Errorf("the attempt is %+v after a reload, want %+v", s.attempt(), before)
 	}
 	s.at = before.UserActions[0].Event // partway through the drain, before N-3 votes
 	s.mustAct(&sim.Action{Do: sim.Timeout, Node: 3})
-	if got := s.attempt(); got.UserActions[0].Mistake != 0 || slices.Contains(got.StuckAt, before.StuckAt[0]) {
+	if got := s.attempt(); got.UserActions[0].Mistake != 0 {
 		t.Errorf("the attempt is %+v after the mistake was undone", got)
-	}
-}
-
-func TestFailedSearchIsReportedOnlyAfterTheStudentHasStrayed(t *testing.T) {
-	s := startSourceTask(t, newTaskHub(t), openTaskSource)
-	for n := 1; n <= 4; n++ { // The second timeout leaves term 1 behind, and the solution has three actions.
-		s.mustAct(&sim.Action{Do: sim.Timeout, Node: 3})
-		if got := slices.Contains(s.attempt().StuckAt, s.at); got != (n == 4) {
-			t.Errorf("after %d timeouts, stuck is %v", n, got)
-		}
 	}
 }
 
@@ -268,8 +258,7 @@ func forEachTask(t *testing.T, test func(t *testing.T, scenario *lang.Scenario, 
 	}
 }
 
-// Every listed mistake gets its feedback, and "Show me" then reaches the goal. If it has to go back to do so, the student
-// has been told that the goal is or may be out of reach.
+// Every listed mistake gets its feedback, and "Show me" then reaches the goal.
 func TestEveryMistakeGetsItsFeedback(t *testing.T) {
 	forEachTask(t, func(t *testing.T, scenario *lang.Scenario, n int, task *lang.Task) {
 		for i := range task.Mistakes {
@@ -277,13 +266,9 @@ func TestEveryMistakeGetsItsFeedback(t *testing.T) {
 			for _, a := range mistakeActions(t, scenario, n, i) {
 				s.mustAct(&a)
 			}
-			got, at := s.attempt(), s.at
+			got := s.attempt()
 			if last := got.UserActions[len(got.UserActions)-1]; last.Mistake != i+1 {
 				t.Errorf("mistake %d gets the feedback of mistake %d", i+1, last.Mistake)
-			}
-			isWarned := got.DeadEndAt > 0 || slices.Contains(got.StuckAt, at)
-			if s.mustAct(nil); s.at < at && !isWarned {
-				t.Errorf("Show me goes back after mistake %d, but the attempt has no warning: %+v", i+1, got)
 			}
 			s.askUntilSolved()
 		}

@@ -18,7 +18,7 @@ const HINT = { start: 10, count: 1, branch: 2, cursor: 20 }
  */
 function describeFeedback(changes, view) {
   const task = { goal: 'G', conditions: [], allowed: [], hints: ['Look.', 'Count.'], mistakes: ['Early.', 'Late.'] }
-  const status = { goal: 'G', start: 10, allowed: [], solvedAt: 0, isDeadEnd: false, isStuck: false, task }
+  const status = { goal: 'G', start: 10, allowed: [], solvedAt: 0, isDeadEnd: false, task }
   const feedback = chooseFeedback(
     { ...status, parts: [FIRST, SECOND, KEPT], actions: [{ event: 15, do: 'run' }], ...changes },
     { taskHint: null, branch: 2, cursor: 20, ...view },
@@ -43,10 +43,6 @@ test('a hint replaces the feedback only where the user asked for it', () => {
 test('only a proven dead end says to undo and try again', () => {
   assert.equal(describeFeedback({ isDeadEnd: true }), 'mistake: The goal can no longer be reached. Undo to try again.')
   assert.equal(describeFeedback({ isDeadEnd: true, actions: [MISTAKE] }), 'mistake: Not yet. Late. Undo to try again.')
-  assert.equal(
-    describeFeedback({ isStuck: true }),
-    'mistake: If you see no way to the goal from here, undo your last moves.',
-  )
 })
 
 test('the goal shows the success messages that no earlier action has shown', () => {

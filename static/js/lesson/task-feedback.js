@@ -11,7 +11,7 @@ import { capitalize } from '../model/text/format.js'
  * @property {'mistake'|'hint'|'progress'|'success'|'replay'} kind  'progress' is a met condition of a goal that is not reached yet.
  * @property {string} lead  The bold opening words, or ''.
  * @property {string[]} texts  The author's texts, which are inline Markdown.
- * @property {string} advice  What to do if the goal is or may be out of reach, or ''.
+ * @property {string} advice  What to do if the goal is proven to be out of reach, or ''.
  */
 
 /** What the user selects for each kind of action, and what that action does. @type {Record<string, Record<string, string>>} */
@@ -80,12 +80,6 @@ export function describeStageActions(allowed, gesture) {
 /** Returns how many of a task's hints the user has asked for. @param {TaskStatus} status @param {View['taskHint']} taskHint */
 export const countRevealedHints = ({ start }, taskHint) => (taskHint?.start === start ? taskHint.count : 0)
 
-/** @param {TaskStatus} status */
-function getAdvice({ isDeadEnd, isStuck }) {
-  if (isDeadEnd) return 'Undo to try again.'
-  return isStuck ? 'If you see no way to the goal from here, undo your last moves.' : ''
-}
-
 /**
  * Returns the texts for the conditions that the last action met. At the goal, they include the conditions that have held
  * from the start, which no earlier action has reported.
@@ -112,7 +106,7 @@ export function chooseFeedback(status, { taskHint, branch, cursor }) {
   const { hints, mistakes = [] } = status.task
   const successTexts = listSuccessTexts(status)
   if (status.solvedAt) return { kind: 'success', lead: '', texts: successTexts, advice: '' }
-  const advice = getAdvice(status)
+  const advice = status.isDeadEnd ? 'Undo to try again.' : ''
   const count = countRevealedHints(status, taskHint)
   const isAtHint = taskHint?.branch === branch && taskHint.cursor === cursor
   if (isAtHint && hints[count - 1])
@@ -122,5 +116,5 @@ export function chooseFeedback(status, { taskHint, branch, cursor }) {
   if (status.isDeadEnd) return { kind: 'mistake', lead: 'The goal can no longer be reached.', texts: [], advice }
   // The server's search is bounded, so the goal may be out of reach even without advice. The card only reports the progress.
   if (successTexts.length > 0) return { kind: 'progress', lead: '', texts: successTexts, advice }
-  return advice ? { kind: 'mistake', lead: '', texts: [], advice } : null
+  return null
 }

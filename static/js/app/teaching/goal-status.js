@@ -26,8 +26,7 @@ import { findScriptBranch, isOnScriptBranch } from './script-branches.js'
  */
 /** @typedef {GoalStatus & ChallengeScore} ChallengeStatus */
 /**
- * `isStuck` says that the server found no way to the goal from the cursor, without proving that there is none.
- * @typedef {GoalStatus & {task: Task, isStuck: boolean}} TaskStatus
+ * @typedef {GoalStatus & {task: Task}} TaskStatus
  */
 
 /** @param {Task} task @param {Partial<Attempt>} attempt @param {number} cursor @returns {GoalStatus} */
@@ -90,8 +89,7 @@ export function getTaskStatus({ branch, view }) {
   const task = scenario.sections[reached.section - 1]?.steps[reached.step - 1]?.task
   const untouched = { start, conditions: reached.met.map(met => (met ? [start] : [])) }
   if (!task) return null
-  const isStuck = Boolean(attempt?.stuckAt?.includes(cursor))
-  return { ...computeGoalStatus(task, attempt ?? untouched, cursor), task, isStuck }
+  return { ...computeGoalStatus(task, attempt ?? untouched, cursor), task }
 }
 
 /** Returns the number of moves that it took to solve the challenge. @param {ChallengeStatus} status */
