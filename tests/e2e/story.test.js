@@ -150,6 +150,18 @@ chromiumTest('one press leaves the lesson’s solution', async (openPage, server
   await app.page.getByRole('heading', { name: 'The end' }).waitFor()
 })
 
+chromiumTest(
+  'a new run follows a different solution without a replay, and a phone announces it',
+  async (openPage, server) => {
+    const source = `${SOURCE}  - {title: Afresh, startOver: {}, steps: [{timeout: N-2}]}\n`
+    const app = await openPage({}, await createSession(server, { source }))
+    await elect(app, 4)
+    await app.page.getByRole('heading', { name: 'Afresh' }).waitFor()
+    await app.page.setViewportSize({ width: 393, height: 659 })
+    await app.page.getByText('A new run', { exact: true }).waitFor()
+  },
+)
+
 chromiumTest('what follows a goal is counted from one, and the task stays done', async (openPage, server) => {
   const source = `${SOURCE}      - {crash: N-4}\n      - {crash: N-5}\n`
   const app = await openPage({}, await createSession(server, { source }))

@@ -127,6 +127,11 @@ export class LessonPlan {
     return followsFix && this.findBranch(fix) === this.findBranch(index) ? (this.range(fix)?.to ?? 0) : 0
   }
 
+  /** Reports whether nothing builds on the solution of a step's task, because a new run follows it directly. @param {number} index */
+  startsOverAfterTask(index) {
+    return !this.#hasOutcome(this.steps[index]) && this.findBranch(index + 1) !== this.findBranch(index)
+  }
+
   /** Returns the position of a step's task in the run, once the script has reached it. @param {Step} step */
   findTask({ key, section }) {
     return this.#findRun(section)?.script.tasks?.find(task => `${task.section}.${task.step}` === key)

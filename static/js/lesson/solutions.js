@@ -1,6 +1,5 @@
 // Compares the reader's solution of a task with the script's, and finds what remains to be shown after the goal.
 
-import { commandOf } from '../model/journal/entries.js'
 import { labelKeyMoment } from '../model/key-moments/key-moment-text.js'
 import { listKeyMoments } from '../model/key-moments/key-moments.js'
 
@@ -16,28 +15,22 @@ const summarizeMoments = ({ journal, solved }, start) =>
     .sort()
     .join()
 
-/** Returns the distinct commands in the logs at the goal, without their order. @param {Solution} solution */
-function summarizeCommands({ journal, solved }) {
-  const commands = journal.at(solved).nodes.flatMap(({ log }) => log.slice().map(commandOf))
-  return JSON.stringify([...new Set(commands)].filter(Boolean).sort())
-}
-
-/** Returns the picture at the goal, without the details that depend on the order of deliveries. @param {Solution} solution */
+/** Returns the picture at the goal, without the messages in flight. @param {Solution} solution */
 function summarizePicture({ journal, solved }) {
   const { nodes, links } = journal.at(solved)
-  return JSON.stringify([nodes.slice(1).map(({ up, role, term, log }) => [up, role, term, log.slice()]), links])
+  return JSON.stringify([
+    nodes.slice(1).map(({ up, role, term, vote, log }) => [up, role, term, vote, log.slice()]),
+    links,
+  ])
 }
 
 /**
- * Reports whether two solutions have the same key moments and commands, or end with the same roles, terms, logs and links.
+ * Reports whether two solutions have the same key moments, and end with the same roles, terms, votes, logs and links.
  * @param {Solution} a @param {Solution} b
  * @param {number} start  The event at which the task starts.
  */
 export function isSameSolution(a, b, start) {
-  const moments = summarizeMoments(a, start)
-  const hasSameMoments = moments !== '' && moments === summarizeMoments(b, start)
-  // A key moment does not name its commands, but the rest of the lesson depends on their values.
-  if (hasSameMoments && summarizeCommands(a) === summarizeCommands(b)) return true
+  if (summarizeMoments(a, start) !== summarizeMoments(b, start)) return false
   return summarizePicture(a) === summarizePicture(b)
 }
 
