@@ -144,8 +144,8 @@ sections:
     highlight: [{from: N-2, to: N-1}]
     steps:
       - timeout: N-3
-      - drain: {nodes: [N-3, N-4, N-5]}
-      - expect: {leaders: [N-1, N-3], commit: {N-1: 1, N-3: 3}, matchIndex: {N-1: {N-3: 2}}, pending: 1}
+      - drain: {nodes: [N-3, N-4, N-5], until: elected} # A commit by N-3 would mark the answer in the logs.
+      - expect: {leaders: [N-1, N-3], commit: {N-1: 1, N-3: 1}, matchIndex: {N-1: {N-3: 2}}}
       - question:
           prompt: What will N-1 commit?
           choices:

@@ -203,7 +203,7 @@ serverTest('a viewer of a read-only session cannot act on a message or a node', 
   await app.popover.getByRole('button', { name: 'Crash', disabled: true }).waitFor()
 })
 
-chromiumTest('a challenge offers only the actions that it allows as buttons', async (openPage, { url }) => {
+chromiumTest('a challenge offers only the actions that it allows', async (openPage, { url }) => {
   const app = await openPage({}, `${url}/#/scenario/elect-n2`)
   await app.waitForText(/^Your turn/)
   await app.nodeButton(2).click()
@@ -213,7 +213,8 @@ chromiumTest('a challenge offers only the actions that it allows as buttons', as
   await app.popover.getByText(/^RequestVote from N-2/).waitFor()
   assert.deepEqual(await app.popover.getByRole('button').allInnerTexts(), ['Deliver', ''])
   await app.popover.getByRole('button', { name: 'More actions' }).click()
-  assert.equal(await app.menuItem('Drop').getAttribute('aria-description'), 'not allowed in this challenge')
+  await app.menuItem('Inspect').waitFor()
+  assert.equal(await app.menuItem('Drop').count(), 0)
   await app.menuItem('Inspect').click()
   await app.popover.getByText('lastLogTerm').waitFor()
   await assertAccessible(app, 'inspector in the popover')

@@ -413,3 +413,10 @@ test('a run shows the outlines by default unless it is a lesson, whose values th
   assert.equal(display({ steps: steps('Crash N-1.'), text: 'Now x is 1.' }, show).hidesValues, false)
   assert.equal(display({ steps: steps('Crash N-1.'), show: [] }, show).hidesValues, false)
 })
+
+test('an open question hides the count of a leader that is not one of its own voters', async () => {
+  const steps = `${ELECT}, request: {node: N-1, command: leave N-1}, drain: {nodes: [N-2]}`
+  const header = 'rules: {jointConsensus: false}'
+  assert.match(await describeEnd(header, steps), /1 stores/)
+  assert.doesNotMatch(await describeEnd(header, steps, { conceals: true }), /1 stores/)
+})

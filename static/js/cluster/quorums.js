@@ -123,10 +123,13 @@ function findVoterGroups(journal, state, highlighted, conceals) {
   const support = isContender(main) ? findOwnSupport(journal, state, main) : undefined
   const leadsWithHighlighted = main.role === LEADER && highlighted && highlighted.nodes & (1 << main.id)
   const counted = leadsWithHighlighted ? highlighted : support
+  // A count would give away that a leader outside its own configuration does not count itself.
+  const hidesCount = conceals && !getVoterSets(main).some(voters => voters & (1 << main.id))
   /** @param {string} name @param {number} voters */
   const buildGroup = (name, voters) => {
     const title = capitalize(name.replace(/^the /, ''))
-    if (counted && getVoterSets(main).includes(voters)) return buildVoterGroup(title, voters, counted, conceals)
+    if (counted && !hidesCount && getVoterSets(main).includes(voters))
+      return buildVoterGroup(title, voters, counted, conceals)
     const usedBy = toNodeSet(users.filter(node => getVoterSets(node).includes(voters)))
     return buildIdleGroup(title, voters, usedBy)
   }

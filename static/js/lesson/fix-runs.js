@@ -1,7 +1,9 @@
 // Finds the two runs that the step of a fix shows side by side: the script's run and its replay with the fix.
 
 import { getComparedBranches } from '../app/session/compared-runs.js'
+import { getFixDisplay } from '../app/teaching/display.js'
 import { findFix } from '../app/teaching/scenario-kind.js'
+import { showsFacts } from '../cluster/node-facts.js'
 import { alignCursor } from '../model/comparison/alignment.js'
 import { findMomentAt, getComparedStory } from '../playground/compared-story.js'
 import { findPlayerCaption } from './stops.js'
@@ -70,12 +72,28 @@ export function getFixRuns(store, end) {
 }
 
 /**
- * Lists the stops of the step of a fix, which end with the moment at which the step opens.
- * @param {ComparedBranch[]|null} runs @returns {import('./stops.js').Stop[]}
+ * Returns the moment at which the step of a fix opens. If the fix shows the state of a node that is down at the story's own
+ * opening, there is nothing to compare, so the step opens where the runs first differ.
+ * @param {ComparedBranch[]} runs @param {import('../net/wire.js').Scenario|null} scenario
  */
-export function listFixStops(runs) {
-  if (!runs) return []
+function findOpening(runs, scenario) {
   const { moments, opening } = getComparedStory(runs)
+  const { show, highlights } = getFixDisplay(scenario)
+  const { nodes } = runs[0].journal.at(opening.cursors[0])
+  const isSubjectDown = highlights.some(({ node }) => node && !nodes[node]?.up)
+  if (!showsFacts(show) || !isSubjectDown) return opening
+  return moments.find(({ kind }) => kind === 'fork') ?? opening
+}
+
+/**
+ * Lists the stops of the step of a fix, which end with the moment at which the step opens.
+ * @param {ComparedBranch[]|null} runs @param {import('../net/wire.js').Scenario|null} scenario
+ * @returns {import('./stops.js').Stop[]}
+ */
+export function listFixStops(runs, scenario) {
+  if (!runs) return []
+  const { moments } = getComparedStory(runs)
+  const opening = findOpening(runs, scenario)
   const cursors = moments.slice(0, moments.indexOf(opening) + 1).map(({ cursors: [seq] }) => seq)
   return [...new Set(cursors)].map(seq => ({ seq, moments: [], event: 0 }))
 }

@@ -75,8 +75,18 @@ export function listStops(run, { from, to, followsQuestion = false }) {
     // If consecutive stops have the same kind of key moment, the player waits only at the last of them.
     const repeats = (/** @type {string} */ kind) => stops[i + 1]?.moments.some(next => next.kind === kind)
     stop.isIdea ||= stop.moments.some(({ kind }) => SURPRISES.has(kind) && !repeats(kind))
+    if (stop.isIdea && stops[i + 1]) stop.isIdea = !haveSameCaption(journal, stop, stops[i + 1])
   }
   return stops
+}
+
+/**
+ * Reports whether two stops say the same, apart from the names of nodes other than the subject.
+ * @param {Journal} journal @param {Stop} a @param {Stop} b
+ */
+function haveSameCaption(journal, a, b) {
+  const [first, second] = [a, b].map(stop => captionStop(journal, stop).replace(/ N-\d+/g, ''))
+  return first === second
 }
 
 /** Returns the stops at which the player waits, which are the ideas and the last stop. @param {Stop[]} stops @returns {Stop[]} */

@@ -21,6 +21,9 @@ const DIALOG_ACTIONS = {
   'node-config': 'override',
 }
 
+/** The rank of a command that gets a button only because a challenge allows it. */
+const LAST_RANK = Number.MAX_SAFE_INTEGER
+
 /**
  * Returns the kind of action that a command, or the first command of its submenu, performs.
  * @param {MenuCommand} command
@@ -65,7 +68,7 @@ export function getDisabledReason(app, command) {
 
 /**
  * Splits the commands of a node, client or message into those shown as buttons and those in the "More actions" menu.
- * In a challenge, the buttons are actions that the challenge allows. A task offers only the commands that it allows and
+ * A challenge offers only the commands that it allows. A task offers only the commands that it allows and
  * that are possible now, with one button for each kind of action.
  * @param {App} app
  * @param {MenuCommand[]} commands
@@ -78,25 +81,32 @@ export function chooseButtons(app, commands, limit) {
     return { buttons, more: possible.filter(command => !buttons.includes(command)) }
   }
   const status = getChallengeStatus(app.store)
-  return splitCommands(
-    commands,
-    command => !status?.start || status.allowed.some(allowed => allowed.do === getVerb(command)),
-    limit,
-  )
+  if (!status?.start) return splitCommands(commands, limit)
+  const allowed = listAllowedCommands(commands, status.allowed)
+  const ranked = allowed.map(command => {
+    const isFirstOfKind = command === allowed.find(other => getVerb(other) === getVerb(command))
+    const deservesButton = isFirstOfKind && !getDisabledReason(app, command)
+    return deservesButton ? { ...command, rank: command.rank ?? LAST_RANK } : command
+  })
+  return splitCommands([...ranked, ...commands.filter(({ opens }) => opens)], limit)
 }
 
-/** Returns the commands of the kinds that the open task allows, including advanced ones. @param {App} app @param {MenuCommand[]} commands */
-export function listTaskCommands({ store }, commands) {
-  const task = getTaskStatus(store)?.task
-  const allowed = task?.allowed.map(entry => entry.do) ?? []
-  /** @param {MenuCommand} command */
-  const blocksOtherwise = ({ action }) =>
-    action?.do === 'isolate' && Boolean(action.keep) !== Boolean(task?.holdsMessages)
+/** Returns the commands of the allowed kinds, including advanced ones. @param {MenuCommand[]} commands @param {{do: string}[]} allowed */
+function listAllowedCommands(commands, allowed) {
   return commands
     .flatMap(command =>
       command.submenu?.some(item => getVerb(item) !== getVerb(command)) ? command.submenu : [command],
     )
-    .filter(command => allowed.includes(getVerb(command)) && !blocksOtherwise(command))
+    .filter(command => allowed.some(entry => entry.do === getVerb(command)))
+}
+
+/** Returns the commands that the open task allows. @param {App} app @param {MenuCommand[]} commands */
+export function listTaskCommands({ store }, commands) {
+  const task = getTaskStatus(store)?.task
+  /** @param {MenuCommand} command */
+  const blocksOtherwise = ({ action }) =>
+    action?.do === 'isolate' && Boolean(action.keep) !== Boolean(task?.holdsMessages)
+  return listAllowedCommands(commands, task?.allowed ?? []).filter(command => !blocksOtherwise(command))
 }
 
 /**
