@@ -136,6 +136,10 @@ sections:
         - drop: {from: N-1, all: true}
         - partition: [[N-1, N-2], [N-3, N-4, N-5]]
         - request: {node: N-1, client: C-2, command: set x 2}
+        - timeout: N-3
+        - drain: {nodes: [N-4, N-5]}
+        - drain: {nodes: [N-3]}
+        - drop: {from: N-3, all: true} # A commit by N-3 would mark the answer in the logs.
         - heartbeat: N-1
         - drain: {nodes: [N-2]}
     text: |
@@ -143,9 +147,7 @@ sections:
       of entries 2 and 3 reach N-1.
     highlight: [{from: N-2, to: N-1}]
     steps:
-      - timeout: N-3
-      - drain: {nodes: [N-3, N-4, N-5], until: elected} # A commit by N-3 would mark the answer in the logs.
-      - expect: {leaders: [N-1, N-3], commit: {N-1: 1, N-3: 1}, matchIndex: {N-1: {N-3: 2}}}
+      - expect: {leaders: [N-1, N-3], commit: {N-1: 1, N-3: 1}, matchIndex: {N-1: {N-3: 2}}, pending: 1}
       - question:
           prompt: What will N-1 commit?
           choices:
