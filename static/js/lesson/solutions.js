@@ -11,6 +11,7 @@ import { listKeyMoments } from '../model/key-moments/key-moments.js'
 /** Returns the key moments after event `start`, without their order. @param {Solution} solution @param {number} start */
 const summarizeMoments = ({ journal, solved }, start) =>
   listKeyMoments(journal, solved, { after: start })
+    .filter(({ kind }) => kind !== 'loss') // A message that is left in flight has the same effect as a lost one.
     .map(moment => labelKeyMoment(journal, moment))
     .sort()
     .join()
