@@ -2,7 +2,7 @@
 
 import { nodeName } from '../../model/text/names.js'
 import { isInCatalog, recordAnswer } from './progress.js'
-import { saveTestAnswer } from './test-attempt.js'
+import { saveTestAnswer } from './final-test-attempt.js'
 
 /** @import { Question, Scenario } from '../../net/wire.js' */
 /** @import { Store } from '../store.js' */
