@@ -319,7 +319,7 @@ func (rf *Raft) sendSnapshot(p int, args *InstallSnapshotArgs) {
 	if rf.peers[p].Call("Raft.InstallSnapshot", args, &reply) {
 		rf.mu.Lock()
 		defer rf.mu.Unlock()
-		if has("LOWERSNAP") && reply.Term > args.Term { // LOWERSNAP: this reply's term is compared with the request's, so a late one lowers the term or clears the vote.
+		if has("LOWERSNAP") && reply.Term > args.Term { // LOWERSNAP: a late reply lowers the term or clears the vote.
 			rf.stepDown(reply.Term)
 		}
 		if has("SNAPREPLY") && reply.Term > args.Term { // SNAPREPLY: a later term in this reply is ignored.
