@@ -334,7 +334,7 @@ sections:
         - heartbeat: N-1
         - drain
     text: |
-      This finale is not graded. These followers delete everything after the last entry of each AppendEntries, even if nothing conflicts.
+      This finale is ungraded but required. These followers delete everything after the last entry of each AppendEntries, even if nothing conflicts.
       N-1 has just sent entry 2.
     steps:
       - request: {node: N-1, command: set x 1}
