@@ -29,8 +29,7 @@ export function computeStatus({ name, exercises, challenge }, student, work = {}
   const best = student?.submissions?.find(submission => submission.challenge === name)
   const result = best?.solved ? 'solved' : 'attempted'
   const challengeState = best ? result : 'open'
-  const improvesScore = !best?.solved || (work.stars ?? 0) > (best.stars ?? 0)
-  const hasPendingSolution = Boolean(challenge && work.solution && improvesScore)
+  const hasPendingSolution = Boolean(challenge && work.solution && improvesOn(best, work.stars))
   return {
     exercises: states,
     challenge: challenge ? challengeState : 'none',
@@ -39,6 +38,9 @@ export function computeStatus({ name, exercises, challenge }, student, work = {}
     isPending: hasPendingSolution || states.includes('pending'),
   }
 }
+
+/** Reports whether a solution with `stars` beats the class's record. @param {import('../net/classes.js').Submission} [best] */
+const improvesOn = (best, stars = 0) => !best?.solved || stars > (best.stars ?? 0)
 
 /** @param {AssignmentStatus} status */
 const isChallengeUnsolved = ({ challenge }) => challenge === 'open' || challenge === 'attempted'
