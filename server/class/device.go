@@ -336,6 +336,8 @@ func (r RejectDevice) buildEntry(s *State, senderID int) (Entry, error) {
 // the withdrawn ones. A contested row stays contested, or else an impostor could clear the mark with a wrong name.
 type RejectMismatches struct{ teacherOnly }
 
+var _ Request = RejectMismatches{} // The interface is why buildEntry returns an error that is always nil.
+
 func (RejectMismatches) buildEntry(s *State, _ int) (Entry, error) {
 	return s.buildEndEntry(func(request deviceRequest) bool { return request.isMismatch }), nil
 }
