@@ -11,6 +11,7 @@ import { FoldState } from '../../static/js/diagram/fold-state.js'
 import { Journal } from '../../static/js/model/journal/journal.js'
 import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { changedValue } from '../../static/js/model/journal/state.js'
+import { CANDIDATE, FOLLOWER } from '../../static/js/model/journal/types.js'
 import { assertLifelinesMatchState, assertReadable, layoutModel, listTexts } from './diagrams.js'
 import { playScenario, randomRuns } from './journals.js'
 import { assertCoverage } from './sample.js'
@@ -161,17 +162,23 @@ test('arrows leave visibly before the crash of their sender', async () => {
       }
 })
 
-test('a silence ends in a follower’s own timeout, and no leader’s request arrives during it', () => {
+test('a silence ends in a node’s own timeout, and a follower receives no leader’s request during it', () => {
   let count = 0
   for (const { name, journal, model } of runs) {
     const { scene } = layoutModel(model, LAPTOP)
-    const labels = scene.labels.filter(({ text }) => text.startsWith('No heartbeat'))
+    const labels = scene.labels.filter(({ text }) => /^(No heartbeat|Not elected)/.test(text))
     assert.equal(scene.silences.length, labels.length, name)
     for (const { seq, text } of labels) {
       const { k, at = 0, t = 0 } = journal.event(seq)
       const { role, electionDue } = journal.at(seq - 1).nodes[at]
-      assert.ok(k === 'timeout' && role === 0 && electionDue <= t, `${name}, event ${seq}`)
+      assert.ok(k === 'timeout' && electionDue <= t, `${name}, event ${seq}`)
+      assert.equal(role, text.startsWith('No heartbeat') ? FOLLOWER : CANDIDATE, `${name}, event ${seq}`)
       const start = t - Number(text.replace(/\D/g, ''))
+      if (role === CANDIDATE) {
+        const first = journal.events(0, seq).find(e => (e.t ?? 0) > start) ?? assert.fail()
+        assert.equal(journal.at(first.n - 1).nodes[at].role, CANDIDATE, `${name}, event ${seq}`)
+        continue
+      }
       const received = journal.events(0, seq).filter(e => e.k === 'handle' && e.at === at && (e.t ?? 0) > start)
       assert.ok(!received.some(({ m = 0 }) => /^(ae|is)$/.test(journal.message(m).message.y)), `${name}, event ${seq}`)
       count++

@@ -70,6 +70,20 @@ test('a rejected heartbeat from a stale leader does not shorten the silence befo
   assert.ok(texts.includes(`No heartbeat for ${(timeout.t ?? 0) - (heard.t ?? 0)} ms`), texts.join(', '))
 })
 
+test('a candidate’s next election says how long the failed one lasted', async () => {
+  const { journal, texts } = await draw(['timeout: [N-1, N-2, N-3]', 'wait: 380'], { keys: 'timers: {mode: running}' })
+  const retry = journal.events().find(e => e.k === 'timeout' && e.t) ?? assert.fail()
+  assert.ok(texts.includes(`Not elected after ${retry.t} ms`), texts.join(', '))
+})
+
+test('a deleted command is named, because its replacement has the same index', async () => {
+  const replaced = [COMMAND, 'drop: {all: true}', 'timeout: N-2', 'drain']
+  assert.ok((await draw([...ELECT, ...replaced])).texts.some(text => text.startsWith('Deletes #2 (set x 1)')))
+  assert.ok(
+    (await draw([...ELECT, COMMAND, ...replaced])).texts.some(text => text.startsWith('Deletes entries after #1')),
+  )
+})
+
 test('only an arrow that passes a partition is faint within it', async () => {
   const { journal, scene, m } = await draw(['isolate: N-2', ...ELECT])
   const arrows = drawScene(createShape, scene, m)

@@ -42,6 +42,8 @@ const CLAIMS = {
     f.after.log.lastIndex === last &&
     f.e.log?.length === last - first + 1,
   'Deletes (?:entries after #%|all entries)': (f, [index = 0]) => decides(f) && f.before.log.lastIndex > index,
+  'Deletes #% \\(.+\\)': (f, [index], text) =>
+    decides(f) && f.before.log.lastIndex === index && text.endsWith(`(${f.before.log.slice().at(-1)?.[2]})`),
   'Installs snapshot up to #%': (f, [index]) => handles(f, 'is') && f.after.log.snapshotIndex === index,
   'Snapshot up to #%': (f, [index]) =>
     decides(f) && f.after.log.snapshotIndex === index && f.before.log.snapshotIndex !== index,

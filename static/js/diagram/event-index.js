@@ -15,10 +15,12 @@
  * @property {boolean} continuesRound  Whether the event sends a request of the same broadcast, and in the same section, as
  *   its node's previous request.
  * @property {number} commitTerm  The term of the entry at the node's commit index after the event, or 0 if it is unknown.
+ * @property {string} deletedCommand  The client command that the event deletes, if it deletes exactly one entry, or ''.
  */
 
 import { upperBound } from '../model/binary-search.js'
 import { messageOutcome, termToShow } from '../model/messages/message-notation.js'
+import { commandOf } from '../model/journal/entries.js'
 import { changedValue } from '../model/journal/state.js'
 import { isReply } from '../model/text/format.js'
 import { CANDIDATE, FOLLOWER, isClient } from '../model/journal/types.js'
@@ -26,7 +28,7 @@ import { PartitionIndex } from './partitions.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { Kind, Message } from '../model/schema/schema.js' */
-/** @import { Event } from '../model/journal/types.js' */
+/** @import { Entry, Event } from '../model/journal/types.js' */
 
 /** The fields that determine how a node's lifeline is drawn. @type {Set<string>} */
 const LIFELINE_FIELDS = new Set(['role', 'term', 'up', 'paused'])
@@ -53,9 +55,9 @@ export class EventIndex {
   /** The earlier role and unknown parts of each event's node in one byte each, followed by the flags of its context. */
   #contextBits = [0]
   /**
-   * The latest state of each node, indexed by ID. `entryTerms` holds the term of each entry. For each follower that
+   * The latest state of each node, indexed by ID. `entries` holds its log by index. For each follower that
    * rejected a leader's entries, `repairs` holds the matchIndex at which the repair is complete.
-   * @type {(IndexedNode & {snapshot: number, commit: number, entryTerms: number[], repairs: number[]})[]}
+   * @type {(IndexedNode & {snapshot: number, commit: number, entries: Entry[], repairs: number[]})[]}
    */
   #nodes = []
   /** Whether a node has been seen to send a request in the step that created it, so that requests do not wait in outboxes. */
@@ -72,8 +74,10 @@ export class EventIndex {
   #lastRequests = []
   /** @type {number[]} For each node, the latest event that set its election timer or brought it a leader's request. */
   #lastHeard = []
-  /** @type {Map<number, number>} The first event of the silence that ends in each follower's timeout. */
+  /** @type {Map<number, number>} The first event of the silence that ends in each timeout of a follower or a candidate. */
   #silences = new Map()
+  /** @type {Map<number, string>} The command of the deleted entry, for each event that deletes exactly one. */
+  #deletedCommands = new Map()
 
   /** @param {Journal} journal @param {boolean} [hidesSections] */
   constructor(journal, hidesSections = false) {
@@ -91,6 +95,7 @@ export class EventIndex {
   /** @param {Event} e */
   #add(e) {
     this.#trackSilence(e)
+    this.#trackDeletion(e)
     this.#trackContext(e)
     this.#trackNode(e)
     if (e.k === 'section' && !this.#hidesSections) this.#sections.push(e.n)
@@ -110,7 +115,7 @@ export class EventIndex {
       role: 0,
       unknown: 0,
       inferred: 0,
-      entryTerms: [0],
+      entries: [],
       repairs: [],
     })
   }
@@ -137,12 +142,21 @@ export class EventIndex {
   #trackSilence(e) {
     const id = e.at ?? 0
     const expires = e.k === 'timeout' && e.v !== undefined
-    const startsElection = expires && this.#getNode(id).role === FOLLOWER && changedValue(e, 'role') !== undefined
-    if (startsElection && this.#lastHeard[id]) this.#silences.set(e.n, this.#lastHeard[id])
+    const { role } = this.#getNode(id)
+    const startsElection = role === FOLLOWER && changedValue(e, 'role') !== undefined
+    const endsWait = expires && (startsElection || role === CANDIDATE)
+    if (endsWait && this.#lastHeard[id]) this.#silences.set(e.n, this.#lastHeard[id])
     const m = e.k === 'handle' ? this.journal.message(e.m ?? 0).message : undefined
     const isRequest = m?.y === 'ae' || m?.y === 'is'
     const isFromLeader = isRequest && (m.t ?? 0) >= this.#getNode(id).term
     if (isFromLeader || changedValue(e, 'electionDue')) this.#lastHeard[id] = e.n
+  }
+
+  /** Records the command of a single deleted entry. It must be called before the event is applied to its node. @param {Event} e */
+  #trackDeletion(e) {
+    const { entries, lastIndex, snapshot } = this.#getNode(e.at)
+    const deletesOne = changedValue(e, 'last') === lastIndex - 1 && lastIndex > snapshot
+    if (deletesOne && entries[lastIndex]) this.#deletedCommands.set(e.n, commandOf(entries[lastIndex]))
   }
 
   /** Reports whether the event repeats an earlier reaction. @param {Event} e @param {Message | undefined} m */
@@ -206,10 +220,10 @@ export class EventIndex {
       if (value < node.snapshot || value > node.lastIndex) node.lastIndex = value // As in Log.compact.
       node.snapshot = value
     }
-    for (const [term] of e.log ?? []) node.entryTerms[++node.lastIndex] = term
+    for (const entry of e.log ?? []) node.entries[++node.lastIndex] = entry
     this.#terms.push(node.term)
     this.#lastIndexes.push(node.lastIndex)
-    this.#commitTerms.push(node.entryTerms[node.commit] ?? 0)
+    this.#commitTerms.push(node.entries[node.commit]?.[0] ?? 0)
     this.#nodeBits.push(node.role | (node.unknown << 8) | (node.inferred << 16))
   }
 
@@ -261,8 +275,8 @@ export class EventIndex {
 
   /**
    * @param {number} seq
-   * @returns {{since: number, ms: number} | undefined} the event since which a follower has received no request from a leader,
-   *   and the time since then, if its election timer expires in event `seq`
+   * @returns {{since: number, ms: number} | undefined} the event since which a follower has waited for a leader or a
+   *   candidate for votes, and the time since then, if its election timer expires in event `seq`
    */
   findSilence(seq) {
     const since = this.#silences.get(seq)
@@ -305,6 +319,7 @@ export class EventIndex {
       repeatsRequests: Boolean(flags & 8),
       continuesRound: Boolean(flags & 16),
       commitTerm: this.#commitTerms[seq],
+      deletedCommand: this.#deletedCommands.get(seq) ?? '',
     }
   }
 

@@ -69,7 +69,7 @@
  * @property {Lifeline[]} lifelines
  * @property {{node: number, from: number, to: number}[]} highlights  The highlighted lifeline segments that connect
  *   the events in the answer to a "Why?" question.
- * @property {{x: number, from: number, to: number}[]} silences  The brackets that span the time in which a follower waited
+ * @property {{x: number, from: number, to: number}[]} silences  The brackets that span the time in which a node waited
  *   for a heartbeat, until it started an election.
  * @property {Arrow[]} arrows
  * @property {Point[]} origins  The starts of the arrows whose sending events have no mark.
