@@ -192,7 +192,7 @@ test('an image has the answer to "Why?", and dims the events that are not causes
 test('an image has only the enlarged part of the playground', () => {
   const parts = ['both', 'cluster', 'diagram'].map(viewMode => {
     const { texts } = draw(written, { viewMode })
-    return [texts.some(text => text.startsWith('Commits #2')), texts.includes('Logs')]
+    return [texts.some(text => text.startsWith('Commits #2')), texts.some(text => text.startsWith('Logs'))]
   })
   assert.deepEqual(parts, [
     [true, true],
@@ -237,4 +237,23 @@ test('an image of a lesson’s fix has the logs of both runs, and its whole run 
   const svg = drawView(shown, {})
   assert.match(svg, /The logs of two runs.*Left: Without the fix.*Right: With the fix/)
   assert.match(drawView(expandToWholeRun(shown), {}), /The sequence diagrams and logs of two runs/)
+})
+
+test('the legend names every kind of request that shares an arrow', async () => {
+  for (const [steps, name] of [
+    ['{transfer: {node: N-1, to: N-2}}, drain', 'RequestVote or TimeoutNow'],
+    ['{compact: N-1}, {restart: N-3}, {heartbeat: N-1}, drain', 'AppendEntries or InstallSnapshot'],
+  ])
+    assert.ok(draw(await play(`${WRITE}, ${steps}`), {}).texts.includes(name), name)
+})
+
+test('the legend does not call a leadership transfer a fault', async () => {
+  const { texts } = draw(await play('{timeout: N-1}, drain, {transfer: {node: N-1, to: N-2}}, drain'), {})
+  assert.ok(texts.includes('Transfers leadership'))
+  assert.ok(!texts.includes('fault or deletion'))
+})
+
+test('the logs below a diagram say that they show a later state than its headers', () => {
+  assert.ok(draw(written, { panel: 'cluster' }).texts.includes('Logs afterward'))
+  assert.ok(draw(written, { viewMode: 'cluster' }).texts.includes('Logs'))
 })

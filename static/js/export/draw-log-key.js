@@ -9,8 +9,8 @@ import { element as make } from './markup.js'
 
 /** The sizes of the key, in pixels. */
 const [FONT_SIZE, LINE_HEIGHT, SYMBOL_WIDTH, ITEM_GAP] = [11, 15, 18, 10]
-/** The space that the heading of the logs needs, and the middle of the key's first line, in pixels. */
-const [HEADING_WIDTH, FIRST_LINE_Y] = [38, 12]
+/** The middle of the key's first line, in pixels. */
+const FIRST_LINE_Y = 12
 
 /** An image omits rectangles without a fill. */
 const OUTLINE = { fill: '--bg', stroke: '--muted', 'stroke-width': 1.2 }
@@ -39,18 +39,19 @@ function drawSymbol(symbol, x, y) {
 
 /**
  * Draws the items in right-aligned lines, and returns them with the height of the lines after the first.
- * @param {KeyItem[]} items @param {number} width @param {import('../diagram/metrics.js').TextMeasurer} measure
+ * @param {KeyItem[]} items @param {number} headingWidth  The space to leave on the left, in pixels.
+ * @param {number} width @param {import('../diagram/metrics.js').TextMeasurer} measure
  * @returns {import('./blocks.js').Block}
  */
-export function drawLogKey(items, width, measure) {
+export function drawLogKey(items, headingWidth, width, measure) {
   /** @param {KeyItem[]} line */
   const measureLine = line =>
     line.reduce((sum, { text }) => sum + SYMBOL_WIDTH + measure(text, FONT_SIZE) + ITEM_GAP, 0)
   /** @type {KeyItem[][]} */
-  const lines = []
+  const lines = [[]]
   for (const item of items) {
-    const line = lines.at(-1)
-    if (line && measureLine([...line, item]) <= width - HEADING_WIDTH) line.push(item)
+    const line = lines[lines.length - 1]
+    if (measureLine([...line, item]) <= width - headingWidth) line.push(item)
     else lines.push([item])
   }
   const elements = lines.flatMap((line, row) =>
@@ -59,5 +60,5 @@ export function drawLogKey(items, width, measure) {
       return [...drawSymbol(symbol, x, y), drawText(make, text, x + SYMBOL_WIDTH, y, FONT_SIZE, { fill: '--muted' })]
     }),
   )
-  return { elements, height: Math.max(0, lines.length - 1) * LINE_HEIGHT }
+  return { elements, height: (lines.length - 1) * LINE_HEIGHT }
 }
