@@ -101,6 +101,9 @@ var examples = []struct {
 	{"", overtaken + ", heal, override: {node: N-1, rules: {truncatesConflicts: false}}, heartbeat: N-2, deliver: {from: N-2, to: N-1}", entry(1, 2),
 		"N-1 handled the AppendEntries from N-2: it keeps entry 2 although its term 1 conflicts"},
 	{"", elected + ", crash: N-3" + setX + ", drain", entry(3, 2), "N-3 is down."},
+	{"rules: {commitsWholeMessages: true}", committed, commit(2, 1), "Because commitsWholeMessages is on, N-2 ignores"},
+	{reads, elected + ", crash: N-3" + setX + ", drain, compact: N-1, restart: N-3" + readAtN1 + ", drop: {to: N-2}", request(2),
+		"N-1 sent N-3 a snapshot instead of a heartbeat"},
 
 	// These examples are about empty cells.
 	{"", "", entry(1, 1), "No node has an entry at index 1. No node has won an election yet."},

@@ -286,6 +286,18 @@ var messageClaims = map[string]func(w *world) bool{
 			return m.To == w.node(0).ID && reach(m) == w.index(1) && m.LeaderCommit > reach(m)
 		}) != nil
 	},
+	"Because commitsWholeMessages is on, %s ignores leaderCommit %d in an AppendEntries that reaches index %d.": func(w *world) bool {
+		n := w.node(0)
+		e := w.handled(1, func(m trace.Message) bool {
+			return m.To == n.ID && m.LeaderCommit == w.index(1) && reach(m) == w.index(2)
+		})
+		return e != nil && w.rules(n).CommitsWholeMessages && n.CommitIndex < w.index(1)
+	},
+	"%s sent %s a snapshot instead of a heartbeat, and the reply to a snapshot does not count.": func(w *world) bool {
+		sent := w.appends(w.node(0), w.node(1))
+		last := sent[len(sent)-1]
+		return last.Type == raft.InstallSnapshot && last.Confirm == 0
+	},
 	"%s is a stale leader, because %s has been elected in the later term %d.": func(w *world) bool {
 		return w.node(0).Role == raft.Leader && leads(w.node(1)) && w.node(1).CurrentTerm == w.term(2) && w.node(0).CurrentTerm < w.term(2)
 	},

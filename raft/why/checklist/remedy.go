@@ -146,6 +146,9 @@ func (a *advisor) newRemedy(d stall.Diagnosis) Hint {
 	} else if h.Rule = d.Changes[0].Rule; h.Rule != "" {
 		h.Fix.Label = "Turn on the rule" // A rule's title is too long for a button on a phone.
 	}
+	if d.IsUnstable {
+		h.Text = "No remedy was found that also leaves a stable leader. " + h.Text
+	}
 	return a.unlessHarmful(d.Instruction(), h)
 }
 

@@ -178,11 +178,21 @@ func (a *advisor) describeCommitNotice(leader *trace.NodeState, id raft.NodeID, 
 		return append(a.describeAppends(leader, id, x),
 			say("%s has sent no AppendEntries to %s since it committed entry %d, and only that message carries the commit index (§5.3).", leader.ID, id, index))
 	}
-	if last := findLastSettled(x.requests); last.handled != 0 && lastIndexIn(last.message) < index {
+	switch last := findLastSettled(x.requests); {
+	case last.handled == 0:
+	case lastIndexIn(last.message) < index:
 		details = append(details, say("The last request that %s handled reached only index %d, and a follower commits no further than that (Figure 2).",
 			id, lastIndexIn(last.message)))
+	case a.cluster.NodeConfig(id).Rules.CommitsWholeMessages && hasUncommittedEnd(last.message):
+		details = append(details, say("Because commitsWholeMessages is on, %s ignores leaderCommit %d in an AppendEntries that reaches index %d.",
+			id, last.message.LeaderCommit, lastIndexIn(last.message)))
 	}
 	return append(details, a.describeAppends(leader, id, x)...)
+}
+
+// hasUncommittedEnd reports whether m is an AppendEntries that reaches beyond the leader's commit index.
+func hasUncommittedEnd(m *raft.Message) bool {
+	return m.Type == raft.AppendEntries && m.LeaderCommit < lastIndexIn(m)
 }
 
 // describeStaleness says that leader is stale, if a running node leads a later term.

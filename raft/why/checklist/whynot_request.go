@@ -191,12 +191,25 @@ func (c *checklist) requireReadRound(leader *trace.NodeState) {
 		}
 	}
 	count := tally{leader.ID, c.quorumConfig(leader), confirmed, c.describeStaleness(leader), func(id raft.NodeID) []string {
-		return c.describeAppends(leader, id, c.trackAppends(leader, id, confirms, confirms))
+		details := c.describeAppends(leader, id, c.trackAppends(leader, id, confirms, confirms))
+		if len(details) == 0 {
+			return c.describeSnapshotInRound(leader, id)
+		}
+		return details
 	}}
 	if c.requireQuorum(say("A majority has confirmed that %s is still the leader", leader.ID),
 		say("No majority has confirmed that %s is still the leader, which a read requires (diss. §6.4)", leader.ID), count) {
 		c.fail(say("%s has not responded", leader.ID), say("%s counts the answers again only when it receives a reply or sends a heartbeat.", leader.ID))
 	}
+}
+
+// describeSnapshotInRound says that the follower id cannot confirm a heartbeat round, if the leader's latest request to it is a snapshot.
+func (a *advisor) describeSnapshotInRound(leader *trace.NodeState, id raft.NodeID) []string {
+	sent := a.trackMessages(a.findElection(leader), func(m *raft.Message) bool { return isAppend(m, leader) && m.To == id })
+	if len(sent) == 0 || sent[len(sent)-1].message.Type != raft.InstallSnapshot {
+		return nil
+	}
+	return []string{say("%s sent %s a snapshot instead of a heartbeat, and the reply to a snapshot does not count.", leader.ID, id)}
 }
 
 // isDiscardedReply matches the notes with which a leader discards a reply without counting its heartbeat round.
