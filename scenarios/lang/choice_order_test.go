@@ -62,15 +62,27 @@ func TestChoiceOrderIsStable(t *testing.T) {
 
 // Always picking the same letter earns about as much as guessing.
 func TestCorrectChoicesOfBuiltInQuestionsAreSpread(t *testing.T) {
+	t.Run("all scenarios", func(t *testing.T) { checkSpread(t, scenarios.List()) })
+	t.Run("final test", func(t *testing.T) { checkSpread(t, []string{"final-test"}) })
+}
+
+// checkSpread checks that each of the first three choices is correct about as often as a guess in the named scenarios.
+func checkSpread(t *testing.T, names []string) {
 	var actual, expected [3]float64
-	for _, name := range scenarios.List() {
+	for _, name := range names {
 		s, err := lang.Load(name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		steps, _ := s.Steps()
-		for _, i := range s.QuestionSteps() {
-			choices := steps[i].Question.Choices
+		var steps []lang.Step
+		for _, section := range s.Sections {
+			steps = append(steps, section.Steps...)
+		}
+		for _, step := range steps {
+			if step.Question == nil {
+				continue
+			}
+			choices := step.Question.Choices
 			for position, c := range choices[:min(len(choices), len(actual))] {
 				expected[position] += 1 / float64(len(choices))
 				if c.Correct {

@@ -85,7 +85,7 @@ sections:
       Each node has voted for itself in term 1, and has rejected the other two.
     steps:
       - question:
-          prompt: N-2 times out first. What happens?
+          prompt: N-2 times out first. What does it do?
           choices:
             - correct: It asks for votes in term 2
               explanation: A new term frees every vote. Random timeouts make another tie unlikely.
@@ -114,7 +114,7 @@ sections:
       N-1 leads five nodes, of which two are down. Its messages with entry 2 are in flight.
     steps:
       - question:
-          prompt: What happens to entry 2?
+          prompt: What happens to entry 2 now?
           choices:
             - correct: It commits with three copies
               explanation: Three of five nodes are a majority.
@@ -191,7 +191,7 @@ sections:
     steps:
       - heartbeat: N-2
       - question:
-          prompt: What happens to entry 2 of N-1?
+          prompt: What will happen to N-1's entry 2?
           choices:
             - correct: It is replaced by the leader's
               explanation: A follower deletes an entry that conflicts with the leader's.
@@ -250,7 +250,7 @@ sections:
       N-2 has just won term 2, and its first messages are in flight. A client now asks it for x.
     steps:
       - question:
-          prompt: When may N-2 answer the read?
+          prompt: When may N-2 serve the read?
           choices:
             - correct: Once its own entry commits
               explanation: Only then is its commitIndex current. It must also confirm that it still leads.
