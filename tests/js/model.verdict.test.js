@@ -69,6 +69,17 @@ test('the button drops one retry after another, until the follower times out', a
   )
 })
 
+test('a reply to a retry is not mistaken for the dropped one, even if the retry leaves before the drop', async () => {
+  // The next heartbeat leaves at 471 ms, while the replies are in flight.
+  for (const ms of [433, 440, 445, 450, 455]) {
+    const run = await play(`{wait: ${ms}}, {request: {node: N-3, command: set x 1}}, {wait: 200}`)
+    const chain = await replayer.followButton(await drop(run, ({ y, mi }) => y === 'aer' && mi === 2), 8)
+    const senders = chain.map(({ changed, messages }) => changed.journal.message(messages[0]).message.f)
+    assert.deepEqual(senders, [...new Set(senders)], `at ${ms} ms`)
+    assert.match(chain[chain.length - 1].verdict.text, /a leader keeps asking/, `at ${ms} ms`)
+  }
+})
+
 test('another winner does not seem to lose a command', async () => {
   assertVerdict(
     await dropAll(await play(`${COMMAND}, {wait: 200}`), ({ y }) => y === 'rv'),

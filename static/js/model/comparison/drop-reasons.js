@@ -104,6 +104,18 @@ function explainByDefeat(whatIf) {
   return toReason(changed.findLeadership(campaign) ? `At first, ${setback.text}` : setback.text)
 }
 
+/**
+ * Reports whether the sender of `reply` had already acknowledged the entry at `index` in its previous reply.
+ * @param {RunSummary} run @param {Message} reply @param {number} index
+ */
+function repeatsAcknowledgment({ journal }, reply, index) {
+  for (let id = (reply.of ?? reply.id) - 1; id > 0; id--) {
+    const { y, f, t, ok, mi = 0 } = journal.message(id).message
+    if (y === 'aer' && f === reply.f) return t === reply.t && Boolean(ok) && mi >= index
+  }
+  return false
+}
+
 /** Explains an entry that commits without the dropped messages or a retry. @param {WhatIf} whatIf @returns {Reason|undefined} */
 function explainByCopies(whatIf) {
   const { changed, message, messages, from } = whatIf
@@ -115,7 +127,10 @@ function explainByCopies(whatIf) {
   if (!isReply(message) && seq < journal.message(message.id).created) return undefined
   const followers = isReply(message) ? [message.f] : messages.map(id => journal.message(id).message.o)
   const request = changed.handledIn(journal.event(journal.message(reply.id).created))
-  const answersRetry = request && journal.message(request.id).created > from
+  const answersLaterRequest = request && journal.message(request.id).created > from
+  // A retry can also leave while the dropped message is still in flight.
+  const isRepeat = seq > from && repeatsAcknowledgment(changed, reply, entry.index)
+  const answersRetry = answersLaterRequest || isRepeat
   if (!answersRetry && !followers.includes(reply.f))
     return toReason(text, seq, offerDrop(whatIf, seq, `${nodeName(reply.f)}’s reply`))
   if (!answersRetry || !isReply(message)) return undefined
