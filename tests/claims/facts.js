@@ -277,6 +277,8 @@ export class Facts {
     )
     const mayShowOldVote = running.some(({ id, role, vote }) => role === CANDIDATE && vote !== id)
     if (mayShowOldVote) return false
+    const hasCampaigned = (/** @type {number} */ id) => steps.some(f => f.id === id && f.after.role === CANDIDATE)
+    if (!running.every(({ vote }) => hasCampaigned(vote))) return false
     return (
       running.every(node => node.term === term && node.vote) && running.some(({ vote }) => vote !== running[0].vote)
     )

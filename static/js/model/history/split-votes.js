@@ -32,6 +32,8 @@ class SplitVoteIndex {
   #nodes = new Map()
   /** The candidates of each term, by ID. @type {Map<number, Map<number, Candidacy>>} */
   #candidacies = new Map()
+  /** The nodes that have had the role of candidate in each term, as a bitset. @type {Map<number, number>} */
+  #campaigns = new Map()
   /** @type {Set<number>} */
   #wonTerms = new Set()
   /** @type {Map<number, SplitVote>} */
@@ -62,6 +64,7 @@ class SplitVoteIndex {
     if (!node || !c.some(([field]) => field in node)) return false
     for (const [field, value] of c) if (field in node) Object.assign(node, { [field]: value })
     if (node.role === LEADER) this.#wonTerms.add(node.term)
+    if (node.role === CANDIDATE) this.#campaigns.set(node.term, (this.#campaigns.get(node.term) ?? 0) | (1 << id))
     if (node.vote) this.#addVote(id, node.vote, node.term)
     return true
   }
@@ -95,6 +98,9 @@ class SplitVoteIndex {
     const running = [...this.#nodes].filter(([id, { up }]) => up && electorate & (1 << id))
     // With the rule keepsOldVote, a candidate shows a vote that it cast in an earlier term.
     if (running.some(([id, { role, vote }]) => role === CANDIDATE && vote !== id)) return false
+    // The node still shows that vote after its election has ended.
+    const campaigns = this.#campaigns.get(term) ?? 0
+    if (running.some(([, { vote }]) => !(campaigns & (1 << vote)))) return false
     const votes = new Set(running.map(([, node]) => (node.term === term ? node.vote : 0)))
     if (votes.has(0) || votes.size < 2) return false
     return !candidacies.some(hasMajority)
