@@ -142,12 +142,14 @@ async function elect(app, node) {
   await app.button('Continue').click()
 }
 
-chromiumTest('one press leaves the lesson’s solution', async (openPage, server) => {
+chromiumTest('one press leaves the lesson’s solution, and Back names it', async (openPage, server) => {
   const app = await openPage({}, await createSession(server, { source: SOURCE }))
   await elect(app, 4)
   await app.waitForText('This is the lesson’s solution')
   await app.button('Continue').click()
   await app.page.getByRole('heading', { name: 'The end' }).waitFor()
+  await app.button('Back').click()
+  await app.waitForText('Done · The lesson’s solution')
 })
 
 chromiumTest(

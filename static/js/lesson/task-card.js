@@ -140,13 +140,15 @@ export const renderWatchedTask = (app, status) =>
  * @param {import('../net/wire.js').Task} task
  * @param {boolean} isDone  Whether the run has reached the goal.
  */
-export function renderTaskGoal(app, { goal, conditions }, isDone) {
-  const message = isDone && conditions.findLast(({ successMessage }) => successMessage)?.successMessage
-  return renderCard(app, {
-    label: h('span', null, isDone ? 'Done' : 'Goal'),
-    goal,
-    feedback: message ? { kind: 'success', lead: '', texts: [message], advice: '' } : null,
-  })
+export function renderTaskGoal(app, task, isDone) {
+  const feedback = isDone ? findSuccessMessage(task) : null
+  return renderCard(app, { label: h('span', null, isDone ? 'Done' : 'Goal'), goal: task.goal, feedback })
+}
+
+/** @param {import('../net/wire.js').Task} task @returns {Feedback|null} */
+function findSuccessMessage({ conditions }) {
+  const message = conditions.findLast(({ successMessage }) => successMessage)?.successMessage
+  return message ? { kind: 'success', lead: '', texts: [message], advice: '' } : null
 }
 
 /** @type {Feedback} */
@@ -165,6 +167,16 @@ const REPLAY_NOTE = {
  */
 export const renderFinishedTask = (app, { goal }, isReplaced) =>
   renderCard(app, { label: h('span', null, 'Done'), goal, feedback: isReplaced ? REPLAY_NOTE : null })
+
+/**
+ * Renders the card of a finished task to which the user has returned. The stage no longer shows the user's own attempt.
+ * @param {App} app @param {import('../net/wire.js').Task} task
+ * @param {boolean} isDone  Whether the run has reached the goal.
+ */
+export function renderRevisitedTask(app, task, isDone) {
+  const feedback = isDone ? findSuccessMessage(task) : null
+  return renderCard(app, { label: h('span', null, 'Done · The lesson’s solution'), goal: task.goal, feedback })
+}
 
 /**
  * Renders the button that reveals the next hint, and becomes "Show me" after the last one. A recording has nothing to
