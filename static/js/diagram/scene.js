@@ -70,7 +70,7 @@
  * @property {{node: number, from: number, to: number}[]} highlights  The highlighted lifeline segments that connect
  *   the events in the answer to a "Why?" question.
  * @property {{x: number, from: number, to: number}[]} silences  The brackets that span the time in which a node waited
- *   for a heartbeat, until it started an election.
+ *   for a heartbeat or for votes, until it started an election.
  * @property {Arrow[]} arrows
  * @property {Point[]} origins  The starts of the arrows whose sending events have no mark.
  * @property {PlacedMark[]} marks
