@@ -84,6 +84,12 @@ test('a deleted command is named, because its replacement has the same index', a
   )
 })
 
+test('a leader that removes itself commits first, and then steps down', async () => {
+  const steps = [...ELECT, 'request: {node: N-1, command: leave N-1}', 'drain']
+  assert.match((await draw(steps)).texts.join(), /Commits #3 · Steps down/)
+  assert.match((await draw(steps, { width: 393 })).texts.join(), /Steps down/)
+})
+
 test('only an arrow that passes a partition is faint within it', async () => {
   const { journal, scene, m } = await draw(['isolate: N-2', ...ELECT])
   const arrows = drawScene(createShape, scene, m)

@@ -55,6 +55,8 @@ const CLAIMS = {
   'Steps down, term %': (f, [term]) => f.before.role === LEADER && f.after.role === FOLLOWER && f.after.term === term,
   Follower: f => f.before.role !== FOLLOWER && f.after.role === FOLLOWER,
   'Follower, term %': (f, [term]) => f.after.up && f.after.role === FOLLOWER && f.after.term === term,
+  'Starts a pre-vote, still term %': (f, [term]) =>
+    f.after.role === PRE_CANDIDATE && f.before.term === term && f.after.term === term,
   'Starts a pre-vote': f => f.after.role === PRE_CANDIDATE,
   'Now in term %': (f, [term]) => f.after.term === term && f.before.term !== term,
   '% of % votes': f => noted(f, 'vote-counted'),
