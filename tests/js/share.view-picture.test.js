@@ -257,3 +257,18 @@ test('the logs below a diagram say that they show a later state than its headers
   assert.ok(draw(written, { panel: 'cluster' }).texts.includes('Logs afterward'))
   assert.ok(draw(written, { viewMode: 'cluster' }).texts.includes('Logs'))
 })
+
+test('an image keeps a pending heartbeat that announces a commit', async () => {
+  const commit = '{request: {node: N-1, command: set x 3}}, drain'
+  const journal = await play(`{timeout: N-1}, drain, ${commit}, {timers: running}, {wait: 52}`)
+  const [, leader, ...followers] = journal.at(journal.length).nodes
+  assert.ok(followers.some(({ commit }) => commit < leader.commit))
+  assert.match(drawScreen(journal, { from: 1 }), /in flight/)
+})
+
+test('an image says that a pre-candidate keeps its term, and does not call it a candidate', async () => {
+  const { journal } = await playScenario('title: Pre-vote\nrules: {preVote: true}\nsteps: [{timeout: N-2}]')
+  const { texts } = draw(journal, {})
+  assert.ok(texts.includes('Starts a pre-vote, still term 0'))
+  assert.ok(texts.includes('candidate or pre-candidate'))
+})
