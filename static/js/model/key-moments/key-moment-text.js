@@ -2,7 +2,7 @@
 
 import { commandOf } from '../journal/entries.js'
 import { describeEvent } from '../text/event-text.js'
-import { capitalize } from '../text/format.js'
+import { capitalize, isForcedElection } from '../text/format.js'
 import { isHidden, unlessHidden } from '../teaching/hidden.js'
 import { tallyQuorums } from '../quorum/majorities.js'
 import { nodeName, nodeNames } from '../text/names.js'
@@ -44,7 +44,10 @@ const EVENT_LABELS = {
 const MAX_COMMAND_LENGTH = 20
 
 /** Returns a label for an event, or undefined if its kind has none. @param {Event} e */
-export const labelEvent = e => EVENT_LABELS[e.k]?.replace('{at}', nodeName(e.at ?? 0))
+export function labelEvent(e) {
+  const label = e.k === 'timeout' && isForcedElection(e) ? '{at} is told to campaign' : EVENT_LABELS[e.k]
+  return label?.replace('{at}', nodeName(e.at ?? 0))
+}
 
 /**
  * Returns a label such as "N-2 wins term 3". It gives no reasons, so it can be shown beside a question.
@@ -61,7 +64,7 @@ export function labelKeyMoment(journal, moment) {
       if (count > 1) return `${count} messages are ${e.k === 'delay' ? 'delayed' : 'duplicated'}`
       return labelEvent(e) ?? describeEvent(e, journal)
     case 'timeout':
-      return `${nodeName(node)} ${e.k === 'timeout' ? 'times out' : 'starts an election'}`
+      return (e.k === 'timeout' && labelEvent(e)) || `${nodeName(node)} starts an election`
     case 'partition':
       return labelPartition(journal.at(seq))
     case 'heal':
