@@ -1,5 +1,6 @@
 // Draws the quorum outlines, with their labels, tags and chips, as SVG.
 
+import { clamp } from '../model/clamp.js'
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { formatPoints } from './curves.js'
 
@@ -61,9 +62,15 @@ export function drawBox(make, { x, y, w, h }, rx, style) {
   return make('rect', { x: left, y: top, width, height, rx: roundToTenth(rx), ...style })
 }
 
-/** @template T @param {ElementFactory<T>} make @param {Box} box @param {Point} anchor @param {string} stroke @returns {T} */
-const drawPointer = (make, { x, y }, anchor, stroke) =>
-  make('path', { d: `M${formatPoints([anchor, [x, y]])}`, fill: 'none', stroke, 'stroke-width': 2 })
+/**
+ * Draws a line to the near side of a box. A line to its center could pass behind a node, and seem to point at that node.
+ * @template T @param {ElementFactory<T>} make @param {Box} box @param {Point} anchor @param {string} stroke @returns {T}
+ */
+function drawPointer(make, { x, y, w, h }, anchor, stroke) {
+  const reach = Math.max(w - h, 0) / 2 // The line stays clear of the rounded corners.
+  const endX = clamp(anchor[0], x - reach, x + reach)
+  return make('path', { d: `M${formatPoints([anchor, [endX, y]])}`, fill: 'none', stroke, 'stroke-width': 2 })
+}
 
 /** @param {Dot} dot @param {string} color @returns {Style} */
 function dotStyle(dot, color) {
