@@ -91,6 +91,14 @@ export function chooseButtons(app, commands, limit) {
   return splitCommands([...ranked, ...commands.filter(({ opens }) => opens)], limit)
 }
 
+/** Returns the commands that change the run, except those that a task or a challenge forbids. @param {App} app @param {MenuCommand[]} commands */
+export function listOfferedActions(app, commands) {
+  if (getTaskStatus(app.store)) return listTaskCommands(app, commands)
+  const status = getChallengeStatus(app.store)
+  if (!status?.start) return commands.filter(({ opens }) => !opens)
+  return commands.filter(command => listAllowedCommands([command], status.allowed).length > 0)
+}
+
 /** Returns the commands of the allowed kinds, including advanced ones. @param {MenuCommand[]} commands @param {{do: string}[]} allowed */
 function listAllowedCommands(commands, allowed) {
   return commands
