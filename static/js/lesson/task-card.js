@@ -155,7 +155,7 @@ function findSuccessMessage({ conditions }) {
 const REPLAY_NOTE = {
   kind: 'replay',
   lead: 'Yours works too.',
-  texts: ['This is the lesson’s solution, which the rest builds on. You can skip it.'],
+  texts: ['This is the lesson’s solution, which the rest builds on.'],
   advice: '',
 }
 
