@@ -12,6 +12,8 @@ description: |
   catches the follower up when it restarts.
 
   Timers are off. Every election, heartbeat and message delivery is an explicit step.
+
+  The nodes use the `raftengine` profile, and a warning triangle marks a step at which it deviates from the paper.
 tags: [reference, replication, recovery]
 nodes: 3
 profile: raftengine

@@ -10,6 +10,8 @@ description: |
   stale messages, and the old leader ends up with the new leader's log.
 
   `test_command_2_leaders_1` is the same run with the held messages dropped. Both end in the same state.
+
+  The nodes use the `raftengine` profile, and a warning triangle marks a step at which it deviates from the paper.
 tags: [reference, partition, election]
 nodes: 3
 profile: raftengine
