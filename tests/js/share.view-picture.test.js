@@ -272,3 +272,10 @@ test('an image says that a pre-candidate keeps its term, and does not call it a 
   assert.ok(texts.includes('Starts a pre-vote, still term 0'))
   assert.ok(texts.includes('candidate or pre-candidate'))
 })
+
+test('each step of a remedy has its own line in an image', () => {
+  const hint = { stall: ['No majority is running.'], text: 'Take these steps.\n(1) Restart N-2.\n(2) Restart N-3.' }
+  const { texts, shapes } = draw(written, {}, { branches: [{ id: 1, config: {}, hint }] })
+  assert.ok(texts.includes('(1) Restart N-2.'), texts.join('|'))
+  assert.ok(!shapes.some(({ text }) => text.includes('\ufffd')))
+})

@@ -75,7 +75,8 @@ function wrapLines(text, fits) {
 /** @param {Paragraph} paragraph @param {number} width @returns {Block} */
 export function drawParagraph({ text, size = FONT_SIZE, isBold = false, color = '--text' }, width) {
   if (!text) return emptyBlock()
-  const lines = wrapLines(text, line => estimateTextWidth(line, size, isBold ? 600 : 400) <= width)
+  const fits = (/** @type {string} */ line) => estimateTextWidth(line, size, isBold ? 600 : 400) <= width
+  const lines = text.split('\n').flatMap(part => wrapLines(part, fits))
   const style = { fill: color, ...(isBold && { 'font-weight': 600 }) }
   const lineHeight = size * LINE_SPACING
   return {

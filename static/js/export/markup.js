@@ -61,6 +61,7 @@ const XML_ENTITIES = /** @type {Record<string, string>} */ ({
 /** Escapes markup characters and replaces characters that are invalid in XML. @param {string} text */
 function escapeXml(text) {
   return text
+    .replace(/\n/g, ' ')
     .replace(/[\u0000-\u001f\u007f-\u009f\ufffe\uffff\p{Cs}]/gu, '\ufffd')
     .replace(/[&<>"']/g, char => XML_ENTITIES[char])
 }
