@@ -302,8 +302,8 @@ func delayActions(inbox *trace.Queue[trace.Packet]) (actions []sim.Action) {
 	return actions
 }
 
-// firesEarly reports whether a fires an election timer at the end of run before its minimum timeout
-// has passed, although a rule depends on clocks.
+// firesEarly reports whether the action a, applied after run, fires an election timer before its minimum
+// timeout has passed. It returns false if no rule depends on clocks.
 func firesEarly(run *sim.Run, a sim.Action) bool {
 	if a.Do != sim.Timeout {
 		return false

@@ -76,7 +76,7 @@ function layoutEndedArrow(scene, view, id, box) {
 }
 
 /**
- * Bends a line that starts at the event `origin` around the tags and labels through event `last`. Later tags stay clear of the line instead (see
+ * Routes a line from event `origin` so that it avoids the tags and labels of the events up to and including `last`. Later tags stay clear of the line instead (see
  * relay-guard.js), so that an arrow never moves once it has ended.
  * @param {Scene} scene @param {View} view @param {Point[]} points @param {number} origin @param {number} last
  */

@@ -37,7 +37,7 @@ export function listRuleChips({ branch, journal, config }, seq, concealed) {
 }
 
 /**
- * Replaces the warnings among a run's chips with one chip for its profile, if they are exactly the profile's.
+ * Replaces the warnings among a run's chips with one chip for its profile, if the profile disables exactly those rules.
  * @param {Chip[]} chips @param {ComparedBranch} run @param {number} seq @returns {Chip[]}
  */
 export function foldProfileChips(chips, { branch, journal, config }, seq) {

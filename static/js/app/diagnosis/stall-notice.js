@@ -3,7 +3,7 @@
 /**
  * Returns the cause of a stall and its remedy, or '' if the hint is not about a stall.
  * @param {import('../../net/wire.js').ServerHint | undefined} hint
- * @param {boolean} canPressPlay  Whether the reader has a Play button.
+ * @param {boolean} canPressPlay  False during playback and in images.
  */
 export function describeStall(hint, canPressPlay) {
   const { text = '', stall = [], rule } = hint ?? {}

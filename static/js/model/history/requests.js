@@ -78,7 +78,7 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
 const WRITE_COMMAND = /^(set|add|delete) /
 
 /**
- * Says when a retry repeats a write, unless it is known not to have been applied or every node detects duplicates.
+ * Explains how a retry could apply a write twice. It returns '' if the write was not applied or every node detects duplicates.
  * Until the client has a result, only "Why not?" judges a particular retry, by trying it (see raft/why/checklist/harm.go).
  * @param {ClientRequest} request
  * @param {Record<string, boolean>|undefined} clusterRules
