@@ -28,6 +28,13 @@ const (
 	searchTail = 4  // number of steps at the end of a walk that a complete search repeats
 )
 
+// In this walk, a response makes a client send its next request while the leader still has an AppendEntries to send.
+func TestImmediateRequestKeepsTheOrderOfALink(t *testing.T) {
+	if err := newWalk(t, 1798710679, map[string]int{}).compare(); err != nil {
+		t.Error(err)
+	}
+}
+
 // The model checker and the simulator model the same world. The test takes random walks from random
 // starting runs. In each state of a walk, the steps that the simulator accepts within the budget must
 // be exactly those that the model checker takes, and each must lead to the predicted state. A search

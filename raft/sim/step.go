@@ -93,12 +93,25 @@ func (c *Cluster) processOutput(e event, out *engine.Output) {
 		if m.Type == raft.ClientReply {
 			c.sendResponse(m)
 		} else if !c.config.ManualSend {
-			c.sendByID(e.node, m.ID)
+			c.sendInOrder(e.node, m)
 		}
 	}
 	c.created = created
 	if fault != nil {
 		c.stopFaultyNode(e.node, fault, seq)
+	}
+}
+
+// sendInOrder sends m if it is still in the outbox of the node from, after any earlier messages to the same receiver.
+// Such messages exist if a client's immediate request has interrupted the sending of an earlier step's messages.
+func (c *Cluster) sendInOrder(from raft.NodeID, m trace.Message) {
+	isDue := func(p packet) bool { return p.id <= m.ID && p.msg.To == m.To }
+	for {
+		i := slices.IndexFunc(c.outbox[from].All(), isDue)
+		if i < 0 {
+			return
+		}
+		c.send(from, i)
 	}
 }
 
