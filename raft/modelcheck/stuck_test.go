@@ -32,19 +32,21 @@ func checkLastState(t *testing.T, run *sim.Run) (Verdict, string) {
 // command that is sent between 2 and 30 seconds after the end of start. That run must have manual timers
 // and no messages in flight. Each value of attempt selects different random timeouts.
 func commitsInSimulation(t *testing.T, start *sim.Run, attempt int) bool {
-	run, err := start.Fork(start.Journal().Len())
-	if err != nil {
-		t.Fatal(err)
-	}
-	for range attempt {
-		applyAll(t, run, sim.Action{Do: sim.SetTimers, Running: true}, sim.Action{Do: sim.SetTimers})
-	}
-	for _, n := range slices.Clone(run.Journal().Last().Nodes[1:]) {
-		if !n.Up {
-			_ = run.Apply(sim.Action{Do: sim.Restart, Node: n.ID}) // A node that has shut down may refuse.
+	c := start.Cluster().Clone()
+	apply := func(a sim.Action) {
+		if err := c.Apply(a); err != nil {
+			t.Fatal(err)
 		}
 	}
-	applyAll(t, run, sim.Action{Do: sim.SetTimers, Running: true})
+	if attempt > 0 {
+		c.Reseed(uint64(attempt))
+	}
+	for _, n := range c.State().Nodes[1:] {
+		if !n.Up {
+			_ = c.Apply(sim.Action{Do: sim.Restart, Node: n.ID}) // A node that has shut down may refuse.
+		}
+	}
+	apply(sim.Action{Do: sim.SetTimers, Running: true})
 	var probed [raft.MaxNodes + 1]raft.Term
 	command := "set warm-up 1"
 	for ms := 0; ms < 30_000; ms += 20 {
@@ -52,16 +54,16 @@ func commitsInSimulation(t *testing.T, start *sim.Run, attempt int) bool {
 			command = probeCommand
 			clear(probed[:])
 		}
-		for _, n := range slices.Clone(run.Journal().Last().Nodes[1:]) {
+		for _, n := range c.State().Nodes[1:] {
 			if slices.ContainsFunc(n.StateMachine, func(p raft.Pair) bool { return p.Key == "liveness" }) {
 				return true
 			}
 			if n.Up && n.Role == raft.Leader && n.TransferTarget == raft.None && probed[n.ID] != n.CurrentTerm {
 				probed[n.ID] = n.CurrentTerm
-				applyAll(t, run, sim.Action{Do: sim.Request, Node: n.ID, Command: command})
+				apply(sim.Action{Do: sim.Request, Node: n.ID, Command: command})
 			}
 		}
-		applyAll(t, run, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 20}})
+		apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 20}})
 	}
 	return false
 }
