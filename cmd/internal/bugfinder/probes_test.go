@@ -97,8 +97,9 @@ func TestProbesReachTheirSituationsInUnusualDesigns(t *testing.T) {
 	testenv.SkipIfSample(t)
 	for _, d := range unusualDesigns {
 		t.Run(d.name, func(t *testing.T) {
-			result := probeOnly(newProbingSearch(t, designed(withRules(d.on), d.design)), keepsVote)
-			if len(result.Findings) > 0 || !slices.Contains(result.Passed, keepsVote) {
+			result := probeOnly(newProbingSearch(t, designed(withRules(d.on), d.design)), keepsVote, stepsDown)
+			passesBoth := slices.Contains(result.Passed, keepsVote) && slices.Contains(result.Passed, stepsDown)
+			if len(result.Findings) > 0 || !passesBoth {
 				t.Error(describe(result))
 			}
 		})
