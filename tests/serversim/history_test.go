@@ -117,9 +117,6 @@ var sessionModel = (&porcupine.NondeterministicModel{
 			return []any{s, next}
 		case got.lost:
 			return []any{s}
-		case s.gone && input.(request).Do == "delete":
-			// Deletion is idempotent, so it also succeeds on a replica that has not yet heard of an earlier one.
-			return []any{s}
 		case valid && got.gone == want.gone && got.branch == want.branch && got.length == want.length && sameBranches(got.branches, want.branches):
 			return []any{next}
 		}
