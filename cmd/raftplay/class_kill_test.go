@@ -13,6 +13,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"raftplay/tests/testenv"
+	"raftplay/web/webtest"
 )
 
 // student is a test client that joins a class and keeps changing its answer to the open question.
@@ -95,12 +96,12 @@ func TestKilledServerKeepsClassAnswers(t *testing.T) {
 	var class struct{ Class, Key string }
 	total := atomic.Int64{}
 	for round := range *kills {
-		server := startServer(t, program, "--data", dir)
+		server := webtest.StartProcess(t, program, "--data", dir)
 		if class.Key == "" {
-			if err := postJSON(server.address+"/api/classes", `{"title":"Week 5"}`, &class); err != nil {
+			if err := postJSON(server.URL+"/api/classes", `{"title":"Week 5"}`, &class); err != nil {
 				t.Fatal(err)
 			}
-			teacher, err := connectToClass(server.address, class.Class, class.Key)
+			teacher, err := connectToClass(server.URL, class.Class, class.Key)
 			if err == nil {
 				err = teacher.WriteJSON(map[string]any{"do": "ask", "prompt": "Which node wins the election?", "answerKind": "node"})
 			}
@@ -114,11 +115,11 @@ func TestKilledServerKeepsClassAnswers(t *testing.T) {
 		}
 		acksUntilKill := atomic.Int64{}
 		acksUntilKill.Store(int64(40 + rng.IntN(100)))
-		kill := sync.OnceFunc(func() { server.kill(t) })
+		kill := sync.OnceFunc(server.Kill)
 		var wait sync.WaitGroup
 		for i := range students {
 			wait.Go(func() {
-				err := students[i].answerUntilDisconnected(server.address, class.Class, func() {
+				err := students[i].answerUntilDisconnected(server.URL, class.Class, func() {
 					total.Add(1)
 					if acksUntilKill.Add(-1) < 0 {
 						kill()

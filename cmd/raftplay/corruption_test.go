@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftplay/tests/testenv"
+	"raftplay/web/webtest"
 )
 
 // When a stored session is corrupted, the server must serve its intact prefix read-only and tell
@@ -33,12 +34,12 @@ func TestCorruptedSessionsReportDataLoss(t *testing.T) {
 	}
 	clients := make([]sessionClient, len(cases))
 	var events []int // The number of events after each change.
-	server := startServer(t, program, "--data", dir)
+	server := webtest.StartProcess(t, program, "--data", dir)
 	for i := range clients {
 		p := &clients[i]
-		err := p.createSession(server.address)
+		err := p.createSession(server.URL)
 		if err == nil {
-			err = p.connect(server.address)
+			err = p.connect(server.URL)
 		}
 		if err == nil {
 			_, err = p.readUntil("events")
@@ -52,7 +53,7 @@ func TestCorruptedSessionsReportDataLoss(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	server.kill(t)
+	server.Kill()
 	db, err := sql.Open("sqlite", filepath.Join(dir, "raftplay.db"))
 	if err != nil {
 		t.Fatal(err)
@@ -63,11 +64,10 @@ func TestCorruptedSessionsReportDataLoss(t *testing.T) {
 		}
 	}
 	db.Close()
-	server = startServer(t, program, "--data", dir)
-	defer server.kill(t)
+	server = webtest.StartProcess(t, program, "--data", dir)
 	for i, c := range cases {
 		p := &sessionClient{Session: clients[i].Session, Key: clients[i].Key}
-		if err := p.connect(server.address); err != nil {
+		if err := p.connect(server.URL); err != nil {
 			t.Fatal(err)
 		}
 		if err := p.campaign(0); err == nil || !strings.Contains(err.Error(), "corrupted") || !strings.Contains(err.Error(), c.want) {
@@ -78,7 +78,7 @@ func TestCorruptedSessionsReportDataLoss(t *testing.T) {
 		}
 		p.conn.Close()
 	}
-	if text := fetchMetrics(t, server.address); !strings.Contains(text, "raftplay_sessions_damaged_total 5") {
+	if text := fetchMetrics(t, server.URL); !strings.Contains(text, "raftplay_sessions_damaged_total 5") {
 		t.Errorf("the metrics do not count 5 corrupted sessions:\n%s", text)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"raftplay/server/storage/sqlite"
 	"raftplay/tests/testenv"
 	"raftplay/web"
+	"raftplay/web/webtest"
 )
 
 func TestOperatorDeletesShortLinkWithTokenFile(t *testing.T) {
@@ -22,16 +23,15 @@ func TestOperatorDeletesShortLinkWithTokenFile(t *testing.T) {
 	if err := errors.Join(store.Put(id, []byte("run")), store.Close()); err != nil {
 		t.Fatal(err)
 	}
-	server := startServer(t, executable(t), "--data", dir)
-	defer server.kill(t)
-	if _, stderr, exit := raftplay("", "classes", "delete-short", id, "--server", server.address); exit == exitOK || !strings.Contains(stderr, "--data") {
+	server := webtest.StartProcess(t, executable(t), "--data", dir)
+	if _, stderr, exit := raftplay("", "classes", "delete-short", id, "--server", server.URL); exit == exitOK || !strings.Contains(stderr, "--data") {
 		t.Errorf("without the token: exit status %d, %s", exit, stderr)
 	}
-	if out, stderr, _ := raftplay("", "classes", "list-short", "--server", server.address, "--data", dir); !strings.Contains(out, id+"  1 KB") {
+	if out, stderr, _ := raftplay("", "classes", "list-short", "--server", server.URL, "--data", dir); !strings.Contains(out, id+"  1 KB") {
 		t.Errorf("the list does not have the link: %s%s", out, stderr)
 	}
 	for _, want := range []string{"Deleted short link " + id, "no short link"} {
-		out, stderr, _ := raftplay("", "classes", "delete-short", server.address+"/s/"+id, "--server", server.address, "--data", dir)
+		out, stderr, _ := raftplay("", "classes", "delete-short", server.URL+"/s/"+id, "--server", server.URL, "--data", dir)
 		if !strings.Contains(out+stderr, want) {
 			t.Errorf("got %s%s, want %q", out, stderr, want)
 		}

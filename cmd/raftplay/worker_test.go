@@ -6,15 +6,16 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"raftplay/web/webtest"
 )
 
 // Every worker process loads the server's local scenarios, so it can play a link to one that another worker made.
 func TestWorkerPlaysLinkToLocalScenario(t *testing.T) {
-	server := startServer(t, executable(t), "--behind-proxy", writeScenario(t, lesson))
-	defer server.kill(t)
+	server := webtest.StartProcess(t, executable(t), "--behind-proxy", writeScenario(t, lesson))
 	post := func(client, path, key, body string) []byte {
 		t.Helper()
-		r, err := http.NewRequest(http.MethodPost, server.address+path, strings.NewReader(body))
+		r, err := http.NewRequest(http.MethodPost, server.URL+path, strings.NewReader(body))
 		if err != nil {
 			t.Fatal(err)
 		}

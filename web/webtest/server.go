@@ -69,6 +69,7 @@ type Server struct {
 	T        testing.TB
 	HTTP     *httptest.Server
 	Config   Config
+	client   *http.Client
 	current  atomic.Pointer[web.Server] // the same as Server, for the goroutines of HTTP
 	localDir string                     // directory that Config.Local watches
 }
@@ -116,6 +117,7 @@ func newServerOn(t testing.TB, httpServer *httptest.Server, secret string, limit
 	httpServer.Listener, httpServer.Config.ConnContext = s.WrapListener(httpServer.Listener), guard.ConnContext
 	httpServer.Config.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.current.Load().ServeHTTP(w, r) })
 	httpServer.Start()
+	s.client = httpServer.Client()
 	t.Cleanup(func() {
 		s.Close(context.Background())
 		httpServer.Close()
@@ -201,7 +203,7 @@ func (s *Server) Request(method, path, key string, body any, header ...string) (
 			r.Host = header[i+1]
 		}
 	}
-	resp, err := s.HTTP.Client().Do(r)
+	resp, err := s.client.Do(r)
 	if err != nil {
 		s.T.Fatal(err)
 	}

@@ -94,7 +94,7 @@ func (s *Server) Dial(id string) *websocket.Conn {
 // DialAt opens a WebSocket connection to path, which closes when the test ends.
 func (s *Server) DialAt(path string) *websocket.Conn {
 	s.T.Helper()
-	dialer := websocket.Dialer{NetDialContext: s.HTTP.Client().Transport.(*http.Transport).DialContext}
+	dialer := websocket.Dialer{NetDialContext: s.client.Transport.(*http.Transport).DialContext}
 	conn, _, err := dialer.Dial("ws"+strings.TrimPrefix(s.HTTP.URL, "http")+path, nil)
 	if err != nil {
 		s.T.Fatal(err)

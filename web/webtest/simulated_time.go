@@ -57,7 +57,7 @@ func InSimulatedTime(t *testing.T, limit func(*api.Limits), test func(*testing.T
 		p := newPipeListener()
 		// A pipe has no address, so the client needs the secret.
 		s := newServerOn(t, &httptest.Server{Listener: p, Config: &http.Server{}}, OperatorSecret, limit)
-		s.HTTP.Client().Transport.(*http.Transport).DialContext = p.dial
+		s.client.Transport.(*http.Transport).DialContext = p.dial
 		test(t, s)
 	})
 }
