@@ -3,7 +3,7 @@ package bundle
 import (
 	"fmt"
 	"io/fs"
-	"path"
+	"path/filepath"
 
 	"github.com/evanw/esbuild/pkg/api"
 )
@@ -21,7 +21,7 @@ func Inline(from fs.FS, module, sheet string) (script, style string, err error) 
 	}
 	texts := map[string]string{}
 	for _, file := range result.OutputFiles {
-		texts[path.Ext(file.Path)] += string(file.Contents)
+		texts[filepath.Ext(file.Path)] += string(file.Contents)
 	}
 	if len(result.OutputFiles) != 2 {
 		return "", "", fmt.Errorf("cannot inline %s and %s because they reference other files", module, sheet)
