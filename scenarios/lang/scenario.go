@@ -130,6 +130,9 @@ type parseOptions struct {
 }
 
 func parseSource(name string, src []byte, o parseOptions) (*Scenario, error) {
+	if len(src) <= o.maxSize { // The caller may have truncated a larger file, so it must not shrink to a valid size.
+		src = yaml.DecodeText(src)
+	}
 	s := scenarioReader{yamlReader: &yamlReader{file: name, maxSize: o.maxSize}, defaultVersion: o.version}
 	parsed := s.parseScenario(s.parseYAML(src).Root)
 	if len(s.errs) > 0 {
@@ -138,7 +141,7 @@ func parseSource(name string, src []byte, o parseOptions) (*Scenario, error) {
 		})
 		return nil, s.errs
 	}
-	parsed.File, parsed.Name, parsed.Text = name, baseName(name), string(yaml.DecodeText(src))
+	parsed.File, parsed.Name, parsed.Text = name, baseName(name), string(src)
 	parsed.texts, parsed.unusedKeys = s.texts, s.unusedKeys
 	return parsed, nil
 }

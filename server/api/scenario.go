@@ -164,7 +164,7 @@ func (s *Scenario) MarkCustom(original *lang.Scenario) *Scenario {
 	return s
 }
 
-// HashContent returns a short hash of a scenario's text. It ignores a byte order mark.
+// HashContent returns a short hash of a scenario's text. It ignores a byte order mark and the kind of line ending.
 func HashContent(text string) string {
 	sum := sha256.Sum256(yaml.DecodeText([]byte(text)))
 	return base64.RawURLEncoding.EncodeToString(sum[:12])

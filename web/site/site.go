@@ -143,7 +143,7 @@ func buildWorkerFiles(o Options, responses map[string][]byte) (Files, api.Site, 
 		config.ScenarioHashes = map[string]string{}
 		all, _ := o.Scenarios.All()
 		for _, s := range all {
-			config.ScenarioHashes[s.Name] = hash([]byte(s.Text))[:12]
+			config.ScenarioHashes[s.Name] = hash(yaml.DecodeText([]byte(s.Text)))[:12]
 			sources = append(sources, scenarioFile{s.File, string(yaml.DecodeText([]byte(s.Text)))})
 		}
 		config.Scenarios = files.addHashed("scenarios", ".json", encodeJSON(sources))

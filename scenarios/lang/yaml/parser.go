@@ -37,7 +37,7 @@ type Error struct {
 // Parse parses src, which must hold one document. It stops at the first error, and then returns
 // an empty document. The caller limits the size of src.
 func Parse(src []byte) (Document, *Error) {
-	p := parser{src: string(DecodeText(src)), anchors: map[string]*Value{}}
+	p := parser{src: string(toUTF8(src)), anchors: map[string]*Value{}}
 	root := p.parseDocument()
 	if p.err != nil {
 		return Document{}, p.err
