@@ -187,15 +187,17 @@ func measureAll(ctx context.Context, plan *experiment.Plan, workers int, progres
 			}
 		})
 	}
+	const progressFormat = "Run %d of %d"
 	for i := 0; i < total && ctx.Err() == nil; i++ {
 		if i%(total/100+1) == 0 {
-			fmt.Fprintf(progress, "\rRun %d of %d", i+1, total)
+			fmt.Fprintf(progress, "\r"+progressFormat, i+1, total)
 		}
 		jobs <- i
 	}
 	close(jobs)
 	wg.Wait()
-	fmt.Fprint(progress, "\r\x1b[K")
+	// Spaces erase the line, because some Windows consoles do not interpret escape sequences.
+	fmt.Fprintf(progress, "\r%*s\r", len(fmt.Sprintf(progressFormat, total, total)), "")
 	results := make([][]experiment.Result, values)
 	for i, batch := range batches {
 		results[i%values] = append(results[i%values], batch...)

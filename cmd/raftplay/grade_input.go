@@ -110,7 +110,7 @@ func (h *homework) addArgument(arg string, n int, stdin io.Reader) error {
 	} else if err != nil {
 		h.add([]string{fmt.Sprint("link ", n)}, []string{unwrapLinks(arg)})
 		s := h.students[len(h.students)-1]
-		s.problem = cmp.Or(s.problem, fmt.Sprintf("%.60q is not a link or a readable file", arg))
+		s.problem = cmp.Or(s.problem, quoteArgument(fmt.Sprintf("%.60s", arg))+" is not a link or a readable file")
 		return nil
 	}
 	if data = yaml.DecodeText(data); !utf8.Valid(data) {

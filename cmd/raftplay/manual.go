@@ -24,7 +24,7 @@ func newManualCommand() *cli.Command {
 			"raftplay manual > /usr/local/share/man/man1/raftplay.1",
 		),
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "update-reference", Destination: &referenceFile, Hidden: true,
+			&cli.StringFlag{Name: "update-reference", TakesFile: true, Destination: &referenceFile, Hidden: true,
 				Usage: "regenerate the command reference in the Markdown `FILE`"},
 		},
 		ArgValidator: rejectArguments,

@@ -9,8 +9,8 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 
-	"github.com/kballard/go-shellquote"
 	"github.com/urfave/cli/v3"
 )
 
@@ -67,6 +67,6 @@ func createLesson(_ context.Context, cmd *cli.Command) error {
 	if err := errors.Join(err, f.Close()); err != nil {
 		return err
 	}
-	fmt.Fprintf(cmd.Writer, "Created %s.\n  Preview it:  raftplay --open %s\n  Check it:    raftplay verify %[2]s\n", file, shellquote.Join(file))
+	fmt.Fprintf(cmd.Writer, "Created %s.\n  Preview it:  raftplay --open %s\n  Check it:    raftplay verify %[2]s\n", file, quoteForShell(runtime.GOOS, file))
 	return nil
 }

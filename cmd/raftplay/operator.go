@@ -54,7 +54,7 @@ func operatorFlags() []cli.Flag {
 	return []cli.Flag{
 		&cli.StringFlag{Name: "server", Value: "http://" + defaultAddress, Validator: validateServerURL,
 			Usage: "connect to the server at `URL`, which must not lead through a proxy"},
-		&cli.StringFlag{Name: "data", Usage: "authenticate with the token in the server's data directory `DIR`"},
+		&cli.StringFlag{Name: "data", TakesFile: true, Usage: "authenticate with the token in the server's data directory `DIR`"},
 	}
 }
 

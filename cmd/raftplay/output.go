@@ -36,7 +36,7 @@ func (o *outputOptions) flags(formats []string) []cli.Flag {
 
 // outputFlag returns the --output flag, which stores its value in file.
 func outputFlag(file *string) cli.Flag {
-	return &cli.StringFlag{Name: "output", Aliases: []string{"o"}, Destination: file,
+	return &cli.StringFlag{Name: "output", TakesFile: true, Aliases: []string{"o"}, Destination: file,
 		Usage: "write to `FILE` instead of standard output"}
 }
 

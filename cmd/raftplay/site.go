@@ -46,7 +46,7 @@ func newSiteCommand() *cli.Command {
 			"raftplay site --single-file -o raftplay.html",
 		),
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Destination: &o.output,
+			&cli.StringFlag{Name: "output", TakesFile: true, Aliases: []string{"o"}, Destination: &o.output,
 				Usage: "write the site to the directory `PATH`, or to that file with --single-file"},
 			&cli.BoolFlag{Name: "single-file", Destination: &o.singleFile,
 				Usage: "write one HTML file that works from disk without a network"},

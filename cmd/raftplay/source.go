@@ -133,9 +133,10 @@ func loadSource(name string, stdin io.Reader) (scenarioSource, error) {
 	case err != nil && link.IsPayload(name):
 		return scenarioSource{isLink: true, payload: name}, nil
 	case missing && filepath.Ext(name) != "": // Library names have no extension.
-		return scenarioSource{}, fmt.Errorf("file %q does not exist", name)
+		return scenarioSource{}, fmt.Errorf("file %s does not exist", quoteArgument(name))
 	case missing:
-		return scenarioSource{}, fmt.Errorf(`%q%s is not a file, share link or library scenario; see "raftplay list"`, name, spelling.Suggest(name, scenarios.List()))
+		return scenarioSource{}, fmt.Errorf(`%s%s is not a file, share link or library scenario; see "raftplay list"`,
+			quoteArgument(name), spelling.Suggest(name, scenarios.List()))
 	case err != nil:
 		return scenarioSource{}, err
 	}
@@ -319,10 +320,11 @@ func (r *runResult) addCheckerFailures() {
 // returns the file name if the file does not exist.
 func attachLocalScenario(r *link.Run) (missingFile string, err error) {
 	name := r.LocalScenario()
-	if name == "" || filepath.Base(name) != name {
+	file := name + ".yaml"
+	isPlainName := filepath.Base(name) == name && filepath.IsLocal(file) // On Windows, a name such as CON is a device.
+	if !isPlainName {
 		return "", nil
 	}
-	file := name + ".yaml"
 	text, err := readScenarioFile(file)
 	if errors.Is(err, os.ErrNotExist) {
 		return file, nil

@@ -61,7 +61,7 @@ func newVerifyCommand() *cli.Command {
 		Flags: slices.Concat([]cli.Flag{
 			&cli.BoolFlag{Name: "update", Destination: &o.update,
 				Usage: "write each file's trace table instead of comparing with it"},
-			&cli.StringFlag{Name: "against", Destination: &o.referenceFile,
+			&cli.StringFlag{Name: "against", TakesFile: true, Destination: &o.referenceFile,
 				Usage: "compare each run, row by row, with the trace tables in the reStructuredText or Markdown `FILE`, and show all differences"},
 		}, o.output.flags(reportFormats), o.scenario.flags()),
 		ShellComplete: newCompleter(scenarios.List(), withScenarioCompletions(map[string][]string{"format": reportFormats})),
