@@ -207,7 +207,7 @@ func TestBinaryHasNoTestDependencies(t *testing.T) {
 		t.Fatal("the binary does not depend on package raft, so the test checked the wrong packages")
 	}
 	for path := range found {
-		for _, bad := range []string{"honnef.co", "golang.org/x/tools", "testing"} {
+		for _, bad := range []string{"honnef.co", "golang.org/x/tools", "testing", "net/http/httptest"} {
 			if path == bad || strings.HasPrefix(path, bad+"/") {
 				t.Errorf("the binary depends on %s", path)
 			}

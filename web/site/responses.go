@@ -1,9 +1,9 @@
 package site
 
 import (
+	"bytes"
 	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"net/url"
 	"slices"
 	"strings"
@@ -55,12 +55,37 @@ func precomputeResponses(o Options, urls []string) (map[string][]byte, error) {
 	router.Route("/api", library.New(library.Options{Limits: api.DefaultLimits(), Local: o.Scenarios, NoLibrary: o.NoLibrary}).AddRoutes)
 	responses := map[string][]byte{}
 	for _, url := range urls {
-		recorder := httptest.NewRecorder()
-		router.ServeHTTP(recorder, httptest.NewRequest(http.MethodGet, "http://localhost/"+url, nil))
-		if recorder.Code != http.StatusOK {
-			return nil, fmt.Errorf("GET %s failed with status %d: %s", url, recorder.Code, recorder.Body)
+		body, err := callHandler(router, http.MethodGet, url, "")
+		if err != nil {
+			return nil, err
 		}
-		responses[url] = recorder.Body.Bytes()
+		responses[url] = body
 	}
 	return responses, nil
 }
+
+// callHandler passes a request with a relative URL and a JSON body to handler, and returns the body of a successful response.
+func callHandler(handler http.Handler, method, url, body string) ([]byte, error) {
+	request, err := http.NewRequest(method, "http://localhost/"+url, strings.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	request.Header.Set("Content-Type", "application/json")
+	response := &responseBuffer{header: http.Header{}, status: http.StatusOK}
+	handler.ServeHTTP(response, request)
+	if response.status >= http.StatusMultipleChoices {
+		return nil, fmt.Errorf("%s %s failed with status %d: %s", method, url, response.status, response.Bytes())
+	}
+	return response.Bytes(), nil
+}
+
+// responseBuffer is an [http.ResponseWriter] that keeps the response in memory. The program cannot use
+// the recorder of net/http/httptest, because that package imports testing since Go 1.27.
+type responseBuffer struct {
+	bytes.Buffer
+	header http.Header
+	status int
+}
+
+func (r *responseBuffer) Header() http.Header    { return r.header }
+func (r *responseBuffer) WriteHeader(status int) { r.status = status }
