@@ -85,6 +85,7 @@ func TestInvalidPoliciesAreRejected(t *testing.T) {
 		"1 to 3600000 ms":            {Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 3_600_001}},
 		"there is no node 4":         {Policy: Drain, Until: &StopCondition{When: Elected, Node: 4}},
 		"add a condition or a count": {Policy: Timed},
+
 		"may never hold while timers are running: add a count": {Policy: Timed, Until: &StopCondition{When: Elected}},
 		"must not be negative":                                 {Policy: Drain, Count: -1},
 		"the nodes are N-1 to N-3":                             {Policy: Drain, Nodes: raft.SetOf(4)},

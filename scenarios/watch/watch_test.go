@@ -127,7 +127,7 @@ func TestUnreadableFileIsReportedUntilReadable(t *testing.T) {
 		return "", &fs.PathError{Op: "open", Path: name, Err: fs.ErrPermission}
 	}}}
 	s.refresh()
-	if again := s.refresh(); again || contents(s) != "lesson: lesson.yaml:1:1: the file cannot be read: permission denied" {
+	if again := s.refresh(); again || contents(s) != "lesson: lesson.yaml:1:1: the file cannot be read: "+fs.ErrPermission.Error() {
 		t.Errorf("got %q, rescan = %v", contents(s), again)
 	}
 	_, revision := s.All()

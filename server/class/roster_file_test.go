@@ -68,23 +68,24 @@ func TestRosterFormatsAreRecognized(t *testing.T) {
 
 // invalidRosters maps a file to the start of its error message.
 var invalidRosters = map[string]string{
-	" \n":                                       "the roster lists no students",
-	"ID,Name\n":                                 "the roster lists no students",
-	"PK\x03\x04\x00":                            "the roster is not a text file",
-	"Name,Score\nAda,1":                         `the roster has no IDs under the heading "ID"`,
-	"ID,Name\nab1,Ada\n\nAB1,Ben":               `line 4: "ID" is AB1, as on line 2`,
-	"ID,Name\n1,Ada\n,Ben":                      `line 3: "ID" is empty`,
-	"ID,Name\n#1,Ada":                           `line 2: "ID" is "#1", but a student ID must`,
-	"ID,Name\n2.0001E+11,Ada":                   "line 2: a spreadsheet has rounded",
-	"ID,Name\n1,Byron, Ada":                     "line 2: there are more cells than headings",
-	"ID,Name\n1,\"Ada\n2,Ben":                   "line 2: a quotation mark",
-	"1 Ada\nBen Ng":                             "line 2: the student's ID is not clear",
+	" \n":                         "the roster lists no students",
+	"ID,Name\n":                   "the roster lists no students",
+	"PK\x03\x04\x00":              "the roster is not a text file",
+	"Name,Score\nAda,1":           `the roster has no IDs under the heading "ID"`,
+	"ID,Name\nab1,Ada\n\nAB1,Ben": `line 4: "ID" is AB1, as on line 2`,
+	"ID,Name\n1,Ada\n,Ben":        `line 3: "ID" is empty`,
+	"ID,Name\n#1,Ada":             `line 2: "ID" is "#1", but a student ID must`,
+	"ID,Name\n2.0001E+11,Ada":     "line 2: a spreadsheet has rounded",
+	"ID,Name\n1,Byron, Ada":       "line 2: there are more cells than headings",
+	"ID,Name\n1,\"Ada\n2,Ben":     "line 2: a quotation mark",
+	"1 Ada\nBen Ng":               "line 2: the student's ID is not clear",
+	"1 Ada 87":                    "line 1: the student's ID is not clear",
+	"1 Ada\u202e":                 "line 1: a name must have",
+	"1\n2\n3\n4":                  "the class would have 4 students",
+	"1\n2\n3\n4\n5":               "line 5: a class can have at most 3 students",
+	strings.Repeat("7", 401):      "line 1: a cell is longer",
+
 	"Nr,Navn,A,B,C,D,Sum (%)\n1,Ada,1,2,3,4,10": "line 2: the columns are not recognized",
-	"1 Ada 87":                                  "line 1: the student's ID is not clear",
-	"1 Ada\u202e":                               "line 1: a name must have",
-	"1\n2\n3\n4":                                "the class would have 4 students",
-	"1\n2\n3\n4\n5":                             "line 5: a class can have at most 3 students",
-	strings.Repeat("7", 401):                    "line 1: a cell is longer",
 }
 
 func TestRosterErrorsNameTheLine(t *testing.T) {

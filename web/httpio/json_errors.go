@@ -18,6 +18,9 @@ func describeJSONError(err error) string {
 	if err == io.EOF {
 		return "the input is empty"
 	}
+	if err == io.ErrUnexpectedEOF {
+		return "the input ends in the middle of a value"
+	}
 	if !errors.As(err, &typeErr) {
 		return strings.TrimPrefix(err.Error(), "json: ")
 	}

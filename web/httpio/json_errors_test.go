@@ -24,7 +24,7 @@ func TestJSONErrorsUseJSONTerms(t *testing.T) {
 		`{"config":{"names":[{}]}}`:  "config.names is an object, but must be a string",
 		`{"short":1}`:                "short is a number, but must be true or false",
 		`{"depth":"7"}`:              "depth is a string, but must be an integer",
-		`{"at":`:                     "unexpected EOF",
+		`{"at":`:                     "the input ends in the middle of a value",
 		``:                           "the input is empty",
 	} {
 		var to struct {
@@ -33,8 +33,13 @@ func TestJSONErrorsUseJSONTerms(t *testing.T) {
 			Short  *bool  `json:"short"`
 			Config *inner `json:"config"`
 		}
-		if err := json.NewDecoder(strings.NewReader(text)).Decode(&to); err == nil || describeJSONError(err) != want {
-			t.Errorf("%s: got %q, want %q", text, describeJSONError(err), want)
+		err := json.NewDecoder(strings.NewReader(text)).Decode(&to)
+		if err == nil {
+			t.Fatalf("%s: got no error, want %q", text, want)
+		}
+		// Since Go 1.27, the path includes the index of an array's element.
+		if got := strings.Replace(describeJSONError(err), "names.0", "names", 1); got != want {
+			t.Errorf("%s: got %q, want %q", text, got, want)
 		}
 	}
 }

@@ -197,7 +197,7 @@ func TestInvalidLinksAreRejected(t *testing.T) {
 		`{"branch":9,"cursor":1}`:    "branch 9 does not exist",
 		`{"branch":1,"cursor":1000}`: "event 1000 does not exist",
 		`{"branch":1,"cursor":-1}`:   "event -1 does not exist",
-		`{"branch":1,"at":1}`:        "unknown field",
+		`{"branch":1,"moment":1}`:    "moment",
 		``:                           "invalid request body",
 	} {
 		status, text := s.Request(http.MethodPost, "/api/sessions/"+keys.Session+"/link", keys.Key, body)

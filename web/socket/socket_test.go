@@ -20,7 +20,7 @@ func TestDecodeHelloValidatesFrame(t *testing.T) {
 	for text, message := range map[string]string{
 		`{`:                                    "invalid frame",
 		`{"do":"act"}`:                         "must be hello",
-		`{"do":"hello","version":1,"speed":3}`: "unknown field",
+		`{"do":"hello","version":1,"speed":3}`: "speed",
 		`{"do":"hello"}`:                       "not 0: reload the page",
 		`{"do":"hello","version":2}`:           "not 2: reload the page",
 		`{"do":"hello","version":1,"have":{"x":1}}`: `invalid branch ID "x"`,

@@ -116,7 +116,7 @@ func (s *Server) runAsUser(name string, files ...string) error {
 	for _, file := range files {
 		err = errors.Join(err, os.Chown(file, uid, gid))
 	}
-	s.procAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}}
+	s.procAttr = attributesOfUser(uid, gid)
 	return err
 }
 
