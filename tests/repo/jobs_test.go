@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/goccy/go-yaml"
 )
 
 // findWords returns the distinct words that the first group of pattern matches in a file, in sorted order.
@@ -29,5 +31,85 @@ func TestWorkflowRunsEveryJobOfCheck(t *testing.T) {
 	used := findWords(t, "check", `(?m)^\t+(?:run_stage '.*' |\$\{\w+:\+)?["'](\w+): `)
 	if used = append(used, "lint"); !slices.Equal(slices.Sorted(slices.Values(used)), jobs) {
 		t.Errorf("the commands of ./check belong to the jobs %v, but all_jobs has %v", used, jobs)
+	}
+}
+
+// workflowJob is the part of a GitHub Actions job that decides what runs where, and whether a failure counts.
+type workflowJob struct {
+	Policy   failurePolicy `yaml:",inline"`
+	Uses     string
+	Needs    string
+	RunsOn   string `yaml:"runs-on"`
+	Env      map[string]string
+	Strategy struct{ Matrix struct{ OS []string } }
+	Steps    []workflowStep
+}
+
+type workflowStep struct {
+	Policy failurePolicy `yaml:",inline"`
+	Run    string
+	With   map[string]any
+}
+
+// failurePolicy holds the keys that can skip a job or a step, or ignore its failure.
+type failurePolicy struct {
+	If              any
+	ContinueOnError any `yaml:"continue-on-error"`
+}
+
+func (p failurePolicy) isMandatory() bool { return p.If == nil && p.ContinueOnError == nil }
+
+// mustPass reports whether the job always runs command, and fails if command does.
+func (j workflowJob) mustPass(command string) bool {
+	return j.Policy.isMandatory() && slices.ContainsFunc(j.Steps, func(s workflowStep) bool { return s.Run == command && s.Policy.isMandatory() })
+}
+
+// hasInput reports whether a step passes the given input to its action.
+func (j workflowJob) hasInput(name string, value any) bool {
+	return slices.ContainsFunc(j.Steps, func(s workflowStep) bool { return s.With[name] == value })
+}
+
+func readWorkflowJobs(t *testing.T, name string) map[string]workflowJob {
+	t.Helper()
+	var workflow struct{ Jobs map[string]workflowJob }
+	if err := yaml.Unmarshal([]byte(readFile(t, ".github/workflows/"+name)), &workflow); err != nil {
+		t.Fatal(err)
+	}
+	return workflow.Jobs
+}
+
+func TestWorkflowRunsProgramOnWindowsAndMacOS(t *testing.T) {
+	job := readWorkflowJobs(t, "check.yaml")["smoke"]
+	for _, system := range []string{"windows-latest", "macos-latest"} {
+		if job.RunsOn != "${{ matrix.os }}" || !slices.Contains(job.Strategy.Matrix.OS, system) {
+			t.Errorf("the smoke job does not run on %s", system)
+		}
+	}
+	for _, command := range []string{"go test -count=1 ./tests/smoke", "go run ./cmd/raftplay verify"} {
+		if !job.mustPass(command) {
+			t.Errorf("the smoke job does not require %q to pass", command)
+		}
+	}
+}
+
+func TestWorkflowRunsCheckWithNewestGo(t *testing.T) {
+	job := readWorkflowJobs(t, "check.yaml")["newest-go"]
+	if !job.mustPass("./check") {
+		t.Error("the newest-go job does not require ./check to pass")
+	}
+	if !job.hasInput("go-version", "stable") || !job.hasInput("check-latest", true) || job.Env["GOTOOLCHAIN"] != "local" {
+		t.Error("the newest-go job needs go-version: stable, check-latest: true and GOTOOLCHAIN: local")
+	}
+	if job.Env["CHROMIUM"] == "" {
+		t.Error("the newest-go job must set CHROMIUM, or else ./check skips the journeys if it finds no browser")
+	}
+}
+
+func TestReleaseNeedsCheckWorkflow(t *testing.T) {
+	jobs := readWorkflowJobs(t, "release.yaml")
+	release := jobs["release"]
+	check := jobs[release.Needs]
+	if check.Uses != "./.github/workflows/check.yaml" || !check.Policy.isMandatory() || !release.Policy.isMandatory() {
+		t.Error("the release job can run even if the Check workflow has not passed")
 	}
 }
