@@ -99,16 +99,24 @@ func hasCloseCode(err error, codes ...int) bool {
 	return ok && slices.Contains(codes, closed.Code)
 }
 
-// These are the bounds of the exponential backoff in static/js/net/live.js.
+// These are the parameters of the exponential backoff in static/js/net/live.js.
 const (
-	minBackoff = 250 * time.Millisecond
-	maxBackoff = 8 * time.Second
+	minBackoff    = 250 * time.Millisecond
+	maxBackoff    = 8 * time.Second
+	backoffJitter = 0.25 // The fraction by which a wait can be shorter or longer.
 )
+
+// backoffRange returns the bounds of the page's wait before it reconnects. failures is the number of earlier waits.
+func backoffRange(failures int) (shortest, longest time.Duration) {
+	wait := min(maxBackoff, minBackoff<<min(failures, 10))
+	jitter := time.Duration(backoffJitter * float64(wait))
+	return wait - jitter, wait + jitter
+}
 
 // backOff waits as long as the page does before it reconnects. failures is the number of earlier waits.
 func backOff(ctx context.Context, failures int) {
-	wait := min(maxBackoff, minBackoff<<min(failures, 10))
-	sleep(ctx, time.Duration((0.75+rand.Float64()/2)*float64(wait)))
+	shortest, longest := backoffRange(failures)
+	sleep(ctx, shortest+rand.N(longest-shortest))
 }
 
 // reconnectAfter replaces a connection to path that failed with the error cause, as the page does. It retries with

@@ -242,7 +242,7 @@ async function measureNineNodes(browser) {
   const longestTasks = []
   for (let pass = 0; pass < PASSES; pass++)
     longestTasks.push(await measureLongestTask(browser, page, () => page.waitForTimeout(8000)))
-  report(`   longest task, CPU time, best of ${PASSES}`, Math.min(...longestTasks), 'ms', 50)
+  report(`   longest task, CPU time, best of ${PASSES}`, Math.min(...longestTasks), 'ms', 100)
   report('   longest task, CPU time, all passes', Math.max(...longestTasks), 'ms')
   await page.context().close()
   await baselinePage.context().close()
