@@ -5,6 +5,7 @@ package smoke
 import (
 	"flag"
 	"net/http"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -18,13 +19,24 @@ import (
 
 var programFlag = flag.String("program", "", "test the raftplay program at this `path` instead of building one")
 
+// makeTempDir is like t.TempDir, but the test passes even if the directory cannot be removed, as under Wine 8.
+func makeTempDir(t *testing.T) string {
+	t.Helper()
+	dir, err := os.MkdirTemp("", "raftplay-smoke-")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	return dir
+}
+
 // buildProgram returns the path of the program to test.
 func buildProgram(t *testing.T) string {
 	t.Helper()
 	if *programFlag != "" {
 		return *programFlag
 	}
-	program := filepath.Join(t.TempDir(), "raftplay.exe") // Windows needs the extension, and other systems ignore it.
+	program := filepath.Join(makeTempDir(t), "raftplay.exe") // Windows needs the extension, and other systems ignore it.
 	if output, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", program, "../../cmd/raftplay").CombinedOutput(); err != nil {
 		t.Fatalf("go build: %v\n%s", err, output)
 	}
@@ -36,7 +48,7 @@ func TestProgramServesThePageAndKeepsAClass(t *testing.T) {
 	const secret = "the-secret-of-the-smoke-test"
 	t.Setenv(web.OperatorSecretVariable, secret)
 	// With a host name, the server is no longer local-only, so it simulates in worker processes.
-	args := []string{"--host", "raft.example.org", "--data", filepath.Join(t.TempDir(), "Zoë Müller", "class #1")}
+	args := []string{"--host", "raft.example.org", "--data", filepath.Join(makeTempDir(t), "Zoë Müller", "class #1")}
 
 	process := webtest.StartProcess(t, program, args...)
 	server := process.Client()
