@@ -151,7 +151,7 @@ func (s *solution) compileUnmodified(ctx context.Context) error {
 }
 
 // sourcePosition matches the relative path at the start of a line of the go command's output.
-var sourcePosition = regexp.MustCompile(`(?m)^(\s*)([^\s:#][^\s:]*\.go):`)
+var sourcePosition = regexp.MustCompile(`(?m)^(\s*)([^\s:#][^\n:]*\.go):`)
 
 // The go command fetches all modules before it runs the compiler, whose output for each package has a
 // heading. A build that looked up a module and has no such heading therefore failed to download one.
@@ -187,12 +187,13 @@ func (s *solution) compile(ctx context.Context, files tree, arguments ...string)
 			"or run \"go mod download\" in %s when you are online:\n%s", s.Root, output)
 	}
 	return &CompileError{sourcePosition.ReplaceAllStringFunc(output, func(position string) string {
-		name := strings.TrimSpace(position)
+		match := sourcePosition.FindStringSubmatch(position)
+		indent, name := match[1], match[2]
 		if !filepath.IsLocal(name) {
 			return position
 		}
 		original := strings.NewReplacer("_test"+testFileSuffix, "_test.go", renamedVendor, "vendor").Replace(name)
-		return position[:len(position)-len(name)] + filepath.Join(s.Root, original)
+		return indent + filepath.Join(s.Root, original) + ":"
 	})}
 }
 

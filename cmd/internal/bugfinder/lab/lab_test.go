@@ -337,10 +337,10 @@ func TestCompileErrorsNameTheStudentsFileAndColumn(t *testing.T) {
 		{"func f() { go }", ":2:15: syntax error"},
 	} {
 		files := probeFiles(t)
-		files["raft/extra.go"] = "package raft\n" + c.code
+		files["raft/extra - Copy.go"] = "package raft\n" + c.code
 		dir := labtest.Write(t, files)
 		_, err := Build(t.Context(), dir)
-		want := "\n" + filepath.Join(dir, "src", "raft", "extra.go") + c.want
+		want := "\n" + filepath.Join(dir, "src", "raft", "extra - Copy.go") + c.want
 		if failure := (*CompileError)(nil); !errors.As(err, &failure) || !strings.Contains(failure.Output, want) {
 			t.Errorf("got %v, want a compile error with %q", err, want)
 		}
