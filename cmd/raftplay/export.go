@@ -117,12 +117,17 @@ func isSameFile(a, b string) bool {
 	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
 }
 
-// rejectOverwritingScenario returns an error if file is the scenario that the first argument of cmd names.
-func rejectOverwritingScenario(cmd *cli.Command, file string) error {
-	name := resolveShadowing(cmd.Args().First())
-	readsFile := name != "-" && !isLibraryName(name)
-	if readsFile && !isStdout(file) && isSameFile(name, file) {
-		return fmt.Errorf("the output file %s is the scenario being read; choose another name", file)
+// rejectOverwritingInput returns an error if file is one of the files that cmd reads.
+func rejectOverwritingInput(cmd *cli.Command, file string) error {
+	if isStdout(file) {
+		return nil
+	}
+	for _, name := range append(cmd.Args().Slice(), cmd.String("against")) {
+		name = resolveShadowing(name)
+		readsFile := name != "-" && !isLibraryName(name)
+		if readsFile && isSameFile(name, file) {
+			return fmt.Errorf("the output file %s is the file being read; choose another name", file)
+		}
 	}
 	return nil
 }
@@ -146,7 +151,7 @@ var formatFlags = []struct {
 // validate fills in the default format, and returns an error for flags that do not apply to
 // the format. It also rejects an output file that would overwrite the command's input.
 func (o *exportOptions) validate(cmd *cli.Command) error {
-	err := cmp.Or(rejectOverwritingScenario(cmd, o.file), o.chooseFormat(exportFormats))
+	err := cmp.Or(rejectOverwritingInput(cmd, o.file), o.chooseFormat(exportFormats))
 	opensAtEvent := o.format == "html" || o.format == "link"
 	switch {
 	case o.format == "png":

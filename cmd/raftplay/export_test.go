@@ -160,7 +160,7 @@ func TestOutputNeverOverwritesInput(t *testing.T) {
 	file := writeScenario(t, lesson)
 	t.Chdir(filepath.Dir(file))
 	for _, command := range []string{"export", "explore"} {
-		if _, stderr, status := raftplay("", command, file, "-o", "lesson.yaml"); status != exitUsage || !strings.Contains(stderr, "is the scenario being read") {
+		if _, stderr, status := raftplay("", command, file, "-o", "lesson.yaml"); status != exitUsage || !strings.Contains(stderr, "is the file being read") {
 			t.Errorf("status %d: %s", status, stderr)
 		}
 	}

@@ -101,7 +101,28 @@ func TestLocalFileShadowsLibraryScenario(t *testing.T) {
 	if out, _, _ := raftplay("", "verify", "first-election"); out != "ok    first-election.yaml\n" {
 		t.Errorf("verify printed %q", out)
 	}
-	if _, errOut, _ := raftplay("", "export", "first-election", "-o", "first-election.yaml"); !strings.Contains(errOut, "is the scenario being read") {
+	if _, errOut, _ := raftplay("", "export", "first-election", "-o", "first-election.yaml"); !strings.Contains(errOut, "is the file being read") {
 		t.Errorf("exporting over the local file printed %q", errOut)
+	}
+}
+
+func TestOutputNeverReplacesAnInput(t *testing.T) {
+	files := map[string]string{"a.yaml": timeoutScenario("A", "N-1"), "links.csv": "Name,Link\n", "run.md": "# A run\n"}
+	for _, command := range []string{
+		"grade elect-n2 links.csv -o links.csv",
+		"verify first-election a.yaml --format text -o a.yaml",
+		"verify first-election --against run.md --format text -o run.md",
+	} {
+		enterDirectory(t, files)
+		if _, stderr, status := raftplay("", strings.Fields(command)...); status != exitUsage || !strings.Contains(stderr, "choose another name") {
+			t.Errorf("%s: status %d, %s", command, status, stderr)
+		}
+	}
+}
+
+func TestVerifyFindsAnUpperCaseExtension(t *testing.T) {
+	enterDirectory(t, map[string]string{"WEEK-1.YAML": timeoutScenario("A", "N-1")})
+	if out, stderr, _ := raftplay("", "verify", "."); !strings.Contains(out, "WEEK-1.YAML") {
+		t.Errorf("got %s%s", out, stderr)
 	}
 }

@@ -53,7 +53,7 @@ func gradeHomework(cmd *cli.Command, output outputOptions) error {
 	if cmd.NArg() < 2 || len(findPayloads(name)) > 0 {
 		return usageErrorf(cmd, "expected your own copy of the challenge, followed by links or a CSV file")
 	}
-	if err := output.chooseFormat(gradeFormats); err != nil {
+	if err := cmp.Or(rejectOverwritingInput(cmd, output.file), output.chooseFormat(gradeFormats)); err != nil {
 		return err
 	}
 	own, err := loadAndPlay(name, cmd.Reader, nil)

@@ -67,7 +67,7 @@ func (o *runOptions) validate(cmd *cli.Command) error {
 	if o.compare && cmd.IsSet("section") {
 		return errors.New("--compare cannot be combined with --section")
 	}
-	if err := rejectOverwritingScenario(cmd, o.output.file); err != nil {
+	if err := rejectOverwritingInput(cmd, o.output.file); err != nil {
 		return err
 	}
 	err := o.output.chooseFormat(runFormats)

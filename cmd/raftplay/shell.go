@@ -46,10 +46,10 @@ func takesValue(flag cli.Flag) bool {
 	return ok && described.TakesValue()
 }
 
-// expandFlagValue expands the home directory in value if flag, which may be nil, takes a path.
+// expandFlagValue expands value if flag, which may be nil, takes a path.
 func expandFlagValue(flag cli.Flag, value string) string {
 	if text, ok := flag.(*cli.StringFlag); ok && text.TakesFile {
-		return expandHome(value)
+		return expandPath(runtime.GOOS, value)
 	}
 	return value
 }
@@ -57,7 +57,7 @@ func expandFlagValue(flag cli.Flag, value string) string {
 // expandArgument returns the paths that a positional argument stands for. On Windows, it replaces a pattern
 // with the files that match. Like a Unix shell, it keeps a pattern that matches nothing.
 func expandArgument(goos, arg string) []string {
-	arg = expandHome(arg)
+	arg = expandPath(goos, arg)
 	if goos != "windows" || !strings.ContainsAny(arg, "*?") {
 		return []string{arg}
 	}
@@ -66,6 +66,15 @@ func expandArgument(goos, arg string) []string {
 		return matches
 	}
 	return []string{arg}
+}
+
+// expandPath expands the home directory in path. On Windows, it also removes a final quotation mark, which no
+// file's name contains. A program receives one if a quoted directory ends in a backslash, as after tab completion.
+func expandPath(goos, path string) string {
+	if goos == "windows" {
+		path = strings.TrimSuffix(path, `"`)
+	}
+	return expandHome(path)
 }
 
 // expandHome replaces a first element "~" of path with the user's home directory. Unix needs this too, because

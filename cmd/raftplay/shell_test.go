@@ -78,6 +78,7 @@ func TestPatternsAreExpandedOnlyOnWindows(t *testing.T) {
 		{"windows", "[ab].yaml", "[ab].yaml"},
 		{"windows", "*.csv", "*.csv"},
 		{"windows", "https://example.org/#/r/3a?view=x", "https://example.org/#/r/3a?view=x"},
+		{"windows", `.\My Lessons"`, `.\My Lessons`},
 		{"linux", "*.yaml", "*.yaml"},
 	} {
 		if got := strings.Join(expandArgument(c.goos, c.arg), "|"); got != c.want {

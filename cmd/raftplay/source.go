@@ -347,9 +347,10 @@ func readScenarioFile(name string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, lang.MaxFileSize+1))
 }
 
-// hasYAMLExtension reports whether file ends in .yaml or .yml.
+// hasYAMLExtension reports whether file ends in .yaml or .yml, in any letter case.
 func hasYAMLExtension(file string) bool {
-	return strings.HasSuffix(file, ".yaml") || strings.HasSuffix(file, ".yml")
+	extension := strings.ToLower(filepath.Ext(file))
+	return extension == ".yaml" || extension == ".yml"
 }
 
 // tablePath returns the path of the expected trace table for a scenario file, which is

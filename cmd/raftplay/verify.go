@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -89,7 +90,7 @@ func (o *verifyOptions) validate(argCount int) error {
 }
 
 func (o *verifyOptions) verifyAll(ctx context.Context, cmd *cli.Command) error {
-	if err := o.validate(cmd.NArg()); err != nil {
+	if err := cmp.Or(o.validate(cmd.NArg()), rejectOverwritingInput(cmd, o.output.file)); err != nil {
 		return err
 	}
 	if o.referenceFile != "" {
