@@ -108,10 +108,7 @@ func describeRootCause(run *sim.Run, found modelcheck.Counterexample, start int)
 		return ""
 	}
 	explanation := violation.Explain(violation.RunOf(run), violations[:i+1], nil)[i]
-	text := fmt.Sprintf("Root cause at event %d: %s", explanation.Cause.Event, explanation.Cause.Text)
-	if explanation.Cause.Kind == violation.Unknown {
-		text = "Root cause (unknown): " + explanation.Cause.Text
-	}
+	text := formatRootCause(explanation.Cause)
 	if why.IsEdited(run.Journal(), explanation.Event) {
 		text += " " + why.EditWarning
 	}

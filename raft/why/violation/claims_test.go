@@ -110,6 +110,7 @@ var claims = compileClaims(map[string]func(m moment) bool{
 		nodes := nodesIn(m.groups[3])
 		return m.isMajority(nodes, m.number(2)) && !slices.ContainsFunc(nodes.IDs(), func(id raft.NodeID) bool { return !m.has(&m.after.Nodes[id], 1, true) })
 	},
+	`^@ crashes`:        func(m moment) bool { return m.event.Kind == trace.Crash && m.event.Node == m.node(1).ID },
 	`^@ stores entry &`: func(m moment) bool { return m.has(m.node(1), 2, true) },
 	`^@ applies entry &`: func(m moment) bool {
 		return m.has(m.node(1), 2, true) && int(m.node(1).LastApplied) >= m.number(2) && int(m.old(1).LastApplied) < m.number(2)

@@ -77,7 +77,7 @@ func isIndirect(c violation.Cause) bool {
 // checkDecision returns a problem if a cause gives a rule's reason for a decision that the reason is not about, or
 // if it objects to a decision without giving the reason.
 func checkDecision(c violation.Cause) string {
-	if c.Rule == nil {
+	if c.Rule == nil || c.Event == 0 {
 		return ""
 	}
 	rule, _ := raft.RuleByName(c.Rule.Name)

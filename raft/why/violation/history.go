@@ -2,6 +2,7 @@ package violation
 
 import (
 	"iter"
+	"slices"
 	"sort"
 
 	"raftplay/raft"
@@ -208,6 +209,30 @@ func (h *history) eventsBackward(id raft.NodeID, first, last int) iter.Seq[*trac
 			}
 		}
 	}
+}
+
+// findErasingCrash returns the crash, up to event last, that erases the newest write that the node of event seq had not
+// flushed after that event. It returns 0 if there is no such write, or if the write reaches the disk.
+func (h *history) findErasingCrash(seq, last int) int {
+	id := h.journal.Event(seq).Node
+	place := uint64(h.visibleAt(id, seq).Disk.Writes) // The write's 1-based place among the unflushed writes.
+	for _, e := range slices.Backward(slices.Collect(h.eventsBackward(id, seq+1, last))) {
+		if place == 0 {
+			break
+		}
+		if flushed, found := findNote(e, raft.NoteFlushed); found {
+			place = min(place-1, flushed.Args[0])
+		}
+		if e.Kind != trace.Crash {
+			continue
+		}
+		lost, _ := findNote(e, raft.NoteWritesLost)
+		if kept := uint64(h.visibleAt(id, e.Seq-1).Disk.Writes) - lost.Args[0]; place > kept {
+			return e.Seq
+		}
+		break
+	}
+	return 0
 }
 
 // deliveriesBackward yields the messages of type t that a node handled in the events from last down

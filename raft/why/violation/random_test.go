@@ -140,7 +140,7 @@ func TestExplanationsOfRandomRunsAgreeWithTheJournal(t *testing.T) {
 			} else {
 				later.add(e)
 			}
-			if e.Cause.Kind == violation.Unknown {
+			if e.Cause.Event == 0 {
 				t.Logf("seed %d, violation %d, possible causes %v: %s", seed, i+1, possible, format(e))
 			} else if !slices.Contains(possible, causeName(e)) {
 				t.Errorf("the cause is not among %v:\n%s", possible, format(e))
@@ -246,7 +246,7 @@ type tally struct{ total, unknown, indirect int }
 
 func (c *tally) add(e violation.Explanation) {
 	c.total++
-	if e.Cause.Kind == violation.Unknown {
+	if e.Cause.Event == 0 {
 		c.unknown++
 	}
 	if isIndirect(e.Cause) {

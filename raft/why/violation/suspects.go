@@ -168,6 +168,12 @@ func (s *suspect) isNotedIn(e *trace.Event) bool {
 	return s.rule.CorrectAction != "" && hasNote(e, s.rule.DeviationNote())
 }
 
+// isFlushRule reports whether the suspect is a rule that makes a message wait for the disk. Sending the message
+// early does harm only if a crash then erases the write.
+func (s *suspect) isFlushRule() bool {
+	return s.Rule != nil && (s.rule.ID == raft.RuleVotesAfterFlush || s.rule.ID == raft.RuleAcksAfterFlush)
+}
+
 // changeSet is a set of suspects that a replay removes.
 type changeSet []*suspect
 
