@@ -14,6 +14,7 @@
  */
 import { captionOf } from '../../../static/js/model/captions/captions.js'
 import { Checker } from '../checker.js'
+import { DECIDING_CLAIMS } from './deciding-fields.js'
 import { ELECTION_CLAIMS, LEADER_CLAIMS, START_CLAIMS } from './elections.js'
 import { FAULT_CLAIMS } from './faults.js'
 import { ENTRY_CLAIMS, LOG_CLAIMS } from './logs.js'
@@ -28,12 +29,17 @@ const GAP_CLAIMS = { ...LEADER_CLAIMS, ...ENTRY_CLAIMS, ...RANGE_CLAIMS }
 
 /** The patterns that no true sentence has matched yet. */
 export const unusedPatterns = new Set(
-  [STEP_CLAIMS, START_CLAIMS, GAP_CLAIMS, LABEL_CLAIMS, FOOTNOTE_CLAIMS, OUTCOME_CLAIMS].flatMap(Object.keys),
+  [STEP_CLAIMS, DECIDING_CLAIMS, START_CLAIMS, GAP_CLAIMS, LABEL_CLAIMS, FOOTNOTE_CLAIMS, OUTCOME_CLAIMS].flatMap(
+    Object.keys,
+  ),
 )
 
 /** @param {string} pattern */
+const expandPlaceholders = pattern => pattern.replace(/\{(\w+)\}/g, (_, name) => `(${PLACEHOLDERS[name][0]})`)
+
+/** Compiles a pattern, which must match a whole sentence unless it is a phrase of DECIDING_CLAIMS. @param {string} pattern */
 const compilePattern = pattern => ({
-  regexp: new RegExp(`^${pattern.replace(/\{(\w+)\}/g, (_, name) => `(${PLACEHOLDERS[name][0]})`)}$`),
+  regexp: new RegExp(pattern in DECIDING_CLAIMS ? expandPlaceholders(pattern) : `^${expandPlaceholders(pattern)}$`),
   parsers: [...pattern.matchAll(/\{(\w+)\}|(?<!\\)\((?!\?)/g)].map(([, name = 'text']) => PLACEHOLDERS[name][1]),
 })
 
@@ -106,9 +112,17 @@ export class Passage {
 /** @param {Claims} claims @param {string} text */
 const findPattern = (claims, text) => Object.keys(claims).find(pattern => COMPILED[pattern].regexp.test(text))
 
+/** Returns a sentence without its true phrases about deciding fields and rules. @param {Passage} p @param {string} sentence @returns {string} */
+function removeDecidingPhrases(p, sentence) {
+  const pattern = findPattern(DECIDING_CLAIMS, sentence)
+  if (!pattern || !p.holds(DECIDING_CLAIMS, sentence)) return sentence
+  return removeDecidingPhrases(p, sentence.replace(COMPILED[pattern].regexp, ''))
+}
+
 /** @param {Passage} p @param {Claims} claims @param {string} text */
 const checkPassage = (p, claims, text) =>
   splitSentences(text)
+    .map(sentence => (claims === STEP_CLAIMS ? removeDecidingPhrases(p, sentence) : sentence))
     .filter(sentence => !p.holds(claims, sentence) && !(claims === STEP_CLAIMS && p.isCaption(sentence)))
     .map(
       sentence =>
