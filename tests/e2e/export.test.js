@@ -159,6 +159,19 @@ chromiumTest('an image has the events that were on screen when the share dialog 
   await app.dialog.getByRole('img', { name: /^Preview of Who leads/ }).waitFor()
 })
 
+chromiumTest('the image dialog asks what the run shows, and a link gets the same note', async (openPage, server) => {
+  const app = await openPage({}, await createSession(server, { source: BUSY_RUN }))
+  await app.skipAll()
+  await openImageDialog(app)
+  const note = app.dialog.getByLabel('What does this run show?')
+  await app.dialog.getByLabel('Title').fill('Who leads?')
+  await note.fill('Any node can.')
+  await app.dialog.getByRole('img', { name: /^Preview of Who leads\?: Any node can/ }).waitFor()
+  await app.button('Cancel').click()
+  await app.runCommand('Share a link…')
+  assert.equal(await note.inputValue(), 'Any node can.')
+})
+
 chromiumTest('an image includes a mark that is partly hidden by the node headers', async (openPage, server) => {
   const app = await openPage(
     { viewport: { width: 1366, height: 560 } },

@@ -136,7 +136,7 @@ chromiumTest('a clipboard that is blocked late does not take the focus from the 
   const link = app.dialog.locator('[data-share-method="link"]')
   const controls = [
     app.dialog.getByLabel('Title (optional)'),
-    app.dialog.getByLabel('Note (optional)'),
+    app.dialog.getByLabel('What does this run show? (optional)'),
     app.dialog.getByRole('button', { name: 'Close' }),
     app.dialog.getByRole('tab', { name: 'Export' }),
   ]

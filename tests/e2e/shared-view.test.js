@@ -110,7 +110,10 @@ const readView = app =>
  */
 async function shareWithHeading(app, title, note) {
   await app.runCommand('Share a link…')
-  for (const [label, text] of Object.entries({ 'Title (optional)': title, 'Note (optional)': note })) {
+  for (const [label, text] of Object.entries({
+    'Title (optional)': title,
+    'What does this run show? (optional)': note,
+  })) {
     await app.dialog.getByLabel(label).fill(text)
     await app.dialog.getByLabel(label).press('Enter')
   }

@@ -8,6 +8,7 @@ import { download } from '../app/sharing/exports.js'
 import { convertToPng, choosePngScale, parseSvgSize } from '../export/png.js'
 import { errorMessage } from '../net/api.js'
 import { capitalize } from '../model/text/format.js'
+import { readTypedHeading, renderHeadingFields, toHeading } from './heading-fields.js'
 import { readShownView } from './shown-view.js'
 import { drawView, drawViewSummary, expandToWholeRun, hasOwnSubject } from './view-picture.js'
 
@@ -24,6 +25,7 @@ class ImageExportDialog extends Dialog {
   #hasSummary = false
   format = /** @type {'svg'|'png'} */ ('png')
   theme = /** @type {'light'|'dark'} */ ('light')
+  #typedHeading = readTypedHeading(this.state)
   /** The last rendered image: its cache key, SVG source, error message and object URL. */
   #cachedImage = { key: '', svg: '', why: '', url: '' }
   /** The result of the last clipboard copy, and the cache key of the image that it applies to. */
@@ -65,14 +67,16 @@ class ImageExportDialog extends Dialog {
   /** Returns the image for the current options. The image is cached until an option changes. */
   #renderImage() {
     const { range, theme, format } = this
-    const key = JSON.stringify([range, theme, format])
+    const heading = toHeading(this.#typedHeading)
+    const key = JSON.stringify([range, theme, format, heading])
     if (this.#cachedImage.key === key) return this.#cachedImage
     URL.revokeObjectURL(this.#cachedImage.url)
     this.#cachedImage = { key, svg: '', why: '', url: '' }
     try {
       if (!this.#shown) throw new RangeError('the run is still loading. Close this dialog and try again')
       const draw = range === 'summary' ? drawViewSummary : drawView
-      const svg = draw(range === 'whole' ? expandToWholeRun(this.#shown) : this.#shown, { theme })
+      const shown = { ...this.#shown, note: heading.note, title: heading.title ?? this.state.scenario?.title ?? '' }
+      const svg = draw(range === 'whole' ? expandToWholeRun(shown) : shown, { theme })
       if (format === 'png' && !choosePngScale(parseSvgSize(svg)))
         throw new RangeError('the image is too large for PNG. Choose a shorter range, or use SVG')
       Object.assign(this.#cachedImage, { svg, url: URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' })) })
@@ -86,6 +90,14 @@ class ImageExportDialog extends Dialog {
   renderBody() {
     const { key, url, svg } = this.#renderImage()
     return [
+      renderHeadingFields(
+        this.#typedHeading,
+        (part, text) => {
+          this.#typedHeading[part] = text
+          this.refresh()
+        },
+        () => this.app.store.set({ heading: toHeading(this.#typedHeading) }),
+      ),
       h(
         'div',
         { class: 'image-options' },
