@@ -96,6 +96,8 @@ serverTest('students see the goal of a task, and the feedback on the teacher’s
   })
   await followed.waitFor()
   assert.equal(await followed.locator('.task-feedback > p').count(), 0)
+  await lynx.page.locator('[data-pending-message]:visible').first().dispatchEvent('click')
+  await lynx.waitForText('To change a copy, choose “Try it myself”.')
   await lynx.button('Try it myself').click()
   await lynx.waitForText(/^Goal: ./)
   await lynx.button('Back to class').click()

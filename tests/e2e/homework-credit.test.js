@@ -83,6 +83,7 @@ for (const asksForId of [true, false])
       await lab.page.goto('about:blank')
       await switchTo(lab, await enroll('Ben', 'B2'))
       await lab.waitForText('Ada will be signed out')
+      assert.equal(await lab.dialog.locator('input').count(), 0, 'the dialog must not reveal Ada’s personal link')
       await lab.button('Cancel').click()
       assert.equal(await readStars(lab), 3)
       await lab.button('Switch').click()
@@ -91,6 +92,10 @@ for (const asksForId of [true, false])
       await lab.button('Start Elect N-2').click()
       await lab.waitForText('Ben Not you?')
       assert.equal(await readStars(lab), undefined)
+      // A manual submission would earn credit for the model checker's moves.
+      await lab.button('Class menu').click()
+      await lab.menuItem('Continue on another device…').waitFor()
+      assert.equal(await lab.menuItem(/^Submit/).count(), 0)
       await waitForFinished(teacher, 'Elect N-2', '1 of 2')
     },
     CLOSED_EARLY,
