@@ -3,10 +3,13 @@ package postgres_test
 import (
 	"errors"
 	"fmt"
+	"net/url"
 	"strings"
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/jackc/pgx/v5"
 
 	"raftplay/server/storage"
 	"raftplay/server/storage/postgres"
@@ -205,5 +208,40 @@ func testUnsupportedVersion(t *testing.T, server *postgrestest.Server) {
 	const want = "the database has an unsupported version (schema 6,"
 	if err := openAndClose(address, postgrestest.Password); err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("Open returned %v, want %q", err, want)
+	}
+}
+
+// testBlockedLookups checks that lookups of unknown IDs leave connections for other requests, however many of them wait.
+func testBlockedLookups(t *testing.T, server *postgrestest.Server) {
+	address := server.CreateDatabase(t)
+	s, err := postgres.Open(address+"&pool_max_conns=4", postgrestest.Password, 1<<20)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	locker, err := pgx.Connect(t.Context(), address+"&password="+url.PathEscape(postgrestest.Password))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var lookups sync.WaitGroup
+	defer lookups.Wait()
+	defer locker.Close(t.Context()) // This releases the lock.
+	if _, err := locker.Exec(t.Context(), "BEGIN; LOCK TABLE raftplay.entries, raftplay.blobs"); err != nil {
+		t.Fatal(err)
+	}
+	for range 4 {
+		lookups.Go(func() { _, _ = s.ReadHead("session") })
+		lookups.Go(func() { _, _, _ = s.Read("class", storage.At(0)) })
+		lookups.Go(func() { _, _ = s.Get("link") })
+	}
+	for waiting := 0; waiting < 2; {
+		if err := locker.QueryRow(t.Context(), "SELECT count(*) FROM pg_locks WHERE NOT granted").Scan(&waiting); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for range 200 {
+		if _, err := s.Stats(); err != nil {
+			t.Fatalf("another request failed: %v", err)
+		}
 	}
 }

@@ -23,6 +23,7 @@ type store struct {
 	replicaName  string // unique application_name of this replica
 	maxBytes     int64  // capacity of the store
 	jobs         chan *writeJob
+	lookups      chan struct{}   // semaphore for the reads of IDs that a stranger can make up
 	lifetime     context.Context // canceled when the store is closed
 	stop         context.CancelFunc
 	writerDone   chan struct{} // closed when the writer goroutine has exited
@@ -46,6 +47,7 @@ func Open(address, password string, maxBytes int64) (storage.Store, error) {
 		replicaName: config.ConnConfig.RuntimeParams["application_name"],
 		maxBytes:    maxBytes,
 		jobs:        make(chan *writeJob),
+		lookups:     make(chan struct{}, max(1, config.MaxConns/2)),
 		lifetime:    lifetime,
 		stop:        stop,
 		writerDone:  make(chan struct{}),

@@ -38,6 +38,7 @@ func TestPostgres(t *testing.T) {
 	t.Run("presence expiry", func(t *testing.T) { testPresenceExpiry(t, server) })
 	t.Run("concurrent open", func(t *testing.T) { testConcurrentOpen(t, server) })
 	t.Run("unsupported version", func(t *testing.T) { testUnsupportedVersion(t, server) })
+	t.Run("blocked lookups", func(t *testing.T) { testBlockedLookups(t, server) })
 	t.Run("restarts", func(t *testing.T) { testRestarts(t, server) })
 	t.Run("outage", func(t *testing.T) { testOutage(t, server) })
 }

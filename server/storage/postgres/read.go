@@ -19,6 +19,20 @@ func (s *store) runRead(read func(context.Context) error) error {
 	return s.withRetry(s.lifetime, read)
 }
 
+// runLookup is like runRead, for the first read of a session, a class or a short link. Anybody can cause such
+// reads with random IDs, so together they use at most half of the connections. The rest serve writes and loaded sessions.
+func (s *store) runLookup(read func(context.Context) error) error {
+	return s.runRead(func(ctx context.Context) error {
+		select {
+		case s.lookups <- struct{}{}:
+			defer func() { <-s.lookups }()
+			return read(ctx)
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	})
+}
+
 // readSessionSQL selects a session's record joined with its entries from index $2 on. Each row
 // reports whether the entry's checksum is valid, given the checksum in the previous row. The query
 // always returns at least one row.
@@ -34,7 +48,11 @@ ORDER BY e.entry_index`
 // Read implements [storage.Store].
 func (s *store) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
 	var r *sessionReader
-	err = s.runRead(func(ctx context.Context) error {
+	run := s.runRead
+	if from.Index == 0 {
+		run = s.runLookup
+	}
+	err = run(func(ctx context.Context) error {
 		r = &sessionReader{from: from.Index, next: from.Index - 1, end: *from} // start one entry early, because the checksum chain needs the preceding checksum
 		rows, err := s.pool.Query(ctx, readSessionSQL, []byte(id), r.next, from.Index)
 		if err != nil {
@@ -64,7 +82,7 @@ LEFT JOIN raftplay.entries AS e ON e.session = requested.id AND e.entry_index = 
 // ReadHead implements [storage.Store].
 func (s *store) ReadHead(id string) (head []byte, err error) {
 	var exists, isIntact bool
-	err = s.runRead(func(ctx context.Context) error {
+	err = s.runLookup(func(ctx context.Context) error {
 		return s.pool.QueryRow(ctx, readHeadSQL, []byte(id)).Scan(&exists, &head, &isIntact)
 	})
 	switch {

@@ -77,7 +77,7 @@ func (s *store) Put(id string, blob []byte) error {
 // Get implements [storage.Store].
 func (s *store) Get(id string) (blob []byte, err error) {
 	var intact bool
-	err = s.runRead(func(ctx context.Context) error {
+	err = s.runLookup(func(ctx context.Context) error {
 		return s.pool.QueryRow(ctx, "SELECT blob, sum = raftplay.chain_checksum('', id, 0, blob) FROM raftplay.blobs WHERE id = $1", []byte(id)).Scan(&blob, &intact)
 	})
 	switch {
