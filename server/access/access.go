@@ -103,7 +103,7 @@ func ReadError(err error) error {
 	case errors.As(err, new(*storage.CorruptionError)):
 		return api.Errorf(api.Internal, "the session cannot be opened because the start of its stored data is corrupted")
 	}
-	return api.Errorf(api.LimitReached, "the session cannot be read right now; try again later (%v)", err)
+	return api.Errorf(api.LimitReached, "the session cannot be read right now; try again later (%v)", storage.Redact(err))
 }
 
 // DecodeError converts an error in one of a session's stored records into an error for the client. name

@@ -22,7 +22,7 @@ func (h *Hub) Delete(id, key string) error {
 	}
 	head, _, err := h.Store.Read(id, storage.At(0))
 	if head == nil && err != nil { // Corrupt entries do not prevent the deletion.
-		return access.ReadError(err)
+		return h.readError(err)
 	}
 	stored, err := access.Decode(id, head)
 	if err != nil {
@@ -32,12 +32,13 @@ func (h *Hub) Delete(id, key string) error {
 		return err
 	}
 	if err := h.Store.Delete(id); err != nil {
-		return deletionError(err)
+		return h.deletionError(err)
 	}
 	h.onStoreChange(id) // Another request may have loaded the session in the meantime.
 	return nil
 }
 
-func deletionError(cause error) error {
-	return api.Errorf(api.LimitReached, "the session cannot be deleted right now; try again later (%v)", cause)
+func (h *Hub) deletionError(cause error) error {
+	h.Log.Error("failed to delete session", "error", cause)
+	return api.Errorf(api.LimitReached, "the session cannot be deleted right now; try again later (%v)", storage.Redact(cause))
 }
