@@ -3,6 +3,7 @@ package bugfinder
 import (
 	"context"
 	"slices"
+	"strings"
 	"testing"
 
 	"raftplay/raft"
@@ -36,6 +37,7 @@ func TestMistakesWithLateMessagesAreFound(t *testing.T) {
 		{"MIXEDACK", Violation, ruleCause(raft.RuleCommitsOwnTermOnly), playRule(commitsOwnTerm, 5, replication)},
 		{"OLDVOTE", Warning, ruleCause(raft.RuleVoteComparesLogs), playRule(comparesLogs, 5, replication)},
 		{"WIPE ASKFIRST", Violation, ruleCause(raft.RuleSnapshotKeepsSuffix), playRule(lateSnapshots, 3, snapshots)},
+		{"WIPE ASKFIRST RETRY", Violation, ruleCause(raft.RuleSnapshotKeepsSuffix), playRule(lateSnapshots, 3, snapshots)},
 		{"SNAPACK", Violation, ruleCause(raft.RuleMatchIndexFromRequest), playRule(countsReplicas, 3, snapshots)},
 		{"SUFFIX", Warning, ruleCause(raft.RuleSnapshotDiscardsLog), playRule(sendsSnapshots, 3, snapshots)},
 	} {
@@ -54,6 +56,18 @@ func TestMistakesWithLateMessagesAreFound(t *testing.T) {
 			}
 		})
 	}
+	t.Run("LOGEND panics", func(t *testing.T) {
+		s := newProbingSearch(t, options("LOGEND").NewNode)
+		playRule(coveredEntries, 3, snapshots)(s)
+		if f := onlyFinding(t, &s.result); f.Severity != Violation || !strings.Contains(describe(&s.result), "N-3 panicked") {
+			t.Error(describe(&s.result))
+		}
+	})
+	t.Run("RETRY does not hide snapshots", func(t *testing.T) {
+		if result := mustCalibrate(t, options("RETRY")); !result.Features.Snapshots || len(result.Findings) > 0 {
+			t.Errorf("got %+v, want snapshots and no findings:\n%s", result.Features, describe(result))
+		}
+	})
 	t.Run("STALEOK is safe", func(t *testing.T) {
 		s := newProbingSearch(t, options("STALEOK").NewNode)
 		playRule(rejectsDeposed, 3, replication)(s)

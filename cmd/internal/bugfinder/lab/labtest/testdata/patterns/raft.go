@@ -170,6 +170,9 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
 	switch p := args.PrevLogIndex; {
 	case p < rf.lastIncludedIndex:
 		reply.ConflictIndex = rf.lastIncludedIndex + 1
+		if has("LOGEND") { // LOGEND: the follower names the end of its log, and the leader trusts it even beyond its own.
+			reply.ConflictIndex = rf.last() + 1
+		}
 		return
 	case p > rf.last():
 		reply.ConflictIndex = rf.last() + 1
@@ -332,7 +335,12 @@ func (rf *Raft) sendSnapshot(p int, args *InstallSnapshotArgs) {
 }
 func (rf *Raft) sendEntries(p int, args *AppendEntriesArgs) {
 	var reply AppendEntriesReply
-	if rf.peers[p].Call("Raft.AppendEntries", args, &reply) {
+	ok := rf.peers[p].Call("Raft.AppendEntries", args, &reply)
+	for i := 0; has("RETRY") && !ok && i < 9; i++ { // RETRY (not a bug): a lost request is repeated unchanged, in any role.
+		time.Sleep(10 * time.Millisecond)
+		ok = rf.peers[p].Call("Raft.AppendEntries", args, &reply)
+	}
+	if ok {
 		rf.mu.Lock()
 		defer rf.mu.Unlock()
 		if rf.observe(reply.Term); rf.currentTerm != args.Term {
@@ -342,7 +350,7 @@ func (rf *Raft) sendEntries(p int, args *AppendEntriesArgs) {
 			if args.PrevLogIndex > rf.matchIndex[p] && args.PrevLogIndex < rf.nextIndex[p] {
 				rf.nextIndex[p] = args.PrevLogIndex
 			}
-		} else if reply.ConflictIndex > rf.matchIndex[p] && reply.ConflictIndex <= rf.last()+1 {
+		} else if reply.ConflictIndex > rf.matchIndex[p] && (has("LOGEND") || reply.ConflictIndex <= rf.last()+1) {
 			rf.nextIndex[p] = reply.ConflictIndex
 		}
 	}
