@@ -145,6 +145,33 @@ test('arrows pass the tags of other nodes instead of running behind them', async
   }
 })
 
+test('the cross of a lost message does not lie on an arrow that was delivered', t => {
+  let [crosses, covered] = [0, 0]
+  for (const { model } of runs) {
+    const { arrows, marks } = layoutModel(model, LAPTOP).scene
+    const delivered = arrows.filter(({ status }) => status === 'received')
+    for (const cross of marks.filter(({ shape }) => shape === 'cross')) {
+      crosses++
+      if (delivered.some(arrow => runsBehind(arrow, cross))) covered++
+    }
+  }
+  t.diagnostic(`${covered} of ${crosses}`)
+  assert.ok(covered < 0.04 * crosses, `${covered} of ${crosses}`)
+})
+
+test('an arrow stays between its two nodes', () => {
+  for (const width of [PHONE, LAPTOP, 1200])
+    for (const { name, journal, model } of runs) {
+      const { scene, m } = layoutModel(model, width)
+      for (const { id, points } of scene.arrows.filter(({ status }) => status === 'received')) {
+        const { f, o } = journal.message(id).message
+        const ends = [m.x(f), m.x(o), points[0].x, points[points.length - 1].x]
+        const isBetween = points.every(({ x }) => x >= Math.min(...ends) && x <= Math.max(...ends))
+        assert.ok(isBetween, `${name}, message ${id} at width ${width}`)
+      }
+    }
+})
+
 test('arrows leave visibly before the crash of their sender', async () => {
   for (const width of [PHONE, LAPTOP])
     for (const node of ['N-1', 'N-3', 'N-5'])
