@@ -95,7 +95,7 @@ for (const asksForId of [true, false])
       // A manual submission would earn credit for the model checker's moves.
       await lab.button('Class menu').click()
       await lab.menuItem('Continue on another device…').waitFor()
-      assert.equal(await lab.menuItem(/^Submit/).count(), 0)
+      assert.equal(await lab.page.getByRole('menuitem', { name: /^Submit/ }).count(), 0)
       await waitForFinished(teacher, 'Elect N-2', '1 of 2')
     },
     CLOSED_EARLY,
