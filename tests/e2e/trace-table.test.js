@@ -41,6 +41,26 @@ for (const name of ['test_command_1', 'test_command_2_leaders_2'])
   })
 
 chromiumTest(
+  'a reference run starts without a hint about branches, and its table can be closed',
+  async (openPage, { url }) => {
+    const app = await openPage({ viewport: LAPTOP }, `${url}/#/scenario/test_command_1`)
+    await app.button('Start').click()
+    await app.diagram.locator('.diagram-past-hint:not(:empty)').waitFor({ state: 'attached' })
+    assert.ok(!(await app.diagram.locator('.diagram-past-hint').isVisible()))
+    await app.skipCaptions()
+    await app.button('Trace table').click()
+    await app.panel.getByRole('row').last().scrollIntoViewIfNeeded()
+    const isInView = await app.button('Close the panel').evaluate(button => {
+      const { x, y, width, height } = button.getBoundingClientRect()
+      return button.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+    })
+    assert.ok(isInView)
+    await app.button('Hide table').click()
+    await app.panel.waitFor({ state: 'detached' })
+  },
+)
+
+chromiumTest(
   'the trace table of five nodes is a narrow list until the window has room for the grid',
   async (openPage, server) => {
     const app = await openPage({ viewport: LAPTOP }, await createSession(server, { config: { nodes: 5 } }))
