@@ -1,7 +1,7 @@
 package main
 
-// This file makes up for the differences between shells. Those of Windows expand neither "~" nor "*", and a
-// backslash is part of a path there. Functions take the operating system's name, so that tests can pass another.
+// This file makes up for the differences between shells. Windows shells expand neither "~" nor "*", and a
+// backslash is part of a path there. Functions take the operating system's name, so that tests can override it.
 
 import (
 	"errors"

@@ -36,7 +36,7 @@ type Fault struct{ Finding }
 // String describes the fault in one sentence.
 func (f Fault) String() string { return fmt.Sprintf("a node's code fails at %s", f.Finding) }
 
-// Fault returns the run's first fault, or nil. A removed node that shuts down is not at fault.
+// Fault returns the run's first fault, or nil. The shutdown of a removed node is not a fault.
 func (c *Checker) Fault() *Fault { return c.fault }
 
 // reportProblems reports the problems that the simulator's monitor has recorded in e.

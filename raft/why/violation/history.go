@@ -215,7 +215,7 @@ func (h *history) eventsBackward(id raft.NodeID, first, last int) iter.Seq[*trac
 // flushed after that event. It returns 0 if there is no such write, or if the write reaches the disk.
 func (h *history) findErasingCrash(seq, last int) int {
 	id := h.journal.Event(seq).Node
-	place := uint64(h.visibleAt(id, seq).Disk.Writes) // The write's 1-based place among the unflushed writes.
+	place := uint64(h.visibleAt(id, seq).Disk.Writes) // The write's 1-based position among the unflushed writes.
 	for _, e := range slices.Backward(slices.Collect(h.eventsBackward(id, seq+1, last))) {
 		if place == 0 {
 			break

@@ -23,7 +23,7 @@ type store struct {
 	replicaName  string // unique application_name of this replica
 	maxBytes     int64  // capacity of the store
 	jobs         chan *writeJob
-	lookups      chan struct{}   // semaphore for the reads of IDs that a stranger can make up
+	lookups      chan struct{}   // semaphore that limits lookups by ID, which any client can trigger
 	lifetime     context.Context // canceled when the store is closed
 	stop         context.CancelFunc
 	writerDone   chan struct{} // closed when the writer goroutine has exited
