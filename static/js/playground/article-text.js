@@ -25,8 +25,8 @@ const describeRule = ({ name, enable }) =>
 
 /** @param {Store} store @returns {ArticleText|undefined} */
 function describeViolation(store) {
-  const { violation, keyEvents, cursor } = store.view
-  if (!store.showsSharedViolation || getShownFinding(store) || !keyEvents) return undefined
+  const { violation, keyEvents, cursor, isSharedViolation } = store.view
+  if (!isSharedViolation || getShownFinding(store) || !keyEvents) return undefined
   if (!violation?.explanation || cursor < violation.event) return undefined
   const { invariant, evidence, cause, keyEvents: statements } = violation.explanation
   const causeLabel = cause.kind === 'unknown' ? 'Root cause unknown.' : 'Root cause:'

@@ -6,7 +6,7 @@
  * @property {number} cursor  It is 0 at the end of the branch.
  * @property {number} [comparedBranch]
  * @property {import('../store.js').View['heading']} [heading]
- * @property {import('../sharing/shared-view.js').SharedView} [view]  It is set if the summary is open.
+ * @property {import('../sharing/shared-view.js').SharedView} [view]  It is set if the summary or a shared violation is open.
  */
 
 /** The position in each session that this tab has left. @type {Map<string, Position>} */
@@ -26,6 +26,8 @@ export function rememberRun({ view, atEnd, shownSession: session }) {
   /** @type {Position} */
   const position = { branch, cursor: atEnd || view.playing ? 0 : view.cursor, comparedBranch, heading }
   if (panel === 'summary') position.view = { panel, selection: selection ?? undefined }
+  if (view.isSharedViolation)
+    position.view = { panel, invariant: view.violation?.invariant, showsAllEvents: !view.keyEvents }
   positions.set(session, position)
   if (view.scenario || view.access !== 'act') return
   try {
