@@ -8,6 +8,13 @@ import { isLesson } from '../teaching/scenario-kind.js'
 
 /** @import { App } from '../app.js' */
 /** @import { Store } from '../store.js' */
+/** @import { Paragraph } from '../../diagram/article.js' */
+/** @import { Summary } from '../../model/summary/summary.js' */
+
+/**
+ * A summary with the text around its steps, and the branch and the number of events that it covers.
+ * @typedef {Summary & {branch: number, length: number, paragraphs: Record<'outcome'|'opening'|'footnote', Paragraph[]>}} BuiltSummary
+ */
 
 /** Reports whether a run is eligible for a summary. The playground's first election alone does not qualify. @param {Store} store */
 function hasStory({ branch, length, challenge, view }) {
