@@ -69,6 +69,12 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width
   chromiumTest(`a shared violation shows its logs and key events on a ${device}`, async (openPage, server) => {
     const app = await openPage({ viewport }, await linkToScenario(server, 'commitsOwnTermOnly'))
     const card = cardOf(app, 'Leader Completeness')
+    const column = app.diagram.getByRole('list', { name: 'Steps' })
+    // A phone opens on one column, and shows the card beside the other views.
+    if (device === 'phone') {
+      await column.waitFor()
+      await app.button('All steps').click()
+    }
     await card
       .getByRole('row', {
         name: /^N-1 .* term 1 no-op ?, committed term 1 set x 1 ?, committed ?, part of a violation$/,
@@ -80,14 +86,17 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width
     else await assertAccessible(app, 'violation card on a phone')
 
     const keyEventCount = () => app.diagram.evaluate(diagram => /** @type {any} */ (diagram).model.keyEvents?.length)
+    if (device === 'phone') await app.button('Key events').click()
     assert.equal(await keyEventCount(), 5)
     await app.button('All steps').click()
     assert.equal(await keyEventCount(), undefined)
     await app.button('Key events').click()
     assert.equal(await keyEventCount(), 5)
 
-    await card.getByText('What happened, in 5 key events').click()
-    await card.getByRole('button', { name: /^3 N-1, the leader of term 3, commits/ }).click()
+    if (device === 'laptop') await card.getByText('What happened, in 5 key events').click()
+    await (device === 'laptop' ? card : column)
+      .getByRole('button', { name: /^3 N-1, the leader of term 3, commits/ })
+      .click()
     await app.waitForRole(1, 'leader', 3)
     await app.button('Close the violation card').click()
     await app.button('Key events').waitFor({ state: 'detached' })

@@ -23,7 +23,11 @@ const renderParagraph = ({ kind, text }) => html('p', { class: kind }, ...render
 /** @param {ArticleText['steps'][number]} step @param {number} index */
 function renderStep({ seq, text, kind, isSelected }, index) {
   const number = html('span', { class: `event-number ${kind}` }, String(index + 1))
-  const words = html('span', {}, html('span', isSelected ? { class: 'selected' } : {}, ...renderWords(text)))
+  const words = html(
+    'span',
+    {},
+    html('span', { class: isSelected ? 'step-words selected' : 'step-words' }, ...renderWords(text)),
+  )
   const button = html('button', { type: 'button', 'data-seq': seq }, number, ' ', words)
   return html('li', { class: kind }, button)
 }
