@@ -163,7 +163,7 @@ chromiumTest(
     assert.equal(await app.page.locator('rp-share-dialog').count(), 1)
     assert.equal((await readEvents(app)).at(-1)?.t, clock)
     await app.dialog.getByLabel('Title').fill('Who leads? ✓')
-    await app.dialog.getByLabel('Note').fill('Watch <b>N-3</b>.')
+    await app.dialog.getByLabel('What does this run show?').fill('Watch <b>N-3</b>.')
     await app.page.keyboard.press('Tab')
     await app.page.keyboard.press('Escape')
     await app.dialog.waitFor({ state: 'detached' })
