@@ -29,25 +29,25 @@ func init() {
 			return "and you?"
 		}))
 	MessageKinds = append(MessageKinds, MessageKind{
-		Type: Probe, Code: "pb", Name: "Probe", Section: "tests", Family: "append",
+		Type: Probe, Name: "Probe", Section: "tests", Family: "append",
 		Fields: []MessageFieldRef{
-			{"t", "term", ""}, {"lc", "leaderCommit", ""}, {"e", "entries", ""}, {"x", "question", "x"},
+			{"term", "term", ""}, {"leaderCommit", "leaderCommit", ""}, {"entries", "entries", ""}, {"text", "question", "text"},
 			{"pn", "participants", ""}, {"ps", "probes", ""}, {"pq", "second question", ""},
 		},
 		Forms: []MessageForm{{
-			When:       "x",
+			When:       "text",
 			SpokenName: "probe with a question",
-			Sentence:   "It probes term {t}.",
-			Summary:    "Probe t{t} · {x} · commit {lc} · {pn}",
-			Labels:     []string{"Probe {x}", "Probe"},
+			Sentence:   "It probes term {term}.",
+			Summary:    "Probe t{term} · {text} · commit {leaderCommit} · {pn}",
+			Labels:     []string{"Probe {text}", "Probe"},
 			Detail:     "{pn}",
-			Row:        rowTemplates("probe", " t-{t} c-{lc} x-{x} of {pn} {ps ✓|✗}"),
+			Row:        rowTemplates("probe", " t-{term} c-{leaderCommit} x-{text} of {pn} {ps ✓|✗}"),
 		}, {
 			SpokenName: "probe",
-			Sentence:   "It probes term {t}.",
-			Summary:    "Probe t{t} · commit {lc}",
+			Sentence:   "It probes term {term}.",
+			Summary:    "Probe t{term} · commit {leaderCommit}",
 			Labels:     []string{"Probe", "PB"},
-			Row:        rowTemplates("probe", " t-{t} c-{lc}"),
+			Row:        rowTemplates("probe", " t-{term} c-{leaderCommit}"),
 		}},
 	})
 	EntryKinds = append(EntryKinds, EntryInfo{ProbeEntry, "probe", "probe of", NamedForm, "tests", "a test-only entry"})

@@ -39,7 +39,7 @@ func TestSharedRunOfAProgramIsPublicAndNeedsNoProgram(t *testing.T) {
 			t.Errorf("the %s export has the debug output or lacks the response: %.2000s", format, text)
 		}
 	}
-	if page := call("GET", "/"+keys.Session+"/export?format=html", nil); strings.Contains(page, secret) || !strings.Contains(page, `"x":"x = 1"`) {
+	if page := call("GET", "/"+keys.Session+"/export?format=html", nil); strings.Contains(page, secret) || !strings.Contains(page, `"text":"x = 1"`) {
 		t.Error("the HTML export has the debug output or lacks the response")
 	}
 	for _, format := range exportFormats {

@@ -94,7 +94,7 @@ func featureOfMessage(m *raft.Message) string {
 		return featuresByMessage[m.Type]
 	case len(m.Entries) > 0:
 		return "log replication"
-	case m.Knows("e"):
+	case m.Knows("entries"):
 		return "heartbeats"
 	}
 	return ""

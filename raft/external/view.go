@@ -229,16 +229,16 @@ func (n *node) toMessage(from *nodeproto.Message) raft.Message {
 		}
 		return *value
 	}
-	m.Term, m.OK = raft.Term(number("t", v.Term)), uses("ok", v.OK != nil) && *v.OK
-	m.LastLogIndex, m.LastLogTerm = raft.Index(number("li", v.LastLogIndex)), raft.Term(number("lt", v.LastLogTerm))
-	m.PrevLogIndex, m.PrevLogTerm = raft.Index(number("pi", v.PrevLogIndex)), raft.Term(number("pt", v.PrevLogTerm))
-	m.LeaderCommit, m.MatchIndex = raft.Index(number("lc", v.LeaderCommit)), raft.Index(number("mi", v.MatchIndex))
-	if uses("e", n.validateEntries(v.Entries) == nil) {
+	m.Term, m.OK = raft.Term(number("term", v.Term)), uses("ok", v.OK != nil) && *v.OK
+	m.LastLogIndex, m.LastLogTerm = raft.Index(number("lastLogIndex", v.LastLogIndex)), raft.Term(number("lastLogTerm", v.LastLogTerm))
+	m.PrevLogIndex, m.PrevLogTerm = raft.Index(number("prevLogIndex", v.PrevLogIndex)), raft.Term(number("prevLogTerm", v.PrevLogTerm))
+	m.LeaderCommit, m.MatchIndex = raft.Index(number("leaderCommit", v.LeaderCommit)), raft.Index(number("matchIndex", v.MatchIndex))
+	if uses("entries", n.validateEntries(v.Entries) == nil) {
 		for _, e := range v.Entries {
 			m.Entries = append(m.Entries, toEntry(e))
 		}
 	}
 	m.Done = m.Type == raft.InstallSnapshot // The node protocol has no chunks.
-	uses("sn", false)
+	uses("data", false)
 	return m
 }

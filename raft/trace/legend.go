@@ -66,7 +66,7 @@ func roleLegend() (entries []LegendEntry) {
 
 // messageLegend explains each message type that has rows, and the fields in its row templates.
 func messageLegend() (entries []LegendEntry) {
-	opPattern := regexp.MustCompile(`^\{f\}\+(\w+)`)                    // It matches "{f}+poll".
+	opPattern := regexp.MustCompile(`^\{from\}\+(\w+)`)                 // It matches "{from}+poll".
 	fieldPattern := regexp.MustCompile(` (\w+)-[^ {]*(?:\{(\w+)|True)`) // It matches " li-{li" and " ok-True".
 	for _, kind := range raft.MessageKinds {
 		op := opPattern.FindStringSubmatch(kind.Forms[0].Row.Handled)

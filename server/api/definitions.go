@@ -22,12 +22,12 @@ func (d *Definitions) Add(e *trace.Event) {
 	d.Events[info.Name] = NewEventDefinition(info)
 	for _, m := range e.Created {
 		kind := m.Type.Kind()
-		if _, ok := d.Messages[kind.Code]; !ok {
+		if _, ok := d.Messages[kind.Name]; !ok {
 			definition := NewMessageDefinition(kind)
 			for i := range definition.Forms {
 				definition.Forms[i].Row = nil // An embed has no trace table.
 			}
-			d.Messages[kind.Code] = definition
+			d.Messages[kind.Name] = definition
 		}
 	}
 	for note := range e.Notes.All() {

@@ -263,14 +263,14 @@ func assertSameMeaning(t *testing.T, original *sim.Run, result RerunResult) {
 
 func assertSameDuration(t *testing.T, original, replay *sim.Run) {
 	t.Helper()
-	last := struct{ T int64 }{original.Journal().Last().Time}
+	last := struct{ Time int64 }{original.Journal().Last().Time}
 	if c := ContinueOriginal(original, replay, invariant.CheckJournal(original.Journal()), func() {}); c != nil {
 		if err := json.Unmarshal(c.Events.At(c.Events.Len()-1), &last); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if end := replay.Journal().Last().Time; end != last.T {
-		t.Errorf("the replay ends at %d ms, and the original at %d ms", end, last.T)
+	if end := replay.Journal().Last().Time; end != last.Time {
+		t.Errorf("the replay ends at %d ms, and the original at %d ms", end, last.Time)
 	}
 }
 

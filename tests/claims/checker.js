@@ -107,7 +107,7 @@ export function findMissingClaims() {
  * @returns {string[]}
  */
 function listRestatements(f, journal) {
-  const texts = (f.e.why ?? []).flatMap(([name, ...args]) => {
+  const texts = (f.event.notes ?? []).flatMap(([name, ...args]) => {
     const { section, deviates: departs } = NOTES[name]
     const text = selectWording(NOTES[name].text)
     if (departs)
@@ -116,23 +116,23 @@ function listRestatements(f, journal) {
     if (typeof template !== 'string') return []
     const named = template
       .replaceAll('{at}', nodeName(f.id))
-      .replaceAll('{from}', nodeName(f.m.f))
+      .replaceAll('{from}', nodeName(f.message.from))
       .replace('{s0}', nodeNames(members(Number(args[0]))) || 'no nodes')
     return formatNoteTemplate(named, args).replace(/\.?$/, '.')
   })
-  const onlyDescribed = f.e.k === 'configure' || (f.e.why ?? []).every(([name]) => NOTES[name].deviates)
-  return onlyDescribed ? [...texts, `${capitalize(describeEvent(f.e, journal))}.`] : texts
+  const onlyDescribed = f.event.kind === 'configure' || (f.event.notes ?? []).every(([name]) => NOTES[name].deviates)
+  return onlyDescribed ? [...texts, `${capitalize(describeEvent(f.event, journal))}.`] : texts
 }
 
 /** @param {Facts} f @returns {WhyTarget[]} the facts that the event changed, about which the user can ask */
-function listChangedTargets({ e, id, before, after }) {
-  if (!after.id || e.k === 'start') return []
+function listChangedTargets({ event, id, before, after }) {
+  if (!after.id || event.kind === 'start') return []
   /** @type {WhyTarget[]} */
   const targets = []
   if (after.role !== before.role) targets.push({ role: id })
   if (after.term !== before.term) targets.push({ term: id })
-  if (after.vote !== before.vote) targets.push({ vote: id })
-  if (after.commit > before.commit) targets.push({ commit: id, index: before.commit + 1 })
+  if (after.votedFor !== before.votedFor) targets.push({ vote: id })
+  if (after.commitIndex > before.commitIndex) targets.push({ commit: id, index: before.commitIndex + 1 })
   if (after.log.snapshotIndex > before.log.snapshotIndex) targets.push({ entry: id, index: after.log.snapshotIndex })
   if (after.log.lastIndex !== before.log.lastIndex)
     targets.push({ entry: id, index: Math.max(before.log.lastIndex, after.log.lastIndex) })
@@ -143,18 +143,18 @@ function listChangedTargets({ e, id, before, after }) {
 const listAllTargets = ({ nodes }) =>
   nodes
     .slice(1)
-    .flatMap(({ id, commit, log }) => [
+    .flatMap(({ id, commitIndex, log }) => [
       { role: id },
       { term: id },
       { vote: id },
-      ...[1, commit].filter(Boolean).map(index => ({ commit: id, index })),
+      ...[1, commitIndex].filter(Boolean).map(index => ({ commit: id, index })),
       ...[1, log.lastIndex, log.lastIndex + 1].filter(Boolean).map(index => ({ entry: id, index })),
     ])
 
 /** @param {Facts} f @returns {number[]} the log indexes that the event may have changed or committed */
 function listAffectedIndexes({ before, after }) {
-  const last = Math.max(before.log.lastIndex, after.log.lastIndex, after.commit)
-  return Array.from({ length: last - Math.min(before.log.snapshotIndex, before.commit) }, (_, i) => last - i)
+  const last = Math.max(before.log.lastIndex, after.log.lastIndex, after.commitIndex)
+  return Array.from({ length: last - Math.min(before.log.snapshotIndex, before.commitIndex) }, (_, i) => last - i)
 }
 
 /** Collects the false statements of any number of runs, and records which claims the runs have reached. */
@@ -198,16 +198,20 @@ export class Checker {
     journal.append(events)
     // Seeking would take half of the test's time, so serve the states that are already known.
     const initial = journal.at(0)
-    const states = [initial, ...run.map(f => ({ ...initial, n: f.e.n, t: f.now, nodes: f.nodes, links: f.links }))]
+    const states = [
+      initial,
+      ...run.map(f => ({ ...initial, seq: f.event.seq, time: f.now, nodes: f.nodes, links: f.links })),
+    ]
     journal.at = seq => states[seq]
     for (const f of run) {
-      const { e } = f
-      if (e.k === 'send' || e.k === 'section' || (e.k === 'start' && e.n < nodes)) continue
+      const { event } = f
+      if (event.kind === 'send' || event.kind === 'section' || (event.kind === 'start' && event.seq < nodes)) continue
       this.pseudocode.checkEvent(f, journal, (key, holds, describe) => this.#record(key, holds, f, describe))
-      this.checkCaption(buildCaption(e, journal)?.text ?? captionSentence(e, journal), f, journal)
-      this.#reached.add(`the caption of ${findPrimaryNote(e)?.[0]}`)
+      this.checkCaption(buildCaption(event, journal)?.text ?? captionSentence(event, journal), f, journal)
+      this.#reached.add(`the caption of ${findPrimaryNote(event)?.[0]}`)
       this.#checkPreview(f, journal)
-      for (const target of [{ event: e.n }, ...listChangedTargets(f)]) this.#checkSummary(target, e.n, run, journal)
+      for (const target of [{ event: event.seq }, ...listChangedTargets(f)])
+        this.#checkSummary(target, event.seq, run, journal)
     }
     for (const target of listAllTargets(run[run.length - 1])) this.#checkSummary(target, run.length, run, journal)
     checkStory(run, journal, (key, holds, f, describe) => this.#record(key, holds, f, describe))
@@ -215,7 +219,7 @@ export class Checker {
 
   /** Checks an event's caption, and the notes that it may restate. @param {string} text @param {Facts} f @param {Journal} journal */
   checkCaption(text, f, journal) {
-    for (const [note, ...args] of f.e.why ?? []) {
+    for (const [note, ...args] of f.event.notes ?? []) {
       const values = args.map(Number)
       this.#record(
         note,
@@ -229,10 +233,10 @@ export class Checker {
 
   /** Checks what the page predicted for the message that an event took from an inbox. @param {Facts} f @param {Journal} journal */
   #checkPreview(f, journal) {
-    const { e, before, rules } = f
-    if (!before.id || (e.k !== 'handle' && e.k !== 'lose')) return
-    const { message } = journal.message(e.m ?? 0)
-    if (message.o !== f.id || f.isLostByNetwork) return
+    const { event, before, rules } = f
+    if (!before.id || (event.kind !== 'handle' && event.kind !== 'lose')) return
+    const { message } = journal.message(event.messageId ?? 0)
+    if (message.to !== f.id || f.isLostByNetwork) return
     const text = previewDelivery(message, before, rules, journal)
     if (text !== describeMessageContents(message)) this.#checkText(text, f, journal, [])
   }
@@ -262,7 +266,8 @@ export class Checker {
       let named = true
       for (const [i, group] of match.groups.entries()) {
         const value = match.values[i]
-        if (group === 'at' || group === 'from') named &&= !value || Number(value) === (group === 'at' ? f.id : f.m.f)
+        if (group === 'at' || group === 'from')
+          named &&= !value || Number(value) === (group === 'at' ? f.id : f.message.from)
         else if (group === 'text' || value === undefined) args.push(value)
         else args.push(group === 'nodes' ? parseNodes(value) : Number(value))
       }
@@ -276,7 +281,7 @@ export class Checker {
     this.#reached.add(key)
     if (holds) return
     const { example, count } = this.failures.get(key) ?? {
-      example: `${describe()}\n    event: ${JSON.stringify(f.e)}\n    message: ${JSON.stringify(f.m)}\n    run: ${this.#runName}`,
+      example: `${describe()}\n    event: ${JSON.stringify(f.event)}\n    message: ${JSON.stringify(f.message)}\n    run: ${this.#runName}`,
       count: 0,
     }
     this.failures.set(key, { example, count: count + 1 })

@@ -50,8 +50,8 @@ export const stores = ({ log }, index, term) =>
 
 /** @param {import('../../static/js/model/journal/types.js').Entry|undefined} entry @returns {Configuration[]} zero or one */
 export function configurationsIn(entry) {
-  if (entry?.[3] !== 'members') return []
-  const [all, learners = ''] = String(entry[2]).split(' learners ')
+  if (entry?.kind !== 'members') return []
+  const [all, learners = ''] = String(entry.command).split(' learners ')
   const [voters, old = ''] = all.split(' + ').reverse()
   return [{ voters: parseNodes(voters), oldVoters: parseNodes(old), learners: parseNodes(learners) }]
 }
@@ -59,7 +59,7 @@ export function configurationsIn(entry) {
 /** The facts about one event. */
 export class Facts {
   /**
-   * @param {Event} e
+   * @param {Event} event
    * @param {Facts[]} run  the facts about all events of the run, indexed by sequence number minus 1
    * @param {NodeState[]} previous  the nodes before the event
    * @param {NodeState[]} nodes  the nodes after the event
@@ -67,63 +67,84 @@ export class Facts {
    * @param {Record<string, boolean>} rules  the cluster-wide rules
    * @param {{message: Message, origin: Facts}} [subject]  the event's message and the event that created it
    */
-  constructor(e, run, previous, nodes, links, rules, subject) {
-    this.e = e
+  constructor(event, run, previous, nodes, links, rules, subject) {
+    this.event = event
     this.run = run
     this.nodes = nodes
     this.links = links
     this.rules = rules
-    this.id = e.at ?? 0
-    this.now = e.t ?? 0
+    this.id = event.node ?? 0
+    this.now = event.time ?? 0
     /** The event's node. For an event at a client or for the whole cluster, it is an empty placeholder. */
     this.before = previous[this.id] ?? nodes[0]
     this.after = nodes[this.id] ?? nodes[0]
     /** The event's message with its omitted numbers filled in, or an empty message if there is none. */
-    this.m = { y: '', f: 0, o: 0, t: 0, li: 0, lt: 0, pi: 0, pt: 0, lc: 0, mi: 0, os: 0, e: [], ...subject?.message }
+    this.message = {
+      type: '',
+      from: 0,
+      to: 0,
+      term: 0,
+      lastLogIndex: 0,
+      lastLogTerm: 0,
+      prevLogIndex: 0,
+      prevLogTerm: 0,
+      leaderCommit: 0,
+      matchIndex: 0,
+      offset: 0,
+      entries: [],
+      ...subject?.message,
+    }
     /** The event that created the message, or this event if there is no message. @type {Facts} */
     this.origin = subject?.origin ?? this
   }
 
   /** @param {string} name @returns {number[]|undefined} the arguments of the event's first note with that name */
   note(name) {
-    const note = this.e.why?.find(candidate => candidate[0] === name)
+    const note = this.event.notes?.find(candidate => candidate[0] === name)
     return note?.slice(1).map(Number)
   }
 
   /** @param {...string} names @returns {boolean} whether the event has one of the notes */
   has(...names) {
-    return this.e.why?.some(([name]) => names.includes(name)) ?? false
+    return this.event.notes?.some(([name]) => names.includes(name)) ?? false
   }
 
   /** @param {string} name @returns {boolean} whether the rule is on at the event's node */
   rule(name) {
-    const override = this.after.own.split(', ').find(part => part.startsWith(`${name} `))
+    const override = this.after.overrides.split(', ').find(part => part.startsWith(`${name} `))
     return override ? override.endsWith(' on') : this.rules[name]
   }
 
   /** @param {...string} types @returns {boolean} whether the node handled a message of one of the types */
   handles(...types) {
-    return this.e.k === 'handle' && types.includes(this.m.y)
+    return this.event.kind === 'handle' && types.includes(this.message.type)
   }
 
   /** Reports whether the node sent a matching message, or may be holding one for its disk. @param {(m: Message) => unknown} matches */
   sends(matches) {
-    return (this.e.new ?? []).some(matches) || this.has('awaiting-flush')
+    return (this.event.newMessages ?? []).some(matches) || this.has('awaiting-flush')
   }
 
   /** @param {string} status @param {number} [request] @returns {boolean} whether the node sent such a response */
   responds(status, request) {
-    return this.e.new?.some(m => m.y === 'ca' && m.st === status && (!request || m.s === request)) ?? false
+    return (
+      this.event.newMessages?.some(
+        message =>
+          message.type === 'ClientReply' && message.status === status && (!request || message.serial === request),
+      ) ?? false
+    )
   }
 
   /** @param {number} to @returns {boolean} whether the node sent entries, a heartbeat or a snapshot to node `to` */
   replicatesTo(to) {
-    return this.sends(m => m.o === to && (m.y === 'ae' || m.y === 'is'))
+    return this.sends(
+      message => message.to === to && (message.type === 'AppendEntries' || message.type === 'InstallSnapshot'),
+    )
   }
 
   /** @param {(f: Facts) => unknown} matches @returns {Facts|undefined} the latest matching event up to this one */
   findLast(matches) {
-    for (let i = this.e.n - 1; i >= 0; i--) if (matches(this.run[i])) return this.run[i]
+    for (let i = this.event.seq - 1; i >= 0; i--) if (matches(this.run[i])) return this.run[i]
     return undefined
   }
 
@@ -141,29 +162,42 @@ export class Facts {
   get wins() {
     const namesItself = this.after.leader === this.id && this.before.leader !== this.id
     // A flush can release the requests of an earlier term.
-    const isNew = (/** @type {Message} */ m) =>
-      this.e.k !== 'flush' || (this.before.role === CANDIDATE && m.t === this.before.term)
+    const isNew = (/** @type {Message} */ message) =>
+      this.event.kind !== 'flush' || (this.before.role === CANDIDATE && message.term === this.before.term)
     // The network creates a duplicate, although the event is recorded at a node.
-    const replicates = this.e.k !== 'duplicate' && this.e.new?.some(m => m.y === 'ae' && isNew(m))
+    const replicates =
+      this.event.kind !== 'duplicate' &&
+      this.event.newMessages?.some(message => message.type === 'AppendEntries' && isNew(message))
     // TimeoutNow can make a stale leader step down and campaign in the same event.
-    const hasCampaigned = this.handles('tn') && this.after.term > Math.max(this.before.term, this.m.t)
+    const hasCampaigned = this.handles('TimeoutNow') && this.after.term > Math.max(this.before.term, this.message.term)
     const wasChallenger = this.before.role !== LEADER || hasCampaigned
     // The winner can step down again before it has sent a request. In these events, only a winner appends an entry.
-    const isElectionEvent = this.handles('rvr', 'pvr', 'tn') || this.e.k === 'timeout' || this.e.k === 'flush'
-    const appends = isElectionEvent && Boolean(this.e.log)
+    const isElectionEvent =
+      this.handles('RequestVoteReply', 'PreVoteReply', 'TimeoutNow') ||
+      this.event.kind === 'timeout' ||
+      this.event.kind === 'flush'
+    const appends = isElectionEvent && Boolean(this.event.entries)
     return wasChallenger && Boolean(this.after.role === LEADER || namesItself || replicates || appends)
   }
 
   /** Whether the event lost its message as it was sent, or because the links changed. */
   get isLostByNetwork() {
-    const { k, n, m, by = n } = this.e
-    const previous = this.run[n - 2].e
-    return k === 'lose' && Boolean((previous.k === 'send' && previous.m === m) || this.run[by - 1].e.net)
+    const { kind, seq, messageId, cause = seq } = this.event
+    const previous = this.run[seq - 2].event
+    return (
+      kind === 'lose' &&
+      Boolean((previous.kind === 'send' && previous.messageId === messageId) || this.run[cause - 1].event.links)
+    )
   }
 
   /** Whether the event left the node's term, vote, role, log and commit index unchanged. */
   get unchanged() {
-    return !this.e.log && !this.e.c?.some(([field]) => /^(term|vote|role|last|snapshot|commit)$/.test(field))
+    return (
+      !this.event.entries &&
+      !this.event.changes?.some(([field]) =>
+        /^(term|votedFor|role|logTruncatedTo|snapshotIndex|commitIndex)$/.test(field),
+      )
+    )
   }
 
   /** The configurations that the node may have used during the event. @returns {Configuration[]} */
@@ -171,15 +205,15 @@ export class Facts {
     const { log, snapshotVoters: voters, snapshotOldVoters: oldVoters, snapshotLearners: learners } = this.before
     // An override of this rule takes effect in the node's next event that considers its configuration.
     const override = this.findLastHere(
-      g => g.e.k === 'configure' && (g.before.own + g.after.own).includes('appliesConfigOnAppend'),
+      g => g.event.kind === 'configure' && (g.before.overrides + g.after.overrides).includes('appliesConfigOnAppend'),
     )
     const mayGoBack = this.has('log-truncated') || override
     const first = log.snapshotIndex > 0 ? { voters, oldVoters, learners } : this.run[0].after
     const earlier = mayGoBack ? [first, ...log.slice().flatMap(configurationsIn)] : []
     const applied = this.rule('appliesConfigOnAppend')
       ? []
-      : log.slice(this.before.applied + 1, this.after.applied).flatMap(configurationsIn)
-    return [this.before, ...earlier, ...applied, ...(this.e.log ?? []).flatMap(configurationsIn), this.after]
+      : log.slice(this.before.lastApplied + 1, this.after.lastApplied).flatMap(configurationsIn)
+    return [this.before, ...earlier, ...applied, ...(this.event.entries ?? []).flatMap(configurationsIn), this.after]
   }
 
   /** The index of the latest configuration entry in the node's log before the event, or 0 if there is none. */
@@ -191,13 +225,13 @@ export class Facts {
   findConfigurationIndex(end) {
     const { log } = this.before
     for (let i = Math.min(log.lastIndex, end - 1); i > log.snapshotIndex; i--)
-      if (log.at(i)?.[3] === 'members') return i
+      if (log.at(i)?.kind === 'members') return i
     return 0
   }
 
   /** The votes or pre-votes that a candidate has after handling this event's message, including its own. */
   get votes() {
-    return this.before.granted | (this.m.ok ? 1 << this.m.f : 0)
+    return this.before.granted | (this.message.ok ? 1 << this.message.from : 0)
   }
 
   /** The votes with which the node won its election in this event. */
@@ -207,14 +241,14 @@ export class Facts {
 
   /** @param {number} peer @returns {number} the leader's matchIndex, even if the event went on to reset it */
   matchIndex(peer) {
-    if (this.m.f === peer && this.has('match-assumed')) return this.before.log.lastIndex
-    if (this.m.f === peer && this.has('matched', 'match-index-lowered')) return this.m.mi
-    return Math.max(this.before.match[peer], this.after.match[peer])
+    if (this.message.from === peer && this.has('match-assumed')) return this.before.log.lastIndex
+    if (this.message.from === peer && this.has('matched', 'match-index-lowered')) return this.message.matchIndex
+    return Math.max(this.before.matchIndex[peer], this.after.matchIndex[peer])
   }
 
   /** @param {number} index @returns {number} the nodes that the leader has recorded as having the entry on disk */
   replicas(index) {
-    const own = this.after.writes ? this.after.diskLast : this.after.log.lastIndex
+    const own = this.after.unflushedWrites ? this.after.diskLastIndex : this.after.log.lastIndex
     return this.nodes.reduce(
       (set, { id }) => (id && (id === this.id ? own : this.matchIndex(id)) >= index ? set | (1 << id) : set),
       0,
@@ -223,39 +257,39 @@ export class Facts {
 
   /** @param {number} index @returns {boolean} whether the node's commit index reached `index` in the event */
   commits(index) {
-    return this.before.commit < index && index <= this.after.commit
+    return this.before.commitIndex < index && index <= this.after.commitIndex
   }
 
   /** @param {number} index @returns {boolean} whether the node applied the entry in the event */
   applies(index) {
-    return this.before.applied < index && index <= this.after.applied
+    return this.before.lastApplied < index && index <= this.after.lastApplied
   }
 
   /** @param {number} request @returns {boolean} whether the event handled or may have applied the client request */
   concerns(request) {
-    if (this.m.s === request) return true
-    for (let i = this.before.applied + 1; i <= this.after.applied; i++) {
+    if (this.message.serial === request) return true
+    for (let i = this.before.lastApplied + 1; i <= this.after.lastApplied; i++) {
       const entry = this.after.log.at(i) ?? this.before.log.at(i)
-      if (!entry || entry[1] === request) return true
+      if (!entry || entry.serial === request) return true
     }
     return false
   }
 
   /** @param {number} request @returns {boolean} whether the node served the read, having applied `index` @param {number} index */
   serves(request, index) {
-    return this.responds('result', request) && this.after.applied >= index
+    return this.responds('result', request) && this.after.lastApplied >= index
   }
 
   /** @param {number} request @returns {boolean} whether a quorum has replied to this leader since the read arrived */
   isConfirmed(request) {
     let heard = 1 << this.id
-    for (let i = this.e.n - 1; i >= 0; i--) {
+    for (let i = this.event.seq - 1; i >= 0; i--) {
       const f = this.run[i]
       if (f.id !== this.id) continue
-      if (f.handles('aer')) heard |= 1 << f.m.f
+      if (f.handles('AppendEntriesReply')) heard |= 1 << f.message.from
       const enough = (/** @type {Configuration} */ c) =>
         isQuorum(this.rule('needsBothMajorities') ? c : { ...c, oldVoters: 0 }, heard)
-      if (f.handles('cq') && f.m.s === request && this.configurations.some(enough)) return true
+      if (f.handles('ClientRequest') && f.message.serial === request && this.configurations.some(enough)) return true
     }
     return false
   }
@@ -266,29 +300,30 @@ export class Facts {
    * @param {number} term
    */
   isSplitVote(term) {
-    const steps = this.run.slice(0, this.e.n).filter(({ after }) => after.id && after.term === term)
+    const steps = this.run.slice(0, this.event.seq).filter(({ after }) => after.id && after.term === term)
     if (steps.some(({ after }) => after.role === LEADER)) return false
-    const candidates = [...new Set(steps.map(({ after }) => after.vote))].filter(Boolean).map(id => {
-      const ballots = steps.filter(({ after }) => after.vote === id)
+    const candidates = [...new Set(steps.map(({ after }) => after.votedFor))].filter(Boolean).map(id => {
+      const ballots = steps.filter(({ after }) => after.votedFor === id)
       return { configuration: ballots[0].nodes[id], votes: ballots.reduce((set, f) => set | (1 << f.id), 0) }
     })
     if (candidates.some(({ configuration, votes }) => isQuorum(configuration, votes))) return false
     const running = this.nodes.filter(
       ({ id, up }) => up && candidates.some(c => includes(allVoters(c.configuration), id)),
     )
-    const mayShowOldVote = running.some(({ id, role, vote }) => role === CANDIDATE && vote !== id)
+    const mayShowOldVote = running.some(({ id, role, votedFor }) => role === CANDIDATE && votedFor !== id)
     if (mayShowOldVote) return false
     const hasCampaigned = (/** @type {number} */ id) => steps.some(f => f.id === id && f.after.role === CANDIDATE)
-    if (!running.every(({ vote }) => hasCampaigned(vote))) return false
+    if (!running.every(({ votedFor }) => hasCampaigned(votedFor))) return false
     return (
-      running.every(node => node.term === term && node.vote) && running.some(({ vote }) => vote !== running[0].vote)
+      running.every(node => node.term === term && node.votedFor) &&
+      running.some(({ votedFor }) => votedFor !== running[0].votedFor)
     )
   }
 
   /** Whether the user fired the election timer although its timeout had demonstrably not elapsed. */
   get firedEarly() {
-    const { electionDue, contact } = this.before
-    return this.e.k === 'timeout' && (electionDue ? this.now < electionDue : this.now < contact)
+    const { electionDue, contactUntil } = this.before
+    return this.event.kind === 'timeout' && (electionDue ? this.now < electionDue : this.now < contactUntil)
   }
 }
 
@@ -299,8 +334,13 @@ export class Facts {
  * @returns {Facts[]} the facts about each event
  */
 export function collectFacts(nodeCount, rules, events) {
-  /** @param {NodeState} n */
-  const copy = n => ({ ...n, next: n.next.slice(), match: n.match.slice(), log: n.log.clone() })
+  /** @param {NodeState} node */
+  const copy = node => ({
+    ...node,
+    nextIndex: node.nextIndex.slice(),
+    matchIndex: node.matchIndex.slice(),
+    log: node.log.clone(),
+  })
   const state = newState(nodeCount)
   /** @type {Facts[]} */
   const run = []
@@ -308,19 +348,23 @@ export function collectFacts(nodeCount, rules, events) {
   const messages = []
   let nodes = state.nodes.map(copy)
   let links = state.links.slice()
-  for (const e of events) {
-    applyEvent(state, e)
+  for (const event of events) {
+    applyEvent(state, event)
     const previous = nodes
-    const { at = 0, m = 0 } = e
-    if (state.nodes[at] && e.k !== 'send' && (e.c || e.log || e.done || e.k === 'configure')) {
+    const { node = 0, messageId = 0 } = event
+    if (
+      state.nodes[node] &&
+      event.kind !== 'send' &&
+      (event.changes || event.entries || event.responseWrites || event.kind === 'configure')
+    ) {
       nodes = nodes.slice()
-      nodes[at] = copy(state.nodes[at])
+      nodes[node] = copy(state.nodes[node])
     }
-    if (e.net) links = state.links.slice()
-    const facts = new Facts(e, run, previous, nodes, links, rules, messages[m])
+    if (event.links) links = state.links.slice()
+    const facts = new Facts(event, run, previous, nodes, links, rules, messages[messageId])
     run.push(facts)
-    for (const message of e.new ?? [])
-      messages[message.id] = { message, origin: messages[message.of ?? 0]?.origin ?? facts }
+    for (const message of event.newMessages ?? [])
+      messages[message.id] = { message, origin: messages[message.duplicateOf ?? 0]?.origin ?? facts }
   }
   return run
 }

@@ -25,7 +25,7 @@ const CHANGES = [
   [
     'vote for (?:itself|N-(\\d+))',
     VOTE,
-    (f, [id]) => f.after.vote === Number(id ?? f.id) && f.before.vote !== f.after.vote,
+    (f, [id]) => f.after.votedFor === Number(id ?? f.id) && f.before.votedFor !== f.after.votedFor,
   ],
   [
     'store a snapshot through entry (\\d+)',
@@ -38,32 +38,38 @@ const CHANGES = [
     'append entr(?:y|ies) (\\d+)(?: to (\\d+))?',
     LOG,
     (f, [first, last = first]) =>
-      f.after.log.lastIndex === Number(last) && f.e.log?.length === Number(last) - Number(first) + 1,
+      f.after.log.lastIndex === Number(last) && f.event.entries?.length === Number(last) - Number(first) + 1,
   ],
   [
     'commit through entry (\\d+)',
     COMMIT,
     (f, [index]) =>
-      f.after.commit === Number(index) && f.commits(f.after.commit) && [f.before.role, f.after.role].includes(LEADER),
+      f.after.commitIndex === Number(index) &&
+      f.commits(f.after.commitIndex) &&
+      [f.before.role, f.after.role].includes(LEADER),
   ],
   [
     'learn that its log is committed through entry (\\d+)',
     COMMIT,
-    (f, [index]) => f.after.commit === Number(index) && f.commits(f.after.commit) && f.after.role !== LEADER,
+    (f, [index]) => f.after.commitIndex === Number(index) && f.commits(f.after.commitIndex) && f.after.role !== LEADER,
   ],
 ]
 
-/** @param {Message} m @param {string} name */
-const hasName = (m, name) => name === (m.fn ?? MESSAGES[m.y].name)
+/** @param {Message} message @param {string} name */
+const hasName = (message, name) => name === (message.foreignName ?? MESSAGES[message.type].name)
 
 /** @param {Facts} f @param {string} phrase  one item of the list of effects, such as "votes for itself" */
 function isEffect(f, phrase) {
-  const created = f.e.new ?? []
-  if (phrase === 'responds to a client') return created.some(m => isClient(m.o))
+  const created = f.event.newMessages ?? []
+  if (phrase === 'responds to a client') return created.some(message => isClient(message.to))
   const [, applied] = /^applies its log through entry (\d+)$/.exec(phrase) ?? []
-  if (applied) return f.after.applied === Number(applied) && f.before.applied !== f.after.applied
+  if (applied) return f.after.lastApplied === Number(applied) && f.before.lastApplied !== f.after.lastApplied
   const [, name, receivers] = /^sends (.+) to (N-.+)$/.exec(phrase) ?? []
-  if (name) return created.reduce((set, m) => (hasName(m, name) ? set | (1 << m.o) : set), 0) === parseNodes(receivers)
+  if (name)
+    return (
+      created.reduce((set, message) => (hasName(message, name) ? set | (1 << message.to) : set), 0) ===
+      parseNodes(receivers)
+    )
   const infinitive = phrase.replace(/s /, ' ')
   return CHANGES.some(([pattern, part, claim]) => {
     const match = new RegExp(`^${pattern}$`).exec(infinitive)
@@ -75,20 +81,20 @@ function isEffect(f, phrase) {
 
 /** @type {Record<string, Claim>} */
 export const FOREIGN_CLAIMS = {
-  '(?:the node starts|all \\d+ nodes start)': f => f.e.k === 'start',
-  '{at} handles {any} from {from}': f => f.e.k === 'handle',
-  '{at} handles the {any} from the client \\({any}\\)': f => f.e.k === 'handle' && isClient(f.m.f),
-  '{at}’s heartbeat timer fires': f => f.e.k === 'heartbeat',
-  '{at}’s own clock advances by {text}': (f, [time]) => f.e.k === 'tick' && f.e.text === time,
-  '{at} learns that the {any} to {node} was lost': (f, [to]) => f.e.k === 'loss-report' && f.m.o === to,
+  '(?:the node starts|all \\d+ nodes start)': f => f.event.kind === 'start',
+  '{at} handles {any} from {from}': f => f.event.kind === 'handle',
+  '{at} handles the {any} from the client \\({any}\\)': f => f.event.kind === 'handle' && isClient(f.message.from),
+  '{at}’s heartbeat timer fires': f => f.event.kind === 'heartbeat',
+  '{at}’s own clock advances by {text}': (f, [time]) => f.event.kind === 'tick' && f.event.text === time,
+  '{at} learns that the {any} to {node} was lost': (f, [to]) => f.event.kind === 'loss-report' && f.message.to === to,
   '{at} restarts': f => !f.before.up && f.after.up,
-  '{at} crashes': f => f.e.k === 'crash',
+  '{at} crashes': f => f.event.kind === 'crash',
   '{at} stops because its code panics with “{text}”': (f, [message]) =>
-    f.e.k === 'fault' && f.e.text === `panic: ${message}`,
-  '{at} stops because its code {any}': f => f.e.k === 'fault' && !f.after.up,
-  'its disk was wiped earlier': f => Boolean(f.findLastHere(g => g.e.k === 'wipe')),
-  '{at} is told to take a snapshot': f => f.e.k === 'compact',
-  '{at} is told to transfer leadership': f => f.e.k === 'transfer',
+    f.event.kind === 'fault' && f.event.text === `panic: ${message}`,
+  '{at} stops because its code {any}': f => f.event.kind === 'fault' && !f.after.up,
+  'its disk was wiped earlier': f => Boolean(f.findLastHere(g => g.event.kind === 'wipe')),
+  '{at} is told to take a snapshot': f => f.event.kind === 'compact',
+  '{at} is told to transfer leadership': f => f.event.kind === 'transfer',
   'it ((?:moves|becomes|votes|stores|deletes|appends|commits|learns|applies|sends|responds) .+)': (f, [list]) =>
     list.split(/(?:,| and) (?!N-)/).every((/** @type {string} */ phrase) => isEffect(f, phrase)),
   'this implementation does not report its reasons, but the inspector shows any debug output of {at}': f =>

@@ -2,7 +2,7 @@
  * Reads the facts that the claims of verdicts need from a run's states and messages. It shares no code with the verdict.
  *
  * @typedef {object} Step  An event, with the state of its node on both sides.
- * @property {Event} e
+ * @property {Event} event
  * @property {number} seq
  * @property {number} time
  * @property {number} id  The node or client.
@@ -33,25 +33,26 @@ export class ObservedRun {
     this.end = newState(journal.initialNodeCount)
     /** @type {NodeState[]} */
     const latest = []
-    for (const e of journal.events()) {
-      const { at: id = 0, n: seq, t: time = 0 } = e
-      applyEvent(this.end, e)
+    for (const event of journal.events()) {
+      const { node: id = 0, seq, time = 0 } = event
+      applyEvent(this.end, event)
       const before = latest[id] ?? newNode(id, 0)
       const node = this.end.nodes[id]
-      latest[id] = node && e.k !== 'send' ? { ...node, log: node.log.clone(), match: [...node.match] } : before
-      const handled = e.k === 'handle' ? journal.message(e.m ?? 0).message : undefined
-      const sent = e.k === 'duplicate' ? [] : (e.new ?? [])
-      this.steps.push({ e, seq, time, id, handled, sent, before, after: latest[id] })
+      latest[id] =
+        node && event.kind !== 'send' ? { ...node, log: node.log.clone(), matchIndex: [...node.matchIndex] } : before
+      const handled = event.kind === 'handle' ? journal.message(event.messageId ?? 0).message : undefined
+      const sent = event.kind === 'duplicate' ? [] : (event.newMessages ?? [])
+      this.steps.push({ event, seq, time, id, handled, sent, before, after: latest[id] })
     }
     this.wins = this.steps.filter(({ before, after }) => leads(after) && !leads(before))
     this.stepDowns = this.steps.filter(({ before, after }) => leads(before) && after.up && !leads(after))
     this.commits = this.steps.flatMap(listCommits)
-    const asks = this.steps.filter(({ e, sent }) => e.k === 'ask' && sent[0].x !== 'register')
-    this.requests = [...new Set(asks.map(({ sent }) => sent[0].s))].map(serial => {
-      const attempts = asks.filter(({ sent }) => sent[0].s === serial)
-      const result = this.steps.find(({ handled }) => handled?.st === 'result' && handled.s === serial)
-      const commits = this.commits.filter(({ entry }) => entry[1] === serial)
-      return { serial, command: attempts[0].sent[0].x, attempts, result, commits }
+    const asks = this.steps.filter(({ event, sent }) => event.kind === 'client-request' && sent[0].text !== 'register')
+    this.requests = [...new Set(asks.map(({ sent }) => sent[0].serial))].map(serial => {
+      const attempts = asks.filter(({ sent }) => sent[0].serial === serial)
+      const result = this.steps.find(({ handled }) => handled?.status === 'result' && handled.serial === serial)
+      const commits = this.commits.filter(({ entry }) => entry.serial === serial)
+      return { serial, command: attempts[0].sent[0].text, attempts, result, commits }
     })
   }
 
@@ -68,7 +69,8 @@ export class ObservedRun {
   /** Reports whether a rule ever has a value on a node. @param {string} name @param {string} value  "on" or "off" */
   hasRule(name, value) {
     return (
-      this.rules[name] === (value === 'on') || this.steps.some(({ after }) => after.own.includes(`${name} ${value}`))
+      this.rules[name] === (value === 'on') ||
+      this.steps.some(({ after }) => after.overrides.includes(`${name} ${value}`))
     )
   }
 
@@ -80,13 +82,13 @@ export class ObservedRun {
   /** Lists the steps in which a node handles a message of some types. @param {number} node @param {string[]} types */
   listArrivals(node, ...types) {
     return /** @type {(Step & {handled: Message})[]} */ (
-      this.steps.filter(({ id, handled }) => id === node && types.includes(handled?.y ?? ''))
+      this.steps.filter(({ id, handled }) => id === node && types.includes(handled?.type ?? ''))
     )
   }
 
   /** Lists the steps in which a node sends a message of some types. @param {number} node @param {string[]} types */
   listSends(node, ...types) {
-    return this.steps.filter(({ id, sent }) => id === node && sent.some(({ y }) => types.includes(y)))
+    return this.steps.filter(({ id, sent }) => id === node && sent.some(({ type }) => types.includes(type)))
   }
 }
 
@@ -94,7 +96,7 @@ export class ObservedRun {
 function listCommits(step) {
   const { before, after } = step
   const commits = []
-  for (let index = before.commit + 1; index <= after.commit; index++) {
+  for (let index = before.commitIndex + 1; index <= after.commitIndex; index++) {
     const compacted = leads(before) && before.term === after.term ? before.log.at(index) : undefined
     const entry = after.log.at(index) ?? compacted
     if (entry) commits.push({ ...step, index, entry })

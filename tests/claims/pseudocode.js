@@ -25,11 +25,15 @@ const findProfile = active =>
     ?.name ?? OTHER_RULES
 
 /** @param {Facts} f @param {boolean} ok */
-const replies = (f, ok) => f.sends(m => m.y === `${f.m.y}r` && m.o === f.m.f && Boolean(m.ok) === ok)
+const replies = (f, ok) =>
+  f.sends(
+    message => message.type === `${f.message.type}Reply` && message.to === f.message.from && Boolean(message.ok) === ok,
+  )
 
 /** @param {Facts} f @param {string} names @param {(m: import('../../static/js/model/schema/schema.js').Message) => unknown} matches */
 const sendsExactly = (f, names, matches) =>
-  parseNodes(names) === (f.e.new ?? []).reduce((set, m) => (matches(m) ? set | (1 << m.o) : set), 0)
+  parseNodes(names) ===
+  (f.event.newMessages ?? []).reduce((set, message) => (matches(message) ? set | (1 << message.to) : set), 0)
 
 /**
  * What must be true after each action. The first pattern that matches the start of the action's text applies.
@@ -38,44 +42,70 @@ const sendsExactly = (f, names, matches) =>
 const ACTION_CLAIMS = [
   [/^(reset the election timer anyway and |delete from there.*)?reject/, f => replies(f, false)],
   [/^(ignore|do nothing|keep waiting)/, f => f.after.log.lastIndex === f.before.log.lastIndex],
-  [/^adopt the term/, f => f.after.term === f.m.t],
+  [/^adopt the term/, f => f.after.term === f.message.term],
   [/^step down/, f => f.after.role === FOLLOWER],
   [/^remain leader/, f => f.after.role === LEADER],
   [/^become a pre-candidate/, f => f.after.role === PRE_CANDIDATE || f.has('pre-vote-won')],
   [/^become a candidate/, (f, [term]) => f.after.term === Number(term) && (f.after.role === CANDIDATE || f.wins)],
   [/^become leader/, f => f.wins],
-  [/^vote for itself/, f => f.after.vote === f.id],
-  [/^count its own vote/, f => f.after.vote === f.before.vote],
-  [/^count the/, f => f.after.granted & (1 << f.m.f) || f.after.role !== f.before.role],
-  [/^send PreVote/, (f, [term]) => f.sends(m => m.y === 'pv' && m.t === Number(term))],
-  [/^send RequestVote/, (f, values) => f.sends(m => m.y === 'rv' && String([m.li ?? 0, m.lt ?? 0]) === String(values))],
+  [/^vote for itself/, f => f.after.votedFor === f.id],
+  [/^count its own vote/, f => f.after.votedFor === f.before.votedFor],
+  [/^count the/, f => f.after.granted & (1 << f.message.from) || f.after.role !== f.before.role],
+  [/^send PreVote/, (f, [term]) => f.sends(message => message.type === 'PreVote' && message.term === Number(term))],
+  [
+    /^send RequestVote/,
+    (f, values) =>
+      f.sends(
+        message =>
+          message.type === 'RequestVote' &&
+          String([message.lastLogIndex ?? 0, message.lastLogTerm ?? 0]) === String(values),
+      ),
+  ],
   [/^grant the pre-vote/, f => replies(f, true) && f.unchanged],
-  [/^vote for/, (f, [name]) => replies(f, true) && 1 << f.after.vote === parseNodes(name)],
+  [/^vote for/, (f, [name]) => replies(f, true) && 1 << f.after.votedFor === parseNodes(name)],
   [/^append a no-op/, f => f.has('appended')],
   [/^send heartbeats/, f => f.has('heartbeat')],
   [/^follow/, (f, [name]) => f.after.role === FOLLOWER && 1 << f.after.leader === parseNodes(name)],
-  [/^trust that entry/, f => f.m.pi < f.before.log.snapshotIndex],
-  [/^acknowledge only/, f => f.sends(m => m.mi === f.m.pi + 1 || !f.rule('reportsMatchedOnly'))],
-  [/^delete it and/, f => f.after.log.lastIndex === f.m.pi + f.m.e.length],
+  [/^trust that entry/, f => f.message.prevLogIndex < f.before.log.snapshotIndex],
+  [
+    /^acknowledge only/,
+    f => f.sends(message => message.matchIndex === f.message.prevLogIndex + 1 || !f.rule('reportsMatchedOnly')),
+  ],
+  [/^delete it and/, f => f.after.log.lastIndex === f.message.prevLogIndex + f.message.entries.length],
   [/^(keep it anyway|overwrite it)/, f => f.after.log.lastIndex >= f.before.log.lastIndex],
   [
     /^store new entries/,
     (f, [range]) => (range === 'none' ? !f.has('stored') : f.after.log.lastIndex === Number(range.split(/[#–]/).pop())),
   ],
-  [/^(raise it to N|commit through N)/, f => f.after.commit > f.before.commit],
-  [/^apply/, f => replies(f, true) && f.after.applied >= Math.min(f.after.commit, f.after.log.lastIndex)],
-  [/^(lower nextIndex|retry|skip back)/, f => f.replicatesTo(f.m.f)],
-  [/^(raise it|set matchIndex)/, (f, values) => f.matchIndex(f.m.f) === Number(values[1] ?? f.m.mi)],
+  [/^(raise it to N|commit through N)/, f => f.after.commitIndex > f.before.commitIndex],
+  [/^apply/, f => replies(f, true) && f.after.lastApplied >= Math.min(f.after.commitIndex, f.after.log.lastIndex)],
+  [/^(lower nextIndex|retry|skip back)/, f => f.replicatesTo(f.message.from)],
+  [
+    /^(raise it|set matchIndex)/,
+    (f, values) => f.matchIndex(f.message.from) === Number(values[1] ?? f.message.matchIndex),
+  ],
   [/^redirect/, f => f.responds('redirect')],
   [/^tell the client to retry/, f => f.responds('retry')],
-  [/^repeat its result/, f => f.responds('result') && !f.e.log],
-  [/^ask it for a read index/, f => f.sends(m => m.y === 'ri')],
-  [/^serve it without/, f => !f.e.log],
-  [/^append /, (f, [command]) => f.after.log.lastIndex === f.before.log.lastIndex + 1 && command === f.m.x],
-  [/^send those followers .* the snapshot/, (f, [names]) => sendsExactly(f, names, m => m.y === 'is')],
-  [/^send those followers/, (f, [names]) => sendsExactly(f, names, m => m.e)],
-  [/^send the (others|followers)/, (f, [names]) => sendsExactly(f, names, m => m.y === 'ae' && !m.e)],
-  [/^put commitIndex/, (f, [index]) => (f.e.new ?? []).every(m => m.y !== 'ae' || (m.lc ?? 0) === Number(index))],
+  [/^repeat its result/, f => f.responds('result') && !f.event.entries],
+  [/^ask it for a read index/, f => f.sends(message => message.type === 'ReadIndex')],
+  [/^serve it without/, f => !f.event.entries],
+  [/^append /, (f, [command]) => f.after.log.lastIndex === f.before.log.lastIndex + 1 && command === f.message.text],
+  [
+    /^send those followers .* the snapshot/,
+    (f, [names]) => sendsExactly(f, names, message => message.type === 'InstallSnapshot'),
+  ],
+  [/^send those followers/, (f, [names]) => sendsExactly(f, names, message => message.entries)],
+  [
+    /^send the (others|followers)/,
+    (f, [names]) => sendsExactly(f, names, message => message.type === 'AppendEntries' && !message.entries),
+  ],
+  [
+    /^put commitIndex/,
+    (f, [index]) =>
+      (f.event.newMessages ?? []).every(
+        message => message.type !== 'AppendEntries' || (message.leaderCommit ?? 0) === Number(index),
+      ),
+  ],
   [/^consider only/, (f, [name]) => sendsExactly(f, name, () => true)],
   [/^reset the heartbeat timer/, f => !f.after.heartbeatDue || f.after.heartbeatDue > f.now],
   // These actions define N, which the next note confirms, or may leave no trace in the event.
@@ -126,10 +156,10 @@ export class PseudocodeChecker {
    * @param {(key: string, holds: unknown, describe: () => string) => void} record  receives the result of each check
    */
   checkEvent(f, journal, record) {
-    const code = traceHandler(journal, f.e, f.rules)
+    const code = traceHandler(journal, f.event, f.rules)
     if (code === 'no handler') return
     const profile = this.#count(f, typeof code === 'string')
-    const name = `the pseudocode for ${f.m.y || f.e.k}`
+    const name = `the pseudocode for ${f.message.type || f.event.kind}`
     record(`${name} agrees with the notes`, code !== 'contradicted', () => 'they select different paths')
     if (typeof code === 'string') return
     const { lines, question } = code
@@ -152,7 +182,7 @@ export class PseudocodeChecker {
   /** @param {Facts} f @param {boolean} isFallback @returns {string} the name under which the event was counted */
   #count(f, isFallback) {
     if (this.#run.rules !== f.rules) this.#run = { rules: f.rules, profile: findProfile(f.rules) }
-    const name = / (on|off)\b/.test(f.before.own) ? OTHER_RULES : this.#run.profile
+    const name = / (on|off)\b/.test(f.before.overrides) ? OTHER_RULES : this.#run.profile
     const { all, fallbacks } = this.#counts.get(name) ?? { all: 0, fallbacks: 0 }
     this.#counts.set(name, { all: all + 1, fallbacks: fallbacks + Number(isFallback) })
     return name

@@ -24,7 +24,7 @@ async function playAndPause(app) {
 }
 
 /** @param {AppPage} app @param {string} kind */
-const countEvents = async (app, kind) => /** @type {any[]} */ (await app.events()).filter(e => e.k === kind).length
+const countEvents = async (app, kind) => /** @type {any[]} */ (await app.events()).filter(e => e.kind === kind).length
 
 chromiumTest('Space plays and pauses after a click, and activates a control reached by keyboard', async (...args) => {
   const app = await openCluster(...args)

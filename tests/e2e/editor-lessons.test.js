@@ -80,7 +80,13 @@ function summarizeNodes({ config, events }, seq = events.length) {
   return journal
     .at(seq)
     .nodes.slice(1)
-    .map(({ role, term, vote, commit, log }) => ({ role, term, vote, commit, log: log.slice() }))
+    .map(({ role, term, votedFor, commitIndex, log }) => ({
+      role,
+      term,
+      vote: votedFor,
+      commit: commitIndex,
+      log: log.slice(),
+    }))
 }
 
 /** @type {import('../../static/js/net/wire.js').ScenarioCard[]} */

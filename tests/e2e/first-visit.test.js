@@ -56,7 +56,7 @@ chromiumTest(
     })
     await app.button('Drop').click()
     await app.eventually(async () =>
-      assert.ok(/** @type {any[]} */ (await app.events()).some(event => event.k === 'drop')),
+      assert.ok(/** @type {any[]} */ (await app.events()).some(event => event.kind === 'drop')),
     )
 
     await leader.click()

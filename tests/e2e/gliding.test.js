@@ -106,9 +106,9 @@ chromiumTest('pointing at a gliding pill holds time in the next frame, and a cli
   assert.equal((await readView(app)).glides, false)
   await app.page.mouse.click(x, y)
   await app.eventually(async () => {
-    const deliveries = (await app.events()).filter((/** @type {any} */ e) => e.k === 'handle')
+    const deliveries = (await app.events()).filter((/** @type {any} */ e) => e.kind === 'handle')
     assert.deepEqual(
-      deliveries.map((/** @type {any} */ e) => e.m),
+      deliveries.map((/** @type {any} */ e) => e.messageId),
       [REQUEST_FOR_N3],
     )
   })

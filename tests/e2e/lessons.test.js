@@ -40,7 +40,10 @@ for (const { name, title } of lessons)
       const answers = question.choices
         ? question.choices.map((/** @type {unknown} */ _, /** @type {number} */ choice) => ({ answer: { choice } }))
         : message
-          ? listPendingMessages(journal.at(event)).map(({ m }) => ({ answer: { message: m.id }, to: m.o }))
+          ? listPendingMessages(journal.at(event)).map(({ message }) => ({
+              answer: { message: message.id },
+              to: message.to,
+            }))
           : Array.from({ length: scenario.nodes }, (_, i) => ({ answer: { node: i + 1 } }))
       const verdicts = answers.map(({ answer, to }) => checkAnswer(open, answer, to))
       assert.ok(verdicts.length > 1, `${question.prompt} has only one possible answer`)

@@ -35,7 +35,7 @@ async function drawBothWays(screen, ms) {
   await settle()
   let renders = 0
   screen.refresh = () => void renders++
-  const virtualNow = ms === null ? null : (store.state?.t ?? 0) + ms
+  const virtualNow = ms === null ? null : (store.state?.time ?? 0) + ms
   store.set({ virtualNow, clock: virtualNow })
   await settle()
   const timeOnly = read()

@@ -71,7 +71,7 @@ async function showRandomView(screen, { bytes, side }) {
   if (side === 'table') app.showPanel('table')
   // The page offers this question only for a committed entry, and a crash resets the commit index.
   const commits = (store.state?.nodes.slice(1) ?? [])
-    .filter(({ commit }) => commit > 0)
+    .filter(({ commitIndex }) => commitIndex > 0)
     .map(({ id }) => ({ commit: id, index: 1 }))
   if (side === 'why') app.explain(pick([{ term: node() }, ...commits, { event: forkPoint }]))
   if (side === 'why not') app.askWhyNot({ topic: pick(['win', 'entry']), node: node(), index: 5 })
@@ -272,7 +272,8 @@ chromiumTest(
       recipient.page
         .locator(selector)
         .evaluate(
-          element => /** @type {Diagram} */ (element).model?.journal.events().findLast(e => e.k === 'section')?.text,
+          element =>
+            /** @type {Diagram} */ (element).model?.journal.events().findLast(event => event.kind === 'section')?.text,
         )
     const heading = 'N-3 is elected in the same term as N-1'
     assert.equal(await readLastHeading('#diagram'), `In the original run: ${heading}`)

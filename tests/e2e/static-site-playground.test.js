@@ -102,11 +102,11 @@ chromiumTest(
     await assertSessionMatchesPage(app)
     const events = await readEvents(app)
     assert.deepEqual(events.slice(0, seen.length), seen)
-    const actions = events.slice(seen.length).filter(({ k }) => k === 'ask' || k === 'crash')
+    const actions = events.slice(seen.length).filter(({ kind }) => kind === 'client-request' || kind === 'crash')
     assert.deepEqual(
-      actions.map(({ k, t }) => [k, t]),
+      actions.map(({ kind, time }) => [kind, time]),
       [
-        ['ask', clock],
+        ['client-request', clock],
         ['crash', clock],
       ],
     )
@@ -123,7 +123,7 @@ chromiumTest(
     const seen = await readEvents(app)
     await app.page.locator('.timeline-input').press('Home')
     release()
-    await app.eventually(async () => assert.equal((await readEvents(app)).at(-1)?.k, 'crash'))
+    await app.eventually(async () => assert.equal((await readEvents(app)).at(-1)?.kind, 'crash'))
     assert.deepEqual((await readEvents(app)).slice(0, seen.length), seen)
   },
   BLOCKED,
@@ -161,7 +161,7 @@ chromiumTest(
     release()
     await app.dialog.getByText('Link copied.').waitFor()
     assert.equal(await app.page.locator('rp-share-dialog').count(), 1)
-    assert.equal((await readEvents(app)).at(-1)?.t, clock)
+    assert.equal((await readEvents(app)).at(-1)?.time, clock)
     await app.dialog.getByLabel('Title').fill('Who leads? ✓')
     await app.dialog.getByLabel('What does this run show?').fill('Watch <b>N-3</b>.')
     await app.page.keyboard.press('Tab')
@@ -208,7 +208,7 @@ chromiumTest(
     release()
     await app.waitForConnection()
     await assertSessionMatchesPage(app)
-    assert.ok((await readEvents(app)).every(({ k }) => k !== 'crash'))
+    assert.ok((await readEvents(app)).every(({ kind }) => kind !== 'crash'))
     assert.equal(await app.page.locator('rp-toasts').textContent(), '')
   },
   BLOCKED,
@@ -228,7 +228,7 @@ chromiumTest(
     await app.waitForConnection()
     await assertSessionMatchesPage(app)
     const events = await readEvents(app)
-    assert.equal(events.at(-1)?.t, clock)
+    assert.equal(events.at(-1)?.time, clock)
     await app.page.reload()
     await app.eventually(async () => assert.deepEqual(await readEvents(app), events))
   },

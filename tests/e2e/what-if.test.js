@@ -168,9 +168,11 @@ const waitForHistory = (app, depth) =>
 /** Drops the vote that N-3 receives first. @param {AppPage} app */
 async function dropFirstVote(app) {
   const events = /** @type {Event[]} */ (await app.events())
-  const votes = events.flatMap(event => event.new ?? []).filter(({ y: type }) => type === 'rvr')
-  const first = events.find(({ k: kind, m: message }) => kind === 'handle' && votes.some(({ id }) => id === message))
-  await chooseWhatIf(app, first?.m ?? assert.fail(), 'Drop instead')
+  const votes = events.flatMap(event => event.newMessages ?? []).filter(({ type }) => type === 'RequestVoteReply')
+  const first = events.find(
+    ({ kind, messageId: message }) => kind === 'handle' && votes.some(({ id }) => id === message),
+  )
+  await chooseWhatIf(app, first?.messageId ?? assert.fail(), 'Drop instead')
 }
 
 crossBrowserTest(
@@ -230,7 +232,7 @@ for (const [side, pane] of ['original', 'changed'].entries())
     await app.page.locator('rp-comparison').waitFor({ state: 'detached' })
     await waitForHistory(app, 0)
     const assertContinued = async () => {
-      const kinds = /** @type {Event[]} */ (await app.events()).map(({ k: kind }) => kind)
+      const kinds = /** @type {Event[]} */ (await app.events()).map(({ kind }) => kind)
       assert.deepEqual([kinds.includes('crash'), kinds.includes('drop')], [true, pane === 'changed'])
     }
     await app.eventually(assertContinued)
@@ -279,7 +281,7 @@ chromiumTest('Ctrl+Z undoes a kept change, and not the action before it', async 
   await app.page.locator('rp-comparison').waitFor({ state: 'detached' })
   const events = /** @type {Event[]} */ (await app.events())
   await app.page.keyboard.press('Control+z')
-  await app.waitForCursor(events.findIndex(({ k: kind }) => kind === 'drop'))
+  await app.waitForCursor(events.findIndex(({ kind }) => kind === 'drop'))
 })
 
 chromiumTest('"Back to my run" returns to a what-if whose comparison was closed', async (openPage, server) => {

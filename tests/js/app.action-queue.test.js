@@ -8,7 +8,7 @@ import { Store } from '../../static/js/app/store.js'
 
 /** @param {number} from @param {number} to @returns {import('../../static/js/model/journal/types.js').Event[]} */
 const events = (from, to) =>
-  Array.from({ length: to - from }, (_, i) => ({ n: from + i + 1, t: from + i, k: 'clock', a: 1 }))
+  Array.from({ length: to - from }, (_, i) => ({ seq: from + i + 1, time: from + i, kind: 'clock', action: 1 }))
 
 /**
  * Creates a store whose cursor is at the end of a five-event run, with an action queue whose server replies are

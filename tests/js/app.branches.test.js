@@ -12,7 +12,7 @@ import { Branches } from '../../static/js/app/session/branches.js'
  * @returns {Event[]}
  */
 const eventsBetween = (from, to, action = 1) =>
-  Array.from({ length: to - from }, (_, i) => ({ n: from + i + 1, t: from + i, k: 'clock', a: action }))
+  Array.from({ length: to - from }, (_, i) => ({ seq: from + i + 1, time: from + i, kind: 'clock', action }))
 
 /** @param {number} id @param {number} parent @param {number} forkPoint */
 const info = (id, parent, forkPoint) => ({ id, name: `branch ${id}`, parent, forkPoint, length: 0 })
@@ -46,7 +46,7 @@ test('a branch shares its parent’s events up to the fork point and then diverg
   assert.equal(branches.get(2)?.journal.length, 4)
   branches.append(2, 4, eventsBetween(4, 6, 9))
   assert.equal(branches.get(2)?.journal.event(4), branches.get(1)?.journal.event(4))
-  assert.equal(branches.get(2)?.journal.event(5).a, 9)
+  assert.equal(branches.get(2)?.journal.event(5).action, 9)
   assert.equal(branches.get(1)?.journal.length, 10)
 })
 

@@ -63,7 +63,8 @@ function getCommands(view, query, run = journal) {
   return { app, store, calls, commands: listCommands(app, record('openDialog'), SCENARIOS, query) }
 }
 
-const electedAt = Array.from({ length: journal.length }, (_, n) => n).find(n => journal.at(n).nodes[1].commit > 0) ?? 0
+const electedAt =
+  Array.from({ length: journal.length }, (_, n) => n).find(n => journal.at(n).nodes[1].commitIndex > 0) ?? 0
 
 /** Returns the results of a search, best first. @param {string} query @param {number} [cursor] */
 const search = (query, cursor = electedAt) =>

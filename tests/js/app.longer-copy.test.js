@@ -4,7 +4,7 @@ import { Branches } from '../../static/js/app/session/branches.js'
 import { getComparedBranches } from '../../static/js/app/session/compared-runs.js'
 
 /** @param {number} n @returns {any} an event that only lets time pass */
-const clockEvent = n => ({ n, k: 'clock', t: 10 * n, a: n })
+const clockEvent = n => ({ seq: n, kind: 'clock', time: 10 * n, action: n })
 
 /** Returns a run of two events, a longer replay of it (branch 2), and a fork of it (branch 3). */
 function createBranches() {

@@ -14,7 +14,9 @@ Object.assign(globalThis, { window: globalThis, location: new URL('http://127.0.
  */
 const events = (first, last) =>
   Array.from({ length: last - first + 1 }, (_, i) => first + i).map(n =>
-    n <= 3 ? { n, a: 1, v: n, k: 'start', at: n } : { n, a: n, v: 1, k: 'clock', at: 1 },
+    n <= 3
+      ? { seq: n, action: 1, move: n, kind: 'start', node: n }
+      : { seq: n, action: n, move: 1, kind: 'clock', node: 1 },
   )
 
 /** Creates a session of nine events that was opened from a link to event `cursor`. @param {number} cursor */

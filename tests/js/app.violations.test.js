@@ -30,7 +30,7 @@ const explanationAt = (invariant, event) => ({
 async function openRun(cursor = 5) {
   const explanations = [explanationAt('Log Matching', 10), explanationAt('Leader Completeness', 15)]
   const violations = explanations.map(({ invariant, event }) => ({ invariant, event, section: '', text: '' }))
-  const events = Array.from({ length: 20 }, (_, i) => ({ n: i + 1, k: 'section', a: i + 1 }))
+  const events = Array.from({ length: 20 }, (_, i) => ({ seq: i + 1, kind: 'section', action: i + 1 }))
   const branches = branchesFromRecording(/** @type {any} */ ({ config: {}, events, violations, explanations }))
   const store = new Store()
   const viewer = new Viewer(store)
@@ -201,7 +201,7 @@ test('a finding is reported for a link without steps, but not for another run', 
 
 test('a node’s failure is reported without a finding', async () => {
   const { viewer, set } = await openRun()
-  Object.assign(viewer.store.branch?.journal.event(6) ?? {}, { k: 'fault', at: 2, text: 'deadlock' })
+  Object.assign(viewer.store.branch?.journal.event(6) ?? {}, { kind: 'fault', node: 2, text: 'deadlock' })
   viewer.store.branch?.landmarks.crashes.push(6)
   assert.equal(findProblem(viewer), null)
   await set({ cursor: 6 })

@@ -73,11 +73,11 @@ test('questions built from lessons and messages point at the right node or messa
   assert.deepEqual(targetOf('N-1 has voted for itself. How many others have to?'), { node: 1 })
   assert.equal(targetOf('Who wins?'), undefined)
 
-  const request = /** @type {any} */ ({ id: 17, y: 'rv', f: 3, o: 2, t: 2 })
+  const request = /** @type {any} */ ({ id: 17, type: 'RequestVote', from: 3, to: 2, term: 2 })
   const about = questionFromMessage(request)
   assert.equal(about.prompt, 'N-3 sends N-2 a RequestVote. How will N-2 respond?')
   assert.deepEqual(about.at, { node: 2 })
-  assert.deepEqual(questionFromMessage({ ...request, y: 'rvr' }).at, { message: 17 })
+  assert.deepEqual(questionFromMessage({ ...request, type: 'RequestVoteReply' }).at, { message: 17 })
 })
 
 const REVEALED_QUESTION = { id: 3, prompt: '?', answered: 26, counts: { 0: 9, 1: 14 }, correct: 1, revealed: true }

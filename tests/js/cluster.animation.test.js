@@ -22,9 +22,9 @@ steps:
  * @param {number} [at]
  */
 const findEvent = (kind, at) => {
-  const found = journal.events().find(e => e.k === kind && (!at || e.at === at))
+  const found = journal.events().find(event => event.kind === kind && (!at || event.node === at))
   assert.ok(found, kind)
-  return found.n
+  return found.seq
 }
 
 /**
@@ -33,7 +33,11 @@ const findEvent = (kind, at) => {
  * @param {number} n
  */
 const placedFlights = n =>
-  groupPendingMessages(journal, journal.at(n)).map(flight => ({ flight, x: 100 * flight.messages[0].m.id, y: n / 100 }))
+  groupPendingMessages(journal, journal.at(n)).map(flight => ({
+    flight,
+    x: 100 * flight.messages[0].message.id,
+    y: n / 100,
+  }))
 
 /**
  * @param {number} from  The event at which the cursor starts.
@@ -62,7 +66,7 @@ const [timedOut, voted, dropped, elected] = [
 ]
 
 test('a message flies to its receiver, and the reply leaves after it arrives', () => {
-  const request = journal.event(voted).m
+  const request = journal.event(voted).messageId
   const step = planBetween(voted - 1, voted)
   assert.deepEqual(describeMoves(step), ['arrives at 2, 0 to 250 ms', 'leaves at 2, 250 to 500 ms'])
   assert.equal(step.moves[0].id, request)

@@ -25,23 +25,27 @@ function listTexts(journal) {
   const { scene } = layoutModel({ journal, cursor: journal.length }, 1400)
   const drawn = JSON.stringify([scene.marks, scene.labels, scene.folds, scene.handles])
   const texts = [...drawn.matchAll(/"(?:text|fullText|description)":"([^"]*)/g)].map(([, text]) => text)
-  for (const e of journal.events()) {
+  for (const event of journal.events()) {
     // The title of a section is the author's text.
-    if (e.k === 'section') continue
-    const state = journal.at(e.n)
+    if (event.kind === 'section') continue
+    const state = journal.at(event.seq)
     const nodes = state.nodes.slice(1)
-    const caption = captionAt(journal, e.n, true)
+    const caption = captionAt(journal, event.seq, true)
     assert.notEqual(caption?.text, '')
     const space = { width: 900, em: 12, measure: () => 10, memberStatuses: nodes.map(() => '') }
-    const { rows } = fitLogTable({ nodes, from: 0, commits: buildCommitView(journal, e.n) }, space)
+    const { rows } = fitLogTable({ nodes, from: 0, commits: buildCommitView(journal, event.seq) }, space)
     texts.push(
       `${caption?.text} ${caption?.details}`,
-      eventSentence(e, journal),
-      ...(e.new ?? []).flatMap(m => [describeMessage(m), messageText(m), describeNotation(m)]),
+      eventSentence(event, journal),
+      ...(event.newMessages ?? []).flatMap(message => [
+        describeMessage(message),
+        messageText(message),
+        describeNotation(message),
+      ]),
       ...nodes.flatMap(node => [describeNodeState(node), describeRole(journal, state, node.id)]),
       ...rows.flatMap(({ cells }) => cells.flatMap(({ name, text }) => [name, text])),
       ...computeTallies(journal, state).map(describeTally),
-      describeQuorums(findQuorums({ journal, cursor: e.n, show: ['quorums'] })),
+      describeQuorums(findQuorums({ journal, cursor: event.seq, show: ['quorums'] })),
     )
   }
   return texts
@@ -73,13 +77,14 @@ test('the comparison of logs behind the possible winners agrees with every vote 
   await streamParityRuns(['-runs', '60'], line => {
     if (line.nodes) [journal, rules] = [new Journal(line.nodes), line.rules]
     if (!line.event) return
-    const { n, at = 0, m = 0, why } = line.event
+    const { seq, node = 0, messageId = 0, notes } = line.event
     journal.append([line.event])
-    const [decision] = why?.find(([name]) => name === 'vote-granted' || name === 'vote-log-behind') ?? []
+    const [decision] = notes?.find(([name]) => name === 'vote-granted' || name === 'vote-log-behind') ?? []
     if (!decision) return
-    const voter = journal.at(n - 1).nodes[at]
-    const { li = 0, lt = 0 } = journal.message(m).message
-    if (!voter.own) assert.equal(isUpToDate(li, lt, voter, rules), decision === 'vote-granted', `event ${n}`)
+    const voter = journal.at(seq - 1).nodes[node]
+    const { lastLogIndex = 0, lastLogTerm = 0 } = journal.message(messageId).message
+    if (!voter.overrides)
+      assert.equal(isUpToDate(lastLogIndex, lastLogTerm, voter, rules), decision === 'vote-granted', `event ${seq}`)
     seen.add(decision)
   })
   assert.equal(seen.size, 2)

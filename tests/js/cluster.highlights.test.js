@@ -19,7 +19,9 @@ test('an open question compares only the highlighted requests, on a phone and on
   const run = await play('timeout: N-1, timeout: N-2')
   /** @param {Highlight[]} highlights @param {'last-row'|'every-row'} layout */
   const compare = (highlights, layout, isAsking = true) =>
-    chooseLanes({ ...run, highlights }, layout, isAsking).comparisons.map(({ message: { f, o } }) => `${f}→${o}`)
+    chooseLanes({ ...run, highlights }, layout, isAsking).comparisons.map(
+      ({ message: { from, to } }) => `${from}→${to}`,
+    )
   for (const layout of /** @type {const} */ (['last-row', 'every-row'])) {
     assert.deepEqual(compare([{ from: 1, to: 5 }], layout), ['1→5'])
     assert.deepEqual(compare([{ from: 2, to: 4 }], layout), ['2→4'], 'a request that waits behind another')

@@ -181,22 +181,28 @@ class Oracle {
     return election
   }
 
-  /** @param {Event} e */
-  apply(e) {
-    const before = { ...this.state.nodes[e.at ?? 0] }
-    applyEvent(this.state, e)
-    const node = this.state.nodes[e.at ?? 0]
-    if (!node || e.k === 'edit') return
-    const handled = e.k === 'handle' ? this.journal.message(e.m ?? 0).message : undefined
-    if (handled?.y === 'rvr' && handled.ok) this.received.add(`${handled.f} ${handled.o} ${handled.t ?? 0}`)
-    if (e.why?.some(([name]) => name === 'vote-granted')) this.#grants.add(`${node.id} ${node.vote} ${node.term}`)
-    for (const { m } of node.out)
-      if (m.y === 'rvr' && m.ok && this.#grants.has(`${m.f} ${m.o} ${m.t ?? 0}`))
-        this.election(m.o, m.t ?? 0).votes.add(m.f)
+  /** @param {Event} event */
+  apply(event) {
+    const before = { ...this.state.nodes[event.node ?? 0] }
+    applyEvent(this.state, event)
+    const node = this.state.nodes[event.node ?? 0]
+    if (!node || event.kind === 'edit') return
+    const handled = event.kind === 'handle' ? this.journal.message(event.messageId ?? 0).message : undefined
+    if (handled?.type === 'RequestVoteReply' && handled.ok)
+      this.received.add(`${handled.from} ${handled.to} ${handled.term ?? 0}`)
+    if (event.notes?.some(([name]) => name === 'vote-granted'))
+      this.#grants.add(`${node.id} ${node.votedFor} ${node.term}`)
+    for (const { message } of node.outbox)
+      if (
+        message.type === 'RequestVoteReply' &&
+        message.ok &&
+        this.#grants.has(`${message.from} ${message.to} ${message.term ?? 0}`)
+      )
+        this.election(message.to, message.term ?? 0).votes.add(message.from)
     if (node.role !== CANDIDATE && node.role !== LEADER) return
     const election = this.election(node.id, node.term)
     const starts = node.term !== before.term || before.role < CANDIDATE
-    if (starts && node.vote === node.id) election.votes.add(node.id)
+    if (starts && node.votedFor === node.id) election.votes.add(node.id)
     if (starts) election.hasWon = false
     election.hasWon ||= node.role === LEADER && before.role !== LEADER
     for (const set of [before.voters, before.oldVoters]) election.voterSets.add(set)
@@ -258,7 +264,7 @@ function assertSupporters(group, oracle) {
       /^Stores entry (\d+)(?: from term (\d+))?$/.exec(titles[0])?.map(Number) ?? assert.fail()
     const holders = members.filter(id => state.nodes[id].log.snapshotIndex < index)
     assert.ok(listCopies(state, index, entryTerm).some(ids => `${ids}` === `${holders}`))
-    if (!entryTerm) assert.equal(new Set(state.nodes.flatMap(({ log }) => log.at(index)?.[0] ?? [])).size, 1)
+    if (!entryTerm) assert.equal(new Set(state.nodes.flatMap(({ log }) => log.at(index)?.term ?? [])).size, 1)
   }
   const count = dots.filter(dot => dot === 'yes' || dot === 'unconfirmed').length
   /** @param {number[]} voters */
@@ -351,13 +357,13 @@ test('every label agrees with a separate replay of the run', () => {
   const unseen = new Set(phrases)
   for (const { journal } of runs) {
     const oracle = new Oracle(journal)
-    for (const e of journal.events(0, MAX_EVENTS)) {
-      oracle.apply(e)
-      if (e.k === 'send') continue
-      const model = { journal, cursor: e.n, show }
-      const node = oracle.state.nodes[(e.n % (oracle.state.nodes.length - 1)) + 1]
-      const entry = { node: node.id, index: node.log.lastIndex - (e.n % 2) }
-      const variants = [{}, { highlights: [entry] }, { quorumSelection: { node: e.at ?? 0, entry } }]
+    for (const event of journal.events(0, MAX_EVENTS)) {
+      oracle.apply(event)
+      if (event.kind === 'send') continue
+      const model = { journal, cursor: event.seq, show }
+      const node = oracle.state.nodes[(event.seq % (oracle.state.nodes.length - 1)) + 1]
+      const entry = { node: node.id, index: node.log.lastIndex - (event.seq % 2) }
+      const variants = [{}, { highlights: [entry] }, { quorumSelection: { node: event.node ?? 0, entry } }]
       const text = variants.map(variant => assertClaims({ ...model, ...variant }, oracle)).join()
       for (const phrase of unseen) if (text.includes(phrase)) unseen.delete(phrase)
     }

@@ -49,9 +49,9 @@ sections:
  * @returns {number} the sequence number of the section's last event
  */
 const sectionEnd = ({ journal }, title) => {
-  const sections = journal.events().filter(event => event.k === 'section')
+  const sections = journal.events().filter(event => event.kind === 'section')
   const next = sections[sections.findIndex(event => event.text === title) + 1]
-  return next ? next.n - 1 : journal.length
+  return next ? next.seq - 1 : journal.length
 }
 
 /** @param {{id: number, state: string}[]} pips */
@@ -127,8 +127,8 @@ steps:
 test('in manual mode, messages wait at their receiver or at the partition', () => {
   const { journal } = manualRun
   const locations = groupPendingMessages(journal, journal.at(journal.length)).map(flight => {
-    const { m } = flight.messages[0]
-    return `${m.f} to ${m.o}: ${flight.location}, ${travelFraction(flight, 0, false)}`
+    const { message } = flight.messages[0]
+    return `${message.from} to ${message.to}: ${flight.location}, ${travelFraction(flight, 0, false)}`
   })
   assert.deepEqual(locations.sort(), [
     '1 to 2: atReceiver, 1',
@@ -262,7 +262,7 @@ test('a timer reports its randomized timeout and the time remaining', () => {
 
 test('a node stays highlighted while its caption is shown', () => {
   const { journal } = manualRun
-  const first = journal.events().find(event => event.k === 'timeout')?.n ?? 0
+  const first = journal.events().find(event => event.kind === 'timeout')?.seq ?? 0
   /** @param {number} cursor */
   const highlighted = cursor => [...findHighlightedNodes({ journal, cursor, hasCaption: true })]
   assert.deepEqual(highlighted(4), [])

@@ -18,8 +18,12 @@ const labelsOf = overrides =>
 
 test('a run without keys shows no values, and a node shows only the keys that it has applied', () => {
   assert.deepEqual(labelsOf({}), [undefined, undefined, undefined])
-  assert.deepEqual(labelsOf({ 1: { kv: [['x', '2']] }, 3: { up: 0 } }), [['x = 2', 'x=2'], undefined, undefined])
-  assert.deepEqual(labelsOf({ 1: { log: new Log([[1, 1, 'set y 1']]) } })[0], undefined)
+  assert.deepEqual(labelsOf({ 1: { stateMachine: [['x', '2']] }, 3: { up: 0 } }), [
+    ['x = 2', 'x=2'],
+    undefined,
+    undefined,
+  ])
+  assert.deepEqual(labelsOf({ 1: { log: new Log([{ term: 1, serial: 1, command: 'set y 1' }]) } })[0], undefined)
 })
 
 test('shorter labels keep the key that was written last, and abbreviate long values', () => {
@@ -28,13 +32,10 @@ test('shorter labels keep the key that was written last, and abbreviate long val
     ['a', '1'],
     ['b', 'strawberries'],
   ]
-  assert.deepEqual(labelsOf({ 1: { kv, log: new Log([[1, 1, 'set b strawberries']]) } })[0], [
-    'a = 1\nb = strawberr…',
-    'a=1\nb=straw…',
-    'b = strawberr…, …',
-    'b=straw…, …',
-    'b=st…, …',
-  ])
+  assert.deepEqual(
+    labelsOf({ 1: { stateMachine: kv, log: new Log([{ term: 1, serial: 1, command: 'set b strawberries' }]) } })[0],
+    ['a = 1\nb = strawberr…', 'a=1\nb=straw…', 'b = strawberr…, …', 'b=straw…, …', 'b=st…, …'],
+  )
 })
 
 const VIEWS = [
@@ -67,13 +68,13 @@ test('a pill shows its entries and its outcome, and its term only if the receive
     const scene = layoutCluster({ journal, cursor }, layoutRing({ ...VIEWS[2], nodes: 3 }), estimateTextWidth)
     return placePills(scene, { now: 0, reducedMotion: true }).pills.map(
       ({ label, flight }) =>
-        `${flight.messages[0].m.o} ${label.term} ${label.outcome}${label.entries.map(chip => chip.text)}`,
+        `${flight.messages[0].message.to} ${label.term} ${label.outcome}${label.entries.map(chip => chip.text)}`,
     )
   }
   const [first] = journal
     .events()
-    .filter(e => e.k === 'handle')
+    .filter(event => event.kind === 'handle')
     .slice(-2)
-  assert.deepEqual(labelsAt(first.n - 1).sort(), ['1 -1 #3', '3 2 #3'])
+  assert.deepEqual(labelsAt(first.seq - 1).sort(), ['1 -1 #3', '3 2 #3'])
   assert.deepEqual(labelsAt(journal.length).sort(), ['2 -1 rejected', '2 -1 success'])
 })

@@ -28,8 +28,8 @@ for (const step of ['request: {node: N-3, command: set x 1}', 'drop: {from: N-1,
       const sides = runs.map((run, i) => ({ run, options: { cursor: cursors[i], divergence } }))
       const excerpts = selectAlignedExcerpts(/** @type {any} */ (sides), 683)
       const [left, right] = excerpts.map(({ journal, heights }) => {
-        const heartbeats = journal.events().filter(e => e.k === 'heartbeat')
-        return heartbeats.map(e => heights.placeOf(e.n)?.y)
+        const heartbeats = journal.events().filter(event => event.kind === 'heartbeat')
+        return heartbeats.map(event => heights.placeOf(event.seq)?.y)
       })
       assert.deepEqual(left, right, `at event ${cursor}`)
       assert.ok(left.filter(y => y === undefined).length >= 4, 'idle rounds should stay folded')

@@ -17,15 +17,15 @@ steps:
   - isolate: {node: N-1, mode: hold}
   - wait: 110
 `)
-const heartbeats = journal.events().filter(e => e.k === 'heartbeat')
-const CUT = journal.events().find(e => e.k === 'network')?.n ?? assert.fail()
+const heartbeats = journal.events().filter(event => event.kind === 'heartbeat')
+const CUT = journal.events().find(event => event.kind === 'network')?.seq ?? assert.fail()
 const model = { journal, cursor: CUT }
 
 /** @param {import('./diagrams.js').Layout} layout */
 const listStrips = ({ scene }) => scene.folds.filter(fold => !fold.isTick)
 
 test('the first idle round is a tick, and later rounds share a strip', () => {
-  const first = layoutModel({ journal, cursor: heartbeats[2].n - 1 }, 1000)
+  const first = layoutModel({ journal, cursor: heartbeats[2].seq - 1 }, 1000)
   assert.equal(first.scene.folds.at(-1)?.isTick, true)
   assert.deepEqual(listStrips(first), [])
   const [strip, ...others] = listStrips(layoutModel(model, 1000))
@@ -41,9 +41,9 @@ steps: [{timeout: N-1}, drain, {repeat: {count: 4, steps: [{heartbeat: N-1}, dra
 })
 
 test('an event that explains an outcome is drawn, and the rounds around it stay folded', () => {
-  const { n } = heartbeats[5]
-  const layout = layoutModel({ ...model, explanation: new Set([n]) }, 1000)
-  assert.ok(layout.view.heights.isDrawn(n))
+  const { seq } = heartbeats[5]
+  const layout = layoutModel({ ...model, explanation: new Set([seq]) }, 1000)
+  assert.ok(layout.view.heights.isDrawn(seq))
   assert.equal(listStrips(layout).length, 2)
 })
 
@@ -53,7 +53,7 @@ test('the user can expand a fold and collapse it again', () => {
   const expanded = layoutModel(model, 1000, [strip])
   const [heading] = listStrips(expanded)
   assert.deepEqual([heading.open, heading.text], [true, strip.text])
-  assert.ok(heartbeats.slice(1, 10).every(({ n }) => expanded.view.heights.isDrawn(n)))
+  assert.ok(heartbeats.slice(1, 10).every(({ seq }) => expanded.view.heights.isDrawn(seq)))
   assert.deepEqual(layoutModel(model, 1000, [strip, heading]).scene, collapsed.scene)
 })
 
@@ -71,8 +71,8 @@ test('only repeats are folded in random runs', async () => {
     const { heights } = layoutModel({ journal: run, cursor: run.length }, 1000).view
     for (const { first, last } of heights.listFolds(1, run.length)) {
       folds++
-      for (const e of run.events(first - 1, last))
-        assert.ok(e.k === 'send' || getRepeatIndex(run).has(e.n), `event ${e.n}, ${e.k}`)
+      for (const event of run.events(first - 1, last))
+        assert.ok(event.kind === 'send' || getRepeatIndex(run).has(event.seq), `event ${event.seq}, ${event.kind}`)
     }
   }
   assertCoverage(folds > 10, `${folds} folds`)

@@ -14,7 +14,7 @@ import { makeCluster } from './states.js'
 const node = values => makeCluster(3, { 1: values }).nodes[1]
 
 test('a node’s status includes transfers, unflushed writes and non-voter status', () => {
-  const leader = node({ role: LEADER, target: 2, writes: 1 })
+  const leader = node({ role: LEADER, transferTarget: 2, unflushedWrites: 1 })
   assert.equal(formatStatusLine(leader, '', false, false), 'leader · ⇢ N-2')
   assert.equal(describeNodeState(leader), 'leader, term 0, transferring leadership to N-2, 1 unflushed write')
   assert.equal(describeNodeState(node({}), 'catching up'), 'catching up, term 0')
@@ -33,8 +33,8 @@ test('a full timer bar means the node’s longest possible timeout, and an unkno
   const journal = new Journal(1)
   // prettier-ignore
   journal.append([
-    { n: 1, k: 'start', at: 1, t: 950, c: [['up', 1], ['timers', 1], ['electionDue', 1100]] },
-    { n: 2, k: 'pause', at: 1, t: 960, c: [['paused', 1]] },
+    { seq: 1, kind: 'start', node: 1, time: 950, changes: [['up', 1], ['timers', 1], ['electionDue', 1100]] },
+    { seq: 2, kind: 'pause', node: 1, time: 960, changes: [['paused', 1]] },
   ])
   /** @param {Parameters<typeof node>[0]} values */
   const fraction = values => {
@@ -43,8 +43,8 @@ test('a full timer bar means the node’s longest possible timeout, and an unkno
     return remainingFraction(computeTimers(journal, state, config)[1], 1000)
   }
   assert.equal(fraction({}), 0.5)
-  assert.equal(fraction({ own: 'election timeout 300 to 400 ms' }), 0.25)
-  assert.equal(fraction({ own: 'clock at 500 ‰' }), 0.25)
+  assert.equal(fraction({ overrides: 'election timeout 300 to 400 ms' }), 0.25)
+  assert.equal(fraction({ overrides: 'clock at 500 ‰' }), 0.25)
   assert.equal(fraction({ paused: CLOCK_FROZEN }), 0.7)
   assert.deepEqual([{ role: LEADER }, { foreign: 1 }, { up: 0 }, { electionDue: 0 }].map(fraction), [0, 0, 0, 0])
 })

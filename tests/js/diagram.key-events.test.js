@@ -18,7 +18,7 @@ steps:
   - timeout: N-2
   - drain
 `)
-const crash = journal.events().find(e => e.k === 'crash')?.n ?? assert.fail()
+const crash = journal.events().find(event => event.kind === 'crash')?.seq ?? assert.fail()
 const LONG_TEXT = 'N-2 commits an entry from an earlier term although a node without that entry can still be elected.'
 /** @type {KeyEvent[]} */
 const keyEvents = [
@@ -53,9 +53,9 @@ test('the current event stays visible, and later key events are not drawn', () =
 
 test('at any width, every key event has its number and its whole text, and the root cause is tagged', async () => {
   for (const run of await randomJournals('-runs', '12', '-actions', '60')) {
-    const events = run.events().filter(e => e.k === 'handle')
+    const events = run.events().filter(event => event.kind === 'handle')
     if (events.length < 3) continue
-    const [first, middle, last] = [events[0].n, events[events.length >> 1].n, events[events.length - 1].n]
+    const [first, middle, last] = [events[0].seq, events[events.length >> 1].seq, events[events.length - 1].seq]
     /** @type {KeyEvent[]} */
     const keys = [
       { seq: first, text: 'Short.', kind: 'step' },
@@ -83,7 +83,7 @@ test('at any width, every key event has its number and its whole text, and the r
 })
 
 test('on a phone, the background of a caption does not cover a label', () => {
-  const keys = journal.events().flatMap(({ k, n }) => (k === 'handle' ? [{ ...keyEvents[0], seq: n }] : []))
+  const keys = journal.events().flatMap(({ kind, seq }) => (kind === 'handle' ? [{ ...keyEvents[0], seq }] : []))
   const { m, scene } = layoutModel({ ...model, keyEvents: keys }, 393)
   const covers = scene.keyBands.map(({ captions, top }) => ({ top, bottom: top + captionsHeight(captions, m) }))
   assert.equal(covers.length, keys.length)

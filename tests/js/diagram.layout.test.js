@@ -54,22 +54,25 @@ for (const width of [PHONE, 600, LAPTOP, 1920])
  */
 function findSendingEvent(journal, id) {
   const { message, sent, created } = journal.message(id)
-  if (message.of && sent === created) return findSendingEvent(journal, message.of)
-  const { t: time, a: action, v: step } = journal.event(created)
+  if (message.duplicateOf && sent === created) return findSendingEvent(journal, message.duplicateOf)
+  const { time, action, move: step } = journal.event(created)
   const since = journal.events(created, sent)
-  const senderOnlySends = since.every(e => e.at !== message.f || ['send', 'lose', 'park'].includes(e.k))
-  const isAtOnce = senderOnlySends && since.every(e => e.t === time && e.a === action && e.v === step)
+  const senderOnlySends = since.every(
+    event => event.node !== message.from || ['send', 'lose', 'hold-at-link'].includes(event.kind),
+  )
+  const isAtOnce =
+    senderOnlySends && since.every(event => event.time === time && event.action === action && event.move === step)
   if (isAtOnce) return created
-  if (isReply(message)) return sent === created + 1 && journal.event(sent).t === time ? created : sent
+  if (isReply(message)) return sent === created + 1 && journal.event(sent).time === time ? created : sent
   /** @param {import('../../static/js/model/journal/types.js').Event} e */
-  const concernsSibling = ({ k, m = 0, t }) => {
-    if (!['send', 'lose', 'park'].includes(k) || t !== journal.event(sent).t) return false
-    const other = journal.message(m)
+  const concernsSibling = ({ kind, messageId = 0, time }) => {
+    if (!['send', 'lose', 'hold-at-link'].includes(kind) || time !== journal.event(sent).time) return false
+    const other = journal.message(messageId)
     const [name, otherName] = [message, other.message].map(sibling => JSON.stringify(labelMessage(sibling, {})))
     return other.created === created && name === otherName
   }
-  const together = since.slice(since.findLastIndex(e => !concernsSibling(e)) + 1)
-  return together.find(e => e.k === 'send')?.n ?? sent
+  const together = since.slice(since.findLastIndex(event => !concernsSibling(event)) + 1)
+  return together.find(event => event.kind === 'send')?.seq ?? sent
 }
 
 test('each arrow starts on its sender’s lifeline at the event that sent it, and never at a node that is down', () => {
@@ -81,18 +84,18 @@ test('each arrow starts on its sender’s lifeline at the event that sent it, an
       const [{ x, y }] = points
       const sent = findSendingEvent(journal, id)
       const where = `${name}, message ${id}`
-      assert.equal(x, m.x(message.f), where)
+      assert.equal(x, m.x(message.from), where)
       const sentY = view.heights.yOf(sent)
       const mark = scene.marks.find(box => box.y === sentY && Math.abs(box.x - x) <= box.w / 2)
       assert.ok(sentY <= y && y <= sentY + (mark?.h ?? 0) / 2, `${where} starts at ${y}, but was sent at ${sentY}`)
-      const lifeline = scene.lifelines.find(({ node, from, to }) => node === message.f && from <= y && y <= to)
+      const lifeline = scene.lifelines.find(({ node, from, to }) => node === message.from && from <= y && y <= to)
       assert.notEqual(lifeline?.role ?? 'down', 'down', where)
       assert.ok(
         points.every((point, i) => i === 0 || point.y >= points[i - 1].y),
         `${where} runs upward`,
       )
       const later = journal.events(sent, ended || journal.length)
-      if (later.some(e => e.at === message.f && changedValue(e, 'up') === 0)) outlivingSender++
+      if (later.some(event => event.node === message.from && changedValue(event, 'up') === 0)) outlivingSender++
     }
   }
   assertCoverage(outlivingSender > 50, `only ${outlivingSender} messages outlived their senders`)
@@ -114,11 +117,11 @@ function runsBehind({ points }, { x, y, w, h }) {
 /** Lists the arrows that run behind the tag of a node that neither sends nor receives them. @param {Journal} journal @param {Scene} scene */
 const listRelayed = (journal, { arrows, marks }) =>
   arrows.filter(arrow => {
-    const { f, o } = journal.message(arrow.id).message
+    const { from, to } = journal.message(arrow.id).message
     return marks.some(mark => {
       if (mark.shape !== 'pill' || mark.y + mark.h < arrow.points[0].y) return false
-      const { at = 0, k } = journal.event(mark.seq ?? 0)
-      const isThirdNode = k !== 'network' && at !== f && at !== o
+      const { node = 0, kind } = journal.event(mark.seq ?? 0)
+      const isThirdNode = kind !== 'network' && node !== from && node !== to
       return isThirdNode && runsBehind(arrow, mark)
     })
   })
@@ -164,8 +167,8 @@ test('an arrow stays between its two nodes', () => {
     for (const { name, journal, model } of runs) {
       const { scene, m } = layoutModel(model, width)
       for (const { id, points } of scene.arrows.filter(({ status }) => status === 'received')) {
-        const { f, o } = journal.message(id).message
-        const ends = [m.x(f), m.x(o), points[0].x, points[points.length - 1].x]
+        const { from, to } = journal.message(id).message
+        const ends = [m.x(from), m.x(to), points[0].x, points[points.length - 1].x]
         const isBetween = points.every(({ x }) => x >= Math.min(...ends) && x <= Math.max(...ends))
         assert.ok(isBetween, `${name}, message ${id} at width ${width}`)
       }
@@ -196,18 +199,25 @@ test('a silence ends in a node’s own timeout, and a follower receives no leade
     const labels = scene.labels.filter(({ text }) => /^(No heartbeat|Not elected)/.test(text))
     assert.equal(scene.silences.length, labels.length, name)
     for (const { seq, text } of labels) {
-      const { k, at = 0, t = 0 } = journal.event(seq)
-      const { role, electionDue } = journal.at(seq - 1).nodes[at]
-      assert.ok(k === 'timeout' && electionDue <= t, `${name}, event ${seq}`)
+      const { kind, node = 0, time = 0 } = journal.event(seq)
+      const { role, electionDue } = journal.at(seq - 1).nodes[node]
+      assert.ok(kind === 'timeout' && electionDue <= time, `${name}, event ${seq}`)
       assert.equal(role, text.startsWith('No heartbeat') ? FOLLOWER : CANDIDATE, `${name}, event ${seq}`)
-      const start = t - Number(text.replace(/\D/g, ''))
+      const start = time - Number(text.replace(/\D/g, ''))
       if (role === CANDIDATE) {
-        const first = journal.events(0, seq).find(e => (e.t ?? 0) > start) ?? assert.fail()
-        assert.equal(journal.at(first.n - 1).nodes[at].role, CANDIDATE, `${name}, event ${seq}`)
+        const first = journal.events(0, seq).find(event => (event.time ?? 0) > start) ?? assert.fail()
+        assert.equal(journal.at(first.seq - 1).nodes[node].role, CANDIDATE, `${name}, event ${seq}`)
         continue
       }
-      const received = journal.events(0, seq).filter(e => e.k === 'handle' && e.at === at && (e.t ?? 0) > start)
-      assert.ok(!received.some(({ m = 0 }) => /^(ae|is)$/.test(journal.message(m).message.y)), `${name}, event ${seq}`)
+      const received = journal
+        .events(0, seq)
+        .filter(event => event.kind === 'handle' && event.node === node && (event.time ?? 0) > start)
+      assert.ok(
+        !received.some(({ messageId = 0 }) =>
+          /^(AppendEntries|InstallSnapshot)$/.test(journal.message(messageId).message.type),
+        ),
+        `${name}, event ${seq}`,
+      )
       count++
     }
   }
@@ -227,8 +237,8 @@ const listPositions = scene => [
 
 /** Reports whether the event after `seq` belongs to the same step. @param {Journal} journal @param {number} seq */
 function continuesStep(journal, seq) {
-  const [e, next] = [journal.event(seq), journal.event(seq + 1)]
-  return seq < journal.length && next.a === e.a && next.v === e.v
+  const [event, next] = [journal.event(seq), journal.event(seq + 1)]
+  return seq < journal.length && next.action === event.action && next.move === event.move
 }
 
 test('a shape that has been drawn never moves or disappears as the run grows', () => {
@@ -270,12 +280,12 @@ test('once its fold is expanded, every message can be selected by pointer and by
       ...view,
       pending: planPendingTargets(view.heights.index, view.cursor, m, { limit: Infinity, showsSummarized: true }),
     })
-    const handleIds = scene.handles.map(handle => handle.message.m.id)
-    const pendingIds = listPendingMessages(journal.at(view.cursor)).map(pending => pending.m.id)
+    const handleIds = scene.handles.map(handle => handle.message.message.id)
+    const pendingIds = listPendingMessages(journal.at(view.cursor)).map(pending => pending.message.id)
     assert.deepEqual(handleIds.toSorted(), pendingIds.toSorted(), name)
     const reachedByKeyboard = new Set(handleIds)
     for (let seq = view.heights.findDrawnNeighbor(0, 1); seq; seq = view.heights.findDrawnNeighbor(seq, 1))
-      reachedByKeyboard.add(journal.event(seq).m ?? 0)
+      reachedByKeyboard.add(journal.event(seq).messageId ?? 0)
     for (let id = 1; journal.message(id); id++) {
       assert.ok(reachedByKeyboard.has(id), `${name}: the keyboard cannot reach message ${id}`)
       if (handleIds.includes(id)) continue
@@ -322,7 +332,7 @@ test('a pending reply uses a shorter name before it gives up its name', async ()
   const texts = new Set()
   for (let width = 1400; width >= 600; width -= 20) {
     const { handles } = layoutModel({ journal, cursor: journal.length }, width).scene
-    texts.add(handles.find(({ message }) => message.m.y === 'rvr')?.text)
+    texts.add(handles.find(({ message }) => message.message.type === 'RequestVoteReply')?.text)
   }
   assert.deepEqual([...texts], ['N-2: Vote granted', 'N-2: Granted', 'N-2'])
 })

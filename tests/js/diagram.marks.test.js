@@ -47,13 +47,15 @@ test('a leader that brings a follower up to date does not name each request agai
 test('the silence before an election is marked from the last heartbeat, unless the user fires the timer', async () => {
   const keys = 'timers: {mode: running}'
   const { journal, scene, texts, view } = await draw(['timeout: N-1', 'wait: 120', 'crash: N-1', 'wait: 300'], { keys })
-  const timeout = journal.events().find(e => e.k === 'timeout' && e.at !== 1) ?? assert.fail()
-  const heard = journal.events(0, timeout.n).findLast(e => e.k === 'handle' && e.at === timeout.at) ?? assert.fail()
+  const timeout = journal.events().find(event => event.kind === 'timeout' && event.node !== 1) ?? assert.fail()
+  const heard =
+    journal.events(0, timeout.seq).findLast(event => event.kind === 'handle' && event.node === timeout.node) ??
+    assert.fail()
   assert.equal(
     texts.find(text => text.startsWith('No heartbeat')),
-    `No heartbeat for ${(timeout.t ?? 0) - (heard.t ?? 0)} ms`,
+    `No heartbeat for ${(timeout.time ?? 0) - (heard.time ?? 0)} ms`,
   )
-  assert.equal(scene.silences[0].from, view.heights.yOf(heard.n))
+  assert.equal(scene.silences[0].from, view.heights.yOf(heard.seq))
   assert.deepEqual((await draw(['wait: 100', 'timeout: N-1'], { keys })).scene.silences, [])
 })
 
@@ -62,18 +64,18 @@ test('a rejected heartbeat from a stale leader does not shorten the silence befo
   const { journal, texts } = await draw([...deposed, 'heal', 'heartbeat: N-1', 'wait: 300'], {
     keys: 'timers: {mode: running}',
   })
-  const timeout = journal.events().find(e => e.k === 'timeout' && e.at === 3) ?? assert.fail()
-  const handled = journal.events(0, timeout.n).filter(e => e.k === 'handle' && e.at === 3)
-  const senderOf = (/** @type {(typeof handled)[number]} */ e) => journal.message(e.m ?? 0).message.f
+  const timeout = journal.events().find(event => event.kind === 'timeout' && event.node === 3) ?? assert.fail()
+  const handled = journal.events(0, timeout.seq).filter(event => event.kind === 'handle' && event.node === 3)
+  const senderOf = (/** @type {(typeof handled)[number]} */ event) => journal.message(event.messageId ?? 0).message.from
   assert.equal(senderOf(handled[handled.length - 1]), 1)
-  const heard = handled.findLast(e => senderOf(e) === 2) ?? assert.fail()
-  assert.ok(texts.includes(`No heartbeat for ${(timeout.t ?? 0) - (heard.t ?? 0)} ms`), texts.join(', '))
+  const heard = handled.findLast(event => senderOf(event) === 2) ?? assert.fail()
+  assert.ok(texts.includes(`No heartbeat for ${(timeout.time ?? 0) - (heard.time ?? 0)} ms`), texts.join(', '))
 })
 
 test('a candidate’s next election says how long the failed one lasted', async () => {
   const { journal, texts } = await draw(['timeout: [N-1, N-2, N-3]', 'wait: 380'], { keys: 'timers: {mode: running}' })
-  const retry = journal.events().find(e => e.k === 'timeout' && e.t) ?? assert.fail()
-  assert.ok(texts.includes(`Not elected after ${retry.t} ms`), texts.join(', '))
+  const retry = journal.events().find(event => event.kind === 'timeout' && event.time) ?? assert.fail()
+  assert.ok(texts.includes(`Not elected after ${retry.time} ms`), texts.join(', '))
 })
 
 test('a replaced entry is named by its content, because its replacement has the same index', async () => {
@@ -121,9 +123,9 @@ test('only an arrow that passes a partition is faint within it', async () => {
     .filter(({ attributes }) => attributes['data-message'])
   assert.equal(arrows.length, 6)
   for (const { attributes, children } of arrows) {
-    const { o } = journal.message(Number(attributes['data-message'])).message
+    const { to } = journal.message(Number(attributes['data-message'])).message
     const isFaint = children.some(part => typeof part !== 'string' && Number(part.attributes['stroke-opacity']) < 0.3)
-    assert.equal(isFaint, o !== 2)
+    assert.equal(isFaint, to !== 2)
   }
 })
 

@@ -41,7 +41,9 @@ for (const name of ['test_command_1', 'test_command_2_leaders_2']) {
   test(`${name}: every cross ends an arrow, and a message that was never sent says so`, () => {
     for (const { message } of scene.marks.filter(({ shape }) => shape === 'cross'))
       assert.ok(scene.arrows.some(({ id }) => id === message))
-    const unsent = journal.events().filter(e => e.k === 'drop' && !journal.message(e.m ?? 0).sent)
+    const unsent = journal
+      .events()
+      .filter(event => event.kind === 'drop' && !journal.message(event.messageId ?? 0).sent)
     assert.equal(listTexts(scene).filter(text => text.endsWith('never sent')).length, unsent.length)
   })
 }

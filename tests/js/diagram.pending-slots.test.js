@@ -7,8 +7,8 @@ import { PendingSlots, countReservedRows } from '../../static/js/diagram/pending
 const METRICS = computeMetrics({ width: 836, nodes: 5 })
 
 /** Assigns slots to messages from N-1 to N-2. @param {PendingSlots} slots @param {number[]} ids @param {string} [y] */
-const assign = (slots, ids, y = 'ae') =>
-  slots.assign(/** @type {any} */ (ids.map(id => ({ m: { id, y, f: 1, o: 2 } }))), METRICS)
+const assign = (slots, ids, y = 'AppendEntries') =>
+  slots.assign(/** @type {any} */ (ids.map(id => ({ message: { id, type: y, from: 1, to: 2 } }))), METRICS)
 
 test('a pending message keeps its row until the slots are reset', () => {
   const slots = new PendingSlots()
@@ -28,7 +28,7 @@ test('a message below the rows in view moves up as soon as one of them is free',
 })
 
 test('two replies share a row', () => {
-  const [first, second] = assign(new PendingSlots(), [1, 2], 'aer')
+  const [first, second] = assign(new PendingSlots(), [1, 2], 'AppendEntriesReply')
   assert.equal(first.row, second.row)
   assert.ok(first.right <= second.left)
 })

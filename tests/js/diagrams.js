@@ -26,9 +26,11 @@ export function layoutModel(model, width, toggled = []) {
   const m = computeMetrics({
     width,
     nodes: journal.nodes,
-    clients: config?.clients?.count ?? 1 + Math.max(0, ...journal.events().map(e => (e.new?.[0].f ?? 0) - CLIENT)),
+    clients:
+      config?.clients?.count ??
+      1 + Math.max(0, ...journal.events().map(event => (event.newMessages?.[0].from ?? 0) - CLIENT)),
     events: journal.length,
-    timed: Boolean(journal.event(journal.length).t),
+    timed: Boolean(journal.event(journal.length).time),
     coarse: width < 600,
     keyEvents: Boolean(keyEvents),
     measure: estimateTextWidth,

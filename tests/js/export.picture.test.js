@@ -46,8 +46,12 @@ test('an image that ends with the delivery of a request compares it with the log
   for (const [i, journal] of randomRuns.entries()) {
     const deliveries = journal
       .events(0, 400)
-      .filter(({ k, m = 0 }) => k === 'handle' && /^(ae|is|rv|pv)$/.test(journal.message(m).message.y))
-    const to = deliveries.at(-1 - (i % 3))?.n
+      .filter(
+        ({ kind, messageId = 0 }) =>
+          kind === 'handle' &&
+          /^(AppendEntries|InstallSnapshot|RequestVote|PreVote)$/.test(journal.message(messageId).message.type),
+      )
+    const to = deliveries.at(-1 - (i % 3))?.seq
     if (!to) continue
     const range = { from: Math.max(1, to - 3), to, cursor: to }
     const picture = drawPicture(journal, { ...range, width: [480, 700, 1100][i % 3] })
@@ -112,9 +116,10 @@ test('an image lists its invariant violations even if it is too narrow for them'
 })
 
 test('an image that ends at the cursor shows the pending messages', () => {
-  const journal = randomRuns.find(run => run.at(40).nodes.some(n => n.in.length)) ?? assert.fail()
+  const journal = randomRuns.find(run => run.at(40).nodes.some(node => node.inbox.length)) ?? assert.fail()
   assert.match(drawPicture(journal, { cursor: 40 }), />\d+ messages? in flight/)
-  const runWithPending = randomRuns.find(run => run.at(run.length).nodes.some(n => n.in.length)) ?? assert.fail()
+  const runWithPending =
+    randomRuns.find(run => run.at(run.length).nodes.some(node => node.inbox.length)) ?? assert.fail()
   assert.match(drawPicture(runWithPending), />\d+ messages? in flight( · \d+ ms)?</)
   assert.doesNotMatch(drawPicture(journal, { cursor: 41, to: 40 }), / in flight/)
 })
@@ -122,8 +127,8 @@ test('an image that ends at the cursor shows the pending messages', () => {
 test('a single section can be exported', () => {
   const { journal, config } = hostile
   const { from = 0, to = 0 } = resolveEventRange(journal, { section: 1 })
-  assert.equal(journal.event(from).k, 'section')
-  assert.equal(journal.event(to + 1).k, 'section')
+  assert.equal(journal.event(from).kind, 'section')
+  assert.equal(journal.event(to + 1).kind, 'section')
   assert.throws(
     () => drawPicture(journal, { section: 3 }),
     /there is no section 3: the run has 2 \(use 0 for the whole run\)/,
@@ -153,8 +158,8 @@ test('the legend does not call an entry uncommitted if the nodes do not report t
   const journal = new Journal(1)
   // prettier-ignore
   journal.append([
-    { n: 1, k: 'start', at: 1, c: [['up', 1], ['foreign', 1], ['unknown', STATE_PARTS.commit]] },
-    { n: 2, k: 'timeout', at: 1, c: [['term', 1]], log: [[1]] },
+    { seq: 1, kind: 'start', node: 1, changes: [['up', 1], ['foreign', 1], ['unknown', STATE_PARTS.commit]] },
+    { seq: 2, kind: 'timeout', node: 1, changes: [['term', 1]], entries: [{term: 1}] },
   ])
   const texts = parseAndValidate(drawPicture(journal, { legend: true })).map(({ text }) => text)
   assert.deepEqual(
@@ -166,7 +171,7 @@ test('the legend does not call an entry uncommitted if the nodes do not report t
 test('the legend lists only the symbols that appear in the image', () => {
   const { journal } = loadScenarioRun('stale-leader')
   let first = 1
-  while (!journal.at(first).nodes.some(n => n.commit > 0)) first++
+  while (!journal.at(first).nodes.some(node => node.commitIndex > 0)) first++
   const texts = (/** @type {number} */ to) =>
     parseAndValidate(drawPicture(journal, { to, cursor: to, legend: true })).map(e => e.text)
   const before = texts(first - 1)
@@ -215,7 +220,7 @@ test('user input is escaped', () => {
 
 test('an oversized image or an invalid option is rejected with a helpful error', () => {
   const journal = new Journal(2)
-  for (let n = 1; n <= MAX_MARKS + 1; n++) journal.append([{ n, k: 'section', text: 'one' }])
+  for (let n = 1; n <= MAX_MARKS + 1; n++) journal.append([{ seq: n, kind: 'section', text: 'one' }])
   assert.throws(() => drawPicture(journal), {
     name: 'RangeError',
     message: 'the image would show 2001 events, but the limit is 2000; export only a part of the run',

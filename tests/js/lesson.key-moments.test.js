@@ -69,10 +69,10 @@ async function listScreens(name) {
  */
 function listMustSee(journal, hidesElections) {
   const events = journal.events()
-  const wins = hidesElections ? [] : events.filter(e => changedValue(e, 'role') === LEADER)
-  const faults = events.filter(({ n, k, m = 0, net }) => {
-    if (k === 'drop') return journal.at(n).nodes[journal.message(m).message.o]?.up !== 0
-    return k === 'crash' || k === 'restart' || net !== undefined
+  const wins = hidesElections ? [] : events.filter(event => changedValue(event, 'role') === LEADER)
+  const faults = events.filter(({ seq, kind, messageId = 0, links }) => {
+    if (kind === 'drop') return journal.at(seq).nodes[journal.message(messageId).message.to]?.up !== 0
+    return kind === 'crash' || kind === 'restart' || links !== undefined
   })
   return [...faults, ...wins.slice(1)]
 }
@@ -96,11 +96,11 @@ for (const name of names) {
       const shown = screens
         .filter(screen => screen.journal === journal)
         .flatMap(({ stops }) => stops.flatMap(({ moments }) => moments))
-      const unseen = listMustSee(journal, hidesElections).filter(({ n, k }) =>
-        shown.every(({ first, seq }) => (k === 'drop' || k === 'network' ? n < first || n > seq : n !== seq)),
+      const unseen = listMustSee(journal, hidesElections).filter(({ seq: n, kind }) =>
+        shown.every(({ first, seq }) => (kind === 'drop' || kind === 'network' ? n < first || n > seq : n !== seq)),
       )
       assert.deepEqual(
-        unseen.filter(({ n }) => n > start),
+        unseen.filter(({ seq }) => seq > start),
         [],
       )
     }

@@ -15,10 +15,10 @@ const findWinOfFirstNode = (journal, seq) => findWin(journal, seq, journal.at(se
 
 test('findWin returns the event in which a node won its current term', async () => {
   const journal = await play(`${ELECT}, {crash: N-1}, {restart: N-1}, ${ELECT}`)
-  const [first, second] = journal.events().filter(e => e.why?.some(([name]) => name === 'elected'))
+  const [first, second] = journal.events().filter(event => event.notes?.some(([name]) => name === 'elected'))
   assert.deepEqual(
-    [first.n - 1, first.n, second.n - 1, journal.length].map(seq => findWinOfFirstNode(journal, seq)),
-    [0, first.n, 0, second.n],
+    [first.seq - 1, first.seq, second.seq - 1, journal.length].map(seq => findWinOfFirstNode(journal, seq)),
+    [0, first.seq, 0, second.seq],
   )
 })
 

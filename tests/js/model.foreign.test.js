@@ -27,41 +27,51 @@ const STEPS = 'title: Election\nsteps: [{timeout: N-1}, drain, {heartbeat: N-1},
 const { journal: etcd } = await playScenario(`implementation: etcd\n${STEPS}`)
 
 test('captions and explanations state only what a node was seen to do', () => {
-  const steps = listEvents(etcd).filter(({ k }) => k === 'handle' || k === 'timeout')
+  const steps = listEvents(etcd).filter(({ kind }) => kind === 'handle' || kind === 'timeout')
   assert.deepEqual(
-    steps.slice(0, 2).map(e => captionSentence(e, etcd)),
+    steps.slice(0, 2).map(event => captionSentence(event, etcd)),
     [
       'N-1’s election timer expires. It moves to term 1, becomes a candidate, votes for itself and sends MsgVote to N-2 and N-3.',
       'N-2 handles MsgVote from N-1. It moves to term 1, votes for N-1 and sends MsgVoteResp to N-1.',
     ],
   )
-  for (const { n } of steps) assert.doesNotMatch(explainCause(etcd, { event: n }).reason, /because|§|undefined/i)
+  for (const { seq } of steps) assert.doesNotMatch(explainCause(etcd, { event: seq }).reason, /because|§|undefined/i)
 })
 
 test('unknown message fields are not shown as zero or as a rejection', () => {
   const unknown = (/** @type {string[]} */ ...keys) =>
     keys.reduce((sum, key) => sum + 2 ** MESSAGE_FIELD_NUMBERS[key], 0)
   /** @type {Message} */
-  const reply = { id: 1, y: 'aer', f: 2, o: 1, fn: 'Ack{t}', uk: unknown('t', 'ok', 'pi', 'mi', 'li') }
+  const reply = {
+    id: 1,
+    type: 'AppendEntriesReply',
+    from: 2,
+    to: 1,
+    foreignName: 'Ack{t}',
+    unknownFields: unknown('term', 'ok', 'prevLogIndex', 'matchIndex', 'lastLogIndex'),
+  }
   assert.equal(messageText(reply), 'Ack{t}')
   assert.deepEqual(new Set(messageFields(reply).map(([, value]) => value)), new Set(['unknown']))
-  assert.equal(messageText({ ...reply, t: 2, uk: unknown('pi', 'mi', 'li') }), 'Ack{t} (rejected) t2')
+  assert.equal(
+    messageText({ ...reply, term: 2, unknownFields: unknown('prevLogIndex', 'matchIndex', 'lastLogIndex') }),
+    'Ack{t} (rejected) t2',
+  )
 })
 
 test('unknown state, guesses and faults are described as such', () => {
   const journal = new Journal(1)
   // prettier-ignore
   journal.append([
-    { n: 1, k: 'start', at: 1, c: [['up', 1], ['foreign', 1], ['unknown', 1 + 2], ['inferred', 4]] },
-    { n: 2, k: 'timeout', at: 1, c: [['vote', 1]] },
-    { n: 3, k: 'fault', at: 1, by: 2, text: 'deadlock', c: [['up', 0]] },
+    { seq: 1, kind: 'start', node: 1, changes: [['up', 1], ['foreign', 1], ['unknown', 1 + 2], ['inferred', 4]] },
+    { seq: 2, kind: 'timeout', node: 1, changes: [['votedFor', 1]] },
+    { seq: 3, kind: 'fault', node: 1, cause: 2, text: 'deadlock', changes: [['up', 0]] },
   ])
   assert.equal(describeNodeState(journal.at(1).nodes[1]), 'role unknown, term ?')
   assert.match(captionSentence(journal.event(2), journal), /It votes for itself\.$/)
   assert.match(describeInferredParts(journal), /possibly wrong: votes\.$/)
-  journal.append([{ n: 4, k: 'restart', at: 1, c: [['inferred', 32]] }])
+  journal.append([{ seq: 4, kind: 'restart', node: 1, changes: [['inferred', 32]] }])
   assert.match(describeInferredParts(journal), /possibly wrong: votes, logs\.$/)
-  journal.append([{ n: 5, k: 'crash', at: 1, c: [['up', 0], ['inferred', 2 + 32]] }]) // prettier-ignore
+  journal.append([{ seq: 5, kind: 'crash', node: 1, changes: [['up', 0], ['inferred', 2 + 32]] }]) // prettier-ignore
   assert.match(describeInferredParts(journal), /possibly wrong: terms of stopped nodes, votes, logs\.$/)
   assert.equal(describeInferredParts(etcd), '')
   assert.equal(captionSentence(journal.event(3), journal), 'N-1 stops because its code deadlocks.')
@@ -72,22 +82,22 @@ test('unknown state, guesses and faults are described as such', () => {
 test('etcd’s panic after a wipe is quoted, and its explanation names the wipe', async () => {
   const steps = '{timeout: N-1}, drain, {crash: N-3}, {wipe: N-3}, {restart: N-3}, {heartbeat: N-1}, drain'
   const { journal } = await playScenario(`implementation: etcd\ntitle: Wipe\nsteps: [${steps}]`)
-  const [wipe, fault] = listEvents(journal).filter(({ k }) => k === 'wipe' || k === 'fault')
+  const [wipe, fault] = listEvents(journal).filter(({ kind }) => kind === 'wipe' || kind === 'fault')
   assert.equal(
     captionSentence(fault, journal),
     'N-3 stops because its code panics with “tocommit(1) is out of range [lastIndex(0)]. ' +
       `Was the raft log corrupted, truncated, or lost?” Its disk was wiped earlier.`,
   )
-  assert.ok(explainCause(journal, { event: fault.n }).events.includes(wipe.n))
+  assert.ok(explainCause(journal, { event: fault.seq }).events.includes(wipe.seq))
 })
 
 test('a leader whose code fails is not said to step down', () => {
   const journal = new Journal(1)
   // prettier-ignore
   journal.append([
-    { n: 1, k: 'start', at: 1, c: [['up', 1], ['foreign', 1], ['role', 3]] },
-    { n: 2, k: 'heartbeat', at: 1, c: [['role', 0]] },
-    { n: 3, k: 'fault', at: 1, by: 2, text: 'panic', c: [['up', 0]] },
+    { seq: 1, kind: 'start', node: 1, changes: [['up', 1], ['foreign', 1], ['role', 3]] },
+    { seq: 2, kind: 'heartbeat', node: 1, changes: [['role', 0]] },
+    { seq: 3, kind: 'fault', node: 1, cause: 2, text: 'panic', changes: [['up', 0]] },
   ])
   assert.doesNotMatch(captionSentence(journal.event(2), journal), /follower/)
 })
@@ -98,8 +108,8 @@ test('runs of different implementations are aligned by action and by move', asyn
     alignCursor({ journal: own, shifts: [] }, seq, { journal: etcd, shifts: [] })
   for (let seq = 1; seq <= own.length; seq++) {
     const [here, there] = [own.event(seq), etcd.event(align(seq))]
-    assert.equal(there.a, here.a)
-    if (seq < own.length && own.event(seq + 1).a === here.a) assert.ok((there.v ?? 0) <= (here.v ?? 0))
+    assert.equal(there.action, here.action)
+    if (seq < own.length && own.event(seq + 1).action === here.action) assert.ok((there.move ?? 0) <= (here.move ?? 0))
   }
   assert.equal(align(own.length), etcd.length)
 })
@@ -112,7 +122,7 @@ test('runs stay aligned if the replay skips an action or stops early', async () 
   /** @type {import('../../static/js/model/comparison/alignment.js').ComparedRun} */
   const replay = { journal: await play([steps[0], steps[2]]), shifts: [[[2, 1]]] }
   const endOf = (/** @type {Journal} */ journal, /** @type {number} */ action) =>
-    listEvents(journal).findLast(({ a }) => a === action)?.n ?? 0
+    listEvents(journal).findLast(({ action: a }) => a === action)?.seq ?? 0
   assert.deepEqual(
     [1, 2, 3, 4].map(action => alignCursor(original, endOf(original.journal, action), replay)),
     [1, 1, 2, 2].map(action => endOf(replay.journal, action)),
@@ -151,14 +161,17 @@ test('tags and event lists omit unknown values and leave the inferred ones to th
   const marked = new Set()
   for (const journal of journals) {
     const index = new EventIndex(journal)
-    for (const e of listEvents(journal)) {
-      const node = journal.at(e.n).nodes[e.at ?? 0]
-      const tags = buildEventTags(e, index.nodeAt(e.n), index.contextAt(e.n)).map(({ texts }) => texts[0])
-      for (const text of [...tags, ...describeChanges(e, journal)]) {
+    for (const event of listEvents(journal)) {
+      const node = journal.at(event.seq).nodes[event.node ?? 0]
+      const tags = buildEventTags(event, index.nodeAt(event.seq), index.contextAt(event.seq)).map(
+        ({ texts }) => texts[0],
+      )
+      for (const text of [...tags, ...describeChanges(event, journal)]) {
         const [part] = subjects.find(([, pattern]) => pattern.test(text)) ?? []
         if (!part) continue
         // A reply that grants a vote proves it, whatever is known about votedFor.
-        const isProven = part === 'vote' && e.new?.some(m => m.y === 'rvr' && m.ok)
+        const isProven =
+          part === 'vote' && event.newMessages?.some(message => message.type === 'RequestVoteReply' && message.ok)
         if (isProven && tags.includes(text)) continue
         assert.ok(!isUnknown(node, part), text)
         assert.doesNotMatch(text, /inferred|~/)
@@ -173,7 +186,7 @@ test('tags and event lists omit unknown values and leave the inferred ones to th
 
 test('the notice names exactly the parts that are inferred somewhere in the run', () => {
   for (const journal of journals) {
-    const nodes = listEvents(journal).flatMap(({ n }) => journal.at(n).nodes)
+    const nodes = listEvents(journal).flatMap(({ seq }) => journal.at(seq).nodes)
     for (const part of /** @type {const} */ (['role', 'term', 'vote', 'commit', 'log', 'progress']))
       assert.equal(
         describeInferredParts(journal).includes(part),
@@ -186,6 +199,6 @@ test('the notice names exactly the parts that are inferred somewhere in the run'
 test('a node whose log is unknown can take a snapshot once it has applied an entry', () => {
   const journal = new Journal(1)
   // prettier-ignore
-  journal.append([{ n: 1, k: 'start', at: 1, c: [['up', 1], ['foreign', 1], ['unknown', 32], ['applied', 2]] }])
+  journal.append([{ seq: 1, kind: 'start', node: 1, changes: [['up', 1], ['foreign', 1], ['unknown', 32], ['lastApplied', 2]] }])
   assert.equal(nodeCommands(journal.at(1), 1).find(({ label }) => label === 'Take a snapshot')?.disabledReason, '')
 })

@@ -16,12 +16,23 @@ function journalWithRequests() {
   const journal = new Journal(1)
   let id = 0
   /** @param {number} n @param {number} f @param {number} s @param {string} x @returns {Event} */
-  const ask = (n, f, s, x) => ({ n, k: 'ask', at: 1, m: ++id, new: [{ id, y: 'cq', f, o: 1, s, x }] })
+  const ask = (n, f, s, x) => ({
+    seq: n,
+    kind: 'client-request',
+    node: 1,
+    messageId: ++id,
+    newMessages: [{ id, type: 'ClientRequest', from: f, to: 1, serial: s, text: x }],
+  })
   /** @param {number} n @param {number} o @param {number} s @param {string} x @returns {Event[]} */
   const answer = (n, o, s, x) => [
-    { n, k: 'heartbeat', at: 1, new: [{ id: ++id, y: 'ca', f: 1, o, s, st: 'result', x }] },
-    { n: n + 1, k: 'send', at: 1, m: id },
-    { n: n + 2, k: 'handle', at: o, m: id },
+    {
+      seq: n,
+      kind: 'heartbeat',
+      node: 1,
+      newMessages: [{ id: ++id, type: 'ClientReply', from: 1, to: o, serial: s, status: 'result', text: x }],
+    },
+    { seq: n + 1, kind: 'send', node: 1, messageId: id },
+    { seq: n + 2, kind: 'handle', node: o, messageId: id },
   ]
   journal.append([
     ask(1, 16, 1, 'set x 1'),
@@ -66,7 +77,15 @@ test('operations that a linearizability violation names are marked', () => {
 test('a long history shows only the latest operations and the violating ones', () => {
   const journal = new Journal(1)
   for (let n = 1; n <= 60; n++)
-    journal.append([{ n, k: 'ask', at: 1, m: n, new: [{ id: n, y: 'cq', f: 16, o: 1, s: n, x: 'get x' }] }])
+    journal.append([
+      {
+        seq: n,
+        kind: 'client-request',
+        node: 1,
+        messageId: n,
+        newMessages: [{ id: n, type: 'ClientRequest', from: 16, to: 1, serial: n, text: 'get x' }],
+      },
+    ])
   const { operations, omitted } = layoutHistory(journal, 60, 1, false, [2])
   assert.deepEqual([omitted, operations[0].sent, operations[1].sent], [19, [2], [21]])
 })

@@ -15,8 +15,8 @@ test('the state at any position equals a replay up to it, regardless of seek ord
     const state = newState(journal.initialNodeCount)
     /** @type {string[]} */
     const folded = [stateJSON(state)]
-    for (const e of journal.events()) {
-      applyEvent(state, e)
+    for (const event of journal.events()) {
+      applyEvent(state, event)
       folded.push(stateJSON(state))
     }
     for (let seq = journal.length; seq >= 0; seq -= 7)
@@ -30,9 +30,9 @@ test('seeking replays from the nearest earlier snapshot or cached state', () => 
   let folded = 0
   const journal = new Journal(1)
   const events = Array.from({ length: 1000 }, (_, i) => ({
-    n: i + 1,
-    k: /** @type {const} */ ('clock'),
-    get t() {
+    seq: i + 1,
+    kind: /** @type {const} */ ('clock'),
+    get time() {
       folded++
       return i
     },
@@ -41,7 +41,7 @@ test('seeking replays from the nearest earlier snapshot or cached state', () => 
   /** Returns the number of events that are replayed to reach `seq`. @param {number} seq @param {Journal} [run] */
   const cost = (seq, run = journal) => {
     folded = 0
-    assert.equal(run.at(seq).n, seq)
+    assert.equal(run.at(seq).seq, seq)
     return folded
   }
   assert.deepEqual(
@@ -58,7 +58,7 @@ test('appending to a branch does not change its parent', () => {
     const branch = journal.prefix(290)
     assert.equal(stateJSON(branch.at(290)), atFork)
     assert.equal(findFirstDifference(journal, branch), 0)
-    branch.append([{ n: 291, k: 'edit', at: 1, c: [['term', 99]] }])
+    branch.append([{ seq: 291, kind: 'edit', node: 1, changes: [['term', 99]] }])
     assert.equal(findFirstDifference(journal, branch), 291)
     assert.equal(stateJSON(journal.at(291)), next)
     assert.equal(stateJSON(journal.at(journal.length)), before)
@@ -67,8 +67,8 @@ test('appending to a branch does not change its parent', () => {
 
 test('a message is pending exactly when it has been created and has not ended', () => {
   for (const journal of runs) {
-    const waiting = new Set(listPendingMessages(journal.at(journal.length)).map(w => w.m.id))
-    const created = journal.events().flatMap(e => e.new ?? [])
+    const waiting = new Set(listPendingMessages(journal.at(journal.length)).map(w => w.message.id))
+    const created = journal.events().flatMap(event => event.newMessages ?? [])
     for (const { id } of created) assert.equal(waiting.has(id), !journal.message(id).ended, `m${id}`)
   }
 })
@@ -76,17 +76,23 @@ test('a message is pending exactly when it has been created and has not ended', 
 test('the journal records when a message is created, sent, held and ended', () => {
   const journal = new Journal(2)
   /** @type {import('../../static/js/model/schema/schema.js').Message} */
-  const vote = { id: 1, y: 'rv', f: 1, o: 2 }
+  const vote = { id: 1, type: 'RequestVote', from: 1, to: 2 }
   journal.append([
-    { n: 1, k: 'timeout', at: 1, new: [vote] },
-    { n: 2, k: 'duplicate', at: 1, m: 1, new: [{ ...vote, id: 2, of: 1 }] },
-    { n: 3, k: 'send', at: 1, m: 1 },
-    { n: 4, k: 'park', at: 2, m: 1 },
-    { n: 5, k: 'duplicate', at: 2, m: 1, new: [{ ...vote, id: 3, of: 1 }] },
-    { n: 6, k: 'ask', at: 2, m: 4, new: [{ id: 4, y: 'cq', f: 16, o: 2 }] },
-    { n: 7, k: 'handle', at: 2, m: 1 },
-    { n: 8, k: 'lose', at: 2, m: 3 },
-    { n: 9, k: 'drop', at: 1, m: 2 },
+    { seq: 1, kind: 'timeout', node: 1, newMessages: [vote] },
+    { seq: 2, kind: 'duplicate', node: 1, messageId: 1, newMessages: [{ ...vote, id: 2, duplicateOf: 1 }] },
+    { seq: 3, kind: 'send', node: 1, messageId: 1 },
+    { seq: 4, kind: 'hold-at-link', node: 2, messageId: 1 },
+    { seq: 5, kind: 'duplicate', node: 2, messageId: 1, newMessages: [{ ...vote, id: 3, duplicateOf: 1 }] },
+    {
+      seq: 6,
+      kind: 'client-request',
+      node: 2,
+      messageId: 4,
+      newMessages: [{ id: 4, type: 'ClientRequest', from: 16, to: 2 }],
+    },
+    { seq: 7, kind: 'handle', node: 2, messageId: 1 },
+    { seq: 8, kind: 'lose', node: 2, messageId: 3 },
+    { seq: 9, kind: 'drop', node: 1, messageId: 2 },
   ])
   const lifecycles = [1, 2, 3, 4].map(id => journal.message(id))
   assert.deepEqual(
@@ -106,7 +112,10 @@ test('the journal records when a message is created, sent, held and ended', () =
 
 test('an event that changes an unknown field is an error', () => {
   const state = newState(3)
-  assert.throws(() => applyEvent(state, { n: 1, k: 'edit', at: 1, c: [[/** @type {any} */ ('mood'), 1]] }), {
-    message: 'event 1 changes unknown field mood',
-  })
+  assert.throws(
+    () => applyEvent(state, { seq: 1, kind: 'edit', node: 1, changes: [[/** @type {any} */ ('mood'), 1]] }),
+    {
+      message: 'event 1 changes unknown field mood',
+    },
+  )
 })

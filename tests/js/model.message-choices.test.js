@@ -5,7 +5,7 @@ import { HELD } from '../../static/js/model/journal/types.js'
 
 /** @param {number} id @param {Partial<import('../../static/js/model/schema/schema.js').Message>} [fields] */
 const append = (id, fields, hold = 0) => ({
-  m: { id, y: /** @type {const} */ ('ae'), f: 1, o: 2, t: 1, pi: 1, ...fields },
+  message: { id, type: /** @type {const} */ ('AppendEntries'), from: 1, to: 2, term: 1, prevLogIndex: 1, ...fields },
   hold,
   outbox: false,
 })
@@ -14,11 +14,18 @@ const append = (id, fields, hold = 0) => ({
 const describe = messages => listMessageChoices(messages).map(({ name, detail }) => `${name}: ${detail}`)
 
 test('merged messages are listed oldest first, with what distinguishes them', () => {
-  assert.deepEqual(describe([append(9, { e: [[1], [1]] }), append(4, { e: [[1]] }), append(5, { o: 3, t: 2 }, HELD)]), [
-    'AppendEntries t1 #2: N-1 → N-2, older',
-    'Heartbeat t2: N-1 → N-3, delayed until released',
-    'AppendEntries t1 #2–3: N-1 → N-2, newer',
-  ])
+  assert.deepEqual(
+    describe([
+      append(9, { entries: [{ term: 1 }, { term: 1 }] }),
+      append(4, { entries: [{ term: 1 }] }),
+      append(5, { to: 3, term: 2 }, HELD),
+    ]),
+    [
+      'AppendEntries t1 #2: N-1 → N-2, older',
+      'Heartbeat t2: N-1 → N-3, delayed until released',
+      'AppendEntries t1 #2–3: N-1 → N-2, newer',
+    ],
+  )
 })
 
 test('identical messages have different labels', () => {

@@ -77,12 +77,12 @@ test('the description says which links hold messages and which drop them', () =>
 test('merging two of three groups is not described as healing the network', () => {
   const journal = new Journal(3)
   journal.append([
-    { n: 1, k: 'network', net: linksBetween(CUT, [1], [2], [3]) },
-    { n: 2, k: 'network', net: linksBetween(0, [1], [2]) },
-    { n: 3, k: 'network', net: linksBetween(0, [1, 2], [3]) },
+    { seq: 1, kind: 'network', links: linksBetween(CUT, [1], [2], [3]) },
+    { seq: 2, kind: 'network', links: linksBetween(0, [1], [2]) },
+    { seq: 3, kind: 'network', links: linksBetween(0, [1, 2], [3]) },
   ])
   assert.deepEqual(
-    journal.events().map(e => eventSentence(e, journal)),
+    journal.events().map(event => eventSentence(event, journal)),
     [
       'The network is partitioned into {N-1}, {N-2} and {N-3}; messages on cut links are dropped',
       'The network is partitioned into {N-1, N-2} and {N-3}; messages on cut links are dropped',

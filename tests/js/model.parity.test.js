@@ -39,7 +39,7 @@ async function compareWithGo(flags) {
     applyEvent(state, event)
     journal.append([event])
     const json = stateJSON(state)
-    assert.equal(createHash('sha1').update(json).digest('hex'), sha, `run ${runs}, event ${event.n}: ${json}`)
+    assert.equal(createHash('sha1').update(json).digest('hex'), sha, `run ${runs}, event ${event.seq}: ${json}`)
   })
   return { runs, events }
 }

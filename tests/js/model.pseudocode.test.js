@@ -11,7 +11,7 @@ import { playScenario } from './journals.js'
  */
 async function play(source, note) {
   const { journal, config } = await playScenario(`title: Test\n${source}`)
-  const event = journal.events().findLast(e => e.why?.some(([name]) => name === note))
+  const event = journal.events().findLast(event => event.notes?.some(([name]) => name === note))
   assert.ok(event, `the run should have the note ${note}`)
   const rules = config.rules ?? {}
   return { journal, event, rules, result: traceHandler(journal, event, rules) }
@@ -97,9 +97,9 @@ test('a node’s own rules take precedence', async () => {
 
 test('there is no pseudocode unless the notes and the state agree on a described path', async () => {
   const { journal, event, rules } = await play(DIVERGED, 'prev-conflict')
-  const [higherTerm] = event.why ?? []
+  const [higherTerm] = event.notes ?? []
   /** @param {import('../../static/js/model/journal/types.js').Note} note */
-  const withNote = note => traceHandler(journal, { ...event, why: [higherTerm, note] }, rules)
+  const withNote = note => traceHandler(journal, { ...event, notes: [higherTerm, note] }, rules)
   assert.equal(withNote(['prev-missing', 2, 2]), 'contradicted')
   assert.equal(withNote(['prev-conflict', 2, 1, 3]), 'contradicted')
   assert.equal(withNote(['request-to-earlier-incarnation', 1]), 'undescribed')
@@ -107,6 +107,12 @@ test('there is no pseudocode unless the notes and the state agree on a described
   assert.equal((await play(DIVERGED, 'crashed')).result, 'no handler')
 
   const foreign = new Journal(3)
-  foreign.append(journal.events().map(e => (e.k === 'start' ? { ...e, c: [...(e.c ?? []), ['foreign', 1]] } : e)))
+  foreign.append(
+    journal
+      .events()
+      .map(event =>
+        event.kind === 'start' ? { ...event, changes: [...(event.changes ?? []), ['foreign', 1]] } : event,
+      ),
+  )
   assert.equal(traceHandler(foreign, event, rules), 'no handler')
 })

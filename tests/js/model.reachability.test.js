@@ -19,9 +19,9 @@ test('a reply needs both link directions, unless the request has already arrived
     [1, 2, 3].map(id => listResponders(state, id)),
     [[3], [3], [1, 2]],
   )
-  state.nodes[2].in = [makePacket({ y: 'rv', f: 1, o: 2 })]
+  state.nodes[2].inbox = [makePacket({ type: 'RequestVote', from: 1, to: 2 })]
   assert.deepEqual(listResponders(state, 1), [2, 3])
   assert.deepEqual(listResponders(state, 2), [3])
-  state.nodes[2].in = [makePacket({ y: 'rv', f: 1, o: 2 }, HELD_AT_LINK)]
+  state.nodes[2].inbox = [makePacket({ type: 'RequestVote', from: 1, to: 2 }, HELD_AT_LINK)]
   assert.deepEqual(listResponders(state, 1), [3])
 })

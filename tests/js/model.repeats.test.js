@@ -20,14 +20,16 @@ steps:
 
 test('a heartbeat round is idle once every follower knows the commit index', async () => {
   const { journal } = await playScenario(ELECTED)
-  const heartbeats = journal.events().filter(e => e.k === 'heartbeat')
-  const rounds = heartbeats.map((e, i) => journal.events(e.n - 1, (heartbeats[i + 1]?.n ?? journal.length + 1) - 1))
+  const heartbeats = journal.events().filter(event => event.kind === 'heartbeat')
+  const rounds = heartbeats.map((event, i) =>
+    journal.events(event.seq - 1, (heartbeats[i + 1]?.seq ?? journal.length + 1) - 1),
+  )
   assert.equal(rounds.length, 2)
   assert.ok(
-    rounds[0].some(e => !getRepeatIndex(journal).has(e.n)),
+    rounds[0].some(event => !getRepeatIndex(journal).has(event.seq)),
     'the first round carries a new commit index, so it is not idle',
   )
-  assert.ok(rounds[1].every(e => getRepeatIndex(journal).has(e.n)))
+  assert.ok(rounds[1].every(event => getRepeatIndex(journal).has(event.seq)))
 })
 
 test('the first rejection of a heartbeat is not a repeat, but the same rejection is one the next time', async () => {
@@ -36,9 +38,11 @@ test('the first rejection of a heartbeat is not a repeat, but the same rejection
   - edit: {node: N-2, term: 5}
   - repeat: {count: 3, steps: [{heartbeat: N-1}, drain]}
 `)
-  const rejections = journal.events().filter(e => e.new?.some(m => m.y === 'aer' && !m.ok))
+  const rejections = journal
+    .events()
+    .filter(event => event.newMessages?.some(message => message.type === 'AppendEntriesReply' && !message.ok))
   assert.deepEqual(
-    rejections.map(e => getRepeatIndex(journal).has(e.n)),
+    rejections.map(event => getRepeatIndex(journal).has(event.seq)),
     [false, true, true],
   )
 })
@@ -50,28 +54,39 @@ test('while the timers run, what the user does by hand is not a repeat', async (
   - drain
   - heartbeat: N-1
 `)
-  const heartbeats = journal.events().filter(e => e.k === 'heartbeat')
+  const heartbeats = journal.events().filter(event => event.kind === 'heartbeat')
   assert.deepEqual(
-    heartbeats.slice(-2).map(e => getRepeatIndex(journal).has(e.n)),
+    heartbeats.slice(-2).map(event => getRepeatIndex(journal).has(event.seq)),
     [true, false],
   )
 })
 
 test('in random runs, changes are recognized, and a repeat changes at most the term, vote and role of a non-leader', async () => {
   /** @param {import('../../static/js/model/journal/types.js').State} state */
-  const elections = state => state.nodes.map(n => [n.role, n.term, n.vote])
+  const elections = state => state.nodes.map(node => [node.role, node.term, node.votedFor])
   /** @param {import('../../static/js/model/journal/types.js').State} state */
-  const data = state => [state.links, state.nodes.map(n => [n.commit, n.applied, n.up, n.log.slice(), n.kv, n.voters])]
+  const data = state => [
+    state.links,
+    state.nodes.map(node => [
+      node.commitIndex,
+      node.lastApplied,
+      node.up,
+      node.log.slice(),
+      node.stateMachine,
+      node.voters,
+    ]),
+  ]
   /** @param {import('../../static/js/model/journal/types.js').State} state */
-  const leaders = state => state.nodes.map(n => [n.role === LEADER && n.term, n.leader, n.next, n.match])
+  const leaders = state =>
+    state.nodes.map(node => [node.role === LEADER && node.term, node.leader, node.nextIndex, node.matchIndex])
   let repeatCount = 0
   for (const journal of await randomJournals('-runs', '60', '-actions', '120')) {
     const repeats = getRepeatIndex(journal)
     let before = journal.at(0)
-    for (const e of journal.events()) {
-      const after = journal.at(e.n)
-      if (!changesState(e)) assert.deepEqual([elections(after), data(after)], [elections(before), data(before)])
-      if (repeats.has(e.n)) {
+    for (const event of journal.events()) {
+      const after = journal.at(event.seq)
+      if (!changesState(event)) assert.deepEqual([elections(after), data(after)], [elections(before), data(before)])
+      if (repeats.has(event.seq)) {
         repeatCount++
         assert.deepEqual([data(after), leaders(after)], [data(before), leaders(before)])
       }

@@ -16,15 +16,17 @@ const SECOND_CLIENT_BASE = 1 << 24 // the base of C-2's request IDs
  * @param {Partial<import('../../static/js/model/schema/schema.js').Message>} redirect  the response to the second attempt
  * @param {boolean} resent  whether the client marks its retries as possibly applied
  */
-function journalWithRequests(redirect = { st: 'redirect', ld: 1 }, resent = false) {
+function journalWithRequests(redirect = { status: 'redirect', leader: 1 }, resent = false) {
   const journal = new Journal(2)
   /** @param {number} n @param {number} id @param {number} at @param {number} s @param {number} [f] @returns {Event} */
   const ask = (n, id, at, s, f = 16) => ({
-    n,
-    k: 'ask',
-    at,
-    m: id,
-    new: [{ id, y: 'cq', f, o: at, s, x: 'add x 1', ...(resent && n > 1 && { rs: 1 }) }],
+    seq: n,
+    kind: 'client-request',
+    node: at,
+    messageId: id,
+    newMessages: [
+      { id, type: 'ClientRequest', from: f, to: at, serial: s, text: 'add x 1', ...(resent && n > 1 && { resent: 1 }) },
+    ],
   })
   /**
    * @param {number} n
@@ -33,19 +35,25 @@ function journalWithRequests(redirect = { st: 'redirect', ld: 1 }, resent = fals
    * @returns {Event[]}
    */
   const answer = (n, id, answer) => [
-    { n, k: 'handle', at: 2, m: id - 1, new: [{ id, y: 'ca', f: 2, o: 16, s: 1, ...answer }] },
-    { n: n + 1, k: 'send', at: 2, m: id },
-    { n: n + 2, k: 'handle', at: 16, m: id },
+    {
+      seq: n,
+      kind: 'handle',
+      node: 2,
+      messageId: id - 1,
+      newMessages: [{ id, type: 'ClientReply', from: 2, to: 16, serial: 1, ...answer }],
+    },
+    { seq: n + 1, kind: 'send', node: 2, messageId: id },
+    { seq: n + 2, kind: 'handle', node: 16, messageId: id },
   ]
   journal.append([
     ask(1, 1, 1, 1),
-    { n: 2, k: 'lose', at: 1, m: 1 },
+    { seq: 2, kind: 'lose', node: 1, messageId: 1 },
     ask(3, 2, 2, 1),
     ...answer(4, 3, redirect),
     ask(7, 4, 1, SECOND_CLIENT_BASE + 1, 17),
-    { n: 8, k: 'forget', at: 1, by: 7, text: 'request C-2/1: add x 1' },
+    { seq: 8, kind: 'abandon', node: 1, cause: 7, text: 'request C-2/1: add x 1' },
     ask(9, 5, 2, 1),
-    ...answer(10, 6, { st: 'result', x: 'x = 1' }),
+    ...answer(10, 6, { status: 'result', text: 'x = 1' }),
   ])
   return journal
 }
@@ -78,7 +86,7 @@ test('a redirect ends a request unless the client retries automatically', () => 
 test('a request is shown as not applied only if no other attempt can have been applied', () => {
   /** @param {boolean} resent */
   const response = resent =>
-    listClientRequests(journalWithRequests({ st: 'retry', na: 1 }, resent), 6, 16, false)[0].response
+    listClientRequests(journalWithRequests({ status: 'retry', notApplied: 1 }, resent), 6, 16, false)[0].response
   assert.equal(response(false), 'retry later · this attempt not applied')
   assert.equal(response(true), 'retry later · outcome unknown')
 })

@@ -9,6 +9,6 @@ test('a vote that the only candidate has kept from an earlier term does not spli
     `title: Old vote\nnodes: 3\nrules: {keepsOldVote: true}\nsteps:\n${steps.map(step => `  - ${step}\n`).join('')}`,
   )
   const [, , candidate, voter] = journal.at(journal.length).nodes
-  assert.deepEqual([candidate.term, candidate.vote, voter.term, voter.vote], [2, 1, 2, 2])
-  for (const { n } of journal.events()) assert.equal(findSplitVote(journal, n), undefined, `after event ${n}`)
+  assert.deepEqual([candidate.term, candidate.votedFor, voter.term, voter.votedFor], [2, 1, 2, 2])
+  for (const { seq } of journal.events()) assert.equal(findSplitVote(journal, seq), undefined, `after event ${seq}`)
 })

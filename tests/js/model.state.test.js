@@ -6,9 +6,9 @@ import { applyEvent, newState } from '../../static/js/model/journal/state.js'
 test('the state machine sorts its keys as Go does and removes deleted keys', () => {
   const state = newState(1)
   const keys = ['\u{1f600}', 'b', 'a!', '\uffff', 'a']
-  applyEvent(state, { n: 1, k: 'edit', at: 1, kv: keys.map(key => [key, '1']) })
-  applyEvent(state, { n: 2, k: 'edit', at: 1, kv: [['b'], ['a', '2']] })
-  assert.deepEqual(state.nodes[1].kv, [
+  applyEvent(state, { seq: 1, kind: 'edit', node: 1, stateMachineWrites: keys.map(key => [key, '1']) })
+  applyEvent(state, { seq: 2, kind: 'edit', node: 1, stateMachineWrites: [['b'], ['a', '2']] })
+  assert.deepEqual(state.nodes[1].stateMachine, [
     ['a', '2'],
     ['a!', '1'],
     ['\uffff', '1'],
@@ -19,40 +19,54 @@ test('the state machine sorts its keys as Go does and removes deleted keys', () 
 test('a message can be reordered only behind a pending message', () => {
   const state = newState(2)
   /** @param {number} id */
-  const vote = id => ({ id, y: /** @type {const} */ ('rv'), f: 1, o: 2 })
-  applyEvent(state, { n: 1, k: 'timeout', at: 1, new: [vote(1), vote(2), vote(3)] })
-  applyEvent(state, { n: 2, k: 'reorder', at: 1, m: 1, c: [['after', 2]] })
+  const vote = id => ({ id, type: /** @type {const} */ ('RequestVote'), from: 1, to: 2 })
+  applyEvent(state, { seq: 1, kind: 'timeout', node: 1, newMessages: [vote(1), vote(2), vote(3)] })
+  applyEvent(state, { seq: 2, kind: 'reorder', node: 1, messageId: 1, changes: [['after', 2]] })
   assert.deepEqual(
-    state.nodes[1].out.map(p => p.m.id),
+    state.nodes[1].outbox.map(packet => packet.message.id),
     [2, 1, 3],
   )
-  assert.throws(() => applyEvent(state, { n: 3, k: 'reorder', at: 1, m: 1, c: [['after', 9]] }), {
+  assert.throws(() => applyEvent(state, { seq: 3, kind: 'reorder', node: 1, messageId: 1, changes: [['after', 9]] }), {
     message: 'event 3 moves m1 behind a message that is not pending',
   })
 })
 
 test('a message without a due time is due immediately', () => {
   const state = newState(2)
-  const vote = { id: 1, y: /** @type {const} */ ('rv'), f: 1, o: 2 }
-  applyEvent(state, { n: 1, k: 'timeout', at: 1, new: [vote] })
-  applyEvent(state, { n: 2, k: 'send', at: 1, m: 1 })
-  applyEvent(state, { n: 3, k: 'duplicate', at: 2, m: 1, new: [{ ...vote, id: 2, of: 1 }] })
-  applyEvent(state, { n: 4, k: 'ask', at: 2, m: 3, new: [{ id: 3, y: 'cq', f: 16, o: 2 }] })
-  applyEvent(state, { n: 5, k: 'delay', at: 2, m: 1, c: [['due', 30]] })
-  const dues = () => state.nodes[2].in.map(p => p.due)
+  const vote = { id: 1, type: /** @type {const} */ ('RequestVote'), from: 1, to: 2 }
+  applyEvent(state, { seq: 1, kind: 'timeout', node: 1, newMessages: [vote] })
+  applyEvent(state, { seq: 2, kind: 'send', node: 1, messageId: 1 })
+  applyEvent(state, {
+    seq: 3,
+    kind: 'duplicate',
+    node: 2,
+    messageId: 1,
+    newMessages: [{ ...vote, id: 2, duplicateOf: 1 }],
+  })
+  applyEvent(state, {
+    seq: 4,
+    kind: 'client-request',
+    node: 2,
+    messageId: 3,
+    newMessages: [{ id: 3, type: 'ClientRequest', from: 16, to: 2 }],
+  })
+  applyEvent(state, { seq: 5, kind: 'delay', node: 2, messageId: 1, changes: [['due', 30]] })
+  const dues = () => state.nodes[2].inbox.map(packet => packet.due)
   assert.deepEqual(dues(), [30, 0, 0])
-  applyEvent(state, { n: 6, k: 'release', at: 2, m: 1 })
+  applyEvent(state, { seq: 6, kind: 'release', node: 2, messageId: 1 })
   assert.deepEqual(dues(), [0, 0, 0])
 })
 
 test('events must be applied in sequence', () => {
-  assert.throws(() => applyEvent(newState(1), { n: 2, k: 'clock' }), { message: 'event 2 does not follow event 0' })
+  assert.throws(() => applyEvent(newState(1), { seq: 2, kind: 'clock' }), {
+    message: 'event 2 does not follow event 0',
+  })
 })
 
 test('unknown event kinds and fields are errors', () => {
   const state = newState(1)
-  const event = /** @type {any} */ ({ n: 1, k: 'nap', at: 1 })
+  const event = /** @type {any} */ ({ seq: 1, kind: 'nap', node: 1 })
   assert.throws(() => applyEvent(state, event), /unknown event kind: nap/)
-  const change = /** @type {any} */ ({ n: 1, k: 'clock', at: 1, c: [['mood', 1]] })
+  const change = /** @type {any} */ ({ seq: 1, kind: 'clock', node: 1, changes: [['mood', 1]] })
   assert.throws(() => applyEvent(newState(1), change), /changes unknown field mood/)
 })

@@ -9,41 +9,68 @@ import { describeMessageContents, messageTitle } from '../../static/js/model/tex
 test('an AppendEntries request is described by the entries that it carries', () => {
   /** @param {...import('../../static/js/model/journal/types.js').Entry} entries */
   const describe = (...entries) =>
-    describeMessageContents({ id: 1, y: 'ae', f: 1, o: 2, t: 2, pi: 2, lc: 1, e: entries.length ? entries : undefined })
+    describeMessageContents({
+      id: 1,
+      type: 'AppendEntries',
+      from: 1,
+      to: 2,
+      term: 2,
+      prevLogIndex: 2,
+      leaderCommit: 1,
+      entries: entries.length ? entries : undefined,
+    })
   assert.equal(describe(), 'It is a heartbeat, and it carries commit index 1.')
-  assert.equal(describe([2]), 'It carries entry 3, the leader’s no-op.')
-  assert.equal(describe([1]), 'It carries entry 3, a no-op from term 1.')
-  assert.equal(describe([2, 1, 'set x 5']), 'It carries entry 3, the command “set x 5”.')
-  assert.equal(describe([1], [2]), 'It carries entries 3–4.')
-  assert.equal(describe([1], [1], [2]), 'It carries entries 3–5.')
+  assert.equal(describe({ term: 2 }), 'It carries entry 3, the leader’s no-op.')
+  assert.equal(describe({ term: 1 }), 'It carries entry 3, a no-op from term 1.')
+  assert.equal(describe({ term: 2, serial: 1, command: 'set x 5' }), 'It carries entry 3, the command “set x 5”.')
+  assert.equal(describe({ term: 1 }, { term: 2 }), 'It carries entries 3–4.')
+  assert.equal(describe({ term: 1 }, { term: 1 }, { term: 2 }), 'It carries entries 3–5.')
 })
 
 test('every type of message has a title and a complete sentence', () => {
   for (const y of Object.keys(MESSAGES))
     for (const ok of [0, 1]) {
-      const message = /** @type {Message} */ ({ id: 1, y, f: 1, o: 16, t: 1, ok, x: '4' })
-      const name = { cq: 'Request', ca: 'Response' }[y] ?? `“${messageLabels(message)[0].word}”`
+      const message = /** @type {Message} */ ({ id: 1, type: y, from: 1, to: 16, term: 1, ok, text: '4' })
+      const name = { ClientRequest: 'Request', ClientReply: 'Response' }[y] ?? `“${messageLabels(message)[0].word}”`
       assert.equal(messageTitle(message), `${name} from N-1 to the client`)
       assert.match(describeMessageContents(message), /^[A-Z][^{}]+\.$/)
     }
 })
 
 test('a title names a message as its arrow does', () => {
-  assert.equal(messageTitle({ id: 1, y: 'rvr', f: 2, o: 1, t: 1, ok: 1 }), 'Vote granted from N-2 to N-1')
-  assert.equal(messageTitle({ id: 1, y: 'ae', f: 1, o: 2, t: 1 }), 'Heartbeat from N-1 to N-2')
+  assert.equal(
+    messageTitle({ id: 1, type: 'RequestVoteReply', from: 2, to: 1, term: 1, ok: 1 }),
+    'Vote granted from N-2 to N-1',
+  )
+  assert.equal(messageTitle({ id: 1, type: 'AppendEntries', from: 1, to: 2, term: 1 }), 'Heartbeat from N-1 to N-2')
 })
 
 test('a title names the type of a reply whose arrow shows only an outcome', () => {
   for (const ok of /** @type {const} */ ([undefined, 1]))
-    assert.equal(messageTitle({ id: 1, y: 'aer', f: 1, o: 3, t: 1, ok }), 'AppendEntries reply from N-1 to N-3')
-  assert.equal(messageTitle({ id: 1, y: 'isr', f: 1, o: 3, t: 1, sl: 1 }), 'InstallSnapshot reply from N-1 to N-3')
-  assert.equal(messageTitle({ id: 1, y: 'rir', f: 1, o: 3, t: 1 }), 'ReadIndex reply from N-1 to N-3')
-  assert.equal(messageTitle({ id: 1, y: 'tnr', f: 1, o: 3, t: 1 }), 'TimeoutNow reply from N-1 to N-3')
+    assert.equal(
+      messageTitle({ id: 1, type: 'AppendEntriesReply', from: 1, to: 3, term: 1, ok }),
+      'AppendEntries reply from N-1 to N-3',
+    )
+  assert.equal(
+    messageTitle({ id: 1, type: 'InstallSnapshotReply', from: 1, to: 3, term: 1, stale: 1 }),
+    'InstallSnapshot reply from N-1 to N-3',
+  )
+  assert.equal(
+    messageTitle({ id: 1, type: 'ReadIndexReply', from: 1, to: 3, term: 1 }),
+    'ReadIndex reply from N-1 to N-3',
+  )
+  assert.equal(
+    messageTitle({ id: 1, type: 'TimeoutNowReply', from: 1, to: 3, term: 1 }),
+    'TimeoutNow reply from N-1 to N-3',
+  )
 })
 
 test('only the description of a client’s message quotes its command or result', () => {
-  const request = /** @type {Message} */ ({ id: 1, y: 'cq', f: 16, o: 2, x: 'set x 1' })
+  const request = /** @type {Message} */ ({ id: 1, type: 'ClientRequest', from: 16, to: 2, text: 'set x 1' })
   assert.equal(messageTitle(request), 'Request from the client to N-2')
   assert.equal(describeMessageContents(request), 'It carries the command “set x 1”.')
-  assert.equal(messageTitle({ id: 2, y: 'ca', f: 2, o: 16, x: 'x = 1' }), 'Response from N-2 to the client')
+  assert.equal(
+    messageTitle({ id: 2, type: 'ClientReply', from: 2, to: 16, text: 'x = 1' }),
+    'Response from N-2 to the client',
+  )
 })

@@ -52,12 +52,12 @@ function chooseViews({ journal }) {
   }
   const stops = journal
     .events(journal.length >> 1)
-    .filter(({ n }) => n === journal.length || startsStep(journal, n + 1))
-  const cursor = pick(stops).n
+    .filter(({ seq }) => seq === journal.length || startsStep(journal, seq + 1))
+  const cursor = pick(stops).seq
   // Most messages are heartbeats, so pick the type first.
-  const messages = journal.events(0, cursor).flatMap(e => e.new ?? [])
-  const type = pick([...new Set(messages.map(({ y }) => y))])
-  const selectedMessage = pick(messages.filter(({ y }) => y === type))?.id ?? 0
+  const messages = journal.events(0, cursor).flatMap(event => event.newMessages ?? [])
+  const type = pick([...new Set(messages.map(({ type }) => type))])
+  const selectedMessage = pick(messages.filter(({ type: y }) => y === type))?.id ?? 0
   return [
     { cursor: journal.length, selectedMessage: 0, expectsDeviations: false },
     { cursor, selectedMessage, expectsDeviations: pick([true, false]) },

@@ -7,7 +7,7 @@ import { TraceTableBuilder } from '../../static/js/model/trace-table/trace-table
 /** @param {...string} titles the titles of the sections, all of which are empty */
 function tableTitles(...titles) {
   const journal = new Journal(1)
-  journal.append(titles.map((text, i) => ({ n: i + 1, k: 'section', text })))
+  journal.append(titles.map((text, i) => ({ seq: i + 1, kind: 'section', text })))
   const writer = new TraceTableBuilder(journal)
   writer.read()
   return writer.sections.map(table => table.title)

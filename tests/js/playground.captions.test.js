@@ -39,7 +39,7 @@ function play(journal, speed) {
   const frames = []
   for (let cursor = journal.initialNodeCount, now = 0; cursor < journal.length; realTime += FRAME_MS) {
     for (let seconds = FRAME_MS / 1000; cursor < journal.length; cursor++) {
-      const due = journal.event(cursor + 1).t ?? 0
+      const due = journal.event(cursor + 1).time ?? 0
       const pace = due > now ? speed * computePace(journal, journal.at(cursor), due) : 1
       const reached = Math.min(due, now + seconds * pace)
       seconds -= (reached - now) / pace
@@ -74,11 +74,11 @@ const measureDisplay = (journals, speed, matches) =>
   journals.flatMap(journal => {
     const frames = play(journal, speed)
     const events = journal.events().filter(matches)
-    return events.map(e => FRAME_MS * frames.filter(({ seq }) => seq === e.n).length)
+    return events.map(event => FRAME_MS * frames.filter(({ seq }) => seq === event.seq).length)
   })
 
 /** @param {string} name @returns {(e: Event) => unknown} */
-const hasNote = name => e => e.why?.some(note => note[0] === name)
+const hasNote = name => event => event.notes?.some(note => note[0] === name)
 
 for (const speed of [1, 4]) {
   testWithClock(`at ${speed}×, every commit and every winner of an election has a caption for at least a second`, t => {
@@ -98,23 +98,24 @@ testWithClock('even at the highest speed, every winner of an election is named',
 
 testWithClock('the commits and the leaders of another implementation have captions', async () => {
   const journal = await playFailover('nodes: 5\nimplementation: etcd')
-  /** @param {Event} e */
-  const leaderChanges = e =>
-    e.c?.some(([field]) => field === 'commit' || field === 'role') && journal.at(e.n).nodes[e.at ?? 0].role === LEADER
+  /** @param {Event} event */
+  const leaderChanges = event =>
+    event.changes?.some(([field]) => field === 'commitIndex' || field === 'role') &&
+    journal.at(event.seq).nodes[event.node ?? 0].role === LEADER
   const times = measureDisplay([journal], 1, leaderChanges)
   assert.ok(times.length >= 12 && times.every(ms => ms >= 1000), String(times))
 })
 
 testWithClock('the user’s action has a caption at once', () => {
   const frames = play(FAILOVERS[3], 1)
-  const actions = FAILOVERS[3].events().filter(e => e.k === 'ask' || e.k === 'crash')
+  const actions = FAILOVERS[3].events().filter(event => event.kind === 'client-request' || event.kind === 'crash')
   assert.equal(actions.length, 11)
-  for (const { n } of actions) assert.equal(frames.find(({ cursor }) => cursor >= n)?.seq, n)
+  for (const { seq } of actions) assert.equal(frames.find(({ cursor }) => cursor >= seq)?.seq, seq)
 })
 
 testWithClock('a caption that has to wait appears even if no further event happens', () => {
   const [journal] = FAILOVERS
-  const commit = journal.events().findLast(hasNote('committed'))?.n ?? 0
+  const commit = journal.events().findLast(hasNote('committed'))?.seq ?? 0
   const throttle = new CaptionThrottle(() => {})
   throttle.captionToShow(journal, commit - 1, true)
   assert.equal(throttle.captionToShow(journal, journal.length, true)?.seq, commit)
@@ -132,23 +133,35 @@ const countNodes = set => set.toString(2).replaceAll('0', '').length
  */
 const PICTURE_CLAIMS = [
   [/There is no leader yet/, (_node, _numbers, { nodes }) => nodes.every(({ role }) => role === FOLLOWER)],
-  [/becomes a candidate and requests votes for term (\d+)/, (n, [term]) => n.role === CANDIDATE && n.term === term],
-  [/starts a new election in term (\d+)/, (n, [term]) => n.role === CANDIDATE && n.term === term],
-  [/^N-\d+ votes for N-(\d+) in term (\d+)/, (n, [vote, term]) => n.vote === vote && n.term === term],
-  [/vote and (?:now|still) has (\d+) of \d+[,.]/, (n, [votes]) => countNodes(n.granted & n.voters) === votes],
-  [/becomes leader of term (\d+)/, (n, [term]) => n.up && n.role === LEADER && n.term === term],
-  [/recognizes N-(\d+) as leader of term (\d+)/, (n, [leader, term]) => n.leader === leader && n.term === term],
-  [/^N-\d+ (?:sees that .* and )?steps down/, n => n.role !== LEADER],
-  [/^N-\d+ commits entry (\d+)/, (n, [index]) => n.commit >= index],
-  [/(?:stores|appends) (?:“[^”]*” as )?entry (\d+)/, (n, [index]) => n.log.lastIndex >= index],
-  [/entry (\d+)(?: and replicates it\. It needs|\. That makes .* short of)/, (n, [index]) => n.commit < index],
-  [/entry (\d+), but .* cannot commit it yet/, (n, [index]) => n.commit < index],
-  [/is missing the preceding entry, (\d+)/, (n, [index]) => n.log.lastIndex < index],
-  [/does not know of a leader/, n => !n.leader],
-  [/held until the write is durable/, n => n.writes > 0],
-  [/^N-\d+ crashes/, n => !n.up],
-  [/and restarts as a follower in term (\d+)/, (n, [term]) => n.up && n.role === FOLLOWER && n.term === term],
-  [/^N-\d+ is paused/, n => n.paused],
+  [
+    /becomes a candidate and requests votes for term (\d+)/,
+    (node, [term]) => node.role === CANDIDATE && node.term === term,
+  ],
+  [/starts a new election in term (\d+)/, (node, [term]) => node.role === CANDIDATE && node.term === term],
+  [/^N-\d+ votes for N-(\d+) in term (\d+)/, (node, [vote, term]) => node.votedFor === vote && node.term === term],
+  [/vote and (?:now|still) has (\d+) of \d+[,.]/, (node, [votes]) => countNodes(node.granted & node.voters) === votes],
+  [/becomes leader of term (\d+)/, (node, [term]) => node.up && node.role === LEADER && node.term === term],
+  [
+    /recognizes N-(\d+) as leader of term (\d+)/,
+    (node, [leader, term]) => node.leader === leader && node.term === term,
+  ],
+  [/^N-\d+ (?:sees that .* and )?steps down/, node => node.role !== LEADER],
+  [/^N-\d+ commits entry (\d+)/, (node, [index]) => node.commitIndex >= index],
+  [/(?:stores|appends) (?:“[^”]*” as )?entry (\d+)/, (node, [index]) => node.log.lastIndex >= index],
+  [
+    /entry (\d+)(?: and replicates it\. It needs|\. That makes .* short of)/,
+    (node, [index]) => node.commitIndex < index,
+  ],
+  [/entry (\d+), but .* cannot commit it yet/, (node, [index]) => node.commitIndex < index],
+  [/is missing the preceding entry, (\d+)/, (node, [index]) => node.log.lastIndex < index],
+  [/does not know of a leader/, node => !node.leader],
+  [/held until the write is durable/, node => node.unflushedWrites > 0],
+  [/^N-\d+ crashes/, node => !node.up],
+  [
+    /and restarts as a follower in term (\d+)/,
+    (node, [term]) => node.up && node.role === FOLLOWER && node.term === term,
+  ],
+  [/^N-\d+ is paused/, node => node.paused],
   [
     /^N-\d+ is isolated,/,
     ({ id }, _numbers, state) =>
@@ -157,7 +170,8 @@ const PICTURE_CLAIMS = [
   [/^The link from N-(\d+) to N-(\d+) is cut/, (_node, [from, to], state) => linkStatus(state, from, to)],
   [
     / is delayed until it is released/,
-    (_node, _numbers, state, e) => listPendingMessages(state).some(({ m, hold }) => m.id === e.m && hold === HELD),
+    (_node, _numbers, state, event) =>
+      listPendingMessages(state).some(({ message, hold }) => message.id === event.messageId && hold === HELD),
   ],
 ]
 
@@ -167,15 +181,15 @@ testWithClock('a caption on screen is never false, whether the run plays or is p
   let count = 0
   /** @param {Journal} journal @param {Frame} frame */
   const check = (journal, { cursor, seq, text }) => {
-    const [state, e] = [journal.at(cursor), journal.event(seq)]
+    const [state, event] = [journal.at(cursor), journal.event(seq)]
     count++
-    if (e.k === 'section') return
+    if (event.kind === 'section') return
     for (const [pattern, holds] of PICTURE_CLAIMS) {
       const numbers = pattern.exec(text)?.slice(1).map(Number)
       if (!numbers) continue
       reached.add(pattern)
-      if (!holds(state.nodes[e.at ?? 0], numbers, state, e))
-        contradictions.set(e, `at event ${cursor}, the caption of event ${seq}: ${text}`)
+      if (!holds(state.nodes[event.node ?? 0], numbers, state, event))
+        contradictions.set(event, `at event ${cursor}, the caption of event ${seq}: ${text}`)
     }
   }
   for (const journal of FAILOVERS) for (const frame of play(journal, 1)) check(journal, frame)

@@ -41,7 +41,7 @@ test('in every scenario with a bug, the view opens at the first violation and re
       const story = getComparedStory(runs)
       const { cursors } = story.opening
       const [cause, shown] = [event, cursors[side]].map(seq => bug.journal.event(seq))
-      assert.deepEqual([shown.n >= event, shown.a, shown.v], [true, cause.a, cause.v], bug.name)
+      assert.deepEqual([shown.seq >= event, shown.action, shown.move], [true, cause.action, cause.move], bug.name)
       assert.equal(findMomentAt(story, cursors[0]), story.opening, bug.name)
 
       const verdicts = judgeSides(runs, cursors)

@@ -9,7 +9,7 @@ import { playScenario, randomJournals } from './journals.js'
 async function layOut(steps) {
   const { journal } = await playScenario(`title: A timeline\nsteps: [${steps}]`)
   /** @param {string} kind */
-  const find = kind => journal.events().flatMap(e => (e.k === kind ? [e.n] : []))
+  const find = kind => journal.events().flatMap(event => (event.kind === kind ? [event.seq] : []))
   return { journal, find, layout: new TimelineLayout(journal, 3, journal.length) }
 }
 
@@ -21,7 +21,7 @@ test('a manual run gives every step the same width, and shows who leads', async 
     [0, 1, 0, 2],
   )
   assert.equal(periods[2].left, layout.startOf(find('crash')[0]))
-  const positions = [...new Set(journal.events().map(e => layout.positionOf(e.n)))]
+  const positions = [...new Set(journal.events().map(event => layout.positionOf(event.seq)))]
   positions.forEach((position, i) => assert.ok(Math.abs(position - (100 * i) / (positions.length - 1)) < 1e-9))
 })
 

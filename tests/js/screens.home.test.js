@@ -52,7 +52,7 @@ test('every headline stays on the screen for at least a second', () => {
 test('simulated time never goes back until the loop repeats', () => {
   for (let ms = 0, previous = 0; ms < loopMs; ms += 16) {
     const { frame, virtualNow } = sampleFrames(frames, ms)
-    assert.ok(virtualNow >= previous && virtualNow >= journal.at(frame.cursor).t, `at ${ms} ms`)
+    assert.ok(virtualNow >= previous && virtualNow >= journal.at(frame.cursor).time, `at ${ms} ms`)
     previous = virtualNow
   }
   assert.equal(sampleFrames(frames, loopMs - 1).frame.cursor, journal.length)

@@ -114,7 +114,7 @@ test('an image of the screen has exactly its events', async () => {
 
 test('the node headers show the state at the top, and the legend has no terms', async () => {
   const journal = await play(`${STABLE_LEADER}, {pause: N-1}, {wait: 400}`)
-  const svg = drawScreen(journal, { from: journal.events().find(({ k }) => k === 'pause')?.n ?? 0 })
+  const svg = drawScreen(journal, { from: journal.events().find(({ kind }) => kind === 'pause')?.seq ?? 0 })
   assert.match(svg, /Leader, term 2/)
   assert.deepEqual(svg.match(/>term \d</g), Array(3).fill('>term 1<'))
 })
@@ -134,7 +134,7 @@ test('an image has the ring only if it is enlarged or shows a partition or a sel
 })
 
 test('an image has no story strip, and compares logs only for a selected message', () => {
-  const { n: at, m: id } = written.events().find(({ k }) => k === 'handle') ?? assert.fail()
+  const { seq: at, messageId: id } = written.events().find(({ kind }) => kind === 'handle') ?? assert.fail()
   /** @param {unknown} view */
   const hasComparison = view => drawTrace(written, view, at).texts.some(text => text.endsWith('from N-1'))
   assert.ok(!hasComparison({}))
@@ -188,7 +188,7 @@ test('both diagrams of a comparison have a band at the first difference, once th
     { id: 2, parent: 1, config: {} },
     { id: 1, parent: 0, config: {} },
   ]
-  const crash = written.events().find(({ k }) => k === 'crash')?.n ?? assert.fail()
+  const crash = written.events().find(({ kind }) => kind === 'crash')?.seq ?? assert.fail()
   const counts = [crash - 1, crash].map(at => {
     const { shapes, texts } = draw(written, {}, { at, branches, comparedEvents: other.journal.events() })
     const bands = shapes.filter(({ attributes }) => attributes.fill === '#f4c744' && Number(attributes.width) > 400)
@@ -201,7 +201,7 @@ test('both diagrams of a comparison have a band at the first difference, once th
 })
 
 test('an image shows the logs at the cursor, with matchIndex and nextIndex while a node’s details are open', () => {
-  const at = written.events().find(({ k }) => k === 'crash')?.n
+  const at = written.events().find(({ kind }) => kind === 'crash')?.seq
   const { texts } = draw(written, { panel: 'inspector', selection: { kind: 'node', id: 1 } }, { at })
   assert.ok(texts.includes('matchIndex') && texts.includes('nextIndex'))
   assert.ok(!texts.includes('set x 1'))
@@ -290,7 +290,7 @@ test('an image keeps a pending heartbeat that announces a commit', async () => {
   const commit = '{request: {node: N-1, command: set x 3}}, drain'
   const journal = await play(`{timeout: N-1}, drain, ${commit}, {timers: running}, {wait: 52}`)
   const [, leader, ...followers] = journal.at(journal.length).nodes
-  assert.ok(followers.some(({ commit }) => commit < leader.commit))
+  assert.ok(followers.some(({ commitIndex }) => commitIndex < leader.commitIndex))
   assert.match(drawScreen(journal, { from: 1 }), /in flight/)
 })
 

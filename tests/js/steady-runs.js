@@ -58,6 +58,6 @@ export async function playPattern(pattern, nodes, seconds) {
   const { journal } = await playScenario(
     `title: A pattern\nnodes: ${nodes}\n${keys}\nsteps:\n${steps.map(step => `  - ${step}\n`).join('')}`,
   )
-  const startTime = (journal.events().find(e => e.k === 'clock')?.t ?? 0) + 120
-  return { journal, start: journal.events().findIndex(e => (e.t ?? 0) >= startTime) }
+  const startTime = (journal.events().find(event => event.kind === 'clock')?.time ?? 0) + 120
+  return { journal, start: journal.events().findIndex(event => (event.time ?? 0) >= startTime) }
 }

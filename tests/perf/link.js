@@ -33,7 +33,7 @@ export function createRunLink(page, actions) {
     socket.onmessage = ({ data }) => {
       const frame = JSON.parse(data)
       if (frame.type === 'events')
-        for (const event of frame.events) for (const message of event.new ?? []) pending.add(message.id)
+        for (const event of frame.events) for (const message of event.newMessages ?? []) pending.add(message.id)
       if (frame.type === 'welcome') length = frame.branches[0].length
       if (frame.type === 'done') length = frame.length
       if (frame.type === 'welcome' || frame.type === 'done' || frame.type === 'rejected') onResponse(frame)

@@ -94,7 +94,7 @@ func dropMessage(t *testing.T, server *webtest.Server) {
 	before := len(client.Journal[1])
 	client.RequireDone(client.Act(1, map[string]any{"do": "drop", "message": 1}))
 	events := client.Journal[1][before:]
-	if !slices.ContainsFunc(events, func(event string) bool { return strings.Contains(event, `"k":"drop"`) }) {
+	if !slices.ContainsFunc(events, func(event string) bool { return strings.Contains(event, `"kind":"drop"`) }) {
 		t.Fatalf("the action produced the events %s, want a drop", events)
 	}
 }

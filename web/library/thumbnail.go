@@ -156,7 +156,7 @@ func updateRecentArrows(recent []thumbnailArrow, e *trace.Event) []thumbnailArro
 	}
 	for _, m := range e.Created {
 		if from, to := lane(m.From), lane(m.To); max(from, to) <= thumbnailNodes && from != to {
-			recent = append(recent, thumbnailArrow{From: from, To: to, Type: m.Type.Kind().Code, id: m.ID, seq: e.Seq})
+			recent = append(recent, thumbnailArrow{From: from, To: to, Type: m.Type.Kind().Name, id: m.ID, seq: e.Seq})
 		}
 	}
 	for i := range recent {

@@ -54,7 +54,7 @@ class EditStateDialog extends Dialog {
           }),
         ),
         labeledField(
-          `votedFor (now ${nodeName(node.vote)})`,
+          `votedFor (now ${nodeName(node.votedFor)})`,
           h(
             'select',
             { '.value': this.vote, onchange: this.bindField('vote') },

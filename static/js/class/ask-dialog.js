@@ -25,7 +25,7 @@ const createBlankChoices = () => Array.from({ length: MIN_CHOICES }, () => ({ in
 
 class AskDialog extends ClassDialog {
   #pendingMessages = (this.app.store.state ? listPendingMessages(this.app.store.state) : []).filter(
-    item => !isClient(item.m.o),
+    item => !isClient(item.message.to),
   )
   /** The ID of a pending message, PUZZLE_TOPIC, or '' for any other question. */
   #topic = ''
@@ -59,9 +59,9 @@ class AskDialog extends ClassDialog {
   connectedCallback() {
     const selected = this.app.store.view.selection
     const first =
-      this.#pendingMessages.find(item => selected?.kind === 'message' && item.m.id === selected.id) ??
+      this.#pendingMessages.find(item => selected?.kind === 'message' && item.message.id === selected.id) ??
       this.#pendingMessages[0]
-    if (first) this.#selectTopic(String(first.m.id))
+    if (first) this.#selectTopic(String(first.message.id))
     super.connectedCallback()
   }
 
@@ -71,7 +71,7 @@ class AskDialog extends ClassDialog {
    */
   #selectTopic(topic) {
     this.#topic = topic
-    const message = this.#pendingMessages.find(item => String(item.m.id) === topic)?.m
+    const message = this.#pendingMessages.find(item => String(item.message.id) === topic)?.message
     const { prompt, choices = [], at } = message ? questionFromMessage(message) : { prompt: '', choices: [] }
     this.prompt = prompt
     this.#choices =
@@ -93,7 +93,7 @@ class AskDialog extends ClassDialog {
             },
           },
           this.#pendingMessages.map(item =>
-            h('option', { value: String(item.m.id) }, toSentence(describePendingMessage(item))),
+            h('option', { value: String(item.message.id) }, toSentence(describePendingMessage(item))),
           ),
           h('option', { value: PUZZLE_TOPIC }, 'A log puzzle'),
           h('option', { value: '' }, 'Something else'),

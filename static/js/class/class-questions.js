@@ -51,7 +51,7 @@ export function questionFromLesson({ key, question, message }) {
  * @returns {QuestionRequest}
  */
 export function questionFromMessage(message) {
-  const { f: from, o: to, id } = message
+  const { from, to, id } = message
   const [sender, receiver] = [nodeName(from), nodeName(to)]
   const intro = `${sender} sends ${receiver} a ${messageDisplayName(message)}.`.replace(/ a ([aeiou])/i, ' an $1')
   if (isReply(message) || isClient(to))
@@ -107,7 +107,9 @@ export function buildAnswerRows(question, nodes, messages) {
   }
   if (answerKind === 'node') return nodes.map(id => row(id, nodeName(id), ''))
   if (answerKind === 'message')
-    return messages.map(m => row(m.id, '', `${messageDisplayName(m)} from ${nodeName(m.f)} to ${nodeName(m.o)}`))
+    return messages.map(message =>
+      row(message.id, '', `${messageDisplayName(message)} from ${nodeName(message.from)} to ${nodeName(message.to)}`),
+    )
   return choices.map(({ text, explanation: why }, i) => row(i, CHOICE_LETTERS[i], text, why))
 }
 

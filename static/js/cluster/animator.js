@@ -54,7 +54,9 @@ export class MessageAnimator {
     const pillsOf = (/** @type {PillView[]} */ views) => views.map(({ pill }) => pill)
     const { crossfade, moves } = planMessageAnimations(step, pillsOf(this.#previousViews), pillsOf(shown))
     if (crossfade) this.#startAnimation(root, [{ opacity: 0.35 }, { opacity: 1 }], SEEK_FADE_MS)
-    const viewsById = new Map([...this.#previousViews, ...shown].map(view => [view.pill.flight.messages[0].m.id, view]))
+    const viewsById = new Map(
+      [...this.#previousViews, ...shown].map(view => [view.pill.flight.messages[0].message.id, view]),
+    )
     /** @type {Promise<unknown>[]} */
     const arrivals = []
     for (const move of moves) {

@@ -40,20 +40,21 @@ function namesOfDistantPeers(groups, id) {
  * @returns {NodeRemark[][]} the remarks for each node, indexed by node ID, most important first
  */
 export function buildRemarks(journal, state, { groups, inMinority }, candidates) {
-  return state.nodes.map(n => {
-    if (!n.id) return []
-    const votedForCandidate = candidates.has(n.vote) && state.nodes[n.vote].term === n.term && n.vote !== n.id
+  return state.nodes.map(node => {
+    if (!node.id) return []
+    const votedForCandidate =
+      candidates.has(node.votedFor) && state.nodes[node.votedFor].term === node.term && node.votedFor !== node.id
     /** @type {[applies: boolean | number, text: string, tone: NodeRemark['tone']][]} */
     const all = [
-      [!n.up, 'down', 'warn'],
-      [n.paused, n.paused === CLOCK_FROZEN ? 'frozen (clock included)' : 'paused', 'warn'],
-      [inMinority[n.id], ['partitioned', ...namesOfDistantPeers(groups, n.id)].join(' with '), 'warn'],
-      [n.target, `transferring leadership to ${nodeName(n.target)}`, 'vote'],
-      [n.up && nonVoterStatus(journal, state, n) !== '', nonVoterStatus(journal, state, n), 'muted'],
-      [n.writes, pluralize(n.writes, 'unflushed write'), 'muted'],
-      [n.up && n.role === CANDIDATE, nodeRoleName(n), 'vote'],
-      [n.up && n.role === PRE_CANDIDATE, nodeRoleName(n), 'vote'],
-      [n.up && votedForCandidate, `voted for ${nodeName(n.vote)}`, 'vote'],
+      [!node.up, 'down', 'warn'],
+      [node.paused, node.paused === CLOCK_FROZEN ? 'frozen (clock included)' : 'paused', 'warn'],
+      [inMinority[node.id], ['partitioned', ...namesOfDistantPeers(groups, node.id)].join(' with '), 'warn'],
+      [node.transferTarget, `transferring leadership to ${nodeName(node.transferTarget)}`, 'vote'],
+      [node.up && nonVoterStatus(journal, state, node) !== '', nonVoterStatus(journal, state, node), 'muted'],
+      [node.unflushedWrites, pluralize(node.unflushedWrites, 'unflushed write'), 'muted'],
+      [node.up && node.role === CANDIDATE, nodeRoleName(node), 'vote'],
+      [node.up && node.role === PRE_CANDIDATE, nodeRoleName(node), 'vote'],
+      [node.up && votedForCandidate, `voted for ${nodeName(node.votedFor)}`, 'vote'],
     ]
     return all
       .filter(([applies, , tone]) => applies && !(tone === 'vote' && isHidden('roles')))

@@ -60,7 +60,7 @@ import { findViolationMarks } from '../model/why/violation-marks.js'
 const REQUEST_SEARCH_EVENTS = 1000
 
 /** The kinds of events that can follow a drop without hiding the dropped message. */
-const DROP_PRESERVING_EVENTS = new Set(['send', 'park', 'lose', 'drop', 'section'])
+const DROP_PRESERVING_EVENTS = new Set(['send', 'hold-at-link', 'lose', 'drop', 'section'])
 
 /**
  * @param {DiagramModel} model
@@ -72,14 +72,14 @@ export function layoutCluster(model, ring, measure) {
   const { journal, cursor, config, lessonKey, access } = model
   const state = journal.at(cursor)
   const flights = groupPendingMessages(journal, state)
-  const pending = flights.flatMap(flight => flight.messages.map(({ m }) => m))
+  const pending = flights.flatMap(flight => flight.messages.map(({ message }) => message))
   const dropped = findDroppedMessages(journal, cursor)
   const activity = ring.clients.map(client => {
     const [hasPending, hasDropped] = [pending, dropped].map(messages =>
-      messages.some(({ f, o }) => f === client.id || o === client.id),
+      messages.some(({ from, to }) => from === client.id || to === client.id),
     )
     const waitsFor = hasPending ? undefined : ring.nodes[findAwaitedNode(journal, cursor, client.id) - 1]
-    const hasJustActed = cursor && journal.event(cursor).at === client.id
+    const hasJustActed = cursor && journal.event(cursor).node === client.id
     const hasMessages = hasPending || hasDropped
     return { client, waitsFor, hasDropped, isActive: hasMessages || waitsFor || hasJustActed }
   })
@@ -97,15 +97,17 @@ export function layoutCluster(model, ring, measure) {
   const waits = activity.flatMap(({ client, waitsFor, hasDropped }) =>
     waitsFor && !hasDropped ? [connectAroundDiscs(client, waitsFor, ring.nodes)] : [],
   )
-  const drops = dropped.flatMap(m => {
-    const [curve] = findPath(ring, m)
+  const drops = dropped.flatMap(message => {
+    const [curve] = findPath(ring, message)
     if (!curve) return []
     const crossing = findBarrierCrossing(barriers, curve[0], curve[2])
-    return [{ curve: sliceCurve(curve, 0, crossing < 1 ? crossing : 0.75), family: messageFamily(m) }]
+    return [{ curve: sliceCurve(curve, 0, crossing < 1 ? crossing : 0.75), family: messageFamily(message) }]
   })
   const lines = [...waits, ...drops.map(drop => drop.curve)]
   const linePoints = lines.flatMap(curve => sampleCurve(curve, 8))
-  const paths = [...new Map(pending.map(m => [`${m.f} ${m.o}`, m])).values()].flatMap(m => findPath(ring, m))
+  const paths = [...new Map(pending.map(message => [`${message.from} ${message.to}`, message])).values()].flatMap(
+    message => findPath(ring, message),
+  )
   const pathPoints = [...lines, ...paths].flatMap(curve => sampleCurve(curve, 32))
   const quorums = findQuorums(model)
   const tallies = ring.isPlayground ? listRingTallies(journal, state) : []
@@ -113,7 +115,7 @@ export function layoutCluster(model, ring, measure) {
   const quorumLayout = layoutQuorums(quorums, { ...surroundings, linePoints, hasMessages: pending.length > 0 })
   const overflowBox = findOverflowBox(ring, quorumLayout, occupied)
   const legend = timerLegendBox(ring)
-  const showsTimers = state.run > 0 && !isHidden('timers') && !state.nodes.some(node => node.foreign)
+  const showsTimers = state.running > 0 && !isHidden('timers') && !state.nodes.some(node => node.foreign)
   const hasTimerLegend = showsTimers && occupied.isFree(legend, 0) && !isCrossed(legend, barriers, pathPoints)
   if (hasTimerLegend) occupied.add(legend)
   // The values are placed before the remarks, so that they stay in place while remarks come and go.
@@ -160,7 +162,7 @@ export function layoutCluster(model, ring, measure) {
     overflowBox,
     hasTimerLegend,
     hasLinkHint,
-    timePosition: state.run && !ring.compact ? placeTimeDisplay(ring, occupied) : null,
+    timePosition: state.running && !ring.compact ? placeTimeDisplay(ring, occupied) : null,
     timers,
     memberStatuses: state.nodes.map(node => nonVoterStatus(journal, state, node)),
     flights,
@@ -202,8 +204,8 @@ function findOverflowBox({ width, height, scale }, { labels, tags }, occupied) {
  * @param {import('./annotations.js').NodeRemark} remark @param {import('../model/journal/types.js').NodeState} node
  * @param {ClusterScene['quorums']} quorums
  */
-function isRedundant({ text }, { id, vote }, { groups }) {
-  if (text.startsWith('voted')) return groups.some(({ candidate }) => candidate === vote)
+function isRedundant({ text }, { id, votedFor }, { groups }) {
+  if (text.startsWith('voted')) return groups.some(({ candidate }) => candidate === votedFor)
   if (text === 'candidate') return groups.some(({ candidate }) => candidate === id)
   return groups.length > 0 && (text === 'down' || text === 'new node')
 }
@@ -212,7 +214,7 @@ function isRedundant({ text }, { id, vote }, { groups }) {
  * @param {Ring} ring @param {import('../model/schema/schema.js').Message} message
  * @returns {Curve[]} the most direct path of the message, or none unless it connects two places in the view
  */
-function findPath(ring, { f, o }) {
+function findPath(ring, { from: f, to: o }) {
   const [from, to] = [findPosition(ring, f), findPosition(ring, o)]
   return from && to && from !== to ? [connectAroundDiscs(from, to, ring.nodes)] : []
 }
@@ -236,11 +238,11 @@ function isCrossed(box, barriers, points) {
  */
 function findDroppedMessages(journal, cursor) {
   const byLink = new Map()
-  for (let seq = cursor; seq > 0 && DROP_PRESERVING_EVENTS.has(journal.event(seq).k); seq--) {
-    const { k, m } = journal.event(seq)
-    if (!m || (k !== 'lose' && k !== 'drop')) continue
-    const { message } = journal.message(m)
-    byLink.set(`${message.f} ${message.o}`, message)
+  for (let seq = cursor; seq > 0 && DROP_PRESERVING_EVENTS.has(journal.event(seq).kind); seq--) {
+    const { kind, messageId } = journal.event(seq)
+    if (!messageId || (kind !== 'lose' && kind !== 'drop')) continue
+    const { message } = journal.message(messageId)
+    byLink.set(`${message.from} ${message.to}`, message)
   }
   return [...byLink.values()]
 }
@@ -252,13 +254,13 @@ function findDroppedMessages(journal, cursor) {
 function findAwaitedNode(journal, cursor, client) {
   const answered = new Set()
   for (let seq = cursor; seq > Math.max(0, cursor - REQUEST_SEARCH_EVENTS); seq--) {
-    const { k, m, by } = journal.event(seq)
-    if (k !== 'ask' && k !== 'handle' && k !== 'forget') continue
-    const id = k === 'forget' ? journal.event(by ?? seq).m : m
+    const { kind, messageId, cause } = journal.event(seq)
+    if (kind !== 'client-request' && kind !== 'handle' && kind !== 'abandon') continue
+    const id = kind === 'abandon' ? journal.event(cause ?? seq).messageId : messageId
     const message = id && journal.message(id).message
     if (!message) continue
-    if (k === 'ask' && message.f === client) return answered.has(message.s) ? 0 : message.o
-    if ((k === 'forget' ? message.f : message.o) === client) answered.add(message.s)
+    if (kind === 'client-request' && message.from === client) return answered.has(message.serial) ? 0 : message.to
+    if ((kind === 'abandon' ? message.from : message.to) === client) answered.add(message.serial)
   }
   return 0
 }

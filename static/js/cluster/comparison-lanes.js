@@ -89,7 +89,7 @@ function buildLane(comparison, { columns, widths, headerWidth, rows }, { width, 
     return { ...line, cells: [{ key: `lane ${span}`, span, class: '', name: 'No message', createChildren: () => [] }] }
   const scale = em / COMPARISON_FONT_SIZE
   const edges = widths.reduce((all, columnWidth, i) => [...all, all[i] + columnWidth / scale], [headerWidth / scale])
-  const hasProgress = rows.some(({ id, marks }) => id === comparison.message.o && marks)
+  const hasProgress = rows.some(({ id, marks }) => id === comparison.message.to && marks)
   const frame = { columns, edges, width: width / scale, hasProgress, measure: measureText }
   const createChildren = () => [
     svg('svg', {}, svg('g', { transform: `scale(${scale})` }, ...drawComparison(svg, comparison, frame))),
@@ -110,7 +110,7 @@ export function insertLanes(lines, { layout, comparisons }, table, size) {
   /** @param {TableLine} line */
   const withLane = line => [
     buildLane(
-      comparisons.find(({ message }) => message.o === line.id),
+      comparisons.find(({ message }) => message.to === line.id),
       table,
       size,
     ),
@@ -118,7 +118,7 @@ export function insertLanes(lines, { layout, comparisons }, table, size) {
   ]
   if (layout === 'every-row') return lines.flatMap(line => (line.isLog ? withLane(line) : line))
   if (comparisons.length === 0) return lines
-  const receiver = lines.filter(({ id, isLog }) => isLog && id === comparisons[0].message.o)
+  const receiver = lines.filter(({ id, isLog }) => isLog && id === comparisons[0].message.to)
   const others = layout === 'pair' ? lines.filter(line => !receiver.includes(line)) : lines
   return [...others, ...receiver.flatMap(withLane)]
 }

@@ -49,7 +49,7 @@ export const measureVerdictColumn = width => (width < MIN_WIDTH_FOR_VERDICT ? 0 
 
 /** @param {LogComparison[]} comparisons @returns {import('./log-events.js').LogPosition[]} the cells that the lines lead to */
 export const listComparedCells = comparisons =>
-  comparisons.flatMap(({ message, link }) => (link ? [{ node: message.o, index: link.index }] : []))
+  comparisons.flatMap(({ message, link }) => (link ? [{ node: message.to, index: link.index }] : []))
 
 /** @param {ComparisonFrame} frame @param {number} from @param {number} [to] @returns {Span | null} the columns of those indexes */
 function findSpan({ columns, edges }, from, to = from) {
@@ -76,22 +76,28 @@ const toRect = ({ left, right }, middle, height, rx) => ({
 /** @typedef {Span & {term: number, labels: string[], isNamed: boolean}} MessageCell */
 
 /** @param {LogComparison} comparison @param {ComparisonFrame} frame @returns {MessageCell[]} the cells from left to right */
-function layoutMessageCells({ message: m, named }, frame) {
+function layoutMessageCells({ message, named }, frame) {
   if (!named) return []
   const { index, term } = named
   /** @type {MessageCell[]} */
   const cells = []
   /** @param {Span | null} span @param {number} term @param {string[]} labels @param {boolean} isNamed */
   const add = (span, term, labels, isNamed) => span && cells.push({ ...span, term, labels, isNamed })
-  if (m.y === 'is') add(findSpan(frame, 1, index), term, [`snapshot through ${index}`, 'snapshot'], true)
+  if (message.type === 'InstallSnapshot')
+    add(findSpan(frame, 1, index), term, [`snapshot through ${index}`, 'snapshot'], true)
   else if (index > 0)
-    add(findSpan(frame, index), term, m.y === 'ae' ? ['previous', 'prev'] : ['last entry', 'last'], true)
-  else if (asksForVote(m)) add(findSpan(frame, 1), 0, ['empty log', 'empty', '–'], true)
+    add(
+      findSpan(frame, index),
+      term,
+      message.type === 'AppendEntries' ? ['previous', 'prev'] : ['last entry', 'last'],
+      true,
+    )
+  else if (asksForVote(message)) add(findSpan(frame, 1), 0, ['empty log', 'empty', '–'], true)
   for (const { from, to, hidden } of frame.columns) {
-    const entry = from > index ? m.e?.[from - index - 1] : undefined
+    const entry = from > index ? message.entries?.[from - index - 1] : undefined
     if (!entry) continue
     const isSeveral = hidden || from < to
-    add(findSpan(frame, from), isSeveral ? 0 : entry[0], isSeveral ? ['…'] : entryLabels(entry), false)
+    add(findSpan(frame, from), isSeveral ? 0 : entry.term, isSeveral ? ['…'] : entryLabels(entry), false)
   }
   return cells
 }
@@ -121,13 +127,13 @@ function drawMessageCell(make, cell, { measure }) {
 /**
  * Draws the bar behind a message's cells. The message's name goes before the cells, or else after them, or else above.
  * @template T
- * @param {ElementFactory<T>} make @param {LogComparison['message']} m @param {MessageCell[]} cells @param {ComparisonFrame} frame
+ * @param {ElementFactory<T>} make @param {LogComparison['message']} message @param {MessageCell[]} cells @param {ComparisonFrame} frame
  * @returns {T[]}
  */
-function drawBar(make, m, cells, { edges, width, measure }) {
-  const color = `--${messageFamily(m)}`
-  const name = truncateText(messageName(m), VERDICT_WIDTH - 12, SMALL_FONT_SIZE, measure, 600)
-  const sender = `from ${nodeName(m.f)}`
+function drawBar(make, message, cells, { edges, width, measure }) {
+  const color = `--${messageFamily(message)}`
+  const name = truncateText(messageName(message), VERDICT_WIDTH - 12, SMALL_FONT_SIZE, measure, 600)
+  const sender = `from ${nodeName(message.from)}`
   const nameWidth = Math.max(measure(name, SMALL_FONT_SIZE, 600), measure(sender, SMALL_FONT_SIZE)) + 10
   const bar = { left: (cells[0]?.left ?? edges[0]) - 1.5, right: (cells.at(-1)?.right ?? edges[0]) + 1.5 }
   /** @param {Span} span */
@@ -185,7 +191,7 @@ function drawBracket(make, { message, match }, frame) {
   if (!span) return []
   const [left, right] = [span.left + 2, span.right - 2].map(roundToTenth)
   const y = findBracketY(frame)
-  const sender = nodeName(message.f)
+  const sender = nodeName(message.from)
   const label = [`Same as ${sender}’s log`, `Same as ${sender}`, `= ${sender}`].find(
     text => frame.measure(text, SMALL_FONT_SIZE) + 16 <= right - left,
   )

@@ -20,16 +20,17 @@ const NO_FILL = { fill: 'none' }
 
 /**
  * Returns the stroke of a node's outline, which indicates its role.
- * @param {NodeState} n
+ * @param {NodeState} node
  * @param {string} memberStatus
  * @param {number} unit
  * @returns {Style}
  */
-export function nodeOutlineStyle(n, memberStatus, unit) {
-  if (memberStatus && n.up) return { stroke: '--border-strong', 'stroke-width': 1.6 * unit, 'stroke-dasharray': '5 4' }
-  switch (displayRole(n)) {
+export function nodeOutlineStyle(node, memberStatus, unit) {
+  if (memberStatus && node.up)
+    return { stroke: '--border-strong', 'stroke-width': 1.6 * unit, 'stroke-dasharray': '5 4' }
+  switch (displayRole(node)) {
     case 'leader':
-      return { stroke: termColorVar(n.term), 'stroke-width': 3.8 * unit }
+      return { stroke: termColorVar(node.term), 'stroke-width': 3.8 * unit }
     case 'candidate':
       return { stroke: '--vote', 'stroke-width': 2.2 * unit, 'stroke-dasharray': `${6 * unit} ${4 * unit}` }
     case 'down':
@@ -41,33 +42,33 @@ export function nodeOutlineStyle(n, memberStatus, unit) {
 
 /**
  * @template T
- * @param {ElementFactory<T>} make @param {NodeState} n @param {Pick<Ring, 'r'|'scale'>} ring
+ * @param {ElementFactory<T>} make @param {NodeState} node @param {Pick<Ring, 'r'|'scale'>} ring
  * @param {{memberStatus: string, timer: NodeTimer | null, now: number}} status @returns {T[]}
  */
-export function drawNode(make, n, { r, scale }, { memberStatus, timer, now }) {
+export function drawNode(make, node, { r, scale }, { memberStatus, timer, now }) {
   const unit = Math.max(0.85 * scale, r / 38)
   const disc = make('circle', {
     r: roundToTenth(r),
-    fill: n.up ? '--panel' : '--bg',
-    ...nodeOutlineStyle(n, memberStatus, unit),
+    fill: node.up ? '--panel' : '--bg',
+    ...nodeOutlineStyle(node, memberStatus, unit),
   })
   // Nodes shrink below their minimum size only in clusters of more than nine, and then their text shrinks too.
   const textScale = Math.min(scale, r / 27)
   const [name, chip] = [Math.max(13 * textScale, 0.39 * r), Math.max(11 * textScale, 0.275 * r)]
-  const termLabel = r > 3.2 * chip && n.term < 100 ? `term ${formatTerm(n)}` : `t${formatTerm(n)}`
+  const termLabel = r > 3.2 * chip && node.term < 100 ? `term ${formatTerm(node)}` : `t${formatTerm(node)}`
   const width = 0.62 * chip * termLabel.length + 0.9 * chip
-  const style = termStyle(n.term)
+  const style = termStyle(node.term)
   const chipBox = { x: roundToTenth(-width / 2), y: roundToTenth(0.52 * r - 0.7 * chip), width: roundToTenth(width) }
-  const icon = nodeIconName(n, memberStatus)
+  const icon = nodeIconName(node, memberStatus)
   const [hasChip, hasIcon] = [!isHidden('terms'), icon !== 'follower' || !isHidden('roles')]
   return [
     ...drawTimerRing(make, timer, r, now),
     disc,
-    ...(hasIcon ? [drawRoleIcon(make, n, icon, (hasChip ? -0.55 : -0.36) * r, r / 33)] : []),
-    drawText(make, nodeName(n.id), 0, (hasChip ? -0.04 : hasIcon ? 0.2 : 0) * r, name, {
+    ...(hasIcon ? [drawRoleIcon(make, node, icon, (hasChip ? -0.55 : -0.36) * r, r / 33)] : []),
+    drawText(make, nodeName(node.id), 0, (hasChip ? -0.04 : hasIcon ? 0.2 : 0) * r, name, {
       'text-anchor': 'middle',
       'font-weight': 700,
-      fill: n.up ? '--text' : '--muted',
+      fill: node.up ? '--text' : '--muted',
     }),
     ...(hasChip
       ? [
@@ -75,8 +76,8 @@ export function drawNode(make, n, { r, scale }, { memberStatus, timer, now }) {
           drawText(make, termLabel, 0, 0.52 * r, chip, { 'text-anchor': 'middle', ...style.text }),
         ]
       : []),
-    ...(n.own ? [drawBadge(make, OVERRIDES_ICON, r, -1, scale, '--accent')] : []),
-    ...(n.writes ? [drawBadge(make, DISK_ICON, r, 1, scale, '--text')] : []),
+    ...(node.overrides ? [drawBadge(make, OVERRIDES_ICON, r, -1, scale, '--accent')] : []),
+    ...(node.unflushedWrites ? [drawBadge(make, DISK_ICON, r, 1, scale, '--text')] : []),
   ]
 }
 

@@ -17,7 +17,8 @@ import { ARROWHEAD_LENGTH } from './pill-layout.js'
 const CENTERED = { 'text-anchor': 'middle' }
 
 /** @param {Pick<Pill, 'label'|'flight'>} pill */
-const pillColor = ({ label, flight }) => messageColor(messageFamily(flight.messages[0].m), label.outcome === 'rejected')
+const pillColor = ({ label, flight }) =>
+  messageColor(messageFamily(flight.messages[0].message), label.outcome === 'rejected')
 
 /**
  * Draws a message's label, centered on the origin.
@@ -25,9 +26,9 @@ const pillColor = ({ label, flight }) => messageColor(messageFamily(flight.messa
  * @param {ElementFactory<T>} make @param {Pick<Pill, 'label'|'flight'>} pill @returns {T[]}
  */
 export function drawPill(make, { label, flight }) {
-  const { m } = flight.messages[0]
+  const { message } = flight.messages[0]
   const color = pillColor({ label, flight })
-  const isSolid = !isReply(m) && !isHeld(flight)
+  const isSolid = !isReply(message) && !isHeld(flight)
   const isRejected = label.outcome === 'rejected'
   const unit = label.font / 12.5
   const left = -label.w / 2

@@ -30,26 +30,26 @@ export function groupPendingMessages(journal, state) {
   /** @type {Map<string, Flight>} */
   const flights = new Map()
   for (const message of listPendingMessages(state)) {
-    const { m, due, hold, outbox } = message
+    const { message: m, due, hold, outbox } = message
     const location = outbox
       ? 'inOutbox'
       : hold === HELD_AT_LINK
         ? 'atPartition'
-        : state.run && due > state.t && hold === FREE
+        : state.running && due > state.time && hold === FREE
           ? 'inTransit'
           : 'atReceiver'
     const labels = messageLabels(m)
     const { word, term } = labels[0]
-    const key = [location, location === 'inTransit' ? m.id : `${m.f} ${m.o}`, hold, word, term, m.y].join()
+    const key = [location, location === 'inTransit' ? m.id : `${m.from} ${m.to}`, hold, word, term, m.type].join()
     const stack = flights.get(key)
     if (stack) stack.messages.push(message)
     else {
       const seq = journal.message(m.id).sent
-      const sent = seq ? (journal.event(seq).t ?? 0) : 0
+      const sent = seq ? (journal.event(seq).time ?? 0) : 0
       flights.set(key, { messages: [message], location, sent, due, labels, key: `${m.id}`, isBundle: false })
     }
   }
-  return [...flights.values()].sort((a, b) => a.due - b.due || a.messages[0].m.id - b.messages[0].m.id)
+  return [...flights.values()].sort((a, b) => a.due - b.due || a.messages[0].message.id - b.messages[0].message.id)
 }
 
 /** @param {Flight} flight @returns {boolean} whether the messages were delayed or are held by a partition */
@@ -67,17 +67,26 @@ export function bundleFlights(flights, shouldBundle, ignoresTerms = false) {
   /** @type {Map<string, Flight[]>} */
   const sets = new Map()
   for (const flight of flights) {
-    const [{ m, hold, outbox }] = flight.messages
+    const [{ message, hold, outbox }] = flight.messages
     const { word, term } = flight.labels[0]
-    const key = [isReply(m) ? m.o : m.f, m.y, word, ignoresTerms ? '' : term, hold, outbox].join()
+    const key = [
+      isReply(message) ? message.to : message.from,
+      message.type,
+      word,
+      ignoresTerms ? '' : term,
+      hold,
+      outbox,
+    ].join()
     if (!sets.has(key)) sets.set(key, [])
     sets.get(key)?.push(flight)
   }
   return [...sets].flatMap(([key, set]) => {
     if (set.length < 2 || !shouldBundle(key, set.length)) return set
     const messages = set.flatMap(flight => flight.messages)
-    const [{ m: first }] = messages
-    const isBundle = messages.some(({ m }) => m.f !== first.f || m.o !== first.o || m.t !== first.t)
+    const [{ message: first }] = messages
+    const isBundle = messages.some(
+      ({ message }) => message.from !== first.from || message.to !== first.to || message.term !== first.term,
+    )
     return [{ ...set[0], due: set[set.length - 1].due, messages, key, isBundle }]
   })
 }

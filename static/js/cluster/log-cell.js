@@ -56,16 +56,16 @@ function describeStatus(node, index, status, isPartial) {
  * @returns {LogCell}
  */
 export function buildLogCell(node, index, { isCommitted, isPartial }) {
-  const { log, writes, diskLast } = node
+  const { log, unflushedWrites, diskLastIndex } = node
   const entry = log.at(index)
   if (!entry) throw new Error(`the log has no entry at index ${index}`)
-  const unflushed = writes > 0 && index > diskLast
+  const unflushed = unflushedWrites > 0 && index > diskLastIndex
   const labels = entryLabels(entry)
-  const appliedStatus = node.up && index <= node.applied ? 'known' : 'uncommitted'
+  const appliedStatus = node.up && index <= node.lastApplied ? 'known' : 'uncommitted'
   const status = isHidden('commits') ? appliedStatus : getCommitStatus(node, index, isCommitted)
   return {
     index,
-    term: isHidden('terms') ? 0 : entry[0],
+    term: isHidden('terms') ? 0 : entry.term,
     fullText: formatEntry(entry),
     labels: unflushed ? [...labels.map(label => `${UNFLUSHED_SYMBOL} ${label}`), UNFLUSHED_SYMBOL] : labels,
     status,

@@ -24,7 +24,7 @@ const SCANNED_INDEXES = 100
  */
 export function hasConflict(logs, index) {
   const [first, ...others] = logs.map(log => log.at(index)).filter(entry => entry !== undefined)
-  return others.some(entry => entry[0] !== first[0] || entry[2] !== first[2])
+  return others.some(entry => entry.term !== first.term || entry.command !== first.command)
 }
 
 /**

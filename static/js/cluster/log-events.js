@@ -32,16 +32,17 @@ export const DECISIVE_INDEX_ARGS = {
 }
 
 /**
- * @param {Event} e
+ * @param {Event} event
  * @param {Journal} journal
  * @returns {LogPosition[]} the log positions that decided the event's outcome, including positions with a missing entry
  */
-export function findDecisiveEntries(e, journal) {
-  const node = e.at ?? 0
-  const sender = e.m ? journal.message(e.m).message.f : 0
-  return (e.why ?? [])
+export function findDecisiveEntries(event, journal) {
+  const node = event.node ?? 0
+  const sender = event.messageId ? journal.message(event.messageId).message.from : 0
+  return (event.notes ?? [])
     .flatMap(([name, ...numbers]) => {
-      if (MAJORITY_COMMIT_NOTES.includes(name)) return findReplicatedPositions(journal, e.n, node, Number(numbers[0]))
+      if (MAJORITY_COMMIT_NOTES.includes(name))
+        return findReplicatedPositions(journal, event.seq, node, Number(numbers[0]))
       const [nodeArg, senderArg] = DECISIVE_INDEX_ARGS[name] ?? []
       return [
         { node, index: nodeArg === undefined ? 0 : Number(numbers[nodeArg]) },
@@ -60,9 +61,9 @@ export function findDecisiveEntries(e, journal) {
 export function findExplanationEntries(events, journal) {
   return [...events].flatMap(seq => {
     const event = journal.event(seq)
-    const stored = event.why?.find(([name]) => name === 'stored')
+    const stored = event.notes?.find(([name]) => name === 'stored')
     const positions = findDecisiveEntries(event, journal)
-    if (stored) positions.push({ node: event.at ?? 0, index: Number(stored[2]) })
+    if (stored) positions.push({ node: event.node ?? 0, index: Number(stored[2]) })
     return positions.map(position => ({ ...position, seq }))
   })
 }
@@ -76,29 +77,31 @@ export function findExplanationEntries(events, journal) {
  * @returns {LogPosition[]}
  */
 function findReplicatedPositions(journal, seq, leader, index) {
-  const { match, voters, oldVoters, writes, diskLast } = journal.at(seq).nodes[leader]
+  const { matchIndex, voters, oldVoters, unflushedWrites, diskLastIndex } = journal.at(seq).nodes[leader]
   /** @param {number} node */
-  const hasEntry = node => (node === leader ? !writes || diskLast >= index : match[node] >= index)
-  return match.flatMap((_, node) => ((voters | oldVoters) & (1 << node) && hasEntry(node) ? [{ node, index }] : []))
+  const hasEntry = node => (node === leader ? !unflushedWrites || diskLastIndex >= index : matchIndex[node] >= index)
+  return matchIndex.flatMap((_, node) =>
+    (voters | oldVoters) & (1 << node) && hasEntry(node) ? [{ node, index }] : [],
+  )
 }
 
 /**
- * @param {Event} e
+ * @param {Event} event
  * @param {Journal} journal
  * @returns {LogChange | null} the change, or null if the event changed no log or commit index
  */
-export function computeLogChange(e, journal) {
-  const commit = changedValue(e, 'commit')
-  const hasChange = e.log || commit || changedValue(e, 'last') !== undefined
-  if (!e.at || !hasChange) return null
-  const before = journal.at(e.n - 1).nodes[e.at]
-  const { log } = journal.at(e.n).nodes[e.at]
+export function computeLogChange(event, journal) {
+  const commit = changedValue(event, 'commitIndex')
+  const hasChange = event.entries || commit || changedValue(event, 'logTruncatedTo') !== undefined
+  if (!event.node || !hasChange) return null
+  const before = journal.at(event.seq - 1).nodes[event.node]
+  const { log } = journal.at(event.seq).nodes[event.node]
   if (!before) return null
   return {
-    node: e.at,
-    added: log.lastIndex - (e.log?.length ?? 0) + 1,
-    oldCommit: before.commit,
-    newCommit: commit ?? before.commit,
+    node: event.node,
+    added: log.lastIndex - (event.entries?.length ?? 0) + 1,
+    oldCommit: before.commitIndex,
+    newCommit: commit ?? before.commitIndex,
     before: before.log,
   }
 }

@@ -113,7 +113,7 @@ export class LogGrid extends HTMLElement {
     const state = journal.at(cursor)
     const lanes = chooseLanes(this.onlyNode ? { journal, cursor } : model, this.reservedLanes, Boolean(model.conceals))
     const nodes = this.#listShownNodes(state, lanes)
-    const memberStatuses = nodes.map(n => nonVoterStatus(journal, state, n))
+    const memberStatuses = nodes.map(node => nonVoterStatus(journal, state, node))
     const commits = getShownCommits(model)
     const progress = listShownProgress(model, Boolean(lanes.layout || model.comparison))
     const view = {
@@ -153,7 +153,7 @@ export class LogGrid extends HTMLElement {
    */
   #listShownNodes({ nodes }, { layout, comparisons }) {
     if (this.onlyNode) return [nodes[this.onlyNode]]
-    if (layout === 'pair') return [nodes[comparisons[0].message.f], nodes[comparisons[0].message.o]]
+    if (layout === 'pair') return [nodes[comparisons[0].message.from], nodes[comparisons[0].message.to]]
     if (layout) return nodes.slice(1)
     /** @param {{id: number}} node */
     const groupOf = ({ id }) => this.groups.findIndex(group => group.includes(id))

@@ -142,8 +142,8 @@ function layoutCell(node, { from, to, hidden }, { commits, change, decisive = []
       ? {
           ...cell,
           change: 'gone',
-          term: isHidden('terms') ? 0 : removed[0],
-          name: `${name}, entry ${from}${unlessHidden('terms', `, term ${removed[0]}`)}, removed`,
+          term: isHidden('terms') ? 0 : removed.term,
+          name: `${name}, entry ${from}${unlessHidden('terms', `, term ${removed.term}`)}, removed`,
         }
       : cell
   }

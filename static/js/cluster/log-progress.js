@@ -15,11 +15,14 @@ import { findFirstDifference } from './log-columns.js'
  *   that it replicates to, or null if there is no leader or it does not report its progress
  */
 function findReplication({ nodes }) {
-  const [leader] = nodes.filter(n => n.up && n.role === LEADER).sort((a, b) => b.term - a.term)
+  const [leader] = nodes.filter(node => node.up && node.role === LEADER).sort((a, b) => b.term - a.term)
   if (!leader || isUnknown(leader, 'log')) return null
   if (isUnknown(leader, 'progress') || isInferred(leader, 'progress')) return null
   const peers = leader.voters | leader.oldVoters | leader.learners | leader.joining
-  return { leader, followers: nodes.filter(n => n !== leader && peers & (1 << n.id) && leader.next[n.id] > 0) }
+  return {
+    leader,
+    followers: nodes.filter(node => node !== leader && peers & (1 << node.id) && leader.nextIndex[node.id] > 0),
+  }
 }
 
 /**
@@ -30,12 +33,12 @@ function findReplication({ nodes }) {
 function isRepairing(state) {
   const replication = findReplication(state)
   if (!replication) return false
-  const { log, term, commit, next } = replication.leader
+  const { log, term, commitIndex, nextIndex } = replication.leader
   return replication.followers.some(follower => {
     if (!follower.up || isUnknown(follower, 'log')) return false
     const first = findFirstDifference(log, follower.log)
     const isDivergent = first <= log.lastIndex && (first <= follower.log.lastIndex || log.term(first) !== term)
-    return isDivergent || Math.min(first, next[follower.id]) < commit
+    return isDivergent || Math.min(first, nextIndex[follower.id]) < commitIndex
   })
 }
 
@@ -49,9 +52,9 @@ export function listProgress(journal, seq, always = false) {
   const state = journal.at(seq)
   const replication = findReplication(state)
   if (!replication) return []
-  const changesMatch = journal.event(seq).c?.some(([field]) => field === 'match')
+  const changesMatch = journal.event(seq).changes?.some(([field]) => field === 'matchIndex')
   const showsRepair = () => isRepairing(state) || (changesMatch && isRepairing(journal.at(seq - 1)))
   if (!always && !showsRepair()) return []
-  const { match, next } = replication.leader
-  return replication.followers.map(({ id }) => ({ node: id, match: match[id], next: next[id] }))
+  const { matchIndex, nextIndex } = replication.leader
+  return replication.followers.map(({ id }) => ({ node: id, match: matchIndex[id], next: nextIndex[id] }))
 }

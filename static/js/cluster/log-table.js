@@ -131,25 +131,25 @@ function buildColumnHeader({ from, to, hidden }) {
 }
 
 /**
- * @param {NodeState} n
+ * @param {NodeState} node
  * @param {string} memberStatus  The node's non-voter status, or '' for a voter.
  * @param {string} statusLabel  The abbreviated status to display, or '' if it does not fit.
  * @param {ProgressMarks} [marks]
  * @returns {CellSpec}
  */
-function buildRowHeader(n, memberStatus, statusLabel, marks) {
-  const caveat = isUnknown(n, 'log') ? ', log unknown' : ''
+function buildRowHeader(node, memberStatus, statusLabel, marks) {
+  const caveat = isUnknown(node, 'log') ? ', log unknown' : ''
   const progress = marks ? `, matchIndex ${marks.match}, nextIndex ${marks.next}` : ''
-  const name = `${nodeName(n.id)}, ${describeNodeState(n, memberStatus)}${caveat}${progress}`
-  const icon = nodeIconName(n, memberStatus)
+  const name = `${nodeName(node.id)}, ${describeNodeState(node, memberStatus)}${caveat}${progress}`
+  const icon = nodeIconName(node, memberStatus)
   const hasIcon = icon !== 'follower' || !isHidden('roles')
   return {
     key: [name, statusLabel, marks?.matchX, marks?.nextX].join(),
-    class: `log-node ${displayRole(n)} t${termColor(n.term)}`,
+    class: `log-node ${displayRole(node)} t${termColor(node.term)}`,
     name,
     createChildren: () => [
       svg('svg', { viewBox: '-7 -7 14 14' }, svg('path', { class: icon, d: hasIcon ? ROLE_ICONS[icon] : '' })),
-      html('b', {}, nodeName(n.id)),
+      html('b', {}, nodeName(node.id)),
       ...(statusLabel ? [html('span', { class: 'log-node-status' }, statusLabel)] : []),
       ...(marks ? [renderProgressMarks(marks)] : []),
     ],

@@ -36,12 +36,12 @@ const DROP_MS = 200
  * The kinds of events that are ignored when deciding whether the cursor moved by a single step, because they only
  * accompany another event.
  */
-const INCIDENTAL_EVENTS = new Set(['send', 'park', 'lose', 'clock', 'section', 'start'])
+const INCIDENTAL_EVENTS = new Set(['send', 'hold-at-link', 'lose', 'clock', 'section', 'start'])
 
 /** @param {CursorChange} step @returns {boolean} whether the cursor change spans at most one significant event */
 function isSingleStep({ journal, from, to }) {
   const between = journal.events(Math.min(from, to), Math.max(from, to))
-  return between.length < 64 && between.filter(e => !INCIDENTAL_EVENTS.has(e.k)).length <= 1
+  return between.length < 64 && between.filter(event => !INCIDENTAL_EVENTS.has(event.kind)).length <= 1
 }
 
 /**
@@ -61,25 +61,25 @@ export function planMessageAnimations(step, before, after) {
   const oldPositions = indexByMessage(before)
   const newPositions = indexByMessage(after)
   const exits = before
-    .map(({ flight }) => flight.messages[0].m)
+    .map(({ flight }) => flight.messages[0].message)
     .filter(({ id }) => !newPositions.has(id))
-    .map(({ id, f, o }) => {
-      if (backward) return createMessageAnimation(id, 'unsent', f, 0, REVERSE_MS)
+    .map(({ id, from, to }) => {
+      if (backward) return createMessageAnimation(id, 'unsent', from, 0, REVERSE_MS)
       const arrives = journal.message(id).outcome === 'handle'
       return arrives
-        ? createMessageAnimation(id, 'arrives', o, 0, timeIsRunning ? ARRIVAL_MS : flightMs)
+        ? createMessageAnimation(id, 'arrives', to, 0, timeIsRunning ? ARRIVAL_MS : flightMs)
         : createMessageAnimation(id, 'falls', 0, 0, DROP_MS)
     })
   if (timeIsRunning) return { crossfade: false, moves: exits }
   const arrivalTime = Math.max(0, ...exits.map(({ kind, duration }) => (kind === 'arrives' ? duration : 0)))
   const others = after.flatMap(({ flight, x, y }) => {
-    const { id, f, o } = flight.messages[0].m
+    const { id, from, to } = flight.messages[0].message
     const old = oldPositions.get(id)
     if (!old)
       return [
         backward
-          ? createMessageAnimation(id, 'returns', o, 0, REVERSE_MS)
-          : createMessageAnimation(id, 'leaves', f, arrivalTime, flightMs),
+          ? createMessageAnimation(id, 'returns', to, 0, REVERSE_MS)
+          : createMessageAnimation(id, 'leaves', from, arrivalTime, flightMs),
       ]
     const offset = /** @type {[number, number]} */ ([old.x - x, old.y - y])
     return Math.hypot(...offset) > 1 ? [{ ...createMessageAnimation(id, 'shifts', 0, 0, REVERSE_MS), offset }] : []
@@ -102,4 +102,5 @@ const createMessageAnimation = (id, kind, node, delay, duration) => ({ id, kind,
  * @returns {Map<number, PlacedFlight>} the displayed message groups, keyed by the ID of every message that they
  *   contain
  */
-const indexByMessage = shown => new Map(shown.flatMap(placed => placed.flight.messages.map(({ m }) => [m.id, placed])))
+const indexByMessage = shown =>
+  new Map(shown.flatMap(placed => placed.flight.messages.map(({ message }) => [message.id, placed])))

@@ -45,54 +45,54 @@ const formatEntries = (first, last) =>
 
 /** The facts of each item of `show`. A crashed node has only what is on its disk. @type {Record<string, (n: NodeState, context: FactContext) => Fact[]>} */
 const FACTS = {
-  commitIndex: n => (n.up ? [{ text: `commit index ${n.commit}` }] : []),
-  timers(n, { journal, state, config }) {
-    const timer = computeTimers(journal, state, config)[n.id]
-    if (timer) return [{ text: `times out in ${formatTime(remainingTime(timer, state.t))}` }]
-    return n.up && n.role === LEADER && state.run ? [{ text: 'no election timer' }] : []
+  commitIndex: node => (node.up ? [{ text: `commit index ${node.commitIndex}` }] : []),
+  timers(node, { journal, state, config }) {
+    const timer = computeTimers(journal, state, config)[node.id]
+    if (timer) return [{ text: `times out in ${formatTime(remainingTime(timer, state.time))}` }]
+    return node.up && node.role === LEADER && state.running ? [{ text: 'no election timer' }] : []
   },
   progress: (n, { progress }) =>
     progress.flatMap(({ node, match, next }) =>
       node === n.id ? [{ text: `matchIndex ${match}` }, { text: `nextIndex ${next}` }] : [],
     ),
-  disk({ writes, term, vote, log, diskTerm, diskVote, diskLast }) {
-    if (!writes) [diskTerm, diskVote, diskLast] = [term, vote, log.lastIndex]
-    const durable = [...formatTerm(diskTerm), formatVote(diskVote), formatEntries(1, diskLast)]
+  disk({ unflushedWrites, term, votedFor, log, diskTerm, diskVotedFor, diskLastIndex }) {
+    if (!unflushedWrites) [diskTerm, diskVotedFor, diskLastIndex] = [term, votedFor, log.lastIndex]
+    const durable = [...formatTerm(diskTerm), formatVote(diskVotedFor), formatEntries(1, diskLastIndex)]
     const volatile = [
       ...(term === diskTerm ? [] : formatTerm(term)),
-      ...(vote && (vote !== diskVote || term !== diskTerm) ? [formatVote(vote)] : []),
-      ...(log.lastIndex > diskLast ? [formatEntries(diskLast + 1, log.lastIndex)] : []),
+      ...(votedFor && (votedFor !== diskVotedFor || term !== diskTerm) ? [formatVote(votedFor)] : []),
+      ...(log.lastIndex > diskLastIndex ? [formatEntries(diskLastIndex + 1, log.lastIndex)] : []),
     ]
     /** @type {Fact} */
     const unflushed = { text: `memory only: ${volatile.join(', ') || 'a write'}`, tone: 'warn' }
-    return [{ text: `disk: ${durable.join(', ')}` }, ...(writes ? [unflushed] : [])]
+    return [{ text: `disk: ${durable.join(', ')}` }, ...(unflushedWrites ? [unflushed] : [])]
   },
-  winners(n, { state, config }) {
-    if (!((n.voters | n.oldVoters) & (1 << n.id))) return []
+  winners(node, { state, config }) {
+    if (!((node.voters | node.oldVoters) & (1 << node.id))) return []
     const voters = state.nodes.slice(1).filter(voter => {
-      const rules = { ...config?.rules, ...parseNodeOverrides(voter.own).rules }
-      return isUpToDate(n.log.lastIndex, n.log.lastTerm, voter, rules)
+      const rules = { ...config?.rules, ...parseNodeOverrides(voter.overrides).rules }
+      return isUpToDate(node.log.lastIndex, node.log.lastTerm, voter, rules)
     })
-    const tallies = tallyQuorums(n, toNodeSet([n, ...voters]))
+    const tallies = tallyQuorums(node, toNodeSet([node, ...voters]))
     const votes = `${tallies.map(({ count, voters }) => `${count} of ${voters.length}`).join(' and ')} votes`
     const wins = tallies.every(({ count, needed }) => count >= needed)
     return [wins ? { text: `could win: ${votes}`, tone: 'good' } : { text: `cannot win: ${votes}` }]
   },
-  sessions({ up, done }) {
-    const rows = done.map(([id, result]) => `request ${requestName(id)} → ${result}`)
+  sessions({ up, responses }) {
+    const rows = responses.map(([id, result]) => `request ${requestName(id)} → ${result}`)
     return up ? [{ text: formatItems(rows) || 'no saved results' }] : []
   },
-  snapshot(n, { journal, state }) {
-    const { snapshotIndex, snapshotTerm } = n.log
+  snapshot(node, { journal, state }) {
+    const { snapshotIndex, snapshotTerm } = node.log
     if (!snapshotIndex) return []
-    const { kv = [], done = [] } = findSnapshotState(journal, state.n, n) ?? {}
-    const requests = formatItems(done.map(([id]) => requestName(id)))
+    const { stateMachine = [], responses = [] } = findSnapshotState(journal, state.seq, node) ?? {}
+    const requests = formatItems(responses.map(([id]) => requestName(id)))
     const parts = [
       `index ${snapshotIndex}`,
       ...formatTerm(snapshotTerm),
-      formatItems(kv.map(pair => pair.join(' = '))),
-      `members ${formatSet(n.snapshotVoters | n.snapshotOldVoters | n.snapshotLearners)}`,
-      done.length > 0 && `${done.length > 1 ? 'results of requests' : 'result of request'} ${requests}`,
+      formatItems(stateMachine.map(pair => pair.join(' = '))),
+      `members ${formatSet(node.snapshotVoters | node.snapshotOldVoters | node.snapshotLearners)}`,
+      responses.length > 0 && `${responses.length > 1 ? 'results of requests' : 'result of request'} ${requests}`,
     ]
     return [{ text: `snapshot: ${parts.filter(Boolean).join('; ')}` }]
   },
@@ -114,10 +114,10 @@ export const abbreviateFact = text =>
  */
 function findSnapshotState(journal, seq, { id, log }) {
   for (; seq > 0; seq--) {
-    const e = journal.event(seq)
-    if (e.at !== id || changedValue(e, 'snapshot') !== log.snapshotIndex) continue
+    const event = journal.event(seq)
+    if (event.node !== id || changedValue(event, 'snapshotIndex') !== log.snapshotIndex) continue
     const node = journal.at(seq).nodes[id]
-    if (node.applied === log.snapshotIndex) return node
+    if (node.lastApplied === log.snapshotIndex) return node
   }
   return undefined
 }

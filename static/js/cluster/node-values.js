@@ -26,8 +26,9 @@ function listKeys(nodes) {
     .toSorted((a, b) => b.log.lastTerm - a.log.lastTerm || b.log.lastIndex - a.log.lastIndex)
     .flatMap(({ log }) => log.slice(log.lastIndex - RECENT_ENTRIES + 1).reverse())
     .flatMap(entry => /^(?:set|add|delete) +(\S+)/.exec(commandOf(entry))?.[1] ?? [])
-  const stored = nodes.flatMap(({ kv }) => kv.slice(0, MAX_DESCRIBED_KEYS + 1).map(([key]) => key))
-  const isStored = (/** @type {string} */ key) => nodes.some(({ kv }) => kv.some(([other]) => other === key))
+  const stored = nodes.flatMap(({ stateMachine }) => stateMachine.slice(0, MAX_DESCRIBED_KEYS + 1).map(([key]) => key))
+  const isStored = (/** @type {string} */ key) =>
+    nodes.some(({ stateMachine }) => stateMachine.some(([other]) => other === key))
   const recent = [...new Set(written)]
   return [...new Set([...recent.filter(isStored), ...stored, ...recent])]
 }
@@ -41,8 +42,8 @@ function listKeys(nodes) {
 export function formatNodeValues(nodes, lessonKey = '') {
   const usedKeys = listKeys(nodes)
   if (lessonKey && !usedKeys.length) usedKeys.push(lessonKey)
-  return nodes.map(({ up, kv }) => {
-    const values = new Map(kv)
+  return nodes.map(({ up, stateMachine }) => {
+    const values = new Map(stateMachine)
     const keys = lessonKey ? usedKeys : usedKeys.filter(key => values.has(key))
     if (!up || !keys.length) return null
     /** @param {number} count  The number of keys. @param {number} length  The longest key or value. @param {string} equals */
@@ -54,7 +55,7 @@ export function formatNodeValues(nodes, lessonKey = '') {
           const value = values.get(key)
           return truncate(key, length) + (value === undefined ? ' unset' : equals + truncate(value, length))
         })
-      const hasMore = kv.length > keys.slice(0, count).filter(key => values.has(key)).length
+      const hasMore = stateMachine.length > keys.slice(0, count).filter(key => values.has(key)).length
       return pairs.join('\n') + (hasMore ? ', …' : '')
     }
     const counts = Array.from({ length: MAX_LABEL_KEYS }, (_, i) => MAX_LABEL_KEYS - i)
@@ -62,7 +63,7 @@ export function formatNodeValues(nodes, lessonKey = '') {
     return {
       labels: [...new Set(labels)],
       description: format(MAX_DESCRIBED_KEYS, 40, ' = ').replaceAll('\n', ', '),
-      isUnset: kv.length === 0,
+      isUnset: stateMachine.length === 0,
     }
   })
 }

@@ -38,7 +38,7 @@ const [DOT_SIZE, OUTCOME_DOT_SIZE] = [12, 16]
  * @returns {PillLabel} a label that shows only entries. It is empty unless all of the messages carry the same entries.
  */
 function buildEntriesLabel(flight, scale, measure, limit) {
-  const [chips, ...others] = flight.messages.map(({ m }) => entryChips(m, limit))
+  const [chips, ...others] = flight.messages.map(({ message }) => entryChips(message, limit))
   const isShared = others.every(other => JSON.stringify(other) === JSON.stringify(chips))
   let w = 3 * scale
   const entries = (isShared ? chips : []).map(({ text, term }) => {
@@ -51,7 +51,7 @@ function buildEntriesLabel(flight, scale, measure, limit) {
 
 /** @param {Flight} flight @param {number} scale @returns {PillLabel} */
 function buildDot({ messages }, scale) {
-  const outcome = messageOutcome(messages[0].m)
+  const outcome = messageOutcome(messages[0].message)
   const size = (outcome ? OUTCOME_DOT_SIZE : DOT_SIZE) * scale
   const offsets = { wordX: 0, wordY: 0, entriesY: 0, chipX: 0, chipW: 0 }
   return {
@@ -106,7 +106,7 @@ export function buildPillLabels(flight, scale, measure, nodes) {
     return { ...line, ...offsets, entries, w: width, h: h + extra }
   }
   const [{ word, term }] = labels
-  const shownTerm = messages.some(({ m }) => termToShow(m, nodes[m.o]) >= 0) ? term : -1
+  const shownTerm = messages.some(({ message }) => termToShow(message, nodes[message.to]) >= 0) ? term : -1
   const named = [build(word, shownTerm, 12.5, 10), build(word, shownTerm, 11, 7)]
   // A held message keeps its name unless it is in a bundle, whose label can be too wide for a phone.
   const mayOmitName = flight.isBundle || (messages.length === 1 && !isHeld(flight))

@@ -71,7 +71,7 @@ function chooseDecisions(journal, state, copies, marked) {
   const latest = listLatestVotes(journal, state)
   const markedVotes = marked
     .flatMap(id => state.nodes[id] ?? [])
-    .filter(node => isContender(node) && !findProposal(journal, state.n, node.term)) // See listLatestVotes.
+    .filter(node => isContender(node) && !findProposal(journal, state.seq, node.term)) // See listLatestVotes.
     .sort((a, b) => b.term - a.term)
     .flatMap(({ id, term }) => findVotes(journal, state, id, term) ?? [])
   if (copies && markedVotes.length > 0) return [copies, markedVotes[0]]
@@ -195,7 +195,8 @@ function nameConfigurations(a, b) {
 }
 
 /** @param {NodeState} node @returns {number} the index of the last configuration entry, or else that of the snapshot */
-const findConfigurationIndex = ({ log }) => log.firstIndex + log.slice().findLastIndex(entry => entry[3] === 'members')
+const findConfigurationIndex = ({ log }) =>
+  log.firstIndex + log.slice().findLastIndex(entry => entry.kind === 'members')
 
 /** Reports whether a node's configuration is joint and comes from the supported entry. @param {NodeState} node @param {Support} support */
 function usesJointEntry(node, { entry, nodes }) {

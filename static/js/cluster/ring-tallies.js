@@ -31,7 +31,7 @@ const [FONT_SIZE, PIP_SPACING] = [11.5, 15]
  * @param {Journal} journal @param {State} state @param {NodeState} node @returns {VoterResponse[][]}
  */
 function listWinningVotes(journal, state, node) {
-  const won = findWin(journal, state.n, node)
+  const won = findWin(journal, state.seq, node)
   return won ? electionTallies(journal, won).map(({ voters }) => voters.map(({ status }) => status)) : []
 }
 
@@ -47,7 +47,7 @@ const formatCounts = rows =>
 export function listRingTallies(journal, state) {
   return state.nodes
     .filter(node => node.up && node.role !== FOLLOWER && !node.foreign)
-    .filter(node => node.role !== LEADER || node.log.term(node.commit) !== node.term)
+    .filter(node => node.role !== LEADER || node.log.term(node.commitIndex) !== node.term)
     .map(node => {
       if (node.role === LEADER) {
         const rows = listWinningVotes(journal, state, node)

@@ -49,22 +49,23 @@ export function computeTallies(journal, state) {
 /** @param {State} state @param {NodeState} node @returns {Tally[]} */
 export function candidateTallies(state, node) {
   if (node.foreign) return [] // Another implementation does not report which votes it has counted.
-  const [type, subject] = node.role === PRE_CANDIDATE ? ['pvr', 'pre-votes'] : ['rvr', 'votes']
+  const [type, subject] = node.role === PRE_CANDIDATE ? ['PreVoteReply', 'pre-votes'] : ['RequestVoteReply', 'votes']
   /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
-  for (const m of pendingReplies(state, node, type))
-    if (!m.ok || isCurrentReply(m, node)) inFlight.set(m.f, m.ok ? 'yesInFlight' : 'noInFlight')
-  return tallyQuorums(node, node.granted, node.refused).map(quorum =>
+  for (const message of pendingReplies(state, node, type))
+    if (!message.ok || isCurrentReply(message, node))
+      inFlight.set(message.from, message.ok ? 'yesInFlight' : 'noInFlight')
+  return tallyQuorums(node, node.granted, node.rejected).map(quorum =>
     buildTally(node, 'vote', subject, quorum, inFlight),
   )
 }
 
 /**
  * Reports whether a reply applies to the candidate's current election.
- * @param {import('../model/schema/schema.js').Message} m
+ * @param {import('../model/schema/schema.js').Message} message
  * @param {NodeState} node
  */
-const isCurrentReply = (m, node) => node.role !== CANDIDATE || m.t === node.term
+const isCurrentReply = (message, node) => node.role !== CANDIDATE || message.term === node.term
 
 /**
  * Returns the tallies that show how many nodes have stored a leader's last entry. If the leader was just elected and
@@ -75,20 +76,20 @@ const isCurrentReply = (m, node) => node.role !== CANDIDATE || m.t === node.term
  */
 function leaderTallies(journal, state, node) {
   const { lastIndex } = node.log
-  if (lastIndex <= node.commit || !knowsReplication(node)) return []
+  if (lastIndex <= node.commitIndex || !knowsReplication(node)) return []
   /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
   const stored = replicationTallies(node, lastIndex)
   if (!node.foreign && stored.every(({ count }) => count < 2)) {
     const elected = findRecentWin(journal, state, node)
     if (elected) {
-      for (const m of pendingReplies(state, node, 'rvr'))
-        if (m.t === node.term) inFlight.set(m.f, m.ok ? 'yesInFlight' : 'noInFlight')
+      for (const message of pendingReplies(state, node, 'RequestVoteReply'))
+        if (message.term === node.term) inFlight.set(message.from, message.ok ? 'yesInFlight' : 'noInFlight')
       return electionTallies(journal, elected).map(quorum => buildTally(node, 'vote', 'votes', quorum, inFlight))
     }
   }
-  for (const m of pendingReplies(state, node, 'aer'))
-    if (m.ok && (m.mi ?? 0) >= lastIndex) inFlight.set(m.f, 'yesInFlight')
+  for (const message of pendingReplies(state, node, 'AppendEntriesReply'))
+    if (message.ok && (message.matchIndex ?? 0) >= lastIndex) inFlight.set(message.from, 'yesInFlight')
   const hasRival = state.nodes.some(other => other !== node && other.up && other.role === LEADER)
   return stored.map(quorum => ({
     ...buildTally(node, 'append', `entry ${lastIndex}`, quorum, inFlight),
@@ -110,13 +111,15 @@ const RECENT_ELECTION_EVENTS = 100
  * @returns {number} the event that elected the node, or 0 if the election is not recent or the node has since
  *   appended an entry or received a reply to one
  */
-function findRecentWin(journal, { n }, node) {
-  const recent = listMomentsEndingIn(journal, n - RECENT_ELECTION_EVENTS + 1, n)
+function findRecentWin(journal, { seq }, node) {
+  const recent = listMomentsEndingIn(journal, seq - RECENT_ELECTION_EVENTS + 1, seq)
   const won = recent.findLast(moment => moment.kind === 'win' && moment.node === node.id)?.seq ?? 0
-  if (journal.event(won)?.k !== 'handle') return 0
-  /** @param {Event} e */
-  const isReplicating = e => e.log || (e.k === 'handle' && journal.message(e.m ?? 0).message.y === 'aer')
-  return journal.events(won, n).some(e => e.at === node.id && isReplicating(e)) ? 0 : won
+  if (journal.event(won)?.kind !== 'handle') return 0
+  /** @param {Event} event */
+  const isReplicating = event =>
+    event.entries ||
+    (event.kind === 'handle' && journal.message(event.messageId ?? 0).message.type === 'AppendEntriesReply')
+  return journal.events(won, seq).some(event => event.node === node.id && isReplicating(event)) ? 0 : won
 }
 
 /**
@@ -127,8 +130,8 @@ function findRecentWin(journal, { n }, node) {
  */
 const pendingReplies = (state, { id }, type) =>
   state.nodes
-    .flatMap(node => [...(node.id === id ? node.in : []), ...node.out])
-    .flatMap(({ m }) => (m.o === id && m.y === type ? [m] : []))
+    .flatMap(node => [...(node.id === id ? node.inbox : []), ...node.outbox])
+    .flatMap(({ message }) => (message.to === id && message.type === type ? [message] : []))
 
 /**
  * @param {NodeState} node

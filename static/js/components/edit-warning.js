@@ -9,6 +9,8 @@ import { EDIT_WARNING } from '../model/schema/schema.js'
  * @param {number} seq  the last event that the explanation depends on
  */
 export function renderEditWarning(journal, seq) {
-  const isEdited = journal.events(0, seq).some(e => e.k === 'edit' && e.why?.some(([name]) => name === 'edited'))
+  const isEdited = journal
+    .events(0, seq)
+    .some(event => event.kind === 'edit' && event.notes?.some(([name]) => name === 'edited'))
   return isEdited && h('p', { class: 'edit-warning', key: 'edit-warning' }, EDIT_WARNING)
 }

@@ -135,8 +135,8 @@ function listSteps(run, heights) {
   /** The action that brought the run to its current time. */
   let waitingAction = -1
   for (let seq = 1; seq <= run.journal.length; seq++) {
-    const { t: time = 0, a: action = 0 } = run.journal.event(seq)
-    if (time > (run.journal.event(seq - 1)?.t ?? 0)) waitingAction = action
+    const { time = 0, action = 0 } = run.journal.event(seq)
+    if (time > (run.journal.event(seq - 1)?.time ?? 0)) waitingAction = action
     const takesSpace = heights.yOf(seq) > heights.yOf(seq - 1) || heights.isDrawn(seq)
     if (!takesSpace) continue
     // Two runs can reach the same millisecond after different numbers of moves.

@@ -39,8 +39,8 @@ export class Announcer {
   /** @param {Journal} journal @param {number} cursor @param {boolean} isSilent @param {boolean} describesRoutine */
   #announce(journal, cursor, isSilent, describesRoutine) {
     const events = journal.events(Math.max(0, cursor - MAX_LISTED_EVENTS), Math.min(cursor, journal.length))
-    const listed = events.filter(e => e.k !== 'send')
-    this.#list.replaceChildren(...listed.map(e => html('li', { value: e.n }, eventSentence(e, journal))))
+    const listed = events.filter(event => event.kind !== 'send')
+    this.#list.replaceChildren(...listed.map(event => html('li', { value: event.seq }, eventSentence(event, journal))))
     const caption = captionAt(journal, cursor, describesRoutine)
     const announcement = caption && !isSilent && `Event ${caption.seq}. ${caption.text}`
     // The editor creates a new journal after each pause in typing, so skip announcements that have not changed.

@@ -22,7 +22,7 @@ const MAX_PENDING_ROUNDS = 2
 const indexes = new WeakMap()
 
 /** Returns a key that a round has in both runs. @param {Event} heartbeat */
-const identifyRound = ({ at, t }) => `${at} ${t}`
+const identifyRound = ({ node, time }) => `${node} ${time}`
 
 /** @param {Journal} journal @returns {HeartbeatIndex} the journal's cached index, brought up to date */
 function getHeartbeatIndex(journal) {
@@ -30,11 +30,11 @@ function getHeartbeatIndex(journal) {
   indexes.set(journal, index)
   const repeats = getRepeatIndex(journal)
   while (index.length < journal.length) {
-    const e = journal.event(++index.length)
-    if (e.k === 'heartbeat') index.rounds.set(identifyRound(e), e.n)
+    const event = journal.event(++index.length)
+    if (event.kind === 'heartbeat') index.rounds.set(identifyRound(event), event.seq)
     // The folded messages that a crash or a cut loses or holds have no marks.
-    if (repeats.has(e.n) || e.k === 'lose' || e.k === 'park') continue
-    index.eventful.add(e.k === 'heartbeat' ? e.n : repeats.roundOf(e.n))
+    if (repeats.has(event.seq) || event.kind === 'lose' || event.kind === 'hold-at-link') continue
+    index.eventful.add(event.kind === 'heartbeat' ? event.seq : repeats.roundOf(event.seq))
   }
   return index
 }
@@ -42,10 +42,12 @@ function getHeartbeatIndex(journal) {
 /** Returns the round of the current event, and the latest rounds with messages in flight. @param {Journal} journal @param {number} cursor */
 function listRoundsInProgress(journal, cursor) {
   const repeats = getRepeatIndex(journal)
-  const rounds = listPendingMessages(journal.at(cursor)).map(({ m }) => repeats.roundOf(journal.message(m.id).created))
+  const rounds = listPendingMessages(journal.at(cursor)).map(({ message }) =>
+    repeats.roundOf(journal.message(message.id).created),
+  )
   const latest = [...new Set(rounds)].sort((a, b) => b - a).slice(0, MAX_PENDING_ROUNDS)
   let current = cursor
-  while (journal.event(current).k === 'clock') current-- // The passing of time has no mark.
+  while (journal.event(current).kind === 'clock') current-- // The passing of time has no mark.
   return [repeats.roundOf(current), ...latest]
 }
 
@@ -60,7 +62,7 @@ export function listUnfoldedRounds(sides) {
     const repeats = getRepeatIndex(journal)
     const inProgress = cursor ? listRoundsInProgress(journal, cursor) : []
     const rounds = [...getHeartbeatIndex(journal).eventful, repeats.roundOf(divergence), ...inProgress].filter(Boolean)
-    return rounds.map(seq => journal.event(seq)).filter(e => e.k === 'heartbeat')
+    return rounds.map(seq => journal.event(seq)).filter(event => event.kind === 'heartbeat')
   })
   const keys = [...new Set(heartbeats.map(identifyRound))]
   return sides.map(({ journal }) => {

@@ -34,7 +34,7 @@ export function describeRepeats(journal, first, last, cuts = []) {
     ...counted('retries', 'client retry', 'client retries'),
   ]
   const title = formatList(rounds) || (counted('arrivals', 'message')[0] ?? pluralize(last - first + 1, 'event'))
-  const ms = (journal.event(last).t ?? 0) - (journal.event(first).t ?? 0)
+  const ms = (journal.event(last).time ?? 0) - (journal.event(first).time ?? 0)
   const duration = ms < 100 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`
   const hasChanges = repeats.count('changes', first, last) > 0
   const outcome = hasChanges ? 'No leader was elected' : 'Nothing changed'

@@ -58,15 +58,18 @@ export function openMenu(button) {
  */
 function deliverOrOpenMenu(button, pending) {
   if (pending.whyNot.deliver) openMenu(button)
-  else emit(button, 'rp-action', { action: { do: 'deliver', message: pending.m.id } })
+  else emit(button, 'rp-action', { action: { do: 'deliver', message: pending.message.id } })
 }
 
 /** @type {Record<string, (pending: PendingMessage) => {do: string, message: number} | null>} */
 const SHORTCUT_ACTIONS = {
-  [MESSAGE_KEYS.deliver.key]: pending => ({ do: 'deliver', message: pending.m.id }),
-  [MESSAGE_KEYS.delay.key]: pending => ({ do: pending.hold === HELD ? 'release' : 'delay', message: pending.m.id }),
-  [MESSAGE_KEYS.drop.key]: pending => ({ do: 'drop', message: pending.m.id }),
-  [MESSAGE_KEYS.duplicate.key]: pending => ({ do: 'duplicate', message: pending.m.id }),
+  [MESSAGE_KEYS.deliver.key]: pending => ({ do: 'deliver', message: pending.message.id }),
+  [MESSAGE_KEYS.delay.key]: pending => ({
+    do: pending.hold === HELD ? 'release' : 'delay',
+    message: pending.message.id,
+  }),
+  [MESSAGE_KEYS.drop.key]: pending => ({ do: 'drop', message: pending.message.id }),
+  [MESSAGE_KEYS.duplicate.key]: pending => ({ do: 'duplicate', message: pending.message.id }),
 }
 
 /** @param {HTMLElement} root @param {Handles} handles */

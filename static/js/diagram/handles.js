@@ -62,11 +62,12 @@ export class MessageHandles {
     const { heights, cursor, m } = view
     for (const [id, button] of this.#buttons) {
       const lifecycle = heights.index.journal.message(id)
-      if (!lifecycle?.ended || lifecycle.ended > cursor || lifecycle.message !== this.#messages.get(id)?.m) continue
+      if (!lifecycle?.ended || lifecycle.ended > cursor || lifecycle.message !== this.#messages.get(id)?.message)
+        continue
       const copy = html('div', { class: `diagram-ghost ${messageFamily(lifecycle.message)}` })
       copy.style.cssText = button.style.cssText
       this.root.after(copy)
-      const x = m.x(lifecycle.message.o) - parseFloat(button.style.width) / 2
+      const x = m.x(lifecycle.message.to) - parseFloat(button.style.width) / 2
       const y = toPixels(view, heights.yOf(lifecycle.ended)) - m.handleHeight / 2
       const animation =
         lifecycle.outcome === 'handle'
@@ -91,7 +92,7 @@ export class MessageHandles {
     this.#buttons = new Map()
     this.#messages = new Map()
     for (const h of handles) {
-      const { id } = h.message.m
+      const { id } = h.message.message
       const button =
         old.get(id) ??
         html('button', { class: 'diagram-handle', type: 'button', 'data-message': id, 'data-pending-message': id })
@@ -100,7 +101,7 @@ export class MessageHandles {
       this.#messages.set(id, h.message)
       const hint = h.hint && Boolean(isWorkbench) && !playing
       renderHandle(button, { ...h, hint }, readOnly, selected === id)
-      button.classList.toggle('highlighted', isHighlighted(h.message.m, highlights))
+      button.classList.toggle('highlighted', isHighlighted(h.message.message, highlights))
     }
     for (const stale of old.values()) stale.remove()
     this.#reorderButtons()
@@ -137,7 +138,7 @@ function renderHandle(button, h, readOnly, selected) {
   button.classList.toggle('selected', selected)
   const name = describePendingMessage(w)
   setText(button, name, 'aria-label')
-  setText(button, describeNotation(w.m), 'aria-description')
+  setText(button, describeNotation(w.message), 'aria-description')
   setText(button, readOnly ? name : '', 'title') // Otherwise the action popover describes the message.
   button.setAttribute('aria-disabled', String(readOnly))
 }

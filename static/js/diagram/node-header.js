@@ -33,33 +33,47 @@ export const OVERRIDES_ICON = 'M-5 -2.5H5M-5 2.5H5M-2 -4.7v4.4M2 .3v4.4'
 /** The SVG path of the disk icon that marks a node with unflushed writes, centered on the origin. */
 export const DISK_ICON = 'M-4 -3c0 -2 8 -2 8 0s-8 2 -8 0v6c0 2 8 2 8 0v-6'
 
-/** @param {NodeState} n @returns {DisplayRole} */
-export const displayRole = n =>
-  !n.up ? 'down' : n.role === FOLLOWER || isHidden('roles') ? 'follower' : n.role === LEADER ? 'leader' : 'candidate'
+/** @param {NodeState} node @returns {DisplayRole} */
+export const displayRole = node =>
+  !node.up
+    ? 'down'
+    : node.role === FOLLOWER || isHidden('roles')
+      ? 'follower'
+      : node.role === LEADER
+        ? 'leader'
+        : 'candidate'
 
 /**
- * @param {NodeState} n
+ * @param {NodeState} node
  * @param {string} memberStatus  The node's non-voter status, or '' for a voter.
  * @returns {keyof typeof ROLE_ICONS} the name of the icon for the node's current state
  */
-export const nodeIconName = (n, memberStatus) =>
-  !n.up ? 'down' : n.paused ? 'paused' : memberStatus ? 'outside' : isUnknown(n, 'role') ? 'unknown' : displayRole(n)
+export const nodeIconName = (node, memberStatus) =>
+  !node.up
+    ? 'down'
+    : node.paused
+      ? 'paused'
+      : memberStatus
+        ? 'outside'
+        : isUnknown(node, 'role')
+          ? 'unknown'
+          : displayRole(node)
 
-/** @param {NodeState} n @param {string} memberStatus */
-const stateName = (n, memberStatus) => (n.up ? memberStatus || nodeRoleName(n) : 'down')
+/** @param {NodeState} node @param {string} memberStatus */
+const stateName = (node, memberStatus) => (node.up ? memberStatus || nodeRoleName(node) : 'down')
 
 /**
- * @param {NodeState} n
+ * @param {NodeState} node
  * @param {string} memberStatus
  * @param {boolean} partitioned
  * @param {boolean} holds  Whether the partition holds the node's messages instead of dropping them.
  * @returns {string} a status line such as "leader · paused · partitioned"
  */
-export const formatStatusLine = (n, memberStatus, partitioned, holds) =>
+export const formatStatusLine = (node, memberStatus, partitioned, holds) =>
   [
-    stateName(n, memberStatus),
-    n.target && `⇢ ${nodeName(n.target)}`,
-    n.paused && 'paused',
+    stateName(node, memberStatus),
+    node.transferTarget && `⇢ ${nodeName(node.transferTarget)}`,
+    node.paused && 'paused',
     partitioned && (holds ? 'held' : 'partitioned'),
   ]
     .filter(Boolean)
@@ -80,14 +94,14 @@ export const headerSize = width => (width >= 94 ? 'wide' : width >= 50 ? 'mid' :
 export const headerName = (id, width) => (width >= 34 ? nodeName(id) : String(id))
 
 /**
- * @param {NodeState} n
+ * @param {NodeState} node
  * @param {number} width  The header's width at scale 1, in pixels.
  * @returns {string} the text of the header's term chip, which is "term 2" if there is space
  */
-export function headerTerm(n, width) {
-  const { own, writes } = n
-  const term = formatTerm(n)
-  const needed = 122 + 8 * term.length + 18 * (Number(Boolean(own)) + Number(writes > 0))
+export function headerTerm(node, width) {
+  const { overrides, unflushedWrites } = node
+  const term = formatTerm(node)
+  const needed = 122 + 8 * term.length + 18 * (Number(Boolean(overrides)) + Number(unflushedWrites > 0))
   return width >= needed ? `term ${term}` : width >= 34 ? `t${term}` : term
 }
 

@@ -45,7 +45,7 @@ export class PendingSlots {
     const lanes = [m.x(1), m.laneGap, m.pairsReplies].join()
     if (lanes !== this.#lanes) this.reset()
     this.#lanes = lanes
-    const keys = messages.map(({ m: { id }, outbox }) => (outbox ? -id : id))
+    const keys = messages.map(({ message: { id }, outbox }) => (outbox ? -id : id))
     const kept = keys
       .map(key => this.#slots.get(key))
       .map(slot => (slot && slot.row < countReservedRows(m) ? slot : null))
@@ -64,8 +64,8 @@ export class PendingSlots {
  * Returns the ranges of x coordinates that a message may take, best first. Two replies fit beside each other.
  * @param {PendingMessage} message @param {Metrics} m @returns {number[][]}
  */
-function listPositions({ m: message, outbox }, m) {
-  const owner = outbox ? message.f : message.o
+function listPositions({ message, outbox }, m) {
+  const owner = outbox ? message.from : message.to
   const x = m.x(owner)
   const gap = (SLOT_GAP * m.scale) / 2
   if (isClient(owner)) {

@@ -72,24 +72,25 @@ const CLIENT_REASONS = {
 }
 
 /**
- * @param {Event} e
+ * @param {Event} event
  * @param {boolean} hidesReason
  * @returns {Tag[]} a tag such as "Rejects: entry 3 is missing", or none if the node did not turn down a request. The tag
  *   gives no reason if the node recorded none.
  */
-export function buildRejectionTags(e, hidesReason) {
+export function buildRejectionTags(event, hidesReason) {
   /** @param {string} verb @param {Record<string, string[]>} reasonsByNote @returns {Tag[] | undefined} */
   const findTag = (verb, reasonsByNote) => {
-    const [name, ...args] = e.why?.find(([name]) => reasonsByNote[name]) ?? []
+    const [name, ...args] = event.notes?.find(([name]) => reasonsByNote[name]) ?? []
     if (!name) return undefined
     // A node that compares logs by a changed rule can reject a candidate whose log is not behind.
-    const isDoubtful = reasonsByNote[name] === LOG_BEHIND && deviationTexts(e).length > 0
+    const isDoubtful = reasonsByNote[name] === LOG_BEHIND && deviationTexts(event).length > 0
     const reasons = hidesReason ? [] : isDoubtful ? ['its log comparison fails'] : reasonsByNote[name]
     const shown = reasons.map(text => formatNoteTemplate(text, args)).filter(Boolean)
     return [{ texts: [...shown.map(reason => `${verb}: ${reason}`), verb], ...REJECTION }]
   }
-  const sendsRejection = e.k !== 'duplicate' && e.new?.some(m => messageOutcome(m) === 'rejected')
+  const sendsRejection =
+    event.kind !== 'duplicate' && event.newMessages?.some(message => messageOutcome(message) === 'rejected')
   const tags = findTag('Rejects', PEER_REASONS) ?? findTag('Ignores', IGNORE_REASONS)
   if (tags || !sendsRejection) return tags ?? []
-  return findTag('Rejects', CLIENT_REASONS) ?? (e.k === 'flush' ? [] : [{ texts: ['Rejects'], ...REJECTION }])
+  return findTag('Rejects', CLIENT_REASONS) ?? (event.kind === 'flush' ? [] : [{ texts: ['Rejects'], ...REJECTION }])
 }

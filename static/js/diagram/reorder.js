@@ -19,7 +19,7 @@ export function moveBehindNext(button, handles) {
   const pending = handles.pendingMessage(messageOf(button))
   const next = pending && findHandlesQueuedAfter(handles, pending)[0]
   if (!pending || !next) return false
-  emit(button, 'rp-action', { action: { do: 'reorder', message: pending.m.id, after: messageOf(next) } })
+  emit(button, 'rp-action', { action: { do: 'reorder', message: pending.message.id, after: messageOf(next) } })
   return true
 }
 
@@ -77,7 +77,7 @@ export function trackDrag(button, downEvent, handles, onDragStart) {
     dropIndicator.remove()
     const dropTarget = dragging && e.type === 'pointerup' ? findDropTarget(e) : undefined
     if (dropTarget)
-      emit(button, 'rp-action', { action: { do: 'reorder', message: moved.m.id, after: messageOf(dropTarget) } })
+      emit(button, 'rp-action', { action: { do: 'reorder', message: moved.message.id, after: messageOf(dropTarget) } })
   }
   document.addEventListener('pointermove', move)
   document.addEventListener('pointerup', end)

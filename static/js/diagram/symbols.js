@@ -25,7 +25,7 @@ export const ICONS = {
  * @param {boolean} canAct  If it is false, a deliverable request has a dot, because a play icon would invite a click.
  * @returns {keyof typeof ICONS}
  */
-export function chooseHandleIcon({ m, hold, outbox, deliverable }, canAct) {
+export function chooseHandleIcon({ message: m, hold, outbox, deliverable }, canAct) {
   if (hold !== FREE) return 'clock'
   if (outbox) return 'outbox'
   if (!deliverable) return 'pause'

@@ -51,7 +51,7 @@ export function drawCluster(model, width, key) {
 /** @param {ClusterScene} scene @returns {SvgNode[]} */
 export function drawRing(scene) {
   const { ring, state, clients, timers, memberStatuses } = scene
-  const now = state.t
+  const now = state.time
   const { pills } = placePills(scene, { now, reducedMotion: true, before: [] })
   const barriers = scene.barriers.map(({ nodes, line, area }) => ({
     nodes,

@@ -26,13 +26,13 @@ const OVERRIDES_ICON_STYLE = { fill: 'none', stroke: '--accent', 'stroke-width':
 
 /**
  * Draws the icon for per-node overrides, if the node has any.
- * @param {NodeState} n
+ * @param {NodeState} node
  * @param {number} x
  * @param {number} y
  * @returns {SvgNode[]}
  */
-export const drawOverridesIcon = (n, x, y) =>
-  n.own
+export const drawOverridesIcon = (node, x, y) =>
+  node.overrides
     ? [
         make(
           'g',
@@ -43,23 +43,23 @@ export const drawOverridesIcon = (n, x, y) =>
     : []
 
 /**
- * @param {NodeState} n
+ * @param {NodeState} node
  * @param {number} width
  * @param {number} height
  * @param {boolean} partitioned
  * @param {string} memberStatus
  */
-function drawHeaderFrame(n, width, height, partitioned, memberStatus) {
+function drawHeaderFrame(node, width, height, partitioned, memberStatus) {
   /** @type {Record<ReturnType<typeof displayRole>, Style>} */
   const styles = {
-    leader: { stroke: termColorVar(n.term), 'stroke-width': 2 },
+    leader: { stroke: termColorVar(node.term), 'stroke-width': 2 },
     candidate: { stroke: '--vote', 'stroke-width': 2, 'stroke-dasharray': '5 3' },
     follower: { stroke: '--border', 'stroke-width': 1 },
     down: { stroke: '--border-strong', 'stroke-width': 1, 'stroke-dasharray': '1 2' },
   }
-  const style = styles[displayRole(n)]
+  const style = styles[displayRole(node)]
   const inset = Number(style['stroke-width']) / 2
-  const fill = partitioned ? '--partition' : n.up && !memberStatus ? '--panel' : '--bg'
+  const fill = partitioned ? '--partition' : node.up && !memberStatus ? '--panel' : '--bg'
   return make('rect', {
     x: inset,
     y: inset,
@@ -72,7 +72,7 @@ function drawHeaderFrame(n, width, height, partitioned, memberStatus) {
 }
 
 /**
- * @param {NodeState} n
+ * @param {NodeState} node
  * @param {string} text
  * @param {number} x
  * @param {number} y
@@ -80,11 +80,11 @@ function drawHeaderFrame(n, width, height, partitioned, memberStatus) {
  * @param {Metrics} m
  * @param {'middle'|'end'} anchor  The point of the chip that is aligned with `x`.
  */
-function drawTermChip(n, text, x, y, size, m, anchor) {
+function drawTermChip(node, text, x, y, size, m, anchor) {
   const w = Math.ceil(m.measure(text, size, 600)) + 12
   const from = anchor === 'end' ? x - w : x - w / 2
   return [
-    make('rect', { x: roundToTenth(from), y: y - 8.5, width: w, height: 17, rx: 8.5, fill: termColorVar(n.term) }),
+    make('rect', { x: roundToTenth(from), y: y - 8.5, width: w, height: 17, rx: 8.5, fill: termColorVar(node.term) }),
     drawText(make, text, from + w / 2, y, size, { fill: '--on-term', 'font-weight': 600, 'text-anchor': 'middle' }),
   ]
 }
@@ -110,13 +110,13 @@ export const headersHeight = m => (HEADER_HEIGHTS[headerSize(headerWidth(m) / m.
  */
 export function drawHeaders(state, m, context) {
   const width = headerWidth(m)
-  const headers = state.nodes.slice(1).map(n => {
-    const at = `translate(${roundToTenth(m.x(n.id) - width / 2)} ${roundToTenth(7 * m.scale)})${m.scale === 1 ? '' : ` scale(${m.scale})`}`
+  const headers = state.nodes.slice(1).map(node => {
+    const at = `translate(${roundToTenth(m.x(node.id) - width / 2)} ${roundToTenth(7 * m.scale)})${m.scale === 1 ? '' : ` scale(${m.scale})`}`
     return make(
       'g',
       { transform: at },
-      ...drawHeader(n, width / m.scale, m, context),
-      ...drawTimerBar(context.timers[n.id], width / m.scale),
+      ...drawHeader(node, width / m.scale, m, context),
+      ...drawTimerBar(context.timers[node.id], width / m.scale),
     )
   })
   const clients = m.clients.flatMap(id => {
@@ -139,34 +139,34 @@ function drawLaterNames(state, m) {
 }
 
 /**
- * @param {NodeState} n
+ * @param {NodeState} node
  * @param {number} width  The header's width at scale 1, in pixels.
  * @param {Metrics} m
  * @param {Parameters<typeof drawHeaders>[2]} context
  * @returns {SvgNode[]}
  */
-function drawHeader(n, width, m, { partitioned, memberStatuses }) {
+function drawHeader(node, width, m, { partitioned, memberStatuses }) {
   const size = headerSize(width)
-  const memberStatus = memberStatuses[n.id]
-  const box = drawHeaderFrame(n, width, HEADER_HEIGHTS[size], partitioned.includes(n.id), memberStatus)
-  const name = headerName(n.id, width)
+  const memberStatus = memberStatuses[node.id]
+  const box = drawHeaderFrame(node, width, HEADER_HEIGHTS[size], partitioned.includes(node.id), memberStatus)
+  const name = headerName(node.id, width)
   const nameStyle = { fill: '--text', 'font-weight': 600 }
   /** @param {number} x @param {number} y */
   const shape = (x, y) =>
-    make('g', { transform: `translate(${x} ${y})` }, drawRoleIcon(make, n, nodeIconName(n, memberStatus), 0, 1))
+    make('g', { transform: `translate(${x} ${y})` }, drawRoleIcon(make, node, nodeIconName(node, memberStatus), 0, 1))
   if (size === 'wide')
     return [
       box,
       shape(17, 18.5),
       drawText(make, name, 30, 18.5, 13, nameStyle),
-      ...(width > 112 ? drawOverridesIcon(n, 40 + m.measure(name, 13, 600), 18.5) : []),
-      ...drawTermChip(n, headerTerm(n, width), width - 7, 18.5, 11, m, 'end'),
+      ...(width > 112 ? drawOverridesIcon(node, 40 + m.measure(name, 13, 600), 18.5) : []),
+      ...drawTermChip(node, headerTerm(node, width), width - 7, 18.5, 11, m, 'end'),
     ]
   const middle = { ...nameStyle, 'text-anchor': 'middle' }
   return [
     box,
     ...(size === 'mid' ? [shape(12, 15)] : []),
     drawText(make, name, size === 'mid' ? width / 2 + 7 : width / 2, 15, 12, middle),
-    ...drawTermChip(n, headerTerm(n, width), width / 2, 36, 11, m, 'middle'),
+    ...drawTermChip(node, headerTerm(node, width), width / 2, 36, 11, m, 'middle'),
   ]
 }

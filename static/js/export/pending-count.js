@@ -16,7 +16,7 @@ import { element as make } from './markup.js'
  * @returns {SvgNode[]}
  */
 export function drawPendingCount(scene, { m, state }) {
-  const text = formatNowLabel(scene.pendingCount, state.t, m)
+  const text = formatNowLabel(scene.pendingCount, state.time, m)
   const w = Math.ceil(m.measure(text, m.markFontSize, 600)) + 18
   const style = { rect: { fill: '--accent' }, text: { fill: '--on-accent', 'font-weight': 600 } }
   const omittedLabel = scene.omittedCount

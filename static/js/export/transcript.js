@@ -56,7 +56,7 @@ export class Transcript {
     const toLine = seq => ({ seq, text: captionOf(journal, seq)?.text ?? '' })
     const end = Math.max(first, Math.min(last + 1, ...revealed)) - 1
     const summarized = this.#stretch.filter(seq => seq <= end)
-    const listed = journal.events(end, last).flatMap(e => (hasLine(e, journal) ? [toLine(e.n)] : []))
+    const listed = journal.events(end, last).flatMap(event => (hasLine(event, journal) ? [toLine(event.seq)] : []))
     if (summarized.length < MIN_SUMMARIZED_LINES) return [...summarized.map(toLine), ...listed]
     const [summary] = describeRepeats(journal, first, end)
     return [{ seq: first, text: `Through event ${end}: ${summary}` }, ...listed]
@@ -65,10 +65,10 @@ export class Transcript {
 
 /**
  * Reports whether an event says anything that the lines of the other events, their times and the headings do not.
- * @param {import('../model/journal/types.js').Event} e @param {Journal} journal
+ * @param {import('../model/journal/types.js').Event} event @param {Journal} journal
  */
-function hasLine(e, journal) {
-  if (e.k === 'start') return e.n === journal.initialNodeCount
-  if (e.k === 'clock') return e.v === undefined && changedValue(e, 'timers') !== undefined
-  return e.k !== 'send' && e.k !== 'section'
+function hasLine(event, journal) {
+  if (event.kind === 'start') return event.seq === journal.initialNodeCount
+  if (event.kind === 'clock') return event.move === undefined && changedValue(event, 'timers') !== undefined
+  return event.kind !== 'send' && event.kind !== 'section'
 }

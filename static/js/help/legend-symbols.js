@@ -79,10 +79,10 @@ const highlightRing = createSvgNode('circle', {
   'stroke-width': 4,
 })
 
-/** @param {Message} m @param {number} hold @param {TextMeasurer} measure */
-function drawMessage(m, hold, measure) {
-  const waiting = /** @type {import('../model/messages/pending.js').PendingMessage[]} */ ([{ m, hold }])
-  const labels = messageLabels(m)
+/** @param {Message} message @param {number} hold @param {TextMeasurer} measure */
+function drawMessage(message, hold, measure) {
+  const waiting = /** @type {import('../model/messages/pending.js').PendingMessage[]} */ ([{ message, hold }])
+  const labels = messageLabels(message)
   /** @type {import('../cluster/flights.js').Flight} */
   const flight = { messages: waiting, location: 'atReceiver', sent: 0, due: 0, labels, key: '', isBundle: false }
   const all = buildPillLabels(flight, 0.82, measure, [])
@@ -92,13 +92,21 @@ function drawMessage(m, hold, measure) {
 
 /** @type {Record<'ask'|'grant'|'append'|'entries'|'reject'|'client'|'response', Message>} */
 const SAMPLE_MESSAGES = {
-  ask: { id: 1, y: 'rv', f: 1, o: 2, t: SAMPLE_TERM },
-  grant: { id: 1, y: 'rvr', f: 2, o: 1, t: SAMPLE_TERM, ok: 1 },
-  append: { id: 1, y: 'ae', f: 1, o: 2, t: SAMPLE_TERM },
-  entries: { id: 1, y: 'ae', f: 1, o: 2, t: SAMPLE_TERM, pi: 3, e: [[SAMPLE_TERM]] },
-  reject: { id: 1, y: 'aer', f: 2, o: 1, t: SAMPLE_TERM },
-  response: { id: 1, y: 'ca', f: 1, o: 16, st: 'result', x: 'x = 2' },
-  client: { id: 1, y: 'cq', f: 16, o: 1, x: 'get x' },
+  ask: { id: 1, type: 'RequestVote', from: 1, to: 2, term: SAMPLE_TERM },
+  grant: { id: 1, type: 'RequestVoteReply', from: 2, to: 1, term: SAMPLE_TERM, ok: 1 },
+  append: { id: 1, type: 'AppendEntries', from: 1, to: 2, term: SAMPLE_TERM },
+  entries: {
+    id: 1,
+    type: 'AppendEntries',
+    from: 1,
+    to: 2,
+    term: SAMPLE_TERM,
+    prevLogIndex: 3,
+    entries: [{ term: SAMPLE_TERM }],
+  },
+  reject: { id: 1, type: 'AppendEntriesReply', from: 2, to: 1, term: SAMPLE_TERM },
+  response: { id: 1, type: 'ClientReply', from: 1, to: 16, status: 'result', text: 'x = 2' },
+  client: { id: 1, type: 'ClientRequest', from: 16, to: 1, text: 'get x' },
 }
 
 /**
@@ -149,7 +157,7 @@ export function drawLegendSymbols(measure) {
   /** @param {import('../cluster/tallies.js').VoterResponse} state */
   const voterSymbol = state => renderSymbolSvg(...drawVoterIndicator(createSvgNode, state, '--vote', 0, 0, 10))
   const waiting = /** @type {import('../model/messages/pending.js').PendingMessage} */ ({
-    m: SAMPLE_MESSAGES.ask,
+    message: SAMPLE_MESSAGES.ask,
     hold: FREE,
     deliverable: true,
   })

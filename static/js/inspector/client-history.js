@@ -86,7 +86,7 @@ function renderOperation(
   seek,
 ) {
   const status = answer || (ended ? 'abandoned' : 'pending')
-  const [start, end] = [sent[0], ended].map(seq => journal.event(seq)?.t ?? 0)
+  const [start, end] = [sent[0], ended].map(seq => journal.event(seq)?.time ?? 0)
   const period = start + end > 0 && `${start}–${ended ? end : ''} ms`
   /** @param {string} text  Text for screen readers only. */
   const screenReaderText = text => h('span', { class: 'visually-hidden' }, text)

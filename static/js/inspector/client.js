@@ -48,7 +48,7 @@ class ClientDetails extends Component {
     const journal = this.app.store.branch?.journal
     if (!journal) return null
     const event = journal.event(seq)
-    const receiver = nodeName(journal.message(event.m ?? 0).message.o)
+    const receiver = nodeName(journal.message(event.messageId ?? 0).message.to)
     const reason = formatClientReason(event)
     return [
       h('button', { class: 'link', onclick: () => this.app.seek(seq) }, `to ${receiver}${formatEventTime(event)}`),

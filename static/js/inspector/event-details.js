@@ -40,7 +40,7 @@ class EventDetails extends Component {
       this.#showsFields = false
     }
     this.#event = event
-    const inspectedMessage = (event?.k === 'handle' && event.m) || 0
+    const inspectedMessage = (event?.kind === 'handle' && event.messageId) || 0
     this.app.store.set({ highlightedEntries: this.#pseudocode?.compared ?? null, inspectedMessage })
     super.refresh()
   }
@@ -60,8 +60,8 @@ class EventDetails extends Component {
     if (cursor === journal.length && endsWithPause(journal)) cursor--
     const step = journal.events(landmarks.previousStepBoundary(cursor), cursor)
     const last = cursor > 0 ? journal.event(cursor) : undefined
-    if (this.state.selection?.id === cursor && last?.k !== 'send') return last
-    return step.find(e => findHandler(journal, e)) ?? step[0] ?? last
+    if (this.state.selection?.id === cursor && last?.kind !== 'send') return last
+    return step.find(event => findHandler(journal, event)) ?? step[0] ?? last
   }
 
   render() {
@@ -97,18 +97,20 @@ class EventDetails extends Component {
   }
 
   /** @param {Event} event */
-  #renderFields({ k, m, at = 0 }) {
+  #renderFields({ kind, messageId, node = 0 }) {
     const updateView = (/** @type {Partial<NodeDetailsView>} */ change) => {
       Object.assign(this.#nodeView, change)
       this.refresh()
     }
-    const nodeExists = at > 0 && this.app.store.state?.nodes[at]
-    const showsNode = nodeExists && (!m || k === 'handle')
+    const nodeExists = node > 0 && this.app.store.state?.nodes[node]
+    const showsNode = nodeExists && (!messageId || kind === 'handle')
     return [
-      m ? renderMessageDetails(this.app, m) : null,
+      messageId ? renderMessageDetails(this.app, messageId) : null,
       showsNode && [
-        m ? h('h3', { class: 'event-node', key: 'node' }, noWrapNames(`${nodeName(at)} after the event`)) : null,
-        renderNodeDetails(this.app, at, this.#nodeView, updateView),
+        messageId
+          ? h('h3', { class: 'event-node', key: 'node' }, noWrapNames(`${nodeName(node)} after the event`))
+          : null,
+        renderNodeDetails(this.app, node, this.#nodeView, updateView),
       ],
     ]
   }

@@ -40,7 +40,7 @@ export const renderNote = text =>
 /** @param {Event} event @returns {string[]} what the reader must know in addition to the pseudocode */
 const listRemarks = event => [
   ...deviationTexts(event),
-  ...(event.why?.some(([name]) => name === 'awaiting-flush') ? ['its messages wait until the write is on disk'] : []),
+  ...(event.notes?.some(([name]) => name === 'awaiting-flush') ? ['its messages wait until the write is on disk'] : []),
 ]
 
 /** @param {Token[]} tokens */

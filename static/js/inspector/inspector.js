@@ -72,7 +72,7 @@ class Inspector extends Component {
     return h(
       'button',
       { class: 'link small inspector-handler', key: 'handler', onclick: () => this.app.inspectEvent(ended) },
-      noWrapNames(`Show how ${isClient(message.o) ? 'the client' : nodeName(message.o)} handled it`),
+      noWrapNames(`Show how ${isClient(message.to) ? 'the client' : nodeName(message.to)} handled it`),
     )
   }
 

@@ -16,7 +16,7 @@ export function renderMessageDetails(app, id) {
   const lifecycle = journal?.message(id)
   if (!journal || !lifecycle) return []
   const { message } = lifecycle
-  const { of: original, e: entries, pi: previousIndex = 0 } = message
+  const { duplicateOf: original, entries, prevLogIndex: previousIndex = 0 } = message
   return [
     h(
       'div',
@@ -40,7 +40,7 @@ export function renderMessageDetails(app, id) {
             h(
               'dt',
               null,
-              `index ${isUnknownField(message, 'pi') ? 'unknown' : previousIndex + 1 + i}, term ${entry[0]}`,
+              `index ${isUnknownField(message, 'prevLogIndex') ? 'unknown' : previousIndex + 1 + i}, term ${entry.term}`,
             ),
             h('dd', null, formatEntry(entry)),
           ]),

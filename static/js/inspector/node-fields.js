@@ -34,8 +34,8 @@ function describeRetained({ retained, log: { snapshotIndex: last } }) {
 }
 
 /** Describes the term, vote and log that a node has flushed to disk. @param {NodeState} node */
-const describeDisk = ({ diskTerm, diskVote, diskLast }) =>
-  `term ${diskTerm}, voted for ${nodeName(diskVote)}, log through index ${diskLast}`
+const describeDisk = ({ diskTerm, diskVotedFor, diskLastIndex }) =>
+  `term ${diskTerm}, voted for ${nodeName(diskVotedFor)}, log through index ${diskLastIndex}`
 
 /**
  * Formats the four state variables that every node has (Figure 2).
@@ -43,9 +43,9 @@ const describeDisk = ({ diskTerm, diskVote, diskLast }) =>
  */
 const STATE_VARIABLES = {
   currentTerm: node => qualifyValue(node, 'term', node.term),
-  votedFor: node => qualifyValue(node, 'vote', nodeName(node.vote)),
-  commitIndex: node => qualifyValue(node, 'commit', node.commit),
-  lastApplied: node => node.applied,
+  votedFor: node => qualifyValue(node, 'vote', nodeName(node.votedFor)),
+  commitIndex: node => qualifyValue(node, 'commit', node.commitIndex),
+  lastApplied: node => node.lastApplied,
 }
 
 /**
@@ -71,13 +71,13 @@ export function renderStateFields(node, before) {
  * @param {NodeState} before  The leader's state before the current step.
  */
 export function renderFollowers(state, leader, before) {
-  const followers = state.nodes.map(({ id }) => id).filter(id => id > 0 && id !== leader.id && leader.next[id])
+  const followers = state.nodes.map(({ id }) => id).filter(id => id > 0 && id !== leader.id && leader.nextIndex[id])
   if (followers.length === 0) return null
   const previous = before.role === LEADER ? before : leader
-  const acknowledgment = leader.in.findLast(({ m }) => {
-    const isSuccessInTerm = m.y === 'aer' && m.ok && m.t === leader.term
-    return isSuccessInTerm && (m.mi ?? 0) > leader.match[m.f]
-  })?.m
+  const acknowledgment = leader.inbox.findLast(({ message }) => {
+    const isSuccessInTerm = message.type === 'AppendEntriesReply' && message.ok && message.term === leader.term
+    return isSuccessInTerm && (message.matchIndex ?? 0) > leader.matchIndex[message.from]
+  })?.message
   return [
     h(
       'table',
@@ -103,16 +103,16 @@ export function renderFollowers(state, leader, before) {
               'td',
               null,
               renderValue(
-                qualifyValue(leader, 'progress', leader.next[id]),
-                qualifyValue(previous, 'progress', previous.next[id]),
+                qualifyValue(leader, 'progress', leader.nextIndex[id]),
+                qualifyValue(previous, 'progress', previous.nextIndex[id]),
               ),
             ),
             h(
               'td',
               null,
               renderValue(
-                qualifyValue(leader, 'progress', leader.match[id]),
-                qualifyValue(previous, 'progress', previous.match[id]),
+                qualifyValue(leader, 'progress', leader.matchIndex[id]),
+                qualifyValue(previous, 'progress', previous.matchIndex[id]),
               ),
             ),
           ),
@@ -125,7 +125,7 @@ export function renderFollowers(state, leader, before) {
         'p',
         { class: 'small muted' },
         noWrapNames(
-          `${nodeName(acknowledgment.f)} has acknowledged entry ${acknowledgment.mi}, but ${nodeName(leader.id)} won’t know that until the reply arrives.`,
+          `${nodeName(acknowledgment.from)} has acknowledged entry ${acknowledgment.matchIndex}, but ${nodeName(leader.id)} won’t know that until the reply arrives.`,
         ),
       ),
   ]
@@ -150,7 +150,7 @@ const renderValue = (now, before) =>
 export function renderNodeFields(app, node, before) {
   const { branch, state, view } = app.store
   if (!branch || !state) return []
-  const now = view.clock ?? state.t
+  const now = view.clock ?? state.time
   const { rules } = view.branches?.info(view.branch)?.config ?? view.config
   const usesLeaderContact = node.role !== LEADER && (rules?.preVote || rules?.leaderStickiness)
   /** @param {string} label @param {number} due */
@@ -179,31 +179,31 @@ export function renderNodeFields(app, node, before) {
       STATE_VARIABLES.votedFor(node),
       STATE_VARIABLES.votedFor(before),
       undefined,
-      node.vote > 0 && whyButton(app, { vote: node.id }),
+      node.votedFor > 0 && whyButton(app, { vote: node.id }),
     ),
     renderField(
       'commitIndex',
       STATE_VARIABLES.commitIndex(node),
       STATE_VARIABLES.commitIndex(before),
       undefined,
-      node.commit > 0 && whyButton(app, { commit: node.id, index: node.commit }),
+      node.commitIndex > 0 && whyButton(app, { commit: node.id, index: node.commitIndex }),
     ),
-    renderField('lastApplied', node.applied, before.applied),
+    renderField('lastApplied', node.lastApplied, before.lastApplied),
     optionalField('behind snapshot', describeRetained),
     renderField('leader', describeLeader(node), describeLeader(before)),
     renderField('membership', describeMembership(node), describeMembership(before)),
     optionalField('learners', ({ learners }) => formatNodeSet(learners)),
     optionalField('catching up', ({ joining }) => formatNodeSet(joining)),
-    optionalField('transferring to', ({ target }) => target && nodeName(target)),
-    node.lease > now && renderField('lease', `expires in ${node.lease - now} ms`, '', ''),
-    optionalField('unflushed', ({ writes }) => writes && pluralize(writes, 'write')),
-    node.writes > 0 && renderField('on disk', describeDisk(node), describeDisk(node)),
-    timer('next flush', state.run ? node.diskDue : 0),
+    optionalField('transferring to', ({ transferTarget }) => transferTarget && nodeName(transferTarget)),
+    node.leaseUntil > now && renderField('lease', `expires in ${node.leaseUntil - now} ms`, '', ''),
+    optionalField('unflushed', ({ unflushedWrites }) => unflushedWrites && pluralize(unflushedWrites, 'write')),
+    node.unflushedWrites > 0 && renderField('on disk', describeDisk(node), describeDisk(node)),
+    timer('next flush', state.running ? node.diskDue : 0),
     usesLeaderContact &&
-      node.contact > now &&
+      node.contactUntil > now &&
       renderField(
         'leader contact',
-        `${node.leader ? `${nodeName(node.leader)}, ` : ''}expires in ${Math.ceil(node.contact - now)} ms`,
+        `${node.leader ? `${nodeName(node.leader)}, ` : ''}expires in ${Math.ceil(node.contactUntil - now)} ms`,
         '',
         '',
       ),

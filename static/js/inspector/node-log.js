@@ -27,7 +27,7 @@ class NodeLog extends Component {
     // Safari has no checkVisibility before version 17.4. An element that is not displayed has no boxes.
     const isOnScreen = tables.some(table => !this.contains(table) && table.getClientRects().length > 0)
     if (isOnScreen || !branch || !state?.nodes[id]) return []
-    const model = { journal: branch.journal, cursor: state.n, config, violations: branch.info.violations }
+    const model = { journal: branch.journal, cursor: state.seq, config, violations: branch.info.violations }
     return [h('rp-logs', { '.onlyNode': id, '.model': model })]
   }
 }

@@ -17,31 +17,31 @@ export function renderNodeQuestions(app, id, heading, includesRole = true) {
   const { state } = app.store
   if (!state?.nodes[id]) return null
   const { nodes } = state
-  const { up, role, vote, commit, log } = nodes[id]
+  const { up, role, votedFor, commitIndex, log } = nodes[id]
   const name = nodeName(id)
-  const leaders = nodes.filter(n => n.up && n.role === LEADER)
-  const campaigning = nodes.filter(n => n.up && n.role !== LEADER && n.role !== FOLLOWER)
-  const candidatesWithoutVote = campaigning.filter(n => n.id !== id && n.id !== vote)
+  const leaders = nodes.filter(node => node.up && node.role === LEADER)
+  const campaigning = nodes.filter(node => node.up && node.role !== LEADER && node.role !== FOLLOWER)
+  const candidatesWithoutVote = campaigning.filter(node => node.id !== id && node.id !== votedFor)
   const next = log.lastIndex + 1
   const opensChecklist = app.answersWhyNot && up && role !== LEADER
   const roleQuestion = opensChecklist ? `Why isn’t ${name} the leader?` : phraseWhyQuestion(state, { role: id })
   const buttons = [
     includesRole && h('button', { class: 'link small', onclick: () => app.explain({ role: id }) }, roleQuestion),
     leaders.length === 0 && whyNotButton(app, { topic: 'leader' }, 'Why is there no leader?'),
-    ...candidatesWithoutVote.map(n =>
+    ...candidatesWithoutVote.map(node =>
       whyNotButton(
         app,
-        { topic: 'vote', node: id, candidate: n.id },
-        `Why hasn’t ${name} voted for ${nodeName(n.id)}?`,
+        { topic: 'vote', node: id, candidate: node.id },
+        `Why hasn’t ${name} voted for ${nodeName(node.id)}?`,
       ),
     ),
-    commit < log.lastIndex &&
+    commitIndex < log.lastIndex &&
       whyNotButton(
         app,
-        { topic: 'apply', node: id, index: commit + 1 },
-        `Why hasn’t ${name} applied entry ${commit + 1}?`,
+        { topic: 'apply', node: id, index: commitIndex + 1 },
+        `Why hasn’t ${name} applied entry ${commitIndex + 1}?`,
       ),
-    leaders.some(n => n.log.lastIndex >= next) &&
+    leaders.some(node => node.log.lastIndex >= next) &&
       whyNotButton(app, { topic: 'entry', node: id, index: next }, `Why doesn’t ${name} have entry ${next}?`),
   ].filter(Boolean)
   if (buttons.length === 0) return null

@@ -45,7 +45,7 @@ export function renderNodeDetails(app, id, { expanded }, updateView) {
   const isCampaigning = Boolean(node.up) && !isLeader && node.role !== FOLLOWER
   const missedRemoval = nonVoterStatus(branch.journal, state, node) === 'removed, unaware'
   const notes = [
-    node.own && `Overrides: ${formatOverrides(node.own)}.`,
+    node.overrides && `Overrides: ${formatOverrides(node.overrides)}.`,
     ...node.linkOverrides.map(([to, settings]) => `Link to ${nodeName(to)}: ${settings}.`),
     isUnknown(node, 'log') && 'The log is unknown, because this implementation does not report it.',
     missedRemoval && 'This node does not know that it was removed. Its own log still lists it as a member.',
@@ -83,13 +83,13 @@ function renderDebugOutput(app, journal, id) {
   if (app.store.recordingNotice) return h('p', { class: 'small muted' }, 'A recording contains no debug output.')
   const events = []
   for (let seq = app.store.view.cursor; events.length < MAX_DEBUG_EVENTS; seq--) {
-    seq = findLastEvent(journal, id, seq, e => Boolean(e.debug))
+    seq = findLastEvent(journal, id, seq, event => Boolean(event.debug))
     if (!seq) break
     events.push(journal.event(seq))
   }
   if (events.length === 0) return h('p', { class: 'small muted' }, 'There is no output up to this event.')
-  return events.map(({ n, debug = [] }) => [
-    h('button', { class: 'link small', onclick: () => app.seek(n) }, describeEvent(journal.event(n), journal)),
+  return events.map(({ seq, debug = [] }) => [
+    h('button', { class: 'link small', onclick: () => app.seek(seq) }, describeEvent(journal.event(seq), journal)),
     h('pre', { class: 'debug-output' }, debug.join('\n')),
   ])
 }
@@ -108,21 +108,21 @@ function renderAdvanced(app, state, node, before) {
     h('dl', { class: 'fields' }, renderNodeFields(app, node, before)),
     node.role === LEADER && renderQuorum(app, node),
     h('h3', null, 'State machine'),
-    node.kv.length > 0 ? pairList(node.kv) : h('p', { class: 'small muted' }, 'It has no keys.'),
-    node.done.length > 0 && [
+    node.stateMachine.length > 0 ? pairList(node.stateMachine) : h('p', { class: 'small muted' }, 'It has no keys.'),
+    node.responses.length > 0 && [
       h('h3', null, 'Completed requests'),
-      pairList(node.done.map(([serial, result]) => [requestName(serial), result])),
+      pairList(node.responses.map(([serial, result]) => [requestName(serial), result])),
     ],
     h('h3', null, `Pending messages to ${nodeName(node.id)}`),
     renderPendingList(
       app,
-      pending.filter(({ m, outbox }) => m.o === node.id && !outbox),
+      pending.filter(({ message, outbox }) => message.to === node.id && !outbox),
       'None.',
     ),
     h('h3', null, `Pending messages from ${nodeName(node.id)}`),
     renderPendingList(
       app,
-      pending.filter(({ m }) => m.f === node.id),
+      pending.filter(({ message }) => message.from === node.id),
       'None.',
     ),
   ]

@@ -18,15 +18,15 @@ export function renderPendingList(app, list, emptyText) {
     list.slice(0, 50).map(packet =>
       h(
         'li',
-        { key: packet.m.id, class: 'row' },
+        { key: packet.message.id, class: 'row' },
         h(
           'button',
-          { class: 'pending-name', onclick: () => app.select({ kind: 'message', id: packet.m.id }) },
-          h('span', null, messageText(packet.m)),
+          { class: 'pending-name', onclick: () => app.select({ kind: 'message', id: packet.message.id }) },
+          h('span', null, messageText(packet.message)),
           h(
             'span',
             { class: 'small muted' },
-            `${nodeName(packet.m.f)} → ${nodeName(packet.m.o)} · ${describeDeliveryStatus(packet)}`,
+            `${nodeName(packet.message.from)} → ${nodeName(packet.message.to)} · ${describeDeliveryStatus(packet)}`,
           ),
         ),
         h(
@@ -40,8 +40,8 @@ export function renderPendingList(app, list, emptyText) {
                 app,
                 /** @type {HTMLElement} */ (event.currentTarget),
                 describePendingMessage(packet),
-                { message: packet.m.id },
-                () => getSubject(app, { kind: 'message', id: packet.m.id })?.commands ?? [],
+                { message: packet.message.id },
+                () => getSubject(app, { kind: 'message', id: packet.message.id })?.commands ?? [],
               ),
           },
           icon('more'),

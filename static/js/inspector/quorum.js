@@ -19,7 +19,7 @@ export function renderQuorum(app, node) {
   if (node.role !== LEADER) {
     if (node.foreign) return [] // Another implementation does not report which votes it has counted.
     const title = node.role === PRE_CANDIDATE ? `Pre-votes for term ${node.term + 1}` : `Votes in term ${node.term}`
-    return renderTally(title, tallyQuorums(node, node.granted, node.refused), {
+    return renderTally(title, tallyQuorums(node, node.granted, node.rejected), {
       yes: 'yes',
       pending: 'no reply yet',
       no: 'no',
@@ -28,7 +28,7 @@ export function renderQuorum(app, node) {
   const isCommitted = branch.journal.commitsAt(view.cursor)(node.log, lastIndex)
   const elected = findWin(branch.journal, view.cursor, node)
   return [
-    lastIndex > node.commit &&
+    lastIndex > node.commitIndex &&
       knowsReplication(node) &&
       renderTally(
         `Entry ${lastIndex}, ${isCommitted ? 'committed, node unaware' : 'not committed yet'}`,

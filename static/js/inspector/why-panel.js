@@ -37,7 +37,7 @@ class WhyPanel extends Component {
     const event = target && 'event' in target ? journal.event(target.event) : undefined
     const hasReason = !question || steps.length > 0
     // The checklist follows the cursor, but the reason stays as it was when the user asked.
-    const explainedUpTo = Math.max(event?.n ?? explanation.askedAt ?? 0, question ? this.state.cursor : 0)
+    const explainedUpTo = Math.max(event?.seq ?? explanation.askedAt ?? 0, question ? this.state.cursor : 0)
     return [
       h(
         'article',
@@ -65,9 +65,9 @@ class WhyPanel extends Component {
   #renderEvent(explanation, event, journal) {
     const code = findPseudocode(this.app.store, event)
     if (explanation.question && !code) return null // The checklist says more than the summary would.
-    const affected = event.m ? journal.message(event.m).message.o : (event.at ?? 0)
-    const blocked = Number(event.why?.find(([name]) => name === 'commit-old-term')?.[1] ?? 0)
-    const question = /** @type {const} */ ({ topic: 'commit', node: event.at, index: blocked })
+    const affected = event.messageId ? journal.message(event.messageId).message.to : (event.node ?? 0)
+    const blocked = Number(event.notes?.find(([name]) => name === 'commit-old-term')?.[1] ?? 0)
+    const question = /** @type {const} */ ({ topic: 'commit', node: event.node, index: blocked })
     const sentence = captionSentence(event, journal)
     return [
       h(
@@ -123,8 +123,8 @@ class WhyPanel extends Component {
         'button',
         {
           class: 'explanation-step',
-          'aria-current': event.n === this.state.cursor ? 'true' : null,
-          onclick: () => this.app.visitCause(event.n),
+          'aria-current': event.seq === this.state.cursor ? 'true' : null,
+          onclick: () => this.app.visitCause(event.seq),
         },
         h('span', null, deviationTexts(event).length > 0 && icon('deviation'), noWrapNames(text)),
         h('span', { class: 'tabular-nums muted small' }, formatEventTime(event)),

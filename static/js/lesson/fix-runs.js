@@ -20,7 +20,7 @@ import { findSectionBranch } from '../app/teaching/script-branches.js'
 function reachesAction({ info, journal }, action) {
   if (info.stopReason || journal.length < info.length) return true
   const [original, replayed] = info.shifts?.at(-1) ?? [0, 0]
-  return (journal.event(journal.length).a ?? 0) + original - replayed >= action
+  return (journal.event(journal.length).action ?? 0) + original - replayed >= action
 }
 
 /** Returns the ID of the script's branch that the fix replays. @param {import('../net/wire.js').Scenario|null} scenario */
@@ -33,7 +33,7 @@ const findFixedBranch = scenario =>
  */
 export function findFixReplay({ scenario, branches }, end) {
   const script = findFixedBranch(scenario)
-  const action = branches?.get(script)?.journal.event(end)?.a ?? 0
+  const action = branches?.get(script)?.journal.event(end)?.action ?? 0
   const rules = Object.entries(findFix(scenario)?.rules ?? {})
   const hasFixRules = (/** @type {import('../net/wire.js').BranchInfo} */ { config }) =>
     rules.every(([name, on]) => config?.rules?.[name] === on)

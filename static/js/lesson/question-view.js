@@ -131,10 +131,10 @@ function renderPrompt(store, open) {
  */
 function judgeAnswer({ branch }, open, answer) {
   const message = 'message' in answer && answer.message ? branch?.journal.message(answer.message)?.message : undefined
-  const verdict = checkAnswer(open, answer, message?.o)
+  const verdict = checkAnswer(open, answer, message?.to)
   if (!message) return verdict
   const label = formatMessageLabel(messageLabels(message)[0])
-  return { ...verdict, text: `${label} from ${nodeName(message.f)} to ${nodeName(message.o)}` }
+  return { ...verdict, text: `${label} from ${nodeName(message.from)} to ${nodeName(message.to)}` }
 }
 
 /**

@@ -20,7 +20,7 @@ const summarizeMoments = ({ journal, solved }, start) =>
 function summarizePicture({ journal, solved }) {
   const { nodes, links } = journal.at(solved)
   return JSON.stringify([
-    nodes.slice(1).map(({ up, role, term, vote, log }) => [up, role, term, vote, log.slice()]),
+    nodes.slice(1).map(({ up, role, term, votedFor, log }) => [up, role, term, votedFor, log.slice()]),
     links,
   ])
 }

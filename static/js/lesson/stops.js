@@ -41,18 +41,18 @@ const ROUTINE_NOTES = /^(election-started|forced-election|forced-pre-vote|pre-vo
 const SURPRISES = new Set(['defeat', 'split', 'deletion', 'snapshot'])
 
 /** The kinds of events that only move or remove a message. */
-const TRANSPORT_KINDS = new Set(['send', 'lose', 'drop', 'park'])
+const TRANSPORT_KINDS = new Set(['send', 'lose', 'drop', 'hold-at-link'])
 
 /**
  * Reports whether a key event shows a decision that no key moment covers, such as deleting entries or serving a read.
- * @param {Event} e @param {Journal} journal
+ * @param {Event} event @param {Journal} journal
  */
-function isNotableDecision(e, journal) {
-  if (deviationTexts(e).length > 0 || leaderStepsDown(e, journal)) return true
-  const [name] = findPrimaryNote(e) ?? []
-  if (!name) return e.k === 'network' && !e.net
+function isNotableDecision(event, journal) {
+  if (deviationTexts(event).length > 0 || leaderStepsDown(event, journal)) return true
+  const [name] = findPrimaryNote(event) ?? []
+  if (!name) return event.kind === 'network' && !event.links
   if (CAPTION_TEMPLATES[name]?.[0] !== 2 || ROUTINE_NOTES.test(name)) return false
-  return describeDecision(e, journal) !== '' // It is empty if the decision is about a hidden concept.
+  return describeDecision(event, journal) !== '' // It is empty if the decision is about a hidden concept.
 }
 
 /**
@@ -68,8 +68,8 @@ export function listStops(run, { from, to, followsQuestion = false }) {
   const stops = listAnchors(run, from, to, followsQuestion)
   for (const [i, stop] of stops.entries()) finishAction(run, stop, stops[i + 1]?.seq ?? Infinity, to)
   const last = stops.at(-1)
-  const rest = journal.events(last?.seq ?? from, to).filter(e => e.k !== 'section')
-  if (rest.some(e => !last || needsOwnStop(e, last, journal))) stops.push({ seq: to, moments: [], event: 0 })
+  const rest = journal.events(last?.seq ?? from, to).filter(event => event.kind !== 'section')
+  if (rest.some(event => !last || needsOwnStop(event, last, journal))) stops.push({ seq: to, moments: [], event: 0 })
   else if (last) last.seq = to
   for (const [i, stop] of stops.entries()) {
     // If consecutive stops have the same kind of key moment, the player waits only at the last of them.
@@ -102,12 +102,12 @@ export function mergeRoutineStops(stops) {
 
 /**
  * Reports whether an event after the last stop is too important to play as part of it.
- * @param {Event} e @param {Stop} last @param {Journal} journal
+ * @param {Event} event @param {Stop} last @param {Journal} journal
  */
-function needsOwnStop(e, last, journal) {
-  if (outdatesStop(e, last, journal)) return true
-  if (e.v) return e.log !== undefined && e.a !== journal.event(last.seq).a
-  return !TRANSPORT_KINDS.has(e.k) && buildCaption(e, journal) !== null
+function needsOwnStop(event, last, journal) {
+  if (outdatesStop(event, last, journal)) return true
+  if (event.move) return event.entries !== undefined && event.action !== journal.event(last.seq).action
+  return !TRANSPORT_KINDS.has(event.kind) && buildCaption(event, journal) !== null
 }
 
 /**
@@ -128,29 +128,33 @@ function listAnchors({ journal, landmarks }, from, to, followsQuestion) {
   const keyEvents = getCaptionIndex(journal)
     .keyEvents.filter(seq => seq > from && seq <= to)
     .map(seq => journal.event(seq))
-  const decisions = keyEvents.filter(e => isNotableDecision(e, journal))
-  const texts = decisions.map(e => captionOf(journal, e.n)?.text)
-  for (const e of decisions.filter((_, i) => texts[i] !== texts[i - 1])) {
-    const stop = addStop(e.n)
+  const decisions = keyEvents.filter(event => isNotableDecision(event, journal))
+  const texts = decisions.map(event => captionOf(journal, event.seq)?.text)
+  for (const event of decisions.filter((_, i) => texts[i] !== texts[i - 1])) {
+    const stop = addStop(event.seq)
     // A leader that steps down during a successful election, or that crashes, does only what the key moment implies.
     const yieldsToWinner =
-      leaderStepsDown(e, journal) && moments.some(({ kind, first, seq }) => kind === 'win' && first < e.n && e.n < seq)
+      leaderStepsDown(event, journal) &&
+      moments.some(({ kind, first, seq }) => kind === 'win' && first < event.seq && event.seq < seq)
     const isRoutine = stop.moments.length > 0 || yieldsToWinner
-    stop.isIdea ||= !isRoutine || deviationTexts(e).length > 0
+    stop.isIdea ||= !isRoutine || deviationTexts(event).length > 0
   }
-  for (const response of keyEvents.filter(e => isClient(e.at ?? 0))) {
-    const followsStop = [...stops.keys()].some(seq => seq < response.n && journal.event(seq).a === response.a)
-    if (!followsStop) addStop(response.n).isIdea ||= followsQuestion
+  for (const response of keyEvents.filter(event => isClient(event.node ?? 0))) {
+    const followsStop = [...stops.keys()].some(
+      seq => seq < response.seq && journal.event(seq).action === response.action,
+    )
+    if (!followsStop) addStop(response.seq).isIdea ||= followsQuestion
   }
   if (followsQuestion || !moments.some(isFault))
-    for (const e of journal.events(from, to)) if (isSingleDelivery(e, journal)) addStop(e.n)
+    for (const event of journal.events(from, to)) if (isSingleDelivery(event, journal)) addStop(event.seq)
   const sorted = [...stops.values()].sort((a, b) => a.seq - b.seq)
   if (followsQuestion && sorted[0]?.moments.length === 0) sorted[0].isIdea = true // The first decision answers the question.
   return sorted
 }
 
-/** Reports whether an action does nothing but deliver a message. @param {Event} e @param {Journal} journal */
-const isSingleDelivery = (e, journal) => e.k === 'handle' && !e.v && journal.event(e.n - 1).a !== e.a
+/** Reports whether an action does nothing but deliver a message. @param {Event} event @param {Journal} journal */
+const isSingleDelivery = (event, journal) =>
+  event.kind === 'handle' && !event.move && journal.event(event.seq - 1).action !== event.action
 
 /**
  * Moves a stop to the end of its action, so that it includes the remaining deliveries, unless the next stop is among them or
@@ -158,9 +162,9 @@ const isSingleDelivery = (e, journal) => e.k === 'handle' && !e.v && journal.eve
  * @param {Run} run @param {Stop} stop @param {number} next  The event of the next stop. @param {number} to
  */
 function finishAction({ journal }, stop, next, to) {
-  const { a } = journal.event(stop.seq)
+  const { action } = journal.event(stop.seq)
   let end = stop.seq
-  while (end < to && journal.event(end + 1).a === a) {
+  while (end < to && journal.event(end + 1).action === action) {
     end++
     if (end >= next || outdatesStop(journal.event(end), stop, journal)) return
   }
@@ -172,7 +176,7 @@ function outdatesStop(later, { moments, event }, journal) {
   if (moments.length === 0) return outdatesCaption(later, journal.event(event), journal)
   return moments.some(({ kind, node, seq }) => {
     if (kind === 'split') return endsSplitVote(later, journal.event(seq), journal)
-    if (kind === 'defeat') return later.at === node && later.c !== undefined
+    if (kind === 'defeat') return later.node === node && later.changes !== undefined
     return kind !== 'loss' && outdatesCaption(later, journal.event(seq), journal)
   })
 }
@@ -183,14 +187,14 @@ function outdatesStop(later, { moments, event }, journal) {
  * @param {Journal} journal @param {number} seq @param {number} cursor
  */
 function describeExtraVotes(journal, seq, cursor) {
-  const e = journal.event(seq)
-  const isWin = findPrimaryNote(e)?.[0] === 'elected'
+  const event = journal.event(seq)
+  const isWin = findPrimaryNote(event)?.[0] === 'elected'
   if (!isWin || isHidden('roles')) return ''
-  const { term } = journal.at(seq).nodes[e.at ?? 0]
+  const { term } = journal.at(seq).nodes[event.node ?? 0]
   const counted = electionTallies(journal, seq).flatMap(({ voters }) => voters.filter(({ status }) => status === 'yes'))
   const extra = journal
     .at(cursor)
-    .nodes.filter(node => node.term === term && node.vote === e.at && node.id !== e.at)
+    .nodes.filter(node => node.term === term && node.votedFor === event.node && node.id !== event.node)
     .filter(node => counted.every(({ id }) => id !== node.id))
   if (extra.length === 0) return ''
   const names = formatList(extra.map(({ id }) => nodeName(id)))
@@ -214,7 +218,7 @@ export function captionStop(journal, { seq, moments, event }) {
  * @param {Journal} journal @param {number} cursor @param {boolean} [describesRoutine]
  */
 export function findPlayerCaption(journal, cursor, describesRoutine) {
-  const isSkipped = (/** @type {Event} */ e) => e.k === 'section' || holdsClientMessage(e, journal)
+  const isSkipped = (/** @type {Event} */ event) => event.kind === 'section' || holdsClientMessage(event, journal)
   let caption = captionAt(journal, Math.min(cursor, journal.length), describesRoutine)
   while (caption && isSkipped(journal.event(caption.seq)))
     caption = captionAt(journal, caption.seq - 1, describesRoutine)

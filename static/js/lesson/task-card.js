@@ -65,9 +65,9 @@ function getDisabledReason({ store }, verb) {
   const restriction = getGoalRestriction(store, verb)
   if (restriction || !state) return restriction
   if (verb === 'heal' && !describeNetwork(state)) return 'the network is not partitioned'
-  if (verb !== 'run' || state.run) return ''
+  if (verb !== 'run' || state.running) return ''
   // The policy of "Deliver all" leaves the responses that wait for a client.
-  if (countDeliverable({ ...state, client: [] }) > 0) return ''
+  if (countDeliverable({ ...state, clientInbox: [] }) > 0) return ''
   return listPendingMessages(state).length > 0 ? ONLY_HELD_MESSAGES : 'no messages are in flight'
 }
 

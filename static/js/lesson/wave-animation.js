@@ -20,12 +20,12 @@ export function listWaves(journal, from, to) {
   /** @type {number[]} */
   const ends = []
   let start = from
-  for (const { n, k, m = 0 } of journal.events(from, to)) {
-    const removesMessage = k === 'handle' || k === 'drop'
-    if (!removesMessage || journal.message(m).created <= start) continue
+  for (const { seq, kind, messageId = 0 } of journal.events(from, to)) {
+    const removesMessage = kind === 'handle' || kind === 'drop'
+    if (!removesMessage || journal.message(messageId).created <= start) continue
     // A client's request arrives in the step in which it is sent.
-    if (journal.message(m).created === n - 1 && journal.event(n - 1).k === 'ask') continue
-    start = n - 1
+    if (journal.message(messageId).created === seq - 1 && journal.event(seq - 1).kind === 'client-request') continue
+    start = seq - 1
     ends.push(start)
   }
   ends.push(to)

@@ -55,7 +55,7 @@ class Caption extends Component {
     const caption = this.#chooseCaption(branch.journal)
     if (!caption) return [h('p', { class: 'caption-body muted' }, 'Nothing has happened yet.')]
     const event = branch.journal.event(caption.seq)
-    if (event.k === 'section') {
+    if (event.kind === 'section') {
       const why = isStalled(this.app.store) && [' ', whyCaptionButton(this.app, caption.seq)]
       return [h('p', { class: 'caption-body' }, h('strong', null, event.text), why)]
     }

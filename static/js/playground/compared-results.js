@@ -39,7 +39,7 @@ export function compareResponses(runs, cursors) {
     const sender = requests.findIndex(Boolean)
     const { sent, command } = /** @type {ClientRequest} */ (requests[sender])
     const { journal } = runs[sender]
-    const { f: client } = journal.message(journal.event(sent[0]).m ?? 0).message
+    const { from: client } = journal.message(journal.event(sent[0]).messageId ?? 0).message
     return requests.map((request, side) => {
       const violation = runs[side].violations.find(({ invariant }) => invariant === 'Linearizability')
       const isViolated = violation !== undefined && violation.event === request?.ended
@@ -66,7 +66,7 @@ function describeViolation(journal, { invariant, event, nodes = [], entries = []
   const { term, log } = journal.at(event).nodes[nodes[0]]
   if (invariant === 'Election Safety') return `${other} and ${offender} have both won term ${term}.`
   if (invariant === 'Linearizability') return 'No order of the requests explains the responses that clients received.'
-  if (invariant === 'Leader Completeness' && log.at(cited.index)?.[0] !== cited.term)
+  if (invariant === 'Leader Completeness' && log.at(cited.index)?.term !== cited.term)
     return `${offender} was elected without entry ${cited.index} from term ${cited.term}, which is committed.`
   if (invariant === 'State Machine Safety' && earlier)
     return `${other ? `${other} and ${offender} have` : `${offender} has`} applied different entries at index ${cited.index}.`

@@ -29,9 +29,9 @@ const MAX_MOMENTS = 200
  * @param {Journal} journal @param {number} seq @param {-1|1} direction
  */
 function findStepEdge(journal, seq, direction) {
-  const { a: action, v: move } = journal.event(seq)
+  const { action, move } = journal.event(seq)
   /** @param {import('../model/journal/types.js').Event|undefined} event */
-  const isInStep = event => event !== undefined && event.a === action && event.v === move
+  const isInStep = event => event !== undefined && event.action === action && event.move === move
   while (isInStep(journal.event(seq + direction))) seq += direction
   return seq
 }
@@ -39,9 +39,9 @@ function findStepEdge(journal, seq, direction) {
 /** Identifies what happens in an event, apart from details that other rules can change. @param {Journal} journal @param {number} seq */
 function identifyEvent(journal, seq) {
   const event = journal.event(seq)
-  const { k: kind, at = 0, m: message } = event
-  const subject = isClient(at) && message ? journal.message(message).message.s : findPrimaryNote(event)?.[0]
-  return [kind, at, subject].join()
+  const { kind, node = 0, messageId: message } = event
+  const subject = isClient(node) && message ? journal.message(message).message.serial : findPrimaryNote(event)?.[0]
+  return [kind, node, subject].join()
 }
 
 /**

@@ -8,19 +8,19 @@ import { changedValue } from '../model/journal/state.js'
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { Event } from '../model/journal/types.js' */
 
-/** The kinds of events that only carry out what a node has decided, or start a section. @type {Set<Event['k']>} */
-const MECHANICAL_KINDS = new Set(['send', 'clock', 'park', 'lose', 'flush', 'section'])
-/** The kinds of events that happen to a node. Their captions can differ in the state that it keeps. @type {Set<Event['k']>} */
+/** The kinds of events that only carry out what a node has decided, or start a section. @type {Set<Event['kind']>} */
+const MECHANICAL_KINDS = new Set(['send', 'clock', 'hold-at-link', 'lose', 'flush', 'section'])
+/** The kinds of events that happen to a node. Their captions can differ in the state that it keeps. @type {Set<Event['kind']>} */
 const PASSIVE_KINDS = new Set(['crash', 'restart'])
 /** The fields whose change is a decision, even if the event's caption is about something else. */
-const DECIDED_FIELDS = /** @type {const} */ (['commit', 'applied', 'last'])
+const DECIDED_FIELDS = /** @type {const} */ (['commitIndex', 'lastApplied', 'logTruncatedTo'])
 /** The number of events after the divergence that are searched. */
 const SEARCHED_EVENTS = 500
 
 /** @param {Journal} journal @param {number} from */
 function listDecisions(journal, from) {
   const length = Math.min(SEARCHED_EVENTS, journal.length - from + 1)
-  return Array.from({ length }, (_, i) => journal.event(from + i)).filter(({ k }) => !MECHANICAL_KINDS.has(k))
+  return Array.from({ length }, (_, i) => journal.event(from + i)).filter(({ kind }) => !MECHANICAL_KINDS.has(kind))
 }
 
 /**
@@ -28,7 +28,7 @@ function listDecisions(journal, from) {
  * @param {Event[]} events @param {Journal[]} journals @param {(e: Event, journal: Journal) => string} describe
  */
 function describeBoth(events, journals, describe) {
-  const [a, b] = events.map((event, side) => ({ seq: event.n, text: describe(event, journals[side]) }))
+  const [a, b] = events.map((event, side) => ({ seq: event.seq, text: describe(event, journals[side]) }))
   return a.text && b.text && a.text !== b.text ? [a, b] : undefined
 }
 
@@ -45,12 +45,12 @@ export function findDifferingDecisions(journals, divergence) {
   for (let i = 0; i < Math.min(lists[0].length, lists[1].length); i++) {
     const events = lists.map(list => list[i])
     const [a, b] = events
-    const hasSameSubject = a.k === b.k && a.at === b.at
-    if (hasSameSubject && PASSIVE_KINDS.has(a.k)) continue
+    const hasSameSubject = a.kind === b.kind && a.node === b.node
+    if (hasSameSubject && PASSIVE_KINDS.has(a.kind)) continue
     const sentences = describeBoth(events, journals, captionSentence)
     // If different nodes act, an event is missing from one run, and the remark tells why.
     if (sentences) return hasSameSubject ? sentences : (latestRemark ?? sentences)
-    const remarks = describeBoth(events, journals, (e, journal) => buildCaption(e, journal)?.text ?? '')
+    const remarks = describeBoth(events, journals, (event, journal) => buildCaption(event, journal)?.text ?? '')
     const hasOtherEffect = DECIDED_FIELDS.some(field => changedValue(a, field) !== changedValue(b, field))
     if (remarks && hasOtherEffect) return remarks
     latestRemark = remarks ?? latestRemark

@@ -160,8 +160,8 @@ function describeFindings(seq, { violations = [], warnings = [] }) {
   ]
 }
 
-/** @param {import('../model/journal/types.js').Event|undefined} e @returns {string[]} a phrase if the event stops a node */
-function describeStop(e) {
-  if (!e || !stopsNode(e)) return []
-  return [`${nodeName(e.at ?? 0)} ${e.k === 'fault' ? 'fails' : 'crashes'}`]
+/** @param {import('../model/journal/types.js').Event|undefined} event @returns {string[]} a phrase if the event stops a node */
+function describeStop(event) {
+  if (!event || !stopsNode(event)) return []
+  return [`${nodeName(event.node ?? 0)} ${event.kind === 'fault' ? 'fails' : 'crashes'}`]
 }

@@ -92,5 +92,5 @@ export function describeAnswer({ question, message }, journal) {
   const sent = message ? journal.message(message)?.message : undefined
   if (!sent) return null
   const label = formatMessageLabel(messageLabels(sent)[0])
-  return { text: `${label} from ${nodeName(sent.f)} to ${nodeName(sent.o)}`, explanation }
+  return { text: `${label} from ${nodeName(sent.from)} to ${nodeName(sent.to)}`, explanation }
 }

@@ -143,7 +143,7 @@ class RecordedRun extends Component {
         : h(
             'p',
             { class: 'embed-caption' },
-            event?.k === 'section'
+            event?.kind === 'section'
               ? h('strong', null, event.text)
               : noWrapNames(caption?.text ?? 'Nothing has happened yet.'),
             captions === 'full' &&

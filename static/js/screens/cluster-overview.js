@@ -75,7 +75,7 @@ const HEAL_COMMAND = { label: 'Heal', key: '', disabledReason: '', action: { do:
 export function renderSendButton(app) {
   const { state, branch } = app.store
   if (!state || !branch) return null
-  const command = branch.landmarks.suggestCommand(state.n)
+  const command = branch.landmarks.suggestCommand(state.seq)
   const send = sendToLeaderCommand(state, command)
   return renderClusterCommand(app, 'send-button primary', 'arrowRight', send, ' ', h('samp', null, command))
 }

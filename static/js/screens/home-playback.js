@@ -35,8 +35,8 @@ export function planPlayback(journal) {
   let heldHeadline = ''
   for (let cursor = 1; cursor <= journal.length; cursor++) {
     const isLast = cursor === journal.length
-    const from = journal.event(cursor).t ?? 0
-    const to = isLast ? from : (journal.event(cursor + 1).t ?? 0)
+    const from = journal.event(cursor).time ?? 0
+    const to = isLast ? from : (journal.event(cursor + 1).time ?? 0)
     if (to === from && !isLast) continue
     const state = journal.at(cursor)
     const narration = narrate(state)
@@ -48,7 +48,7 @@ export function planPlayback(journal) {
     }
     // After an election, pause only once the late votes have arrived, so that they do not crowd the picture.
     const isNewOutcome = narration.settled && narration.headline !== heldHeadline
-    if (isLast || (isNewOutcome && !pending.some(({ m }) => m.y === 'rvr'))) {
+    if (isLast || (isNewOutcome && !pending.some(({ message }) => message.type === 'RequestVoteReply'))) {
       add(from, HOLD_MS)
       heldHeadline = narration.headline
     }
@@ -75,7 +75,7 @@ const NUMBER_WORDS = ['no', 'one', 'two']
 const formatMissing = (n, one, many) => `${NUMBER_WORDS[n] ?? n} more ${pluralWord(n, one, many)}`
 
 /** Returns the value of x, which is the recording's only key. @param {State['nodes'][number]} node */
-const valueOf = node => node.kv[0]?.[1]
+const valueOf = node => node.stateMachine[0]?.[1]
 
 /** Describes what the cluster is doing. @param {State} state @returns {Narration} */
 function narrate(state) {

@@ -156,8 +156,8 @@ class Presentation extends Component {
     const isAtStart = cursor <= (landmarks.sections[0]?.seq ?? landmarks.start)
     const help =
       isAtStart && h('p', { class: 'presentation-prose' }, 'Press → to advance, ← to go back, and V to switch views.')
-    if (event?.k === 'section') {
-      const { text, steps = [] } = currentSection(getSectionStatuses(this.app.store), event.n)?.section ?? {}
+    if (event?.kind === 'section') {
+      const { text, steps = [] } = currentSection(getSectionStatuses(this.app.store), event.seq)?.section ?? {}
       // The text of a section with a question or a task describes that later moment.
       const prose = !steps.some(({ question, task }) => question || task) && text
       return [

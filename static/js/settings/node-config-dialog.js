@@ -19,7 +19,7 @@ class NodeConfigDialog extends Dialog {
   initialOverrides = {}
 
   connectedCallback() {
-    this.initialOverrides = parseNodeOverrides(this.app.store.state?.nodes[this.args.node].own ?? '')
+    this.initialOverrides = parseNodeOverrides(this.app.store.state?.nodes[this.args.node].overrides ?? '')
     this.overrides = this.initialOverrides
     super.connectedCallback()
   }

@@ -63,8 +63,8 @@ function formatValue({ choices, switchValues, unit, scale = 100 }, value) {
  * @param {import('../model/journal/types.js').State} state @returns {Chip[]}
  */
 function listOverrideChips({ nodes }) {
-  return nodes.flatMap(({ id, own }) => {
-    const settings = own.split(', ').filter(setting => !/ (on|off)$/.test(setting))
+  return nodes.flatMap(({ id, overrides }) => {
+    const settings = overrides.split(', ').filter(setting => !/ (on|off)$/.test(setting))
     const text = formatOverrides(settings.join(', '))
     return text ? { text: `${nodeName(id)}: ${text}` } : []
   })

@@ -10,31 +10,40 @@ const hadLastIncluded = ({ before, after: { log } }) => stores(before, log.snaps
 
 /** @type {Claims} */
 export const DECIDING_CLAIMS = {
-  ' in the pre-vote': ({ f }) => f.handles('pv'),
-  ' \\(the request’s lastLogIndex is {n}\\)': ({ f: { m, before } }, index) =>
-    m.li === index && m.lt === before.log.lastTerm && index !== before.log.lastIndex,
-  ' \\(the request’s lastLogTerm is {n}\\)': ({ f: { m, before } }, term) =>
-    m.lt === term && term !== before.log.lastTerm,
-  ' under leader stickiness': ({ f }) => f.handles('rv') && f.rule('leaderStickiness'),
-  ' under check quorum': ({ f }) => f.e.k === 'timeout' && f.rule('checkQuorum'),
-  ', including its vote for {node}': ({ f }, id) => f.e.k === 'crash' && f.before.vote === id && f.after.vote !== id,
-  ', including its vote for itself': ({ f }) => f.e.k === 'crash' && f.before.vote === f.id && f.after.vote !== f.id,
-  ' \\(the lease ended at {ms}\\)': ({ f }, ms) => f.rule('leaseReads') && f.before.lease === ms && ms < f.now,
-  ' \\(TimeoutNow\\)': ({ f }) => f.sends(m => m.y === 'tn'),
-  '(?<=entry, {n}) \\(prevLogIndex\\)': ({ f }, index) => f.m.pi === index && f.before.log.lastIndex < index,
-  '(?<=not term {n}) \\(prevLogTerm\\)': ({ f }, term) => f.m.pt === term && f.before.log.term(f.m.pi) !== term,
+  ' in the pre-vote': ({ f }) => f.handles('PreVote'),
+  ' \\(the request’s lastLogIndex is {n}\\)': ({ f: { message, before } }, index) =>
+    message.lastLogIndex === index && message.lastLogTerm === before.log.lastTerm && index !== before.log.lastIndex,
+  ' \\(the request’s lastLogTerm is {n}\\)': ({ f: { message, before } }, term) =>
+    message.lastLogTerm === term && term !== before.log.lastTerm,
+  ' under leader stickiness': ({ f }) => f.handles('RequestVote') && f.rule('leaderStickiness'),
+  ' under check quorum': ({ f }) => f.event.kind === 'timeout' && f.rule('checkQuorum'),
+  ', including its vote for {node}': ({ f }, id) =>
+    f.event.kind === 'crash' && f.before.votedFor === id && f.after.votedFor !== id,
+  ', including its vote for itself': ({ f }) =>
+    f.event.kind === 'crash' && f.before.votedFor === f.id && f.after.votedFor !== f.id,
+  ' \\(the lease ended at {ms}\\)': ({ f }, ms) => f.rule('leaseReads') && f.before.leaseUntil === ms && ms < f.now,
+  ' \\(TimeoutNow\\)': ({ f }) => f.sends(message => message.type === 'TimeoutNow'),
+  '(?<=entry, {n}) \\(prevLogIndex\\)': ({ f }, index) =>
+    f.message.prevLogIndex === index && f.before.log.lastIndex < index,
+  '(?<=not term {n}) \\(prevLogTerm\\)': ({ f }, term) =>
+    f.message.prevLogTerm === term && f.before.log.term(f.message.prevLogIndex) !== term,
   ' (?:from|according to) the (request|heartbeat)’s leaderCommit': ({ f }, noun) =>
-    f.handles('ae') && f.m.e.length > 0 === (noun === 'request') && f.m.lc >= f.after.commit,
+    f.handles('AppendEntries') &&
+    f.message.entries.length > 0 === (noun === 'request') &&
+    f.message.leaderCommit >= f.after.commitIndex,
   ', because its log matches lastIncludedIndex and lastIncludedTerm': ({ f }) => hadLastIncluded(f),
   ', because no entry matches lastIncludedIndex and lastIncludedTerm': ({ f }) => !hadLastIncluded(f),
   ' takes its commitIndex, {n}, as the read index, and': ({ f, run }, index) => {
     const [, servedAt = index] =
       run.all
-        .find(g => g.origin.e.n >= f.e.n && g.id === f.id && g.note('read-confirmed')?.[0] === f.m.s)
+        .find(
+          g => g.origin.event.seq >= f.event.seq && g.id === f.id && g.note('read-confirmed')?.[0] === f.message.serial,
+        )
         ?.note('read-confirmed') ?? []
-    return f.handles('cq') && f.after.commit === index && servedAt === index
+    return f.handles('ClientRequest') && f.after.commitIndex === index && servedAt === index
   },
-  ' \\(a rejection in its term also counts\\)': ({ f }) => f.handles('aer') && !f.m.ok && f.m.t === f.before.term,
-  ' at read index {n}': ({ f }, index) => f.note('read-confirmed')?.[1] === index && f.after.applied >= index,
+  ' \\(a rejection in its term also counts\\)': ({ f }) =>
+    f.handles('AppendEntriesReply') && !f.message.ok && f.message.term === f.before.term,
+  ' at read index {n}': ({ f }, index) => f.note('read-confirmed')?.[1] === index && f.after.lastApplied >= index,
   ' by its serial number': ({ f }) => f.has('duplicate-request'),
 }

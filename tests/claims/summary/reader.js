@@ -72,13 +72,13 @@ export class Passage {
 
   /** Records what a sentence tells. It returns true, so that it can end a claim. @param {Subject} subject @param {Facts[]} events */
   tell(subject, ...events) {
-    for (const { e } of events) this.#reading.told.add(`${subject} ${e.n}`)
+    for (const { event } of events) this.#reading.told.add(`${subject} ${event.seq}`)
     return true
   }
 
   /** @param {Subject} subject @param {Facts} f */
   isTold(subject, f) {
-    return this.#reading.told.has(`${subject} ${f.e.n}`)
+    return this.#reading.told.has(`${subject} ${f.event.seq}`)
   }
 
   /** Returns the first of some events that the passage has yet to tell. @param {Subject} subject @param {Facts[]} events */
@@ -100,7 +100,7 @@ export class Passage {
   /** Reports whether a sentence is part of the event's ordinary caption, and that caption is true. @param {string} sentence */
   isCaption(sentence) {
     const { f, run } = this
-    const caption = captionOf(run.journal, f.e.n)?.text ?? ''
+    const caption = captionOf(run.journal, f.event.seq)?.text ?? ''
     if (!splitSentences(caption).includes(sentence)) return false
     const checker = new Checker()
     checker.checkCaption(caption, f, run.journal)
@@ -126,7 +126,7 @@ const checkPassage = (p, claims, text) =>
     .filter(sentence => !p.holds(claims, sentence) && !(claims === STEP_CLAIMS && p.isCaption(sentence)))
     .map(
       sentence =>
-        `${findPattern(claims, sentence) ? 'false' : 'no claim'}: “${sentence}” at event ${p.f.e.n}, in “${text}”`,
+        `${findPattern(claims, sentence) ? 'false' : 'no claim'}: “${sentence}” at event ${p.f.event.seq}, in “${text}”`,
     )
 
 /** Returns a message for each sentence that is false or has no claim. @param {Reading} reading */

@@ -102,7 +102,7 @@ export function listActionCommands(app, openDialog) {
 
   const clientCount = config.clients?.count ?? 1
   const clientActions = Array.from({ length: clientCount }, (_, i) => CLIENT + i).flatMap(client => {
-    const requests = listClientRequests(branch.journal, state.n, client, Boolean(config.clients?.timeout))
+    const requests = listClientRequests(branch.journal, state.seq, client, Boolean(config.clients?.timeout))
     return flattenMenu(clientCommands(state, requests, config.rules)).map(command => ({
       ...convert('Actions', command, { client }),
       label: `${client === CLIENT ? 'Client' : nodeName(client)}: ${command.label}`,
@@ -121,11 +121,11 @@ export function listActionCommands(app, openDialog) {
   const messageActions = pending.flatMap(message => {
     const [name, status] = describePendingMessage(message).split(', ')
     return flattenMenu(messageCommands(message, pending)).map(command => ({
-      ...convert('Messages', command, { message: message.m.id }),
+      ...convert('Messages', command, { message: message.message.id }),
       label: TRANSITIVE_LABEL.test(command.label) ? nameTarget(command.label, name) : `${command.label}: ${name}`,
-      id: String(message.m.id),
+      id: String(message.message.id),
       detail: status,
-      keywords: `${messageName(message.m)} ${messageFamily(message.m)} ${isReply(message.m) ? 'reply' : 'request'}`,
+      keywords: `${messageName(message.message)} ${messageFamily(message.message)} ${isReply(message.message) ? 'reply' : 'request'}`,
       searchOnly: command.action?.do !== 'deliver',
     }))
   })

@@ -126,12 +126,12 @@ export function listTaskCommands({ store }, commands) {
  */
 export function listGoalOnlyCommands({ store }, state, node) {
   const { allowed = [] } = getTaskStatus(store) ?? getChallengeStatus(store) ?? {}
-  const { up, role, out } = state.nodes[node]
+  const { up, role, outbox } = state.nodes[node]
   const to = newestLeader(state)?.id
   const noLeaderReason = to ? '' : 'there is no leader'
   return [
     ['campaign', 'Start an election', role === LEADER ? 'a leader does not start elections' : ''],
-    ['send', 'Send its messages', out.length > 0 ? '' : 'its outbox is empty'],
+    ['send', 'Send its messages', outbox.length > 0 ? '' : 'its outbox is empty'],
     ['join', 'Ask to join', noLeaderReason],
     ['leave', 'Ask to leave', noLeaderReason],
   ]

@@ -17,5 +17,5 @@ export function findChecklistQuestion({ nodes }, target) {
   if (!('entry' in target)) return undefined
   const { entry: node, index } = target
   if (index > nodes[node].log.lastIndex) return { topic: 'entry', node, index }
-  return index > nodes[node].commit ? { topic: 'commit', node, index } : undefined
+  return index > nodes[node].commitIndex ? { topic: 'commit', node, index } : undefined
 }

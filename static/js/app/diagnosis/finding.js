@@ -23,8 +23,8 @@ export const numberSteps = (journal, steps, cause) =>
 
 /** Reports whether an event sends a message or concerns a response to a client. @param {import('../../model/journal/journal.js').Journal} journal @param {number} seq */
 function isOutput(journal, seq) {
-  const { k, m } = journal.event(seq)
-  return k === 'send' || (m !== undefined && journal.message(m).message.y === 'ca')
+  const { kind, messageId } = journal.event(seq)
+  return kind === 'send' || (messageId !== undefined && journal.message(messageId).message.type === 'ClientReply')
 }
 
 /**
@@ -66,7 +66,10 @@ export function findProblem(viewer) {
   const { branch, view } = viewer.store
   const finding = getFinding(viewer.store)
   if (finding) return { label: finding.label, show: () => void viewer.explainViolation() }
-  const fault = branch?.landmarks.crashes.map(seq => branch.journal.event(seq)).find(({ k }) => k === 'fault')
-  if (!fault || fault.n > view.cursor) return null
-  return { label: `${nodeName(fault.at ?? 0)} failed (${parseFault(fault).kind})`, show: () => viewer.seek(fault.n) }
+  const fault = branch?.landmarks.crashes.map(seq => branch.journal.event(seq)).find(({ kind }) => kind === 'fault')
+  if (!fault || fault.seq > view.cursor) return null
+  return {
+    label: `${nodeName(fault.node ?? 0)} failed (${parseFault(fault).kind})`,
+    show: () => viewer.seek(fault.seq),
+  }
 }

@@ -44,19 +44,20 @@ export class Landmarks {
 
   /** @param {Event} event @param {Journal} journal */
   #indexEvent(event, journal) {
-    const seq = event.n
-    if (event.k === 'start') this.start = seq
+    const seq = event.seq
+    if (event.kind === 'start') this.start = seq
     const before = seq > 1 ? journal.event(seq - 1) : null
-    if (before && before.a === event.a && before.v === event.v) this.stops[this.stops.length - 1] = seq
+    if (before && before.action === event.action && before.move === event.move) this.stops[this.stops.length - 1] = seq
     else this.stops.push(seq)
 
     if (stopsNode(event)) this.crashes.push(seq)
-    if (event.k === 'section') this.sections.push({ seq, title: event.text ?? '' })
-    if (event.k === 'ask' && event.m) this.#indexRequest(seq, journal.message(event.m).message.x ?? '')
-    if (event.k === 'handle' && event.m) {
-      const { message } = journal.message(event.m)
-      if (message.y === 'ca' && message.st === 'result') this.responseCount++
-      if (!isClient(message.f) && !isClient(message.o)) this.firstDelivery = Math.min(this.firstDelivery, seq)
+    if (event.kind === 'section') this.sections.push({ seq, title: event.text ?? '' })
+    if (event.kind === 'client-request' && event.messageId)
+      this.#indexRequest(seq, journal.message(event.messageId).message.text ?? '')
+    if (event.kind === 'handle' && event.messageId) {
+      const { message } = journal.message(event.messageId)
+      if (message.type === 'ClientReply' && message.status === 'result') this.responseCount++
+      if (!isClient(message.from) && !isClient(message.to)) this.firstDelivery = Math.min(this.firstDelivery, seq)
     }
   }
 

@@ -22,10 +22,10 @@ const MAX_WAIT_SECONDS = 4
  * @param {number} nextTime  The simulated time of the next event, or Infinity if there is none.
  */
 export function computePace(journal, state, nextTime) {
-  let pace = Math.max(DEFAULT_SPEED, nextTime < Infinity ? (nextTime - state.t) / MAX_WAIT_SECONDS : 0)
-  for (const { m, due, hold, outbox } of listPendingMessages(state)) {
-    if (outbox || hold !== FREE || due <= state.t) continue
-    const sentAt = journal.event(journal.message(m.id).sent)?.t ?? 0
+  let pace = Math.max(DEFAULT_SPEED, nextTime < Infinity ? (nextTime - state.time) / MAX_WAIT_SECONDS : 0)
+  for (const { message, due, hold, outbox } of listPendingMessages(state)) {
+    if (outbox || hold !== FREE || due <= state.time) continue
+    const sentAt = journal.event(journal.message(message.id).sent)?.time ?? 0
     pace = Math.min(pace, Math.max(MIN_PACE, (due - sentAt) / FLIGHT_SECONDS))
   }
   return pace

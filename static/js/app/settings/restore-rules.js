@@ -65,7 +65,7 @@ export function couldRevealAnswer(rules, view) {
  * @returns {Action[]}
  */
 export function listRestoringActions(names, state) {
-  return state.nodes.slice(1).flatMap(({ id, own }) => {
+  return state.nodes.slice(1).flatMap(({ id, overrides: own }) => {
     const overrides = parseNodeOverrides(own)
     const rules = Object.entries(overrides.rules ?? {})
     const kept = rules.filter(([name, on]) => on || !names.includes(name))

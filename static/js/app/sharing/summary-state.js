@@ -37,7 +37,7 @@ function awaitsNextMove({ branch, length, view }) {
   if (!end || countDeliverable(end) === 0) return false
   const isFinishedStory = branch?.info.script?.events === length && view.scenario?.sections.some(({ title }) => title)
   if (isFinishedStory) return false
-  return !end.run || branch?.journal.event(length).v === undefined
+  return !end.running || branch?.journal.event(length).move === undefined
 }
 
 /**

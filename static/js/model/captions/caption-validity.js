@@ -10,19 +10,19 @@ import { isClient } from '../journal/types.js'
 /** @import { Event } from '../journal/types.js' */
 
 /** The fields that any caption about a node may state or rely on. @type {Field[]} */
-const STATUS_FIELDS = ['role', 'term', 'vote', 'up', 'paused', 'last']
+const STATUS_FIELDS = ['role', 'term', 'votedFor', 'up', 'paused', 'logTruncatedTo']
 
 /** The fields that the caption of an election or a commit does not depend on, but other captions may. @type {Field[]} */
-const PROGRESS_FIELDS = ['leader', 'granted', 'commit', 'snapshot', 'voters', 'oldVoters', 'learners']
+const PROGRESS_FIELDS = ['leader', 'granted', 'commitIndex', 'snapshotIndex', 'voters', 'oldVoters', 'learners']
 
-/** @param {Event} e @param {Field[]} fields */
-const changesAny = (e, fields) => fields.some(field => changedValue(e, field) !== undefined)
+/** @param {Event} event @param {Field[]} fields */
+const changesAny = (event, fields) => fields.some(field => changedValue(event, field) !== undefined)
 
-/** @param {Event} e @param {string} name */
-const hasNote = (e, name) => Boolean(e.why?.some(note => note[0] === name))
+/** @param {Event} event @param {string} name */
+const hasNote = (event, name) => Boolean(event.notes?.some(note => note[0] === name))
 
-/** Reports whether a leader wins an election or commits an entry. @param {Event} e */
-export const reachesQuorum = e => Boolean(e.why?.some(([name]) => /^(elected|committed)/.test(name)))
+/** Reports whether a leader wins an election or commits an entry. @param {Event} event */
+export const reachesQuorum = event => Boolean(event.notes?.some(([name]) => /^(elected|committed)/.test(name)))
 
 /**
  * Reports whether a later event may make the caption of an earlier event false.
@@ -32,28 +32,29 @@ export const reachesQuorum = e => Boolean(e.why?.some(([name]) => /^(elected|com
  * @returns {boolean}
  */
 export function outdatesCaption(later, captioned, journal) {
-  if (captioned.k === 'section') return false
+  if (captioned.kind === 'section') return false
   if (endsSplitVote(later, captioned, journal)) return true
-  if (captioned.k === 'network') return Boolean(later.net)
-  if (captioned.k === 'start') return later.k !== 'start' && changesAny(later, STATUS_FIELDS)
-  if (captioned.k === 'delay' || captioned.k === 'park') return later.m === captioned.m
-  if (!captioned.at || isClient(captioned.at)) return false
-  if (later.at === captioned.at) return outdatesOwnCaption(later, captioned)
-  const isAtSender = captioned.k === 'handle' && later.at === journal.message(captioned.m ?? 0).message.f
+  if (captioned.kind === 'network') return Boolean(later.links)
+  if (captioned.kind === 'start') return later.kind !== 'start' && changesAny(later, STATUS_FIELDS)
+  if (captioned.kind === 'delay' || captioned.kind === 'hold-at-link') return later.messageId === captioned.messageId
+  if (!captioned.node || isClient(captioned.node)) return false
+  if (later.node === captioned.node) return outdatesOwnCaption(later, captioned)
+  const isAtSender =
+    captioned.kind === 'handle' && later.node === journal.message(captioned.messageId ?? 0).message.from
   return isAtSender && !reachesQuorum(captioned) && changesAny(later, STATUS_FIELDS)
 }
 
 /** Reports whether the split vote that a caption mentions is over. @param {Event} later @param {Event} captioned @param {Journal} journal */
 export function endsSplitVote(later, captioned, journal) {
-  const split = later.c && findOwnSplitVote(captioned, journal)
-  return Boolean(split) && findSplitVote(journal, later.n) !== split
+  const split = later.changes && findOwnSplitVote(captioned, journal)
+  return Boolean(split) && findSplitVote(journal, later.seq) !== split
 }
 
 /** Like `outdatesCaption`, for two events at the same node. @param {Event} later @param {Event} captioned */
 function outdatesOwnCaption(later, captioned) {
   if (changesAny(later, STATUS_FIELDS)) return true
-  if (hasNote(captioned, 'awaiting-flush') && later.k === 'flush') return true
+  if (hasNote(captioned, 'awaiting-flush') && later.kind === 'flush') return true
   if (reachesQuorum(captioned)) return false
-  if (hasNote(captioned, 'matched') && changesAny(later, ['match'])) return true
-  return Boolean(later.log) || changesAny(later, PROGRESS_FIELDS)
+  if (hasNote(captioned, 'matched') && changesAny(later, ['matchIndex'])) return true
+  return Boolean(later.entries) || changesAny(later, PROGRESS_FIELDS)
 }

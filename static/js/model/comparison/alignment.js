@@ -27,28 +27,28 @@ const findOriginalAction = ({ journal, shifts }, seq) =>
       const [original, replayed] = counts[i] ?? [0, 0]
       return Math.min(action + original - replayed, counts[i + 1]?.[0] ?? Infinity)
     },
-    journal.event(seq).a ?? 0,
+    journal.event(seq).action ?? 0,
   )
 
 /** @param {ComparedRun} run @param {number} seq  An event from 1 to the run's length. @returns {Moment} */
 export function momentOf(run, seq) {
-  const { t = 0, v = 0 } = run.journal.event(seq)
+  const { time = 0, move = 0 } = run.journal.event(seq)
   const action = findOriginalAction(run, seq)
-  if (!run.ignoresTime) return [t, action, v]
+  if (!run.ignoresTime) return [time, action, move]
   // A what-if splits the action in which it forks, so the moves of the later parts continue those of the first.
   const previous = run.shifts.some(counts => counts.length > 0) ? findEndOfPreviousAction(run.journal, seq) : 0
   const isContinued = previous > 0 && findOriginalAction(run, previous) === action
   const earlierMoves = isContinued ? momentOf(run, previous)[2] : 0
-  return [0, action, earlierMoves ? earlierMoves + (v || 1) : v]
+  return [0, action, earlierMoves ? earlierMoves + (move || 1) : move]
 }
 
 /** Returns the last event before the action that produced event `seq`, or 0. @param {Journal} journal @param {number} seq */
 function findEndOfPreviousAction(journal, seq) {
-  const { a: action = 0 } = journal.event(seq)
+  const { action = 0 } = journal.event(seq)
   let [low, high] = [0, seq - 1]
   while (low < high) {
     const middle = (low + high + 1) >> 1
-    if ((journal.event(middle).a ?? 0) < action) low = middle
+    if ((journal.event(middle).action ?? 0) < action) low = middle
     else high = middle - 1
   }
   return low

@@ -19,11 +19,11 @@ const CONSEQUENCE_MS = 500
 function findLastConsequence(journal, seq) {
   if (seq + MAX_CONSEQUENCES >= journal.length) return journal.length
   const repeats = getRepeatIndex(journal)
-  const deadline = (journal.event(seq).t ?? 0) + CONSEQUENCE_MS
+  const deadline = (journal.event(seq).time ?? 0) + CONSEQUENCE_MS
   const consequences = [seq]
   for (let next = seq + 1; next <= journal.length && consequences.length <= MAX_CONSEQUENCES; next++) {
-    const { v: move, a: action, t: time = 0 } = journal.event(next)
-    const isUsersAction = move === undefined && action !== journal.event(next - 1).a
+    const { move, action, time = 0 } = journal.event(next)
+    const isUsersAction = move === undefined && action !== journal.event(next - 1).action
     if (isUsersAction || time > deadline) break
     if (!repeats.has(next)) consequences.push(next)
   }

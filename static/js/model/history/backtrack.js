@@ -14,20 +14,20 @@ import { changedValue } from '../journal/state.js'
  */
 export function findLastEvent(journal, node, upTo, predicate) {
   for (let seq = upTo; seq > 0; seq--) {
-    const e = journal.event(seq)
-    if (e.at === node && predicate(e)) return seq
+    const event = journal.event(seq)
+    if (event.node === node && predicate(event)) return seq
   }
   return 0
 }
 
 /**
  * @param {Journal} journal
- * @param {import('../journal/types.js').Event} e
- * @returns {number} the latest event that wiped the disk of the node whose code fails in `e`, or 0 if there is none or
- *   `e` is not a fault
+ * @param {import('../journal/types.js').Event} event
+ * @returns {number} the latest event that wiped the disk of the node whose code fails in `event`, or 0 if there is none or
+ *   `event` is not a fault
  */
-export const findWipeBeforeFault = (journal, e) =>
-  e.k === 'fault' ? findLastEvent(journal, e.at ?? 0, e.n, ({ k }) => k === 'wipe') : 0
+export const findWipeBeforeFault = (journal, event) =>
+  event.kind === 'fault' ? findLastEvent(journal, event.node ?? 0, event.seq, ({ kind }) => kind === 'wipe') : 0
 
 /**
  * @param {Journal} journal
@@ -42,8 +42,8 @@ export const findWipeBeforeFault = (journal, e) =>
 export function findThresholdEvent(journal, node, upTo, value, min) {
   let first = 0
   for (let seq = upTo; seq > 0; seq--) {
-    const e = journal.event(seq)
-    const current = e.at === node ? value(e) : undefined
+    const event = journal.event(seq)
+    const current = event.node === node ? value(event) : undefined
     if (current === undefined) continue
     if (current < min) break
     first = seq
@@ -59,4 +59,4 @@ export function findThresholdEvent(journal, node, upTo, value, min) {
  * @returns {number} the event in which the node committed the entry at `index`, or 0 if it has not
  */
 export const findCommitEvent = (journal, node, index, upTo) =>
-  findThresholdEvent(journal, node, upTo, e => changedValue(e, 'commit'), index)
+  findThresholdEvent(journal, node, upTo, event => changedValue(event, 'commitIndex'), index)

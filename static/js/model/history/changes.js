@@ -10,7 +10,16 @@
  * in a cluster in which nothing happens.
  * @type {Set<Field>}
  */
-const TIMING_FIELDS = new Set(['electionDue', 'heartbeatDue', 'diskDue', 'contact', 'active', 'lease', 'due', 'after'])
+const TIMING_FIELDS = new Set([
+  'electionDue',
+  'heartbeatDue',
+  'diskDue',
+  'contactUntil',
+  'active',
+  'leaseUntil',
+  'due',
+  'after',
+])
 
 /**
  * The fields that record a node's progress toward a change, such as a candidate's votes and a leader's matchIndex.
@@ -19,13 +28,13 @@ const TIMING_FIELDS = new Set(['electionDue', 'heartbeatDue', 'diskDue', 'contac
 const PROGRESS_FIELDS = new Set([
   'leader',
   'granted',
-  'refused',
-  'next',
-  'match',
-  'writes',
+  'rejected',
+  'nextIndex',
+  'matchIndex',
+  'unflushedWrites',
   'diskTerm',
-  'diskVote',
-  'diskLast',
+  'diskVotedFor',
+  'diskLastIndex',
   'unknown',
   'inferred',
   'timers',
@@ -34,13 +43,13 @@ const PROGRESS_FIELDS = new Set([
 /**
  * Reports whether an event changes a node's role, term, vote, log, commit index, state machine or configuration,
  * starts or stops a node, or cuts or restores a link.
- * @param {Event} e
+ * @param {Event} event
  * @returns {boolean}
  */
-export function changesState(e) {
-  if (e.log || e.kv || e.done) return true
-  if (e.net) return true
-  return (e.c ?? []).some(([field]) => !TIMING_FIELDS.has(field) && !PROGRESS_FIELDS.has(field))
+export function changesState(event) {
+  if (event.entries || event.stateMachineWrites || event.responseWrites) return true
+  if (event.links) return true
+  return (event.changes ?? []).some(([field]) => !TIMING_FIELDS.has(field) && !PROGRESS_FIELDS.has(field))
 }
 
 /**
@@ -48,6 +57,6 @@ export function changesState(e) {
  * @param {import('../journal/journal.js').Journal} journal  A journal with at least one event.
  */
 export function endsWithPause(journal) {
-  const { k, at, v } = journal.event(journal.length)
-  return k === 'clock' && !at && Boolean(v)
+  const { kind, node, move } = journal.event(journal.length)
+  return kind === 'clock' && !node && Boolean(move)
 }

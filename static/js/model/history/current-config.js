@@ -4,21 +4,21 @@ import { changedValue } from '../journal/state.js'
 
 /** @import { Event } from '../journal/types.js' */
 
-/** @param {Event} e @param {import('../schema/schema.js').Field} field */
-const read = (e, field) => changedValue(e, field) ?? 0
+/** @param {Event} event @param {import('../schema/schema.js').Field} field */
+const read = (event, field) => changedValue(event, field) ?? 0
 
-/** @param {Event} e */
-const readNetwork = e => ({
-  latency: [read(e, 'latencyMin'), read(e, 'latencyMax')],
-  lossPercent: read(e, 'lossRate') / 10,
-  duplicatePercent: read(e, 'duplicationRate') / 10,
-  reorder: read(e, 'reordering') === 1,
+/** @param {Event} event */
+const readNetwork = event => ({
+  latency: [read(event, 'latencyMin'), read(event, 'latencyMax')],
+  lossPercent: read(event, 'lossRate') / 10,
+  duplicatePercent: read(event, 'duplicationRate') / 10,
+  reorder: read(event, 'reordering') === 1,
 })
 
-/** @param {Event} e */
-const readTimers = e => ({
-  electionTimeout: [read(e, 'electionTimeoutMin'), read(e, 'electionTimeoutMax')],
-  heartbeatInterval: read(e, 'heartbeatInterval'),
+/** @param {Event} event */
+const readTimers = event => ({
+  electionTimeout: [read(event, 'electionTimeoutMin'), read(event, 'electionTimeoutMax')],
+  heartbeatInterval: read(event, 'heartbeatInterval'),
 })
 
 /**
@@ -33,6 +33,6 @@ export function getConfigAt(journal, seq, config) {
   const latest = changes.at(-1)
   if (!latest) return config
   const current = { ...config, network: readNetwork(latest) }
-  const timerChange = changes.findLast(e => changedValue(e, 'heartbeatInterval') !== undefined)
+  const timerChange = changes.findLast(event => changedValue(event, 'heartbeatInterval') !== undefined)
   return timerChange ? { ...current, timers: { ...config.timers, ...readTimers(timerChange) } } : current
 }

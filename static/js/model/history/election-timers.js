@@ -27,13 +27,13 @@ const DEFAULT_ELECTION_TIMEOUT = [150, 300]
  *   not running, and for another implementation, which does not report its timer. All are null if timers are hidden.
  */
 export function computeTimers(journal, state, config = {}) {
-  const { timers } = getConfigAt(journal, state.n, config)
+  const { timers } = getConfigAt(journal, state.seq, config)
   return state.nodes.map(node => {
     const due = node.electionDue
-    const isCountingDown = state.run && node.up && due
+    const isCountingDown = state.running && node.up && due
     if (!isCountingDown || isHidden('timers')) return null
     if (node.role === LEADER || node.foreign) return null
-    const overrides = parseNodeOverrides(node.own)
+    const overrides = parseNodeOverrides(node.overrides)
     const [, longest] = overrides.electionTimeout ?? timers?.electionTimeout ?? DEFAULT_ELECTION_TIMEOUT
     const clockPerMille = Math.round(1000 * (overrides.clockSpeed ?? 1))
     const timeout = due - findChangeTime(journal, state, node, 'electionDue')
@@ -65,14 +65,14 @@ function findChangeTime(journal, state, node, field) {
   lastSearches.set(journal, searches)
   const key = `${node.id} ${field}`
   const { found, from } = searches.get(key) ?? { found: 0, from: 0 }
-  let seq = state.n
+  let seq = state.seq
   for (; seq > 0; seq--) {
     if (found <= seq && seq <= from) seq = found
     const event = journal.event(seq)
-    if (!event || (event.at === node.id && changedValue(event, field) !== undefined)) break
+    if (!event || (event.node === node.id && changedValue(event, field) !== undefined)) break
   }
-  searches.set(key, { found: seq, from: state.n })
-  return journal.event(seq)?.t ?? 0
+  searches.set(key, { found: seq, from: state.seq })
+  return journal.event(seq)?.time ?? 0
 }
 
 /**

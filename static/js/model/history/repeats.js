@@ -25,25 +25,25 @@ import { LEADER, isClient } from '../journal/types.js'
  * The kinds of event that continue the pattern of their message.
  * @type {Set<Kind>}
  */
-const MESSAGE_KINDS = new Set(['send', 'handle', 'lose', 'park', 'loss-report'])
+const MESSAGE_KINDS = new Set(['send', 'handle', 'lose', 'hold-at-link', 'loss-report'])
 
 /**
  * The kinds of event after which a message is no longer in flight.
  * @type {Set<Kind>}
  */
-const ARRIVAL_KINDS = new Set(['handle', 'lose', 'park'])
+const ARRIVAL_KINDS = new Set(['handle', 'lose', 'hold-at-link'])
 
 /**
  * The fields that a failed election changes.
  * @type {Set<Field>}
  */
-const ELECTION_FIELDS = new Set(['role', 'term', 'vote'])
+const ELECTION_FIELDS = new Set(['role', 'term', 'votedFor'])
 
 /**
  * The fields that `changesState` ignores but that show progress, so that a repeat must not change them.
  * @type {Set<Field>}
  */
-const ADVANCING_FIELDS = new Set(['leader', 'next', 'match', 'timers'])
+const ADVANCING_FIELDS = new Set(['leader', 'nextIndex', 'matchIndex', 'timers'])
 
 /** The number of consecutive terms whose elections are not repeats if the candidate can reach a majority. */
 const CONTESTED_TERMS = 3
@@ -129,73 +129,77 @@ export class RepeatIndex {
     return this.nodes[id]
   }
 
-  /** @param {Event} e */
-  #add(e) {
-    const node = this.#node(isClient(e.at ?? 0) ? 0 : (e.at ?? 0))
+  /** @param {Event} event */
+  #add(event) {
+    const node = this.#node(isClient(event.node ?? 0) ? 0 : (event.node ?? 0))
     // It is no surprise that a request is rejected after a partition has held it.
-    const hasNewRejection = this.#trackRejections(e) && !(e.m && this.#journal.message(e.m).heldAt)
-    const hasEffect = hasNewRejection || !this.#changesNothing(e, node)
-    const deviates = e.why !== undefined && deviationTexts(e).length > 0
-    const isRepeat = !hasEffect && !deviates && this.#continuesPattern(e, node)
+    const hasNewRejection =
+      this.#trackRejections(event) && !(event.messageId && this.#journal.message(event.messageId).heldAt)
+    const hasEffect = hasNewRejection || !this.#changesNothing(event, node)
+    const deviates = event.notes !== undefined && deviationTexts(event).length > 0
+    const isRepeat = !hasEffect && !deviates && this.#continuesPattern(event, node)
     this.#isRepeat.push(isRepeat)
-    this.#rounds.push(this.#findRound(e, node))
-    this.#trackOpenRound(e)
-    if (isRepeat) this.#tally(e, node)
-    else this.#revealRounds(e, hasEffect)
-    this.#trackState(e, node)
+    this.#rounds.push(this.#findRound(event, node))
+    this.#trackOpenRound(event)
+    if (isRepeat) this.#tally(event, node)
+    else this.#revealRounds(event, hasEffect)
+    this.#trackState(event, node)
   }
 
-  /** @param {Event} e @param {NodeHistory} node */
-  #trackState(e, node) {
-    node.term = changedValue(e, 'term') ?? node.term
-    node.role = changedValue(e, 'role') ?? node.role
-    node.hasTimedOut ||= e.k === 'timeout'
-    if (changesState(e)) node.lastChange = e.n
-    if (e.k === 'start' || e.k === 'clock') this.#timersRun = Boolean(changedValue(e, 'timers') ?? this.#timersRun)
-    const isElected = changedValue(e, 'role') === LEADER
+  /** @param {Event} event @param {NodeHistory} node */
+  #trackState(event, node) {
+    node.term = changedValue(event, 'term') ?? node.term
+    node.role = changedValue(event, 'role') ?? node.role
+    node.hasTimedOut ||= event.kind === 'timeout'
+    if (changesState(event)) node.lastChange = event.seq
+    if (event.kind === 'start' || event.kind === 'clock')
+      this.#timersRun = Boolean(changedValue(event, 'timers') ?? this.#timersRun)
+    const isElected = changedValue(event, 'role') === LEADER
     if (isElected) this.#leaderTerm = node.term
-    if (isElected || changesConnectivity(e))
+    if (isElected || changesConnectivity(event))
       for (const other of this.nodes) Object.assign(other, { baseTerm: other.term, hasTimedOut: false })
   }
 
-  /** @param {Event} e @param {NodeHistory} node  The history of the event's node before the event. */
-  #findRound(e, node) {
-    if (startsRound(e)) return this.has(e.n) ? e.n : 0
-    const cause = e.k === 'flush' ? node.lastChange : e.m && this.#journal.message(e.m).created
+  /** @param {Event} event @param {NodeHistory} node  The history of the event's node before the event. */
+  #findRound(event, node) {
+    if (startsRound(event)) return this.has(event.seq) ? event.seq : 0
+    const cause =
+      event.kind === 'flush' ? node.lastChange : event.messageId && this.#journal.message(event.messageId).created
     return cause && this.has(cause) ? this.#rounds[cause] : 0
   }
 
-  /** @param {Event} e */
-  #trackOpenRound(e) {
-    const round = this.#rounds[e.n]
+  /** @param {Event} event */
+  #trackOpenRound(event) {
+    const round = this.#rounds[event.seq]
     if (!round) return
-    if (e.k === 'timeout') this.#openRounds[e.at ?? 0] = { round, inFlight: 0 }
-    const open = this.#openRounds[this.#journal.event(round).at ?? 0]
-    if (open?.round === round) open.inFlight += (e.new?.length ?? 0) - Number(ARRIVAL_KINDS.has(e.k))
+    if (event.kind === 'timeout') this.#openRounds[event.node ?? 0] = { round, inFlight: 0 }
+    const open = this.#openRounds[this.#journal.event(round).node ?? 0]
+    if (open?.round === round) open.inFlight += (event.newMessages?.length ?? 0) - Number(ARRIVAL_KINDS.has(event.kind))
   }
 
-  /** @param {Event} e  An event that is not a repeat. @param {boolean} hasEffect */
-  #revealRounds(e, hasEffect) {
+  /** @param {Event} event  An event that is not a repeat. @param {boolean} hasEffect */
+  #revealRounds(event, hasEffect) {
     // A node with a changed rule can reject a candidate forever, and each of those elections still fails.
-    const rejectsAgain = this.#rounds[e.n] && !hasEffect && e.new?.some(m => isReply(m) && !m.ok)
+    const rejectsAgain =
+      this.#rounds[event.seq] && !hasEffect && event.newMessages?.some(message => isReply(message) && !message.ok)
     if (rejectsAgain) return
     const rounds = this.#openRounds.filter(({ inFlight }) => inFlight > 0).map(({ round }) => round)
-    if (hasEffect && this.#rounds[e.n]) rounds.push(this.#rounds[e.n])
-    if (rounds.length) this.#revealedRounds.set(e.n, rounds)
+    if (hasEffect && this.#rounds[event.seq]) rounds.push(this.#rounds[event.seq])
+    if (rounds.length) this.#revealedRounds.set(event.seq, rounds)
     this.#openRounds = []
   }
 
   /**
-   * @param {Event} e
+   * @param {Event} event
    * @returns {boolean} whether the event rejects a request, although the node's previous reply to that sender did not
    */
-  #trackRejections(e) {
+  #trackRejections(event) {
     let isNew = false
-    for (const m of e.k === 'duplicate' ? [] : (e.new ?? [])) {
+    for (const message of event.kind === 'duplicate' ? [] : (event.newMessages ?? [])) {
       // Votes go one way or the other in every failed election.
-      if (!isReply(m) || messageFamily(m) === 'vote') continue
-      const key = `${m.f} ${m.o} ${m.y}`
-      if (m.ok || isResult(m)) this.#rejecting.delete(key)
+      if (!isReply(message) || messageFamily(message) === 'vote') continue
+      const key = `${message.from} ${message.to} ${message.type}`
+      if (message.ok || isResult(message)) this.#rejecting.delete(key)
       else if (!this.#rejecting.has(key)) {
         this.#rejecting.add(key)
         isNew = true
@@ -204,77 +208,81 @@ export class RepeatIndex {
     return isNew
   }
 
-  /** @param {Event} e @param {NodeHistory} node  The history of the event's node before the event. */
-  #continuesPattern(e, node) {
+  /** @param {Event} event @param {NodeHistory} node  The history of the event's node before the event. */
+  #continuesPattern(event, node) {
     const journal = this.#journal
-    if (e.k === 'clock') return !e.at && !e.text && (e.t ?? 0) > (journal.event(e.n - 1)?.t ?? 0)
-    const isAutomatic = e.v !== undefined
+    if (event.kind === 'clock')
+      return !event.node && !event.text && (event.time ?? 0) > (journal.event(event.seq - 1)?.time ?? 0)
+    const isAutomatic = event.move !== undefined
     // While the timers run, a manual action is the user's intervention. Otherwise, it is how a scenario fires a timer.
     if (this.#timersRun && !isAutomatic) return false
-    if (e.k === 'heartbeat') return true
-    if (e.k === 'timeout') return isAutomatic && this.#isRepeatedTimeout(e, node)
-    if (e.k === 'ask') return isAutomatic && Boolean(e.text)
-    if (e.k === 'flush') return this.has(node.lastChange)
-    const isMessageEvent = MESSAGE_KINDS.has(e.k) || (e.k === 'duplicate' && isAutomatic)
-    return isMessageEvent && e.m !== undefined && this.has(journal.message(e.m).created)
+    if (event.kind === 'heartbeat') return true
+    if (event.kind === 'timeout') return isAutomatic && this.#isRepeatedTimeout(event, node)
+    if (event.kind === 'client-request') return isAutomatic && Boolean(event.text)
+    if (event.kind === 'flush') return this.has(node.lastChange)
+    const isMessageEvent = MESSAGE_KINDS.has(event.kind) || (event.kind === 'duplicate' && isAutomatic)
+    return isMessageEvent && event.messageId !== undefined && this.has(journal.message(event.messageId).created)
   }
 
-  /** @param {Event} e @param {NodeHistory} node */
-  #isRepeatedTimeout(e, node) {
-    const term = changedValue(e, 'term')
-    if (term === undefined) return node.hasTimedOut || !e.new
+  /** @param {Event} event @param {NodeHistory} node */
+  #isRepeatedTimeout(event, node) {
+    const term = changedValue(event, 'term')
+    if (term === undefined) return node.hasTimedOut || !event.newMessages
     const attempt = term - Math.max(node.baseTerm, this.#leaderTerm)
     if (attempt === 1 || attempt > CONTESTED_TERMS) return attempt > 1
-    const state = this.#journal.at(e.n)
-    const { id, voters } = state.nodes[e.at ?? 0]
+    const state = this.#journal.at(event.seq)
+    const { id, voters } = state.nodes[event.node ?? 0]
     const reachable = [id, ...listResponders(state, id)].filter(peer => voters & (1 << peer))
     return 2 * reachable.length <= nodeIdsInSet(voters).length
   }
 
   /**
    * Reports whether the event changes nothing, apart from the terms, votes and roles in a failed election.
-   * @param {Event} e @param {NodeHistory} node
+   * @param {Event} event @param {NodeHistory} node
    */
-  #changesNothing(e, node) {
-    if (e.c?.some(([field]) => ADVANCING_FIELDS.has(field)) || e.new?.some(isResult)) return false
-    if (!changesState(e)) return true
-    if (node.role === LEADER || changedValue(e, 'role') === LEADER) return false
+  #changesNothing(event, node) {
+    if (event.changes?.some(([field]) => ADVANCING_FIELDS.has(field)) || event.newMessages?.some(isResult)) return false
+    if (!changesState(event)) return true
+    if (node.role === LEADER || changedValue(event, 'role') === LEADER) return false
     // A pre-candidate that starts an election has made progress.
-    if (e.k !== 'timeout' && e.new?.some(m => m.y === 'rv')) return false
-    return !changesState({ ...e, c: e.c?.filter(([field]) => !ELECTION_FIELDS.has(field)) })
+    if (event.kind !== 'timeout' && event.newMessages?.some(message => message.type === 'RequestVote')) return false
+    return !changesState({ ...event, changes: event.changes?.filter(([field]) => !ELECTION_FIELDS.has(field)) })
   }
 
-  /** @param {Event} e  A repeat. @param {NodeHistory} node */
-  #tally(e, node) {
+  /** @param {Event} event  A repeat. @param {NodeHistory} node */
+  #tally(event, node) {
     const tallies = this.#tallies
-    const changesTerm = changedValue(e, 'term') !== undefined
-    if (e.k === 'ask') tallies.retries.push(e.n)
-    if (e.k === 'lose') tallies.lost.push(e.n)
-    if (e.k === 'park') tallies.held.push(e.n)
-    if (ARRIVAL_KINDS.has(e.k)) tallies.arrivals.push(e.n)
-    if (e.k === 'timeout' && changesTerm) {
-      tallies.elections.push(e.n)
-      node.elections.push(e.n)
-    } else if (e.k === 'timeout' && e.new?.some(m => m.y === 'pv')) tallies.preVotes.push(e.n)
-    if (changesState(e)) tallies.changes.push(e.n)
-    if (changesTerm || changedValue(e, 'role') !== undefined) node.changes.push(e.n)
-    if (e.k !== 'duplicate' && e.new?.some(isReply)) node.replies.push(e.n)
-    if (e.k === 'heartbeat') this.#tallyHeartbeat(e, node)
+    const changesTerm = changedValue(event, 'term') !== undefined
+    if (event.kind === 'client-request') tallies.retries.push(event.seq)
+    if (event.kind === 'lose') tallies.lost.push(event.seq)
+    if (event.kind === 'hold-at-link') tallies.held.push(event.seq)
+    if (ARRIVAL_KINDS.has(event.kind)) tallies.arrivals.push(event.seq)
+    if (event.kind === 'timeout' && changesTerm) {
+      tallies.elections.push(event.seq)
+      node.elections.push(event.seq)
+    } else if (event.kind === 'timeout' && event.newMessages?.some(message => message.type === 'PreVote'))
+      tallies.preVotes.push(event.seq)
+    if (changesState(event)) tallies.changes.push(event.seq)
+    if (changesTerm || changedValue(event, 'role') !== undefined) node.changes.push(event.seq)
+    if (event.kind !== 'duplicate' && event.newMessages?.some(isReply)) node.replies.push(event.seq)
+    if (event.kind === 'heartbeat') this.#tallyHeartbeat(event, node)
   }
 
-  /** @param {Event} e @param {NodeHistory} node */
-  #tallyHeartbeat(e, node) {
-    this.#tallies.heartbeats.push(e.n)
-    node.heartbeats.push(e.n)
-    for (const id of new Set(e.new?.map(m => m.o))) (this.#node(id).requests[e.at ?? 0] ??= []).push(e.n)
+  /** @param {Event} event @param {NodeHistory} node */
+  #tallyHeartbeat(event, node) {
+    this.#tallies.heartbeats.push(event.seq)
+    node.heartbeats.push(event.seq)
+    for (const id of new Set(event.newMessages?.map(message => message.to)))
+      (this.#node(id).requests[event.node ?? 0] ??= []).push(event.seq)
   }
 }
 
-/** Reports whether a timer starts the event, so that it can begin a round of repeats. @param {Event} e */
-export const startsRound = e => e.k === 'heartbeat' || e.k === 'timeout' || e.k === 'ask'
+/** Reports whether a timer starts the event, so that it can begin a round of repeats. @param {Event} event */
+export const startsRound = event =>
+  event.kind === 'heartbeat' || event.kind === 'timeout' || event.kind === 'client-request'
 
-/** Reports whether a message gives a client the result of its command. @param {Message} m */
-const isResult = m => m.st === 'result'
+/** Reports whether a message gives a client the result of its command. @param {Message} message */
+const isResult = message => message.status === 'result'
 
 /** @param {number[]} events  Ascending sequence numbers. @param {number} first @param {number} last */
 export const countInRange = (events, first, last) => upperBound(events, last) - upperBound(events, first - 1)
@@ -299,7 +307,7 @@ export function getRepeatIndex(journal) {
   return index
 }
 
-/** Reports whether an event changes a link, or starts, stops, pauses or resumes a node. @param {Event} e */
-function changesConnectivity(e) {
-  return Boolean(e.net) || changedValue(e, 'up') !== undefined || changedValue(e, 'paused') !== undefined
+/** Reports whether an event changes a link, or starts, stops, pauses or resumes a node. @param {Event} event */
+function changesConnectivity(event) {
+  return Boolean(event.links) || changedValue(event, 'up') !== undefined || changedValue(event, 'paused') !== undefined
 }

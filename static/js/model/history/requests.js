@@ -34,41 +34,41 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
   const message = id => journal.message(id ?? 0).message
   /** Ends the request that a response answers. @param {import('../schema/schema.js').Message} response @param {number} seq */
   const receive = (response, seq) => {
-    const request = all.get(response.s ?? 0)
-    const willRetry = autoRetry && (response.st === 'redirect' || response.st === 'retry')
+    const request = all.get(response.serial ?? 0)
+    const willRetry = autoRetry && (response.status === 'redirect' || response.status === 'retry')
     if (!request || request.ended || willRetry) return
     // A late response to an earlier attempt says nothing about a retry that the client has sent since.
-    const resent = message(journal.event(request.sent[request.sent.length - 1]).m).rs
-    const text = messageText(resent ? { ...response, na: undefined } : response)
+    const resent = message(journal.event(request.sent[request.sent.length - 1]).messageId).resent
+    const text = messageText(resent ? { ...response, notApplied: undefined } : response)
     Object.assign(request, {
       ended: seq,
       response: text,
-      succeeded: response.st === 'result',
-      mayBeApplied: Boolean(resent) || !response.na,
+      succeeded: response.status === 'result',
+      mayBeApplied: Boolean(resent) || !response.notApplied,
     })
   }
   for (let seq = 1; seq <= upTo; seq++) {
-    const e = journal.event(seq)
-    if (e.k === 'ask') {
-      const { f, s = 0, o, x = '' } = message(e.m)
-      const before = all.get(s)
+    const event = journal.event(seq)
+    if (event.kind === 'client-request') {
+      const { from, serial = 0, to, text = '' } = message(event.messageId)
+      const before = all.get(serial)
       const sent = [...(before?.sent ?? []), seq]
-      if (!client || f === client)
-        all.set(s, {
-          serial: s,
-          command: x,
-          node: o,
+      if (!client || from === client)
+        all.set(serial, {
+          serial,
+          command: text,
+          node: to,
           sent,
           ended: 0,
           response: '',
           succeeded: false,
           mayBeApplied: true,
         })
-    } else if (e.k === 'forget') {
-      const request = all.get(message(journal.event(e.by ?? 0).m).s ?? 0)
+    } else if (event.kind === 'abandon') {
+      const request = all.get(message(journal.event(event.cause ?? 0).messageId).serial ?? 0)
       if (request) request.ended = seq
-    } else if (e.k === 'handle' && isClient(e.at ?? 0)) {
-      receive(message(e.m), seq)
+    } else if (event.kind === 'handle' && isClient(event.node ?? 0)) {
+      receive(message(event.messageId), seq)
     }
   }
   return [...all.values()]
@@ -87,7 +87,9 @@ export const isWrite = command => /^(set|add|delete) /.test(command)
  */
 export function describeRetryRisk({ command, mayBeApplied, succeeded }, clusterRules, state) {
   if (!mayBeApplied || !isWrite(command)) return ''
-  const overridden = state.nodes.slice(1).map(({ own }) => ({ ...clusterRules, ...parseNodeOverrides(own).rules }))
+  const overridden = state.nodes
+    .slice(1)
+    .map(({ overrides }) => ({ ...clusterRules, ...parseNodeOverrides(overrides).rules }))
   // Use the rules from the start of the run, because a rule that is turned on later has no record of earlier requests.
   const detectsDuplicates = [clusterRules, ...overridden].every(rules => rules?.exactlyOnce || rules?.sessions)
   if (detectsDuplicates) return ''

@@ -6,18 +6,20 @@ export function throwUnknownKind(kind) {
   throw new Error(`unknown event kind: ${kind}`)
 }
 
-/** Reports whether a node crashes or fails in an event. @param {import('./types.js').Event} e */
-export const stopsNode = e => e.k === 'crash' || e.k === 'fault'
+/** Reports whether a node crashes or fails in an event. @param {import('./types.js').Event} event */
+export const stopsNode = event => event.kind === 'crash' || event.kind === 'fault'
 
 /**
  * Returns an event without its change of role if the node's code fails in it. The journal records a stopped node as a
  * follower, but the node did not step down.
- * @param {import('./types.js').Event} e
+ * @param {import('./types.js').Event} event
  * @param {import('./journal.js').Journal} journal
  */
-export function omitRoleOfFault(e, journal) {
-  const next = journal.event(e.n + 1)
-  return next?.k === 'fault' && next.by === e.n ? { ...e, c: e.c?.filter(([field]) => field !== 'role') } : e
+export function omitRoleOfFault(event, journal) {
+  const next = journal.event(event.seq + 1)
+  return next?.kind === 'fault' && next.cause === event.seq
+    ? { ...event, changes: event.changes?.filter(([field]) => field !== 'role') }
+    : event
 }
 
 /**

@@ -86,25 +86,25 @@ export class Journal {
 
   /** Appends events to the journal. It throws if they do not continue the sequence. @param {Event[]} events */
   append(events) {
-    for (const e of events) {
-      applyEvent(this.#latestState, e)
-      this.#events.push(e)
-      this.#trackMessages(e)
-      this.#trackMembership(e)
-      if (e.k === 'configure-network') this.#settingChanges.push(e)
-      this.#commits.track(e, this.#latestState)
-      if (e.n % SNAPSHOT_INTERVAL === 0) this.#snapshots.push(cloneState(this.#latestState))
+    for (const event of events) {
+      applyEvent(this.#latestState, event)
+      this.#events.push(event)
+      this.#trackMessages(event)
+      this.#trackMembership(event)
+      if (event.kind === 'configure-network') this.#settingChanges.push(event)
+      this.#commits.track(event, this.#latestState)
+      if (event.seq % SNAPSHOT_INTERVAL === 0) this.#snapshots.push(cloneState(this.#latestState))
     }
   }
 
-  /** @param {Event} e */
-  #trackMessages(e) {
-    for (const message of e.new ?? []) {
-      const parent = message.of ? this.message(message.of) : undefined
-      const sent = e.k === 'ask' || parent?.sent ? e.n : 0
+  /** @param {Event} event */
+  #trackMessages(event) {
+    for (const message of event.newMessages ?? []) {
+      const parent = message.duplicateOf ? this.message(message.duplicateOf) : undefined
+      const sent = event.kind === 'client-request' || parent?.sent ? event.seq : 0
       this.#lifecycles[message.id - 1] = {
         message,
-        created: e.n,
+        created: event.seq,
         sent,
         heldAt: 0,
         releasedAt: 0,
@@ -112,32 +112,39 @@ export class Journal {
         outcome: '',
       }
     }
-    if (e.k === 'send') this.message(e.m ?? 0).sent = e.n
-    if (e.k === 'park') this.message(e.m ?? 0).heldAt = e.n
-    if (e.k === 'release') this.message(e.m ?? 0).releasedAt = e.n
-    if (e.k === 'handle' || e.k === 'lose' || e.k === 'drop') {
-      const lifecycle = this.message(e.m ?? 0)
-      lifecycle.ended = e.n
-      lifecycle.outcome = e.k
+    if (event.kind === 'send') this.message(event.messageId ?? 0).sent = event.seq
+    if (event.kind === 'hold-at-link') this.message(event.messageId ?? 0).heldAt = event.seq
+    if (event.kind === 'release') this.message(event.messageId ?? 0).releasedAt = event.seq
+    if (event.kind === 'handle' || event.kind === 'lose' || event.kind === 'drop') {
+      const lifecycle = this.message(event.messageId ?? 0)
+      lifecycle.ended = event.seq
+      lifecycle.outcome = event.kind
     }
   }
 
   /**
    * Adds to the membership history if the event forced a configuration, or changed the configuration or the term of the
    * leader with the highest term.
-   * @param {Event} e  the event that was just appended
+   * @param {Event} event  the event that was just appended
    */
-  #trackMembership(e) {
-    const node = this.#latestState.nodes[e.at ?? 0]
+  #trackMembership(event) {
+    const node = this.#latestState.nodes[event.node ?? 0]
     const { term, set, learners } = this.#membershipHistory[this.#membershipHistory.length - 1]
-    const forced = isForcedConfiguration(e)
+    const forced = isForcedConfiguration(event)
     if (!forced && (node?.role !== LEADER || node.term < term)) return
     const members = node.voters | node.oldVoters
     if (members === set && node.learners === learners && node.term <= term) return
-    const uncommitted = forced ? [] : node.log.slice(node.commit + 1)
-    const age = uncommitted.reverse().findIndex(entry => entry[3] === 'members')
+    const uncommitted = forced ? [] : node.log.slice(node.commitIndex + 1)
+    const age = uncommitted.reverse().findIndex(entry => entry.kind === 'members')
     const index = age < 0 ? undefined : node.log.lastIndex - age
-    this.#membershipHistory.push({ seq: e.n, term: node.term, set: members, learners: node.learners, forced, index })
+    this.#membershipHistory.push({
+      seq: event.seq,
+      term: node.term,
+      set: members,
+      learners: node.learners,
+      forced,
+      index,
+    })
   }
 
   /**
@@ -154,7 +161,7 @@ export class Journal {
 
   /** Returns the events through `seq` that changed the cluster-wide network or timer settings. @param {number} seq */
   settingChanges(seq) {
-    return this.#settingChanges.filter(e => e.n <= seq)
+    return this.#settingChanges.filter(event => event.seq <= seq)
   }
 
   /** Returns a test for the entries that were committed by event `seq`. @param {number} seq */
@@ -167,15 +174,15 @@ export class Journal {
    * @returns {State} the state after event `seq`, which is cached and must not be modified
    */
   at(seq) {
-    const cached = this.#stateCache.find(s => s.n === seq)
+    const cached = this.#stateCache.find(state => state.seq === seq)
     if (cached) return cached
     let from = this.#snapshots[Math.floor(seq / SNAPSHOT_INTERVAL) - 1]
-    for (const s of this.#stateCache) if (s.n <= seq && (!from || s.n > from.n)) from = s
+    for (const state of this.#stateCache) if (state.seq <= seq && (!from || state.seq > from.seq)) from = state
     let state
     if (seq === this.length) state = cloneState(this.#latestState)
     else {
       state = from ? cloneState(from) : newState(this.#initialNodeCount)
-      while (state.n < seq) applyEvent(state, this.#events[state.n])
+      while (state.seq < seq) applyEvent(state, this.#events[state.seq])
     }
     this.#stateCache = [state, ...this.#stateCache.slice(0, STATE_CACHE_SIZE - 1)]
     return state
@@ -190,7 +197,7 @@ export class Journal {
     branch.#membershipHistory = this.#membershipHistory.filter(membership => membership.seq <= n)
     branch.#settingChanges = this.settingChanges(n)
     branch.#commits = this.#commits.prefix(branch.#latestState)
-    for (const e of branch.#events) branch.#trackMessages(e)
+    for (const event of branch.#events) branch.#trackMessages(event)
     return branch
   }
 }

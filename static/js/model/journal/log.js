@@ -52,7 +52,7 @@ export class Log {
 
   /** @param {number} index @returns {number} the term of the entry at `index`, or 0 if it is unknown */
   term(index) {
-    return index === this.snapshotIndex ? this.snapshotTerm : (this.at(index)?.[0] ?? 0)
+    return index === this.snapshotIndex ? this.snapshotTerm : (this.at(index)?.term ?? 0)
   }
 
   /**

@@ -94,13 +94,13 @@ export const knowsReplication = node =>
 export const isForeignRun = journal => journal.length > 0 && Boolean(changedValue(journal.event(1), 'foreign'))
 
 /**
- * @param {import('./types.js').Event} e
+ * @param {import('./types.js').Event} event
  * @param {import('./journal.js').Journal} journal
  * @returns {ReportedParts} the unknown and inferred parts of the event's node after the event. Looking up the state is
  *   slow, so it is skipped for Raftplay's own nodes, which report everything.
  */
-export const findReportedParts = (e, journal) =>
-  (isForeignRun(journal) && journal.at(e.n).nodes[e.at ?? 0]) || { unknown: 0, inferred: 0 }
+export const findReportedParts = (event, journal) =>
+  (isForeignRun(journal) && journal.at(event.seq).nodes[event.node ?? 0]) || { unknown: 0, inferred: 0 }
 
 /**
  * Reports whether a running node hides its log or commit index after an event, so that some invariants cannot be checked.
@@ -108,8 +108,8 @@ export const findReportedParts = (e, journal) =>
  */
 export const hidesState = (journal, seq) =>
   isForeignRun(journal) &&
-  journal.at(seq).nodes.some(n => n.up && (n.unknown | n.inferred) & (STATE_PARTS.log | STATE_PARTS.commit))
+  journal.at(seq).nodes.some(node => node.up && (node.unknown | node.inferred) & (STATE_PARTS.log | STATE_PARTS.commit))
 
 /** Returns the last index that a snapshot of the node can cover. @param {import('./types.js').NodeState} node */
 export const lastCompactableIndex = node =>
-  isUnknown(node, 'log') || isInferred(node, 'log') ? node.applied : Math.min(node.applied, node.log.lastIndex)
+  isUnknown(node, 'log') || isInferred(node, 'log') ? node.lastApplied : Math.min(node.lastApplied, node.log.lastIndex)

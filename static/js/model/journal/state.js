@@ -14,113 +14,122 @@ import { FREE, HELD, HELD_AT_LINK, isClient } from './types.js'
 export function newState(nodes) {
   const voters = 2 ** (nodes + 1) - 2
   const nodeStates = Array.from({ length: nodes + 1 }, (_, id) => newNode(id, id && voters))
-  return { n: 0, t: 0, run: 0, nodes: nodeStates, client: [], links: new Uint8Array(NODE_SLOTS * NODE_SLOTS) }
+  return {
+    seq: 0,
+    time: 0,
+    running: 0,
+    nodes: nodeStates,
+    clientInbox: [],
+    links: new Uint8Array(NODE_SLOTS * NODE_SLOTS),
+  }
 }
 
 /**
  * Copies share their packets, which are never modified, because a paused node or a partition can hold up thousands.
- * @param {State} s
- * @returns {State} a copy to which events can be applied without affecting `s`
+ * @param {State} state
+ * @returns {State} a copy to which events can be applied without affecting `state`
  */
-export function cloneState(s) {
-  const nodes = s.nodes.map(n => ({
-    ...n,
-    next: n.next.slice(),
-    match: n.match.slice(),
-    log: n.log.clone(),
-    out: n.out.slice(),
-    in: n.in.slice(),
+export function cloneState(state) {
+  const nodes = state.nodes.map(node => ({
+    ...node,
+    nextIndex: node.nextIndex.slice(),
+    matchIndex: node.matchIndex.slice(),
+    log: node.log.clone(),
+    outbox: node.outbox.slice(),
+    inbox: node.inbox.slice(),
   }))
-  return { ...s, nodes, client: s.client.slice(), links: s.links.slice() }
+  return { ...state, nodes, clientInbox: state.clientInbox.slice(), links: state.links.slice() }
 }
 
 /**
  * Returns the state of a directed link: 0 (open), CUT or HOLDING.
- * @param {State} s
+ * @param {State} state
  * @param {number} from
  * @param {number} to
  */
-export const linkStatus = (s, from, to) => s.links[from * NODE_SLOTS + to]
+export const linkStatus = (state, from, to) => state.links[from * NODE_SLOTS + to]
 
 /**
- * @param {Event} e
+ * @param {Event} event
  * @param {Field} field
  * @returns {number | undefined} the field's new value, or undefined if the event did not change it
  */
-export function changedValue(e, field) {
-  return e.c?.find(c => c[0] === field)?.[1]
+export function changedValue(event, field) {
+  return event.changes?.find(c => c[0] === field)?.[1]
 }
 
 /**
- * @param {State} s
+ * @param {State} state
  * @param {number} id
  * @param {number} [firstNode]  the ID of the node whose inbox and outbox are searched first
  * @returns {{queue: Packet[], i: number, outbox: boolean} | null} the queue and position of pending message `id`,
  *   or null if it is not pending
  */
-function findPacket(s, id, firstNode = 0) {
+function findPacket(state, id, firstNode = 0) {
   /** @param {Packet[]} queue @param {boolean} outbox */
   const searchQueue = (queue, outbox) => {
     // Most events concern a recent message.
-    for (let i = queue.length - 1; i >= 0; i--) if (queue[i].m.id === id) return { queue, i, outbox }
+    for (let i = queue.length - 1; i >= 0; i--) if (queue[i].message.id === id) return { queue, i, outbox }
     return null
   }
-  /** @param {NodeState | undefined} n */
-  const searchNode = n => n && (searchQueue(n.out, true) ?? searchQueue(n.in, false))
-  let found = searchNode(s.nodes[firstNode]) ?? null
-  for (let i = 1; !found && i < s.nodes.length; i++) found = searchNode(s.nodes[i]) ?? null
-  return found ?? searchQueue(s.client, false)
+  /** @param {NodeState | undefined} node */
+  const searchNode = node => node && (searchQueue(node.outbox, true) ?? searchQueue(node.inbox, false))
+  let found = searchNode(state.nodes[firstNode]) ?? null
+  for (let i = 1; !found && i < state.nodes.length; i++) found = searchNode(state.nodes[i]) ?? null
+  return found ?? searchQueue(state.clientInbox, false)
 }
 
-/** @param {State} s @param {number} to */
-const getInbox = (s, to) => (isClient(to) ? s.client : s.nodes[to].in)
+/** @param {State} state @param {number} to */
+const getInbox = (state, to) => (isClient(to) ? state.clientInbox : state.nodes[to].inbox)
 
-/** @param {State} s @param {Event} e */
-function requirePacket(s, e) {
-  const found = findPacket(s, e.m ?? 0, e.at)
-  if (!found) throw new Error(`event ${e.n} moves message m${e.m}, which is not pending`)
+/** @param {State} state @param {Event} event */
+function requirePacket(state, event) {
+  const found = findPacket(state, event.messageId ?? 0, event.node)
+  if (!found) throw new Error(`event ${event.seq} moves message m${event.messageId}, which is not pending`)
   return found
 }
 
-/** @param {State} s @param {Event} e @returns {Packet} the event's message, after removing it from its queue */
-function removePacket(s, e) {
-  const { queue, i } = requirePacket(s, e)
+/** @param {State} state @param {Event} event @returns {Packet} the event's message, after removing it from its queue */
+function removePacket(state, event) {
+  const { queue, i } = requirePacket(state, event)
   return queue.splice(i, 1)[0]
 }
 
-/** @param {State} s @param {Event} e */
-function moveMessage(s, e) {
-  switch (e.k) {
+/** @param {State} state @param {Event} event */
+function moveMessage(state, event) {
+  switch (event.kind) {
     case 'send': {
-      const p = removePacket(s, e)
-      getInbox(s, p.m.o).push({ ...p, due: changedValue(e, 'due') ?? 0 })
+      const packet = removePacket(state, event)
+      getInbox(state, packet.message.to).push({ ...packet, due: changedValue(event, 'due') ?? 0 })
       break
     }
     case 'handle':
     case 'lose':
     case 'drop':
-      removePacket(s, e)
+      removePacket(state, event)
       break
     case 'delay':
     case 'release':
-    case 'park': {
-      const { queue, i } = requirePacket(s, e)
-      queue[i] = withHoldStatus(queue[i], e)
+    case 'hold-at-link': {
+      const { queue, i } = requirePacket(state, event)
+      queue[i] = withHoldStatus(queue[i], event)
       break
     }
     case 'reorder': {
-      const p = removePacket(s, e)
-      const behind = findPacket(s, changedValue(e, 'after') ?? 0)
-      if (!behind) throw new Error(`event ${e.n} moves m${e.m} behind a message that is not pending`)
-      behind.queue.splice(behind.i + 1, 0, p)
+      const packet = removePacket(state, event)
+      const behind = findPacket(state, changedValue(event, 'after') ?? 0)
+      if (!behind) throw new Error(`event ${event.seq} moves m${event.messageId} behind a message that is not pending`)
+      behind.queue.splice(behind.i + 1, 0, packet)
       break
     }
-    case 'ask':
-      for (const m of e.new ?? []) getInbox(s, m.o).push({ m, due: changedValue(e, 'due') ?? 0, hold: FREE })
+    case 'client-request':
+      for (const message of event.newMessages ?? [])
+        getInbox(state, message.to).push({ message, due: changedValue(event, 'due') ?? 0, hold: FREE })
       break
     case 'duplicate': {
-      const { queue, i } = requirePacket(s, e)
-      for (const m of e.new ?? []) queue.push({ m, due: changedValue(e, 'due') ?? 0, hold: queue[i].hold })
+      const { queue, i } = requirePacket(state, event)
+      for (const message of event.newMessages ?? [])
+        queue.push({ message, due: changedValue(event, 'due') ?? 0, hold: queue[i].hold })
       break
     }
     case 'start':
@@ -134,66 +143,69 @@ function moveMessage(s, e) {
     case 'edit':
     case 'clock':
     case 'stepdown':
-    case 'forget':
+    case 'abandon':
     case 'pause':
     case 'resume':
     case 'configure':
     case 'configure-link':
     case 'configure-network':
-    case 'arrive':
+    case 'add-node':
     case 'compact':
     case 'transfer':
     case 'flush':
-    case 'petition':
+    case 'membership-request':
     case 'tick':
     case 'loss-report':
     case 'fault':
       break // these events do not move any pending message
     default:
-      throwUnknownKind(e.k)
+      throwUnknownKind(event.kind)
   }
 }
 
-/** @param {Packet} p @param {Event} e @returns {Packet} the packet after the event has held, delayed or released it */
-function withHoldStatus(p, e) {
-  const due = changedValue(e, 'due')
-  if (e.k === 'park') return { ...p, hold: HELD_AT_LINK }
-  return e.k === 'delay' && due === undefined ? { ...p, hold: HELD } : { ...p, hold: FREE, due: due ?? 0 }
+/** @param {Packet} packet @param {Event} event @returns {Packet} the packet after the event has held, delayed or released it */
+function withHoldStatus(packet, event) {
+  const due = changedValue(event, 'due')
+  if (event.kind === 'hold-at-link') return { ...packet, hold: HELD_AT_LINK }
+  return event.kind === 'delay' && due === undefined
+    ? { ...packet, hold: HELD }
+    : { ...packet, hold: FREE, due: due ?? 0 }
 }
 
-/** @param {NodeState} n @param {Event} e */
-function applyNodeChanges(n, e) {
-  if (e.k === 'start' || e.k === 'arrive' || e.k === 'configure') n.own = e.text ?? ''
-  for (const [field, value, peer] of e.c ?? []) {
+/** @param {NodeState} node @param {Event} event */
+function applyNodeChanges(node, event) {
+  if (event.kind === 'start' || event.kind === 'add-node' || event.kind === 'configure')
+    node.overrides = event.text ?? ''
+  for (const [field, value, peer] of event.changes ?? []) {
     switch (field) {
-      case 'next':
-        n.next[peer ?? 0] = value
+      case 'nextIndex':
+        node.nextIndex[peer ?? 0] = value
         break
-      case 'match':
-        n.match[peer ?? 0] = value
+      case 'matchIndex':
+        node.matchIndex[peer ?? 0] = value
         break
-      case 'snapshot':
-        n.log.compact(value)
+      case 'snapshotIndex':
+        node.log.compact(value)
         break
       case 'snapshotTerm':
-        n.log.snapshotTerm = value
+        node.log.snapshotTerm = value
         break
       case 'snapshotDigest':
-        n.log.snapshotDigest = value
+        node.log.snapshotDigest = value
         break
-      case 'last':
-        n.log.truncate(value)
+      case 'logTruncatedTo':
+        node.log.truncate(value)
         break
-      case 'emptied':
-        n.kv = []
+      case 'stateMachineEmptied':
+        node.stateMachine = []
         break
-      case 'answersEmptied':
-        n.done = []
+      case 'responsesEmptied':
+        node.responses = []
         break
       case 'linkTo':
-        n.linkOverrides = n.linkOverrides.filter(([to]) => to !== value)
-        if (e.text) n.linkOverrides.push([value, e.text])
-        n.linkOverrides.sort(([a], [b]) => a - b)
+        node.linkOverrides = node.linkOverrides.filter(([to]) => to !== value)
+        if (event.text) node.linkOverrides.push([value, event.text])
+        node.linkOverrides.sort(([a], [b]) => a - b)
         break
       case 'due':
       case 'after':
@@ -208,33 +220,33 @@ function applyNodeChanges(n, e) {
       case 'heartbeatInterval':
         break // these fields belong to a message or to the cluster, not to the node
       default:
-        if (FIELDS[field] !== 'node') throw new Error(`event ${e.n} changes unknown field ${field}`)
-        n[field] = value
+        if (FIELDS[field] !== 'node') throw new Error(`event ${event.seq} changes unknown field ${field}`)
+        node[field] = value
     }
   }
-  if (e.log) n.log.append(e.log)
-  if (e.kv) n.kv = applyKeyValueWrites(n.kv, e.kv)
-  if (e.done) n.done = applyResponseWrites(n.done, e.done)
-  if (e.new && e.k !== 'ask' && e.k !== 'duplicate') {
-    for (const m of e.new) n.out.push({ m, due: 0, hold: FREE })
+  if (event.entries) node.log.append(event.entries)
+  if (event.stateMachineWrites) node.stateMachine = applyKeyValueWrites(node.stateMachine, event.stateMachineWrites)
+  if (event.responseWrites) node.responses = applyResponseWrites(node.responses, event.responseWrites)
+  if (event.newMessages && event.kind !== 'client-request' && event.kind !== 'duplicate') {
+    for (const message of event.newMessages) node.outbox.push({ message, due: 0, hold: FREE })
   }
 }
 
 /**
  * Applies the next event to the state in place. It throws if the event is out of order or malformed.
  * @param {State} s
- * @param {Event} e
+ * @param {Event} event
  */
-export function applyEvent(s, e) {
-  if (e.n !== s.n + 1) throw new Error(`event ${e.n} does not follow event ${s.n}`)
-  s.n = e.n
-  s.t = e.t ?? 0
-  for (const [from, to, state] of e.net ?? []) s.links[from * NODE_SLOTS + to] = state
-  if (e.k === 'clock' || e.k === 'start') s.run = changedValue(e, 'timers') ?? s.run
-  if (e.k === 'arrive') s.nodes.push(newNode(e.at ?? 0, 0))
-  moveMessage(s, e)
-  const node = s.nodes[e.at ?? 0]
-  if (node) applyNodeChanges(node, e)
+export function applyEvent(s, event) {
+  if (event.seq !== s.seq + 1) throw new Error(`event ${event.seq} does not follow event ${s.seq}`)
+  s.seq = event.seq
+  s.time = event.time ?? 0
+  for (const [from, to, state] of event.links ?? []) s.links[from * NODE_SLOTS + to] = state
+  if (event.kind === 'clock' || event.kind === 'start') s.running = changedValue(event, 'timers') ?? s.running
+  if (event.kind === 'add-node') s.nodes.push(newNode(event.node ?? 0, 0))
+  moveMessage(s, event)
+  const node = s.nodes[event.node ?? 0]
+  if (node) applyNodeChanges(node, event)
 }
 
 /** The length of arrays indexed by node ID: one slot for each of up to 15 nodes, plus the unused slot 0. */
@@ -246,13 +258,13 @@ export function newNode(id, voters) {
     id,
     role: 0,
     term: 0,
-    vote: 0,
+    votedFor: 0,
     leader: 0,
-    commit: 0,
-    applied: 0,
-    contact: 0,
+    commitIndex: 0,
+    lastApplied: 0,
+    contactUntil: 0,
     granted: 0,
-    refused: 0,
+    rejected: 0,
     active: 0,
     up: 0,
     electionDue: 0,
@@ -262,12 +274,12 @@ export function newNode(id, voters) {
     oldVoters: 0,
     learners: 0,
     joining: 0,
-    target: 0,
-    lease: 0,
-    writes: 0,
+    transferTarget: 0,
+    leaseUntil: 0,
+    unflushedWrites: 0,
     diskTerm: 0,
-    diskVote: 0,
-    diskLast: 0,
+    diskVotedFor: 0,
+    diskLastIndex: 0,
     diskDue: 0,
     retained: 0,
     snapshotVoters: 0,
@@ -276,15 +288,15 @@ export function newNode(id, voters) {
     unknown: 0,
     inferred: 0,
     foreign: 0,
-    next: new Array(NODE_SLOTS).fill(0),
-    match: new Array(NODE_SLOTS).fill(0),
+    nextIndex: new Array(NODE_SLOTS).fill(0),
+    matchIndex: new Array(NODE_SLOTS).fill(0),
     log: new Log(),
-    kv: [],
-    done: [],
-    own: '',
+    stateMachine: [],
+    responses: [],
+    overrides: '',
     linkOverrides: [],
-    out: [],
-    in: [],
+    outbox: [],
+    inbox: [],
   }
 }
 

@@ -33,9 +33,10 @@ const listNames = ids => formatList([...new Set(ids)].sort((a, b) => a - b).map(
 /** @param {Journal} journal @param {KeyMoment} loss */
 function captionLoss(journal, loss) {
   const dropped = listDropped(journal, loss)
-  const route = `from ${listNames(dropped.map(m => m.f))} to ${listNames(dropped.map(m => m.o))}`
+  const route = `from ${listNames(dropped.map(message => message.from))} to ${listNames(dropped.map(message => message.to))}`
   if (dropped.length === 1) return `The ${messageNoun(dropped[0])} ${route} is lost.`
-  const hasOneEnd = dropped.every(m => m.f === dropped[0].f) || dropped.every(m => m.o === dropped[0].o)
+  const hasOneEnd =
+    dropped.every(message => message.from === dropped[0].from) || dropped.every(message => message.to === dropped[0].to)
   return `The network loses ${dropped.length} messages${hasOneEnd ? ` ${route}` : ''}.`
 }
 
@@ -65,10 +66,12 @@ function captionDefeat(journal, defeat) {
 function listUnreached(journal, { node, seq }) {
   const requests = []
   for (let n = seq; n > 0; n--) {
-    const e = journal.event(n)
-    requests.push(...(e.new ?? []).filter(m => m.f === node && findCandidate(m) === node))
-    if (e.at === node && (e.k === 'timeout' || changedValue(e, 'role') !== undefined)) break
+    const event = journal.event(n)
+    requests.push(
+      ...(event.newMessages ?? []).filter(message => message.from === node && findCandidate(message) === node),
+    )
+    if (event.node === node && (event.kind === 'timeout' || changedValue(event, 'role') !== undefined)) break
   }
-  const reached = requests.filter(({ id }) => journal.message(id).outcome === 'handle').map(({ o }) => o)
-  return [...new Set(requests.map(({ o }) => o))].filter(id => !reached.includes(id))
+  const reached = requests.filter(({ id }) => journal.message(id).outcome === 'handle').map(({ to }) => to)
+  return [...new Set(requests.map(({ to }) => to))].filter(id => !reached.includes(id))
 }

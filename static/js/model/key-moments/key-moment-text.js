@@ -37,16 +37,17 @@ const EVENT_LABELS = {
   compact: '{at} is told to take a snapshot',
   transfer: '{at} is told to hand over',
   flush: '{at} flushes a write',
-  arrive: '{at} starts',
+  'add-node': '{at} starts',
 }
 
 /** The longest command that a label quotes, in characters. */
 const MAX_COMMAND_LENGTH = 20
 
-/** Returns a label for an event, or undefined if its kind has none. @param {Event} e */
-export function labelEvent(e) {
-  const label = e.k === 'timeout' && isForcedElection(e) ? '{at} is told to campaign' : EVENT_LABELS[e.k]
-  return label?.replace('{at}', nodeName(e.at ?? 0))
+/** Returns a label for an event, or undefined if its kind has none. @param {Event} event */
+export function labelEvent(event) {
+  const label =
+    event.kind === 'timeout' && isForcedElection(event) ? '{at} is told to campaign' : EVENT_LABELS[event.kind]
+  return label?.replace('{at}', nodeName(event.node ?? 0))
 }
 
 /**
@@ -56,15 +57,15 @@ export function labelEvent(e) {
  */
 export function labelKeyMoment(journal, moment) {
   const { kind, node, seq, count } = moment
-  const e = journal.event(seq)
+  const event = journal.event(seq)
   switch (kind) {
     case 'crash':
     case 'restart':
     case 'interference':
-      if (count > 1) return `${count} messages are ${e.k === 'delay' ? 'delayed' : 'duplicated'}`
-      return labelEvent(e) ?? describeEvent(e, journal)
+      if (count > 1) return `${count} messages are ${event.kind === 'delay' ? 'delayed' : 'duplicated'}`
+      return labelEvent(event) ?? describeEvent(event, journal)
     case 'timeout':
-      return (e.k === 'timeout' && labelEvent(e)) || `${nodeName(node)} starts an election`
+      return (event.kind === 'timeout' && labelEvent(event)) || `${nodeName(node)} starts an election`
     case 'partition':
       return labelPartition(journal.at(seq))
     case 'heal':
@@ -87,7 +88,7 @@ export function labelKeyMoment(journal, moment) {
       if (count > 1) return `${count} split votes`
       return `Split vote${unlessHidden('terms', ` in term ${findSplitVote(journal, seq)?.term}`)}`
     case 'deletion':
-      return `${nodeName(node)} loses ${nameLostEntries(e, journal)}`
+      return `${nodeName(node)} loses ${nameLostEntries(event, journal)}`
     case 'snapshot':
       return `${nodeName(node)} installs ${count > 1 ? `${count} snapshots` : 'a snapshot'}`
   }
@@ -99,9 +100,9 @@ function labelCampaigns({ candidates, count }) {
   return `${names} ${candidates.length > 1 ? 'campaign' : 'campaigns'} ${count} times`
 }
 
-/** @param {Event} e @param {Journal} journal */
-function nameLostEntries(e, journal) {
-  const { indexes, commands } = findLostEntries(e, journal)
+/** @param {Event} event @param {Journal} journal */
+function nameLostEntries(event, journal) {
+  const { indexes, commands } = findLostEntries(event, journal)
   if (commands.length > 1) return `${commands.length} commands`
   if (commands[0]?.length <= MAX_COMMAND_LENGTH) return `“${commands[0]}”`
   return indexes.length > 1 ? `${indexes.length} entries` : `entry ${indexes[0]}`
@@ -129,17 +130,19 @@ function labelPartition(state) {
 
 /** Returns the messages that a loss drops. @param {Journal} journal @param {KeyMoment} loss */
 export const listDropped = (journal, { first, seq }) =>
-  journal.events(first - 1, seq).flatMap(({ k, m = 0 }) => (k === 'drop' ? [journal.message(m).message] : []))
+  journal
+    .events(first - 1, seq)
+    .flatMap(({ kind, messageId = 0 }) => (kind === 'drop' ? [journal.message(messageId).message] : []))
 
 /**
  * Returns the state of a candidate at its defeat. If it became a follower in that event, its votes are those that it had before.
  * @param {Journal} journal @param {KeyMoment} defeat
  */
 export function analyzeDefeat(journal, { node, seq }) {
-  const e = journal.event(seq)
-  const givesUp = e.at === node && changedValue(e, 'role') === FOLLOWER
+  const event = journal.event(seq)
+  const givesUp = event.node === node && changedValue(event, 'role') === FOLLOWER
   const candidate = journal.at(givesUp ? seq - 1 : seq).nodes[node]
-  const tallies = tallyQuorums(candidate, candidate.granted, candidate.refused)
+  const tallies = tallyQuorums(candidate, candidate.granted, candidate.rejected)
   const isRefused = tallies.some(({ voters, needed }) => voters.filter(({ status }) => status !== 'no').length < needed)
   const isPreVote = candidate.role === PRE_CANDIDATE
   const contest = isPreVote ? 'its pre-vote' : unlessHidden('terms', `term ${candidate.term}`, 'the election')
@@ -159,8 +162,8 @@ function labelDefeat(journal, defeat) {
 function labelCommit(journal, { node, seq, entries: [first, last] = [0, 0] }) {
   const range = first < last ? `entries ${first}–${last}` : `entry ${last}`
   if (!isHidden('commits')) return `${capitalize(range)} ${first < last ? 'commit' : 'commits'}`
-  const { log, applied } = journal.at(seq).nodes[node]
+  const { log, lastApplied } = journal.at(seq).nodes[node]
   const entry = first === last ? log.at(last) : undefined
   const command = entry && commandOf(entry)
-  return `${nodeName(node)} ${applied >= last ? 'applies' : 'may apply'} ${command ? `“${command}”` : range}`
+  return `${nodeName(node)} ${lastApplied >= last ? 'applies' : 'may apply'} ${command ? `“${command}”` : range}`
 }

@@ -29,8 +29,8 @@ function isAlike(earlier, later, journal) {
     const isNext = earlier.entries?.[1] === (later.entries?.[0] ?? 0) - 1
     return isNext && earlier.node === later.node
   }
-  const { k } = journal.event(later.seq)
-  return (k === 'delay' || k === 'duplicate') && journal.event(earlier.seq).k === k
+  const { kind } = journal.event(later.seq)
+  return (kind === 'delay' || kind === 'duplicate') && journal.event(earlier.seq).kind === kind
 }
 
 /** @param {KeyMoment} later @param {KeyMoment} earlier @returns {KeyMoment} */

@@ -13,8 +13,10 @@ export const quantifyAll = count => (count === 2 ? 'both' : `all ${count}`)
  */
 export function listBroadcast(journal, id) {
   const { message, created } = journal.message(id)
-  if (message.y === 'ca') return [id] // Each response answers another request.
-  return (journal.event(created).new ?? []).filter(({ y }) => y === message.y).map(sibling => sibling.id)
+  if (message.type === 'ClientReply') return [id] // Each response answers another request.
+  return (journal.event(created).newMessages ?? [])
+    .filter(({ type }) => type === message.type)
+    .map(sibling => sibling.id)
 }
 
 /**
@@ -23,7 +25,7 @@ export function listBroadcast(journal, id) {
  */
 export function startsStep(journal, seq) {
   const [previous, event] = [journal.event(seq - 1), journal.event(seq)]
-  return previous?.a !== event.a || previous?.v !== event.v
+  return previous?.action !== event.action || previous?.move !== event.move
 }
 
 /**
@@ -33,6 +35,6 @@ export function startsStep(journal, seq) {
  */
 export function canDelayAll(journal, ids) {
   const first = Math.min(...ids.map(id => journal.message(id).ended || Infinity))
-  const sent = journal.at(first - 1).nodes.flatMap(node => node.in)
-  return ids.every(id => sent.some(({ m, hold }) => m.id === id && hold !== HELD_AT_LINK))
+  const sent = journal.at(first - 1).nodes.flatMap(node => node.inbox)
+  return ids.every(id => sent.some(({ message, hold }) => message.id === id && hold !== HELD_AT_LINK))
 }

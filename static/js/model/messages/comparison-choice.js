@@ -23,8 +23,9 @@ const INTEREST = { heartbeat: 0, routine: 1, pending: 2, rejection: 3, overwrite
 /** The number of events before the cursor that are searched, which bounds the work in a long run. */
 const SEARCHED_EVENTS = 1000
 
-/** @param {Journal} journal @param {Event} e @returns {boolean} whether a node handled a comparable request in `e` */
-const deliversComparable = (journal, e) => e.k === 'handle' && isComparable(journal.message(e.m ?? 0).message)
+/** @param {Journal} journal @param {Event} event @returns {boolean} whether a node handled a comparable request in `event` */
+const deliversComparable = (journal, event) =>
+  event.kind === 'handle' && isComparable(journal.message(event.messageId ?? 0).message)
 
 /** @param {Journal} journal @param {number} cursor @returns {Event[]} the events through `cursor`, newest first */
 const listRecentEvents = (journal, cursor) => journal.events(Math.max(0, cursor - SEARCHED_EVENTS), cursor).reverse()
@@ -35,15 +36,18 @@ const listRecentEvents = (journal, cursor) => journal.events(Math.max(0, cursor 
  * @param {Event[]} events @param {number} node @param {Candidate} delivery
  */
 const hasNewerRequest = (events, node, { action }) =>
-  events.some(e => (e.a ?? 0) > action && e.new?.some(m => m.o === node && isComparable(m)))
+  events.some(
+    event =>
+      (event.action ?? 0) > action && event.newMessages?.some(message => message.to === node && isComparable(message)),
+  )
 
-/** @param {Journal} journal @param {Event} e  The delivery of a comparable request. */
-function rateDelivery(journal, e) {
-  const { message } = journal.message(e.m ?? 0)
-  const installsSnapshot = message.y === 'is' && changedValue(e, 'snapshot') !== undefined
-  if (installsSnapshot || changedValue(e, 'last') !== undefined) return INTEREST.overwrite
-  if (readDecision(e, message).outcome === 'rejected') return INTEREST.rejection
-  return message.y === 'ae' && !e.log ? INTEREST.heartbeat : INTEREST.routine
+/** @param {Journal} journal @param {Event} event  The delivery of a comparable request. */
+function rateDelivery(journal, event) {
+  const { message } = journal.message(event.messageId ?? 0)
+  const installsSnapshot = message.type === 'InstallSnapshot' && changedValue(event, 'snapshotIndex') !== undefined
+  if (installsSnapshot || changedValue(event, 'logTruncatedTo') !== undefined) return INTEREST.overwrite
+  if (readDecision(event, message).outcome === 'rejected') return INTEREST.rejection
+  return message.type === 'AppendEntries' && !event.entries ? INTEREST.heartbeat : INTEREST.routine
 }
 
 /**
@@ -55,17 +59,17 @@ function rateDelivery(journal, e) {
  * @returns {Candidate | undefined}
  */
 function chooseDelivery(journal, steps, current) {
-  const inAction = steps.filter(({ a }) => a === steps[0].a)
+  const inAction = steps.filter(({ action }) => action === steps[0].action)
   const deliveries = inAction
-    .filter(e => deliversComparable(journal, e))
-    .map(e => {
-      const interest = e.n === current ? INTEREST.current : rateDelivery(journal, e)
-      return { id: e.m ?? 0, seq: e.n, action: e.a ?? 0, interest }
+    .filter(event => deliversComparable(journal, event))
+    .map(event => {
+      const interest = event.seq === current ? INTEREST.current : rateDelivery(journal, event)
+      return { id: event.messageId ?? 0, seq: event.seq, action: event.action ?? 0, interest }
     })
   /** @param {Candidate} delivery */
-  const typeOf = ({ id }) => journal.message(id).message.y
+  const typeOf = ({ id }) => journal.message(id).message.type
   const shown = deliveries.filter(delivery => {
-    if (delivery.seq === steps[0].n || delivery.interest > INTEREST.rejection) return true
+    if (delivery.seq === steps[0].seq || delivery.interest > INTEREST.rejection) return true
     return delivery.interest === INTEREST.rejection && typeOf(delivery) === typeOf(deliveries[0])
   })
   return shown.sort((a, b) => b.interest - a.interest)[0]
@@ -76,14 +80,14 @@ function chooseDelivery(journal, steps, current) {
  * @returns {Candidate | undefined} the request that would arrive next, of the highlighted ones if there are any
  */
 function choosePending(journal, node, highlights) {
-  const requests = node.in.filter(({ m }) => isComparable(m))
-  const highlighted = requests.filter(({ m }) => isHighlighted(m, highlights))
+  const requests = node.inbox.filter(({ message }) => isComparable(message))
+  const highlighted = requests.filter(({ message }) => isHighlighted(message, highlights))
   const packets = highlighted.length > 0 ? highlighted : requests
   const packet = packets.find(({ hold }) => hold === FREE) ?? packets[0]
   if (!packet) return undefined
-  const { created } = journal.message(packet.m.id)
+  const { created } = journal.message(packet.message.id)
   const interest = node.up && packet.hold === FREE ? INTEREST.pending : INTEREST.routine
-  return { id: packet.m.id, seq: created, action: journal.event(created).a ?? 0, interest }
+  return { id: packet.message.id, seq: created, action: journal.event(created).action ?? 0, interest }
 }
 
 /**
@@ -100,10 +104,10 @@ export function listComparisons(journal, cursor, { focused = 0, prefersPending =
   const steps = events.filter(isNodeStep)
   const [latest] = steps
   // In the middle of an action, the caption describes the latest step, so the comparison must be about that step.
-  const isMidAction = cursor < journal.length && journal.event(cursor + 1).a === latest?.a
-  const current = isMidAction && latest ? latest.n : 0
+  const isMidAction = cursor < journal.length && journal.event(cursor + 1).action === latest?.action
+  const current = isMidAction && latest ? latest.seq : 0
   const candidates = journal.at(cursor).nodes.flatMap(node => {
-    const own = steps.filter(({ at }) => at === node.id)
+    const own = steps.filter(({ node: at }) => at === node.id)
     const delivery = chooseDelivery(journal, own, current)
     const pending = choosePending(journal, node, highlights)
     if (!delivery || hasNewerRequest(events, node.id, delivery)) return pending ?? []
@@ -114,7 +118,7 @@ export function listComparisons(journal, cursor, { focused = 0, prefersPending =
   const comparisons = [focused, ...candidates.map(({ id }) => id)].flatMap(
     id => compareMessage(journal, cursor, id) ?? [],
   )
-  return comparisons.filter(({ message }, i) => comparisons.findIndex(other => other.message.o === message.o) === i)
+  return comparisons.filter(({ message }, i) => comparisons.findIndex(other => other.message.to === message.to) === i)
 }
 
 /**
@@ -124,5 +128,5 @@ export function listComparisons(journal, cursor, { focused = 0, prefersPending =
  */
 export function findLatestComparison(journal, cursor) {
   const latest = listRecentEvents(journal, cursor).find(isNodeStep)
-  return latest?.k === 'handle' ? compareMessage(journal, cursor, latest.m ?? 0) : null
+  return latest?.kind === 'handle' ? compareMessage(journal, cursor, latest.messageId ?? 0) : null
 }

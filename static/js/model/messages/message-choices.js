@@ -6,29 +6,29 @@ import { nodeName } from '../text/names.js'
 import { FREE } from '../journal/types.js'
 
 /**
- * @param {Pick<import('./pending.js').PendingMessage, 'm'|'hold'|'outbox'>[]} messages
+ * @param {Pick<import('./pending.js').PendingMessage, 'message'|'hold'|'outbox'>[]} messages
  * @returns {{id: number, name: string, detail: string}[]} one choice for each message, oldest first. No two are equal.
  *   An example is the name "AppendEntries #2–3" with the detail "N-1 → N-2, newer".
  */
 export function listMessageChoices(messages) {
-  const sorted = messages.toSorted((a, b) => a.m.id - b.m.id)
-  const hasSeveralTerms = new Set(sorted.map(({ m }) => messageTerm(m)).filter(term => term >= 0)).size > 1
+  const sorted = messages.toSorted((a, b) => a.message.id - b.message.id)
+  const hasSeveralTerms = new Set(sorted.map(({ message }) => messageTerm(message)).filter(term => term >= 0)).size > 1
   return sorted.map(pending => {
-    const { m, hold, outbox } = pending
-    const onLink = sorted.filter(other => other.m.f === m.f && other.m.o === m.o)
+    const { message, hold, outbox } = pending
+    const onLink = sorted.filter(other => other.message.from === message.from && other.message.to === message.to)
     const name = [
-      messageLabels(m)[0].word,
-      hasSeveralTerms && messageTerm(m) >= 0 && `t${messageTerm(m)}`,
-      entryChips(m, 1)[0]?.text,
-      m.y === 'aer' && m.mi && `through #${m.mi}`,
+      messageLabels(message)[0].word,
+      hasSeveralTerms && messageTerm(message) >= 0 && `t${messageTerm(message)}`,
+      entryChips(message, 1)[0]?.text,
+      message.type === 'AppendEntriesReply' && message.matchIndex && `through #${message.matchIndex}`,
     ]
     const detail = [
-      `${nodeName(m.f)} → ${nodeName(m.o)}`,
+      `${nodeName(message.from)} → ${nodeName(message.to)}`,
       describeAge(onLink.indexOf(pending), onLink.length),
-      m.of && 'copy',
+      message.duplicateOf && 'copy',
       (hold !== FREE || outbox) && describeDeliveryStatus(pending),
     ]
-    return { id: m.id, name: name.filter(Boolean).join(' '), detail: detail.filter(Boolean).join(', ') }
+    return { id: message.id, name: name.filter(Boolean).join(' '), detail: detail.filter(Boolean).join(', ') }
   })
 }
 

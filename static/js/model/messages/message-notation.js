@@ -29,20 +29,22 @@ export const formatIndexRange = (first, last) => (first === last ? `${last}` : `
 /**
  * Returns one chip for each entry that a message carries. A batch of more than `limit` entries has one chip for each
  * term instead, and if those are still too many, the oldest are merged. A complete snapshot is one range.
- * @param {Message} m
+ * @param {Message} message
  * @param {number} [limit]  The maximum number of chips, which must be at least 1.
  * @returns {EntryChip[]} the chips in log order, or none if the implementation does not report the indexes
  */
-export function entryChips(m, limit = 3) {
-  const isWholeSnapshot = m.y === 'is' && m.dn && !m.os
-  if (isWholeSnapshot && m.li) return [{ text: `#${formatIndexRange(1, m.li)}`, term: 0, command: '' }]
-  if (!m.e || isUnknownField(m, 'pi')) return []
+export function entryChips(message, limit = 3) {
+  const isWholeSnapshot = message.type === 'InstallSnapshot' && message.done && !message.offset
+  if (isWholeSnapshot && message.lastLogIndex)
+    return [{ text: `#${formatIndexRange(1, message.lastLogIndex)}`, term: 0, command: '' }]
+  if (!message.entries || isUnknownField(message, 'prevLogIndex')) return []
   /** @type {{first: number, last: number, term: number, command: string}[]} */
   const ranges = []
-  for (const [i, entry] of m.e.entries()) {
-    const [index, previous] = [(m.pi ?? 0) + 1 + i, ranges.at(-1)]
-    if (m.e.length > limit && previous?.term === entry[0]) Object.assign(previous, { last: index, command: '' })
-    else ranges.push({ first: index, last: index, term: entry[0], command: formatEntry(entry) })
+  for (const [i, entry] of message.entries.entries()) {
+    const [index, previous] = [(message.prevLogIndex ?? 0) + 1 + i, ranges.at(-1)]
+    if (message.entries.length > limit && previous?.term === entry.term)
+      Object.assign(previous, { last: index, command: '' })
+    else ranges.push({ first: index, last: index, term: entry.term, command: formatEntry(entry) })
   }
   if (ranges.length > limit) {
     const oldest = ranges.splice(0, ranges.length - limit + 1)
@@ -52,26 +54,26 @@ export function entryChips(m, limit = 3) {
 }
 
 /**
- * @param {Message} m
+ * @param {Message} message
  * @returns {Outcome} whether a reply accepts or rejects its request. It is '' for a request, for a reply that carries a
  *   value or acknowledges a snapshot chunk, and if the outcome is unknown.
  */
-export function messageOutcome(m) {
-  if (!isReply(m) || isUnknownField(m, 'ok')) return ''
+export function messageOutcome(message) {
+  if (!isReply(message) || isUnknownField(message, 'ok')) return ''
   // A redirect without the notApplied flag does not reject the command, which a later leader may still commit (§8).
-  if (m.y === 'ca') return m.st === 'rejected' || m.na ? 'rejected' : ''
-  if (m.ok) return 'success'
-  const isForeign = m.fn || m.uk
-  const acknowledgesChunk = m.y === 'isr' && !m.sl && !isForeign
+  if (message.type === 'ClientReply') return message.status === 'rejected' || message.notApplied ? 'rejected' : ''
+  if (message.ok) return 'success'
+  const isForeign = message.foreignName || message.unknownFields
+  const acknowledgesChunk = message.type === 'InstallSnapshotReply' && !message.stale && !isForeign
   return acknowledgesChunk ? '' : 'rejected'
 }
 
 /**
- * @param {Message} m
+ * @param {Message} message
  * @returns {string} the message's outcome or chips in words, for screen readers, or '' if it has neither
  */
-export function describeNotation(m) {
-  const chips = entryChips(m).map(({ text, term, command }) =>
+export function describeNotation(message) {
+  const chips = entryChips(message).map(({ text, term, command }) =>
     [
       `${text.includes('–') ? 'entries' : 'entry'} ${text.slice(1).replace('–', ' to ')}`,
       term && !isHidden('terms') && `from term ${term}`,
@@ -80,16 +82,16 @@ export function describeNotation(m) {
       .filter(Boolean)
       .join(' '),
   )
-  return chips.length ? `carries ${chips.join(', ')}` : messageOutcome(m)
+  return chips.length ? `carries ${chips.join(', ')}` : messageOutcome(message)
 }
 
 /**
- * @param {Message} m
+ * @param {Message} message
  * @param {{term: number, unknown: number, inferred: number} | undefined} receiver  The receiver's state just before the
  *   message arrives or, if it is pending, now. It is undefined for a client.
  * @returns {number} the message's term, or -1 if it has none or the receiver is known to have the same term
  */
-export function termToShow(m, receiver) {
-  const term = messageTerm(m)
+export function termToShow(message, receiver) {
+  const term = messageTerm(message)
   return receiver && !isUnknown(receiver, 'term') && receiver.term === term ? -1 : term
 }

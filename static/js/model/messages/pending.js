@@ -2,7 +2,7 @@
  * Lists the pending messages and the actions that the user can perform on each.
  *
  * @typedef {object} PendingMessage
- * @property {Message} m
+ * @property {Message} message
  * @property {number} due
  * @property {number} hold
  * @property {boolean} outbox  whether the message is still in its sender's outbox
@@ -24,24 +24,24 @@ import { nodeName } from '../text/names.js'
  */
 export function listPendingMessages(state) {
   return [
-    ...state.nodes.flatMap(n => n.in.map((p, i) => toPendingMessage(state, p, n.id, i, false))),
-    ...state.client.map((p, i) => toPendingMessage(state, p, CLIENT, i, false)),
-    ...state.nodes.flatMap(n => n.out.map((p, i) => toPendingMessage(state, p, n.id, i, true))),
+    ...state.nodes.flatMap(node => node.inbox.map((packet, i) => toPendingMessage(state, packet, node.id, i, false))),
+    ...state.clientInbox.map((packet, i) => toPendingMessage(state, packet, CLIENT, i, false)),
+    ...state.nodes.flatMap(node => node.outbox.map((packet, i) => toPendingMessage(state, packet, node.id, i, true))),
   ]
 }
 
 /**
  * @param {State} state
- * @param {Packet} p
+ * @param {Packet} packet
  * @param {number} at
  * @param {number} position
  * @param {boolean} outbox
  * @returns {PendingMessage}
  */
-function toPendingMessage(state, p, at, position, outbox) {
-  const onCutLink = p.hold === HELD_AT_LINK
+function toPendingMessage(state, packet, at, position, outbox) {
+  const onCutLink = packet.hold === HELD_AT_LINK
   const cutLinkReason = onCutLink
-    ? `it is held on a cut link; reconnect ${nodeName(p.m.f)} to ${nodeName(p.m.o)} first`
+    ? `it is held on a cut link; reconnect ${nodeName(packet.message.from)} to ${nodeName(packet.message.to)} first`
     : ''
   const nodeReason =
     outbox && !state.nodes[at].up
@@ -49,24 +49,24 @@ function toPendingMessage(state, p, at, position, outbox) {
       : state.nodes[at]?.paused
         ? `${nodeName(at)} is paused; resume it first`
         : ''
-  const held = p.hold === HELD || (!outbox && p.due > state.t)
-  const queue = outbox ? state.nodes[at].out : isClient(at) ? state.client : state.nodes[at].in
+  const held = packet.hold === HELD || (!outbox && packet.due > state.time)
+  const queue = outbox ? state.nodes[at].outbox : isClient(at) ? state.clientInbox : state.nodes[at].inbox
   const whyNot = {
     deliver: onCutLink ? cutLinkReason : nodeReason,
     delay: outbox ? 'it has not been sent yet' : onCutLink ? 'it is already held on a cut link' : '',
     release: onCutLink ? cutLinkReason : held ? '' : 'it is not delayed',
     drop: '',
-    duplicate: isClient(p.m.o) ? 'responses to clients cannot be duplicated' : '',
+    duplicate: isClient(packet.message.to) ? 'responses to clients cannot be duplicated' : '',
     reorder: queue.length > 1 ? '' : 'it is the only message in its queue',
   }
   return {
-    m: p.m,
-    due: p.due,
-    hold: p.hold,
+    message: packet.message,
+    due: packet.due,
+    hold: packet.hold,
     outbox,
     at,
     position,
-    deliverable: !whyNot.deliver && p.hold === FREE,
+    deliverable: !whyNot.deliver && packet.hold === FREE,
     whyNot,
   }
 }

@@ -32,20 +32,20 @@ const reject = v =>
   v.rules.strictTimerReset || v.role === LEADER ? 'reject' : 'reset the election timer anyway and reject'
 
 /** @param {Variables} v @returns {string} what an AppendEntries carries */
-const describeRequest = ({ entries: { length }, m, lastSent }) =>
-  length > 1 ? `entries ${m.pi + 1}–${lastSent}` : length ? `entry ${lastSent}` : 'the heartbeat'
+const describeRequest = ({ entries: { length }, message, lastSent }) =>
+  length > 1 ? `entries ${message.prevLogIndex + 1}–${lastSent}` : length ? `entry ${lastSent}` : 'the heartbeat'
 
 /** @type {Statement} */
 const ADOPT_TERM = {
-  if: 'term {m.t} > currentTerm {currentTerm}',
+  if: 'term {message.term} > currentTerm {currentTerm}',
   do: 'adopt the term',
-  test: v => v.m.t > v.currentTerm,
-  notes: ['higher-term m.t currentTerm', 'stays-leader m.t currentTerm'],
+  test: v => v.message.term > v.currentTerm,
+  notes: ['higher-term message.term currentTerm', 'stays-leader message.term currentTerm'],
   update: v => {
     const staysLeader = v.role === LEADER && !v.rules.stepsDown
     if (staysLeader || v.role === FOLLOWER || !v.rules.keepsOldVote) v.votedFor = 0
     if (!staysLeader) v.role = FOLLOWER
-    v.currentTerm = v.m.t
+    v.currentTerm = v.message.term
   },
 }
 
@@ -56,7 +56,7 @@ const ADOPT_TERM_OF_REPLY = {
   do: v => (v.rules.stepsDown ? 'step down' : 'adopt the term, and step down unless leader'),
   question: v =>
     v.role === FOLLOWER || v.note('stays-leader')
-      ? 'Why does {id:node} adopt term {m.t}?'
+      ? 'Why does {id:node} adopt term {message.term}?'
       : 'Why does {id:node} step down?',
 }
 
@@ -73,10 +73,10 @@ const ignoreReplyUnless = (role, name, note) => ({
 /** @param {string} rule @param {string} note @returns {Statement} */
 const ignoreOldReply = (rule, note) => ({
   when: v => v.rules[rule],
-  if: 'term {m.t} < currentTerm {currentTerm}',
+  if: 'term {message.term} < currentTerm {currentTerm}',
   do: 'ignore [the reply|it]',
-  test: v => v.m.t < v.currentTerm,
-  notes: [`${note} m.t currentTerm`],
+  test: v => v.message.term < v.currentTerm,
+  notes: [`${note} message.term currentTerm`],
   stops: true,
   question: 'Why does {id:node} ignore the reply?',
 })
@@ -116,7 +116,7 @@ const START_ELECTION = [
     // Only a sole voter wins here, so the line would be a distraction in any other cluster.
     when: v => isMajority(v.tally(1 << v.id)) || !v.rules.electionNeedsMajority,
     laterNotes: ['log-truncated', 'progress-kept', 'appended', 'heartbeat', 'commit-old-term', ...COMMIT_NOTES],
-    isUndescribed: v => v.after.writes && v.rules.votesAfterFlush,
+    isUndescribed: v => v.after.unflushedWrites && v.rules.votesAfterFlush,
     stops: true,
   },
   {
@@ -129,7 +129,7 @@ const START_ELECTION = [
 const isVoter = v => (v.before.voters | v.before.oldVoters) & (1 << v.id)
 
 /** @param {Variables} v */
-const startsWithPreVote = v => v.rules.preVote && (!isForcedElection(v.e) || v.rules.preVotesWhenForced)
+const startsWithPreVote = v => v.rules.preVote && (!isForcedElection(v.event) || v.rules.preVotesWhenForced)
 
 /** @type {Statement[]} */
 const ELECTION_TIMEOUT = [
@@ -192,27 +192,34 @@ const ELECTION_TIMEOUT = [
  * @returns {Statement[]}
  */
 function compareLogs(note, rejection) {
-  const shared = { ...rejection, notes: [`${note} m.li m.lt log.lastIndex log.lastTerm`], compares: lastEntries }
+  const shared = {
+    ...rejection,
+    notes: [`${note} message.lastLogIndex message.lastLogTerm log.lastIndex log.lastTerm`],
+    compares: lastEntries,
+  }
   const comparesLastEntry = (/** @type {Variables} */ v) => v.rules.voteComparesLogs && !v.rules.voteComparesCommitIndex
   return [
     {
       ...shared,
       when: v => comparesLastEntry(v) && v.rules.voteComparesTerms,
-      if: 'lastLogTerm {m.lt} < own last term {log.lastTerm}',
-      test: v => v.m.lt < v.log.lastTerm,
+      if: 'lastLogTerm {message.lastLogTerm} < own last term {log.lastTerm}',
+      test: v => v.message.lastLogTerm < v.log.lastTerm,
       recorded: (_, args) => args && args[1] !== args[3],
     },
     {
       ...shared,
       when: comparesLastEntry,
-      if: v => `${v.rules.voteComparesTerms ? 'tied and ' : ''}lastLogIndex {m.li} < own {log.lastIndex}`,
-      test: v => (v.m.lt === v.log.lastTerm || !v.rules.voteComparesTerms) && v.m.li < v.log.lastIndex,
+      if: v =>
+        `${v.rules.voteComparesTerms ? 'tied and ' : ''}lastLogIndex {message.lastLogIndex} < own {log.lastIndex}`,
+      test: v =>
+        (v.message.lastLogTerm === v.log.lastTerm || !v.rules.voteComparesTerms) &&
+        v.message.lastLogIndex < v.log.lastIndex,
     },
     {
       ...shared,
       when: v => v.rules.voteComparesLogs && v.rules.voteComparesCommitIndex,
-      if: 'lastLogIndex {m.li} < commitIndex {commitIndex} or lastLogTerm {m.lt} < that entry’s term {committedTerm}',
-      test: v => v.m.li < v.commitIndex || v.m.lt < v.committedTerm,
+      if: 'lastLogIndex {message.lastLogIndex} < commitIndex {commitIndex} or lastLogTerm {message.lastLogTerm} < that entry’s term {committedTerm}',
+      test: v => v.message.lastLogIndex < v.commitIndex || v.message.lastLogTerm < v.committedTerm,
     },
   ]
 }
@@ -220,7 +227,7 @@ function compareLogs(note, rejection) {
 /** @param {Variables} v @returns the entries that a voter compares */
 function lastEntries(v) {
   const index = v.rules.voteComparesCommitIndex ? v.commitIndex : v.log.lastIndex
-  return v.rules.voteComparesLogs ? v.compareWithSender(index, v.m.li, v.m.lt) : []
+  return v.rules.voteComparesLogs ? v.compareWithSender(index, v.message.lastLogIndex, v.message.lastLogTerm) : []
 }
 
 /** @param {Variables} v */
@@ -228,8 +235,8 @@ function describeActiveLeader(v) {
   if (v.role === LEADER) return 'this node is the active leader'
   if (!v.hasActiveLeader) return 'a leader is still active'
   return v.before.leader
-    ? 'a leader {before.leader:node} is still active[, until {before.contact:time},|]'
-    : 'a leader’s lease may be valid[ until {before.contact:time}|]'
+    ? 'a leader {before.leader:node} is still active[, until {before.contactUntil:time},|]'
+    : 'a leader’s lease may be valid[ until {before.contactUntil:time}|]'
 }
 
 const REJECT_PRE_VOTE = {
@@ -242,34 +249,34 @@ const REJECT_PRE_VOTE = {
 const PRE_VOTE = [
   {
     ...REJECT_PRE_VOTE,
-    if: 'proposed term {m.t} ≤ currentTerm {currentTerm}',
-    test: v => v.m.t <= v.currentTerm,
-    notes: ['pre-vote-stale-term m.t currentTerm'],
+    if: 'proposed term {message.term} ≤ currentTerm {currentTerm}',
+    test: v => v.message.term <= v.currentTerm,
+    notes: ['pre-vote-stale-term message.term currentTerm'],
   },
   {
     ...REJECT_PRE_VOTE,
-    when: v => !v.m.fd && v.rules.stickyWithoutTimeout && v.role !== LEADER,
+    when: v => !v.message.forced && v.rules.stickyWithoutTimeout && v.role !== LEADER,
     if: 'a leader {before.leader:node} is known',
     test: v => v.before.leader,
     notes: ['pre-vote-leader-known before.leader'],
   },
   {
     ...REJECT_PRE_VOTE,
-    when: v => !v.m.fd,
+    when: v => !v.message.forced,
     if: describeActiveLeader,
     test: v => v.role === LEADER || v.hasActiveLeader,
-    notes: ['pre-vote-to-leader', 'pre-vote-leader-active before.leader before.contact', 'pre-vote-lease-guard'],
+    notes: ['pre-vote-to-leader', 'pre-vote-leader-active before.leader before.contactUntil', 'pre-vote-lease-guard'],
   },
   ...compareLogs('pre-vote-log-behind', REJECT_PRE_VOTE),
   {
     do: 'grant the pre-vote, but keep term and votedFor',
-    notes: ['pre-vote-granted m.li m.lt log.lastIndex log.lastTerm'],
+    notes: ['pre-vote-granted message.lastLogIndex message.lastLogTerm log.lastIndex log.lastTerm'],
     question: 'Why does {id:node} grant the pre-vote?',
     compares: lastEntries,
   },
 ]
 
-const REJECT_VOTE = { do: reject, stops: true, question: 'Why does {id:node} not vote for {m.f:node}?' }
+const REJECT_VOTE = { do: reject, stops: true, question: 'Why does {id:node} not vote for {message.from:node}?' }
 
 /** @param {Variables} v */
 function describeNewTerm({ rules }) {
@@ -280,26 +287,26 @@ function describeNewTerm({ rules }) {
 /** @type {Statement[]} */
 const REQUEST_VOTE = [
   {
-    when: v => v.rules.leaderStickiness && !v.m.fd,
+    when: v => v.rules.leaderStickiness && !v.message.forced,
     if: describeActiveLeader,
     do: 'ignore the request',
     test: v => v.role === LEADER || v.hasActiveLeader,
-    notes: ['vote-request-to-leader', 'vote-leader-active before.leader before.contact', 'vote-lease-guard'],
+    notes: ['vote-request-to-leader', 'vote-leader-active before.leader before.contactUntil', 'vote-lease-guard'],
     stops: true,
-    question: 'Why does {id:node} ignore {m.f:node}?',
+    question: 'Why does {id:node} ignore {message.from:node}?',
   },
   {
     ...REJECT_VOTE,
-    if: 'term {m.t} < currentTerm {currentTerm}',
-    test: v => v.m.t < v.currentTerm,
-    notes: ['vote-stale-term m.t currentTerm'],
+    if: 'term {message.term} < currentTerm {currentTerm}',
+    test: v => v.message.term < v.currentTerm,
+    notes: ['vote-stale-term message.term currentTerm'],
   },
   { ...ADOPT_TERM, do: [{ do: describeNewTerm }] },
   {
     ...REJECT_VOTE,
     when: v => v.rules.votesOncePerTerm,
     if: v => `votedFor {votedFor:node} is ${v.rules.keepsOldVote ? 'any node' : 'another node'}`,
-    test: v => v.votedFor && (v.votedFor !== v.m.f || v.rules.keepsOldVote),
+    test: v => v.votedFor && (v.votedFor !== v.message.from || v.rules.keepsOldVote),
     notes: ['already-voted votedFor currentTerm'],
   },
   {
@@ -311,9 +318,9 @@ const REQUEST_VOTE = [
   },
   ...compareLogs('vote-log-behind', REJECT_VOTE),
   {
-    do: 'vote for [{m.f:node}|the candidate] and reset the election timer',
-    notes: ['vote-granted m.li m.lt log.lastIndex log.lastTerm'],
-    question: 'Why does {id:node} vote for {m.f:node}?',
+    do: 'vote for [{message.from:node}|the candidate] and reset the election timer',
+    notes: ['vote-granted message.lastLogIndex message.lastLogTerm log.lastIndex log.lastTerm'],
+    question: 'Why does {id:node} vote for {message.from:node}?',
     compares: lastEntries,
   },
 ]
@@ -323,16 +330,17 @@ const countVote = vote => [
   {
     if: `the ${vote} was rejected`,
     do: 'keep waiting',
-    test: v => !v.m.ok,
+    test: v => !v.message.ok,
     notes: VOTE_TALLY_NOTES,
-    recorded: (v, args) => args && !v.m.ok,
+    recorded: (v, args) => args && !v.message.ok,
     stops: true,
     question: `Why does {id:node} not gain a ${vote}?`,
   },
   {
-    do: v => `count the ${vote}[ of {m.f:node}|], ${v.rules.countsVotersOnce ? 'once per voter' : 'even a duplicate'}`,
+    do: v =>
+      `count the ${vote}[ of {message.from:node}|], ${v.rules.countsVotersOnce ? 'once per voter' : 'even a duplicate'}`,
     notes: VOTE_TALLY_NOTES,
-    update: v => (v.votes |= 1 << v.m.f),
+    update: v => (v.votes |= 1 << v.message.from),
   },
 ]
 
@@ -340,15 +348,15 @@ const countVote = vote => [
 const PRE_VOTE_REPLY = [
   {
     ...ADOPT_TERM_OF_REPLY,
-    if: 'rejected and term {m.t} > own {currentTerm}',
-    test: v => !v.m.ok && v.m.t > v.currentTerm,
+    if: 'rejected and term {message.term} > own {currentTerm}',
+    test: v => !v.message.ok && v.message.term > v.currentTerm,
   },
   ignoreReplyUnless(PRE_CANDIDATE, 'pre-candidate', 'pre-vote-late'),
   {
-    if: 'granted and term {m.t} ≠ next term {nextTerm}',
+    if: 'granted and term {message.term} ≠ next term {nextTerm}',
     do: 'ignore [the reply|it]',
-    test: v => v.m.ok && v.m.t !== v.nextTerm,
-    notes: ['pre-vote-old-term m.t nextTerm'],
+    test: v => v.message.ok && v.message.term !== v.nextTerm,
+    notes: ['pre-vote-old-term message.term nextTerm'],
     stops: true,
     question: 'Why does {id:node} ignore the reply?',
   },
@@ -398,7 +406,10 @@ const REQUEST_VOTE_REPLY = [
 // Replication and commitment.
 
 /** @param {Variables} v @returns the entries of the consistency check */
-const previousEntries = v => (v.rules.checksPrevLog ? v.compareWithSender(v.m.pi, v.m.pi, v.m.pt) : [])
+const previousEntries = v =>
+  v.rules.checksPrevLog
+    ? v.compareWithSender(v.message.prevLogIndex, v.message.prevLogIndex, v.message.prevLogTerm)
+    : []
 
 /** @param {Variables} v @param {number} index */
 const deleteFrom = (v, index) => v.log.truncate(Math.min(v.log.lastIndex, Math.max(index - 1, v.log.snapshotIndex)))
@@ -433,20 +444,20 @@ const describeApplying = v => (v.rules.appliesCommittedOnly ? 'apply committed e
 const APPEND_ENTRIES = [
   {
     when: v => v.rules.truncatesBeforeRejecting && v.role === FOLLOWER,
-    if: 'prevLogIndex {m.pi} = 0',
+    if: 'prevLogIndex {message.prevLogIndex} = 0',
     do: 'delete the whole log',
-    test: v => v.m.pi === 0,
-    recorded: v => v.m.pi === 0 && (v.note('log-truncated') || v.log.lastIndex === v.log.snapshotIndex),
+    test: v => v.message.prevLogIndex === 0,
+    recorded: v => v.message.prevLogIndex === 0 && (v.note('log-truncated') || v.log.lastIndex === v.log.snapshotIndex),
     laterNotes: ['log-truncated'],
     update: v => deleteFrom(v, 1),
   },
   {
     ...REJECT_ENTRIES,
     when: v => v.rules.rejectsStaleLeaders,
-    if: 'term {m.t} < currentTerm {currentTerm}',
+    if: 'term {message.term} < currentTerm {currentTerm}',
     do: reject,
-    test: v => v.m.t < v.currentTerm,
-    notes: ['append-stale-term m.t currentTerm'],
+    test: v => v.message.term < v.currentTerm,
+    notes: ['append-stale-term message.term currentTerm'],
   },
   ADOPT_TERM,
   {
@@ -456,53 +467,53 @@ const APPEND_ENTRIES = [
     test: v => v.role === LEADER,
     notes: ['append-to-leader'],
     stops: true,
-    question: 'Why does {id:node} ignore {m.f:node}?',
+    question: 'Why does {id:node} ignore {message.from:node}?',
   },
   {
-    do: 'follow [{m.f:node}|the sender] and reset the election timer',
+    do: 'follow [{message.from:node}|the sender] and reset the election timer',
     // A former leader takes its postponed snapshot before it checks its log.
     isUndescribed: v => v.rules.onlyFollowersSnapshot && v.note('compacted', 'compacted-retaining'),
   },
   {
     ...REJECT_ENTRIES,
     when: v => v.rules.checksPrevLog,
-    if: 'prevLogIndex {m.pi} > last index {log.lastIndex}',
+    if: 'prevLogIndex {message.prevLogIndex} > last index {log.lastIndex}',
     do: v => (v.rules.fastBackup ? 'reject[, and say where the log ends|]' : 'reject'),
-    test: v => v.m.pi > v.log.lastIndex,
-    notes: ['prev-missing m.pi log.lastIndex'],
+    test: v => v.message.prevLogIndex > v.log.lastIndex,
+    notes: ['prev-missing message.prevLogIndex log.lastIndex'],
     compares: previousEntries,
   },
   {
     ...REJECT_ENTRIES,
-    when: v => v.rules.checksPrevLog && v.m.pi >= v.log.snapshotIndex,
-    if: 'that entry’s term {ownPrevTerm} ≠ prevLogTerm {m.pt}',
+    when: v => v.rules.checksPrevLog && v.message.prevLogIndex >= v.log.snapshotIndex,
+    if: 'that entry’s term {ownPrevTerm} ≠ prevLogTerm {message.prevLogTerm}',
     do: v =>
       (v.rules.truncatesBeforeRejecting ? 'delete from there unless it is the last entry, and ' : '') +
       (v.rules.fastBackup ? 'reject[, and say where that term starts|]' : 'reject'),
-    test: v => v.ownPrevTerm !== v.m.pt,
-    notes: ['prev-conflict m.pi ownPrevTerm m.pt'],
+    test: v => v.ownPrevTerm !== v.message.prevLogTerm,
+    notes: ['prev-conflict message.prevLogIndex ownPrevTerm message.prevLogTerm'],
     laterNotes: ['log-truncated'],
     compares: previousEntries,
   },
   {
-    when: v => v.rules.checksPrevLog && v.m.pi < v.log.snapshotIndex,
+    when: v => v.rules.checksPrevLog && v.message.prevLogIndex < v.log.snapshotIndex,
     do: 'trust that entry, because the snapshot covers it',
   },
   {
     when: v => v.rules.ignoresDuplicateAppend,
     if: 'the first entry is already stored',
     do: 'acknowledge only that entry',
-    test: v => v.entries.length > 0 && v.log.term(v.m.pi + 1) === v.entries[0][0],
+    test: v => v.entries.length > 0 && v.log.term(v.message.prevLogIndex + 1) === v.entries[0].term,
     notes: ['duplicate-append'],
     stops: true,
     question: 'Why does {id:node} store nothing?',
-    compares: v => v.compareWithSender(v.m.pi + 1, v.m.pi + 1, v.entries[0][0]),
+    compares: v => v.compareWithSender(v.message.prevLogIndex + 1, v.message.prevLogIndex + 1, v.entries[0].term),
   },
   {
     when: v => !v.rules.keepsMatchingEntries,
-    do: 'delete any entries after prevLogIndex {m.pi}',
+    do: 'delete any entries after prevLogIndex {message.prevLogIndex}',
     laterNotes: ['log-truncated'],
-    update: v => deleteFrom(v, v.m.pi + 1),
+    update: v => deleteFrom(v, v.message.prevLogIndex + 1),
   },
   {
     isRare: true,
@@ -528,15 +539,15 @@ const APPEND_ENTRIES = [
     do: v =>
       // Without the consistency check, the log can end before the last index sent.
       v.rules.clampsCommit && (v.rules.checksPrevLog || v.lastSent <= v.log.lastIndex)
-        ? 'N = min(leaderCommit {m.lc}, last index sent {lastSent})'
-        : 'N = min(leaderCommit {m.lc}, own last index {log.lastIndex})',
+        ? 'N = min(leaderCommit {message.leaderCommit}, last index sent {lastSent})'
+        : 'N = min(leaderCommit {message.leaderCommit}, own last index {log.lastIndex})',
   },
   {
     if: v =>
       `N {learnedIndex} > commitIndex {commitIndex}${v.rules.commitsWholeMessages ? ' and leaderCommit covers the request' : ''}`,
     do: 'raise it to N',
-    test: v => v.learnedIndex > v.commitIndex && !(v.rules.commitsWholeMessages && v.m.lc < v.lastSent),
-    notes: ['commit-learned learnedIndex m.lc'],
+    test: v => v.learnedIndex > v.commitIndex && !(v.rules.commitsWholeMessages && v.message.leaderCommit < v.lastSent),
+    notes: ['commit-learned learnedIndex message.leaderCommit'],
     question: 'How does {id:node} learn of the commit?',
     compares: v => [{ node: v.id, index: v.learnedIndex }],
   },
@@ -549,7 +560,7 @@ const APPEND_ENTRIES = [
 ]
 
 /** @param {Variables} v @returns {boolean} whether the node's log has a configuration entry that it has not committed */
-const isReconfiguring = v => v.log.slice(v.commitIndex + 1).some(entry => entry[3] === 'members')
+const isReconfiguring = v => v.log.slice(v.commitIndex + 1).some(entry => entry.kind === 'members')
 
 /** @type {Statement} */
 const COMMIT = {
@@ -601,13 +612,15 @@ function describeRetry(v) {
   if (v.rules.retriesFromLastLog) return 'retry with a single entry[ {retryIndex}|]'
   const summary = v.rules.fastBackup ? 'skip back a whole term and retry' : 'lower nextIndex and retry'
   if (v.retryIndex >= v.nextIndex) return `[retry from index {retryIndex}|${summary}]`
-  if (!v.rules.fastBackup || !v.m.ci) return `[lower nextIndex {nextIndex} to {retryIndex} and retry|${summary}]`
-  return `[skip back ${v.m.ct ? 'over term {m.ct}' : 'to its log’s end'} and retry from {retryIndex}|${summary}]`
+  if (!v.rules.fastBackup || !v.message.conflictIndex)
+    return `[lower nextIndex {nextIndex} to {retryIndex} and retry|${summary}]`
+  return `[skip back ${v.message.conflictTerm ? 'over term {message.conflictTerm}' : 'to its log’s end'} and retry from {retryIndex}|${summary}]`
 }
 
 /** @param {Variables} v @returns {boolean} whether the leader takes a reply to cover more entries than it does */
 const assumesMatch = v =>
-  !v.rules.matchIndexFromRequest && v.log.lastIndex > Math.max(v.m.mi, v.before.match[v.m.f] ?? 0)
+  !v.rules.matchIndexFromRequest &&
+  v.log.lastIndex > Math.max(v.message.matchIndex, v.before.matchIndex[v.message.from] ?? 0)
 
 /** @param {Variables} v @returns {boolean} whether the leader handles a successful reply like raftengine */
 const isOptimistic = v => v.rules.optimisticNextIndex && !assumesMatch(v)
@@ -626,59 +639,72 @@ const APPEND_ENTRIES_REPLY = [
   ignoreOldReply('countsCurrentAcksOnly', 'reply-old-term'),
   {
     if: 'the follower rejected the request',
-    test: v => !v.m.ok,
+    test: v => !v.message.ok,
     stops: true,
     do: [
-      { ...IGNORE_REJECTION, if: 'the reason was a stale term', test: v => v.m.sl, notes: ['rejected-for-term'] },
+      {
+        ...IGNORE_REJECTION,
+        if: 'the reason was a stale term',
+        test: v => v.message.stale,
+        notes: ['rejected-for-term'],
+      },
       {
         ...IGNORE_REJECTION,
         if: v =>
-          v.m.pi <= v.matchIndex
-            ? 'prevLogIndex {m.pi} ≤ matchIndex {matchIndex}'
-            : 'prevLogIndex {m.pi} ≠ that of the latest retry {latestPrevIndex}',
-        notes: ['rejection-stale m.f nextIndex'],
+          v.message.prevLogIndex <= v.matchIndex
+            ? 'prevLogIndex {message.prevLogIndex} ≤ matchIndex {matchIndex}'
+            : 'prevLogIndex {message.prevLogIndex} ≠ that of the latest retry {latestPrevIndex}',
+        notes: ['rejection-stale message.from nextIndex'],
         // The remaining reason is that the follower has lost entries since it replied.
-        isUndescribed: v => v.m.pi > v.matchIndex && v.m.pi === v.latestPrevIndex,
+        isUndescribed: v => v.message.prevLogIndex > v.matchIndex && v.message.prevLogIndex === v.latestPrevIndex,
       },
       {
         do: describeRetry,
-        notes: ['next-index-lowered m.f retryIndex', 'append-retried m.f retryIndex', 'entry-retried m.f retryIndex'],
+        notes: [
+          'next-index-lowered message.from retryIndex',
+          'append-retried message.from retryIndex',
+          'entry-retried message.from retryIndex',
+        ],
         // A removed node has no nextIndex, and the journal lacks the terms of entries retained behind a snapshot.
         isUndescribed: v => {
           if (!v.nextIndex) return true
           const searchesRetained = v.rules.fastBackup && v.before.retained
-          return searchesRetained && v.m.ct && v.m.ct <= v.log.snapshotTerm
+          return searchesRetained && v.message.conflictTerm && v.message.conflictTerm <= v.log.snapshotTerm
         },
         question: 'Why does {id:node} retry from entry {retryIndex}?',
-        compares: v => [v.id, v.m.f].map(node => ({ node, index: v.m.pi })),
+        compares: v => [v.id, v.message.from].map(node => ({ node, index: v.message.prevLogIndex })),
       },
     ],
   },
   {
     when: assumesMatch,
     do: 'set matchIndex {matchIndex} to own last index {log.lastIndex}',
-    notes: ['match-assumed m.f log.lastIndex'],
-    update: v => (v.match[v.m.f] = v.log.lastIndex),
+    notes: ['match-assumed message.from log.lastIndex'],
+    update: v => (v.match[v.message.from] = v.log.lastIndex),
   },
   {
     when: v => !assumesMatch(v) && !isOptimistic(v),
-    if: 'matchIndex {matchIndex} < reply’s index {m.mi}',
+    if: 'matchIndex {matchIndex} < reply’s index {message.matchIndex}',
     do: 'raise it',
-    test: v => v.m.mi > v.matchIndex,
-    notes: ['matched m.f m.mi'],
-    elseNotes: ['already-matched m.f matchIndex'],
-    update: v => (v.match[v.m.f] = v.m.mi),
+    test: v => v.message.matchIndex > v.matchIndex,
+    notes: ['matched message.from message.matchIndex'],
+    elseNotes: ['already-matched message.from matchIndex'],
+    update: v => (v.match[v.message.from] = v.message.matchIndex),
   },
   {
     when: isOptimistic,
-    do: 'set matchIndex {matchIndex} to the reply’s index {m.mi}',
-    notes: ['matched m.f m.mi', 'already-matched m.f m.mi', 'match-index-lowered m.f m.mi'],
+    do: 'set matchIndex {matchIndex} to the reply’s index {message.matchIndex}',
+    notes: [
+      'matched message.from message.matchIndex',
+      'already-matched message.from message.matchIndex',
+      'match-index-lowered message.from message.matchIndex',
+    ],
     update: v => {
-      v.match[v.m.f] = v.m.mi
-      if (v.nextIndex === v.m.mi) v.nextIndex++
+      v.match[v.message.from] = v.message.matchIndex
+      if (v.nextIndex === v.message.matchIndex) v.nextIndex++
     },
     // No note says whether raftengine skipped the commit rule, which it does while there are entries to send.
-    isUndescribed: v => v.nextIndex + Number(v.nextIndex === v.m.mi) <= v.log.lastIndex,
+    isUndescribed: v => v.nextIndex + Number(v.nextIndex === v.message.matchIndex) <= v.log.lastIndex,
   },
   ...ADVANCE_COMMIT,
   {
@@ -690,7 +716,7 @@ const APPEND_ENTRIES_REPLY = [
 ]
 
 /** @param {Variables} v */
-const isRead = v => /^get ./.test(v.m.x)
+const isRead = v => /^get ./.test(v.message.text)
 
 /** @param {Variables} v */
 const knowsLeader = v => v.before.leader && v.before.leader !== v.id
@@ -739,27 +765,27 @@ const CLIENT_REQUEST = [
   },
   {
     isRare: true,
-    if: 'transferring leadership to {before.target:node}',
+    if: 'transferring leadership to {before.transferTarget:node}',
     do: 'tell the client to retry',
-    test: v => v.before.target,
-    notes: ['transferring before.target'],
+    test: v => v.before.transferTarget,
+    notes: ['transferring before.transferTarget'],
     stops: true,
     question: 'Why must the client retry?',
   },
   {
     when: v => v.rules.exactlyOnce,
-    if: 'request {m.s:request} was applied',
+    if: 'request {message.serial:request} was applied',
     do: 'repeat its result',
-    test: v => v.before.done.some(([serial]) => serial === v.m.s),
-    notes: ['duplicate-request m.s'],
+    test: v => v.before.responses.some(([serial]) => serial === v.message.serial),
+    notes: ['duplicate-request message.serial'],
     stops: true,
     question: 'Why does {id:node} append nothing?',
   },
   {
-    do: 'append [{m.x}|the command] to the log[ in term {currentTerm}|]',
+    do: 'append [{message.text}|the command] to the log[ in term {currentTerm}|]',
     notes: ['appended'],
-    isUndescribed: v => /^(join|leave|members|learner|promote|demote)\b/.test(v.m.x),
-    update: v => v.log.append([[v.currentTerm, v.m.s, v.m.x]]),
+    isUndescribed: v => /^(join|leave|members|learner|promote|demote)\b/.test(v.message.text),
+    update: v => v.log.append([{ term: v.currentTerm, serial: v.message.serial, command: v.message.text }]),
     question: v => `Why does {id:node} append entry ${v.log.lastIndex + 1}?`,
     compares: v => [{ node: v.id, index: v.log.lastIndex + 1 }],
   },
@@ -785,48 +811,52 @@ const HEARTBEAT_TIMEOUT = [
     isRare: true,
     if: 'a nextIndex {nextIndexes:indexes} is before the log’s start',
     do: 'send those followers {needSnapshot:nodes} the snapshot',
-    recorded: v => v.receiversOf(m => m.y === 'is'),
-    test: v => v.needSnapshot === v.receiversOf(m => m.y === 'is'),
+    recorded: v => v.receiversOf(message => message.type === 'InstallSnapshot'),
+    test: v => v.needSnapshot === v.receiversOf(message => message.type === 'InstallSnapshot'),
     question: 'Why does {id:node} send its snapshot?',
   },
   {
     when: v => !v.rules.emptyHeartbeats && (!v.needSnapshot || v.followers !== v.needSnapshot),
     if: v => `${v.needSnapshot ? 'another' : 'a'} nextIndex {storedNextIndexes:indexes} ≤ last index {log.lastIndex}`,
     do: [{ do: 'send those followers {needEntries:nodes} entries from there' }],
-    recorded: v => v.receiversOf(m => m.e),
+    recorded: v => v.receiversOf(message => message.entries),
     test: v => v.needEntries,
     question: 'Why does {id:node} send entries?',
-    compares: v => v.before.next.filter((_, id) => v.needEntries & (1 << id)).map(index => ({ node: v.id, index })),
+    compares: v =>
+      v.before.nextIndex.filter((_, id) => v.needEntries & (1 << id)).map(index => ({ node: v.id, index })),
   },
   {
     do: v =>
       `send ${v.rules.emptyHeartbeats ? 'the followers' : 'the others'} {needNothing:nodes} an empty AppendEntries`,
-    test: v => v.needNothing === v.receiversOf(m => m.y === 'ae' && !m.e),
+    test: v => v.needNothing === v.receiversOf(message => message.type === 'AppendEntries' && !message.entries),
     question: 'Why does {id:node} send no entries?',
   },
   { do: 'put commitIndex {commitIndex} in every AppendEntries' },
 ]
 
 /** @param {string} what @param {Statement[]} statements @returns {Handler} */
-const onMessage = (what, statements) => ({ subtitle: `{id:node} receives ${what} from {m.f:node}`, statements })
+const onMessage = (what, statements) => ({
+  subtitle: `{id:node} receives ${what} from {message.from:node}`,
+  statements,
+})
 
 /** The handlers, keyed by the type of the message or by the kind of the event. @type {Record<string, Handler|undefined>} */
 export const HANDLERS = {
   timeout: {
     subtitle: v =>
-      isForcedElection(v.e) ? '{id:node} is told to start an election' : '{id:node}’s election timer expires',
+      isForcedElection(v.event) ? '{id:node} is told to start an election' : '{id:node}’s election timer expires',
     statements: ELECTION_TIMEOUT,
   },
-  pv: onMessage('PreVote', PRE_VOTE),
-  pvr: onMessage('a PreVote reply', PRE_VOTE_REPLY),
-  rv: onMessage('RequestVote', REQUEST_VOTE),
-  rvr: onMessage('a RequestVote reply', REQUEST_VOTE_REPLY),
-  cq: { subtitle: '{id:node} receives a command from a client', statements: CLIENT_REQUEST },
+  PreVote: onMessage('PreVote', PRE_VOTE),
+  PreVoteReply: onMessage('a PreVote reply', PRE_VOTE_REPLY),
+  RequestVote: onMessage('RequestVote', REQUEST_VOTE),
+  RequestVoteReply: onMessage('a RequestVote reply', REQUEST_VOTE_REPLY),
+  ClientRequest: { subtitle: '{id:node} receives a command from a client', statements: CLIENT_REQUEST },
   heartbeat: {
     subtitle: v =>
       v.note('heartbeat-to') ? '{id:node} is told to send a heartbeat' : '{id:node}’s heartbeat timer fires',
     statements: HEARTBEAT_TIMEOUT,
   },
-  ae: onMessage('AppendEntries', APPEND_ENTRIES),
-  aer: onMessage('an AppendEntries reply', APPEND_ENTRIES_REPLY),
+  AppendEntries: onMessage('AppendEntries', APPEND_ENTRIES),
+  AppendEntriesReply: onMessage('an AppendEntries reply', APPEND_ENTRIES_REPLY),
 }

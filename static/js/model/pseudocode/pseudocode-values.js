@@ -11,40 +11,53 @@ import { parseNodeOverrides } from '../rules/node-config.js'
 /** @typedef {{node: number, index: number}} LogPosition */
 
 /** The journal omits the fields of a message that are zero. */
-const EMPTY_MESSAGE = { f: 0, t: 0, li: 0, lt: 0, pi: 0, pt: 0, lc: 0, mi: 0, ci: 0, ct: 0, s: 0, x: '' }
+const EMPTY_MESSAGE = {
+  from: 0,
+  term: 0,
+  lastLogIndex: 0,
+  lastLogTerm: 0,
+  prevLogIndex: 0,
+  prevLogTerm: 0,
+  leaderCommit: 0,
+  matchIndex: 0,
+  conflictIndex: 0,
+  conflictTerm: 0,
+  serial: 0,
+  text: '',
+}
 
 /**
  * The variables of one node while it handles one event. They start as the state before the event, and a line of
  * pseudocode updates those that later lines read. Sets of nodes are bitsets.
  */
 export class Variables {
-  /** @param {Journal} journal @param {Event} e @param {Record<string, boolean>} rules  the cluster-wide rules */
-  constructor(journal, e, rules) {
-    this.e = e
-    this.id = e.at ?? 0
-    this.nodes = journal.at(e.n - 1).nodes
+  /** @param {Journal} journal @param {Event} event @param {Record<string, boolean>} rules  the cluster-wide rules */
+  constructor(journal, event, rules) {
+    this.event = event
+    this.id = event.node ?? 0
+    this.nodes = journal.at(event.seq - 1).nodes
     this.before = this.nodes[this.id]
     /** The node's state after the event. */
-    this.after = journal.at(e.n).nodes[this.id]
-    this.rules = { ...rules, ...parseNodeOverrides(this.before.own).rules }
+    this.after = journal.at(event.seq).nodes[this.id]
+    this.rules = { ...rules, ...parseNodeOverrides(this.before.overrides).rules }
     this.rules.nodesRequestMembership = rules.nodesRequestMembership // An override of this rule has no effect.
-    this.m = { ...EMPTY_MESSAGE, ...(e.m ? journal.message(e.m).message : undefined) }
+    this.message = { ...EMPTY_MESSAGE, ...(event.messageId ? journal.message(event.messageId).message : undefined) }
     /** @type {Entry[]} */
-    this.entries = this.m.e ?? []
+    this.entries = this.message.entries ?? []
 
     this.role = this.before.role
     this.currentTerm = this.before.term
-    this.votedFor = this.before.vote
+    this.votedFor = this.before.votedFor
     this.votes = this.before.granted
-    this.commitIndex = this.before.commit
-    this.match = this.before.match.slice()
-    this.nextIndex = this.before.next[this.m.f] ?? 0
+    this.commitIndex = this.before.commitIndex
+    this.match = this.before.matchIndex.slice()
+    this.nextIndex = this.before.nextIndex[this.message.from] ?? 0
     this.log = this.before.log.clone()
   }
 
   /** @param {...string} names @returns {number[]|undefined} the arguments of the first note with one of the names */
   note(...names) {
-    return this.e.why
+    return this.event.notes
       ?.find(([name]) => names.includes(name))
       ?.slice(1)
       .map(Number)
@@ -55,7 +68,7 @@ export class Variables {
   }
 
   get hasActiveLeader() {
-    return (this.e.t ?? 0) < this.before.contact
+    return (this.event.time ?? 0) < this.before.contactUntil
   }
 
   /** The groups of voters that must each provide a majority. */
@@ -86,17 +99,17 @@ export class Variables {
 
   /** The term of this node's entry at prevLogIndex. */
   get ownPrevTerm() {
-    return this.log.term(this.m.pi)
+    return this.log.term(this.message.prevLogIndex)
   }
 
   /** The index of the last entry in an AppendEntries, or its prevLogIndex if it has none. */
   get lastSent() {
-    return this.m.pi + this.entries.length
+    return this.message.prevLogIndex + this.entries.length
   }
 
   /** The first entry of this node's log whose term differs from the one in an AppendEntries. */
   get conflict() {
-    const all = this.entries.map(([newTerm], i) => ({ index: this.m.pi + 1 + i, newTerm }))
+    const all = this.entries.map(({ term: newTerm }, i) => ({ index: this.message.prevLogIndex + 1 + i, newTerm }))
     const found = all.find(({ index, newTerm }) => this.log.at(index) && this.log.term(index) !== newTerm)
     return found && { ...found, term: this.log.term(found.index) }
   }
@@ -113,12 +126,12 @@ export class Variables {
 
   /** The highest index that an AppendEntries lets a follower treat as committed. */
   get learnedIndex() {
-    return Math.min(this.m.lc, this.log.lastIndex, this.rules.clampsCommit ? this.lastSent : Infinity)
+    return Math.min(this.message.leaderCommit, this.log.lastIndex, this.rules.clampsCommit ? this.lastSent : Infinity)
   }
 
   /** The leader's matchIndex for the sender of a reply. */
   get matchIndex() {
-    return this.match[this.m.f]
+    return this.match[this.message.from]
   }
 
   /** The last entry of the leader's log that the sender of a reply has acknowledged. */
@@ -133,16 +146,16 @@ export class Variables {
 
   /** The nextIndex with which a leader retries after a rejection. */
   get retryIndex() {
-    const { pi, li, ct, ci } = this.m
-    if (this.rules.retriesFromLastLog) return Math.max(1, Math.min(li + 1, pi))
-    const last = this.log.firstIndex + this.log.slice().findLastIndex(([term]) => term <= ct)
-    const hinted = ct && this.log.at(last)?.[0] === ct ? last + 1 : ci
-    return Math.max(this.matchIndex + 1, Math.min(this.rules.fastBackup ? hinted : this.nextIndex - 1, pi))
+    const { prevLogIndex, lastLogIndex, conflictTerm, conflictIndex } = this.message
+    if (this.rules.retriesFromLastLog) return Math.max(1, Math.min(lastLogIndex + 1, prevLogIndex))
+    const last = this.log.firstIndex + this.log.slice().findLastIndex(({ term }) => term <= conflictTerm)
+    const hinted = conflictTerm && this.log.at(last)?.term === conflictTerm ? last + 1 : conflictIndex
+    return Math.max(this.matchIndex + 1, Math.min(this.rules.fastBackup ? hinted : this.nextIndex - 1, prevLogIndex))
   }
 
   /** The index that each voter has reached, in descending order for each group. The leader counts only what is on its disk. */
   get reached() {
-    const own = Math.min(this.log.lastIndex, this.after.writes ? this.after.diskLast : Infinity)
+    const own = Math.min(this.log.lastIndex, this.after.unflushedWrites ? this.after.diskLastIndex : Infinity)
     return this.voterSets.map(voters =>
       nodeIdsInSet(voters)
         .map(id => (id === this.id ? own : this.match[id]))
@@ -168,18 +181,23 @@ export class Variables {
     const { voters, oldVoters, learners, joining } = this.before
     // The state does not list the removed nodes that the leader still has to notify.
     return (
-      (voters | oldVoters | learners | joining | this.receiversOf(m => m.y === 'ae' || m.y === 'is')) & ~(1 << this.id)
+      (voters |
+        oldVoters |
+        learners |
+        joining |
+        this.receiversOf(message => message.type === 'AppendEntries' || message.type === 'InstallSnapshot')) &
+      ~(1 << this.id)
     )
   }
 
   /** The nextIndex of each of those followers, as a single group. */
   get nextIndexes() {
-    return [nodeIdsInSet(this.followers).map(id => this.before.next[id])]
+    return [nodeIdsInSet(this.followers).map(id => this.before.nextIndex[id])]
   }
 
   /** The same for the followers that need no snapshot. */
   get storedNextIndexes() {
-    return [nodeIdsInSet(this.followers & ~this.needSnapshot).map(id => this.before.next[id])]
+    return [nodeIdsInSet(this.followers & ~this.needSnapshot).map(id => this.before.nextIndex[id])]
   }
 
   /** The followers whose next entry the leader has discarded. */
@@ -199,13 +217,16 @@ export class Variables {
   /** @param {number} from @param {number} to  the bounds of nextIndex, inclusive */
   #followersWithNextIndex(from, to) {
     if (this.rules.emptyHeartbeats) return 0
-    const isInRange = (/** @type {number} */ id) => from <= this.before.next[id] && this.before.next[id] <= to
+    const isInRange = (/** @type {number} */ id) => from <= this.before.nextIndex[id] && this.before.nextIndex[id] <= to
     return nodeIdsInSet(this.followers).reduce((set, id) => (isInRange(id) ? set | (1 << id) : set), 0)
   }
 
   /** @param {(m: import('../schema/schema.js').Message) => unknown} matches @returns {number} the receivers of the event's matching messages */
   receiversOf(matches) {
-    return (this.e.new ?? []).reduce((set, m) => (matches(m) ? set | (1 << m.o) : set), 0)
+    return (this.event.newMessages ?? []).reduce(
+      (set, message) => (matches(message) ? set | (1 << message.to) : set),
+      0,
+    )
   }
 
   /**
@@ -215,8 +236,8 @@ export class Variables {
    * @returns {LogPosition[]}
    */
   compareWithSender(index, senderIndex, senderTerm) {
-    const isUnchanged = this.nodes[this.m.f].log.term(senderIndex) === senderTerm
-    return [{ node: this.id, index }, ...(isUnchanged ? [{ node: this.m.f, index: senderIndex }] : [])]
+    const isUnchanged = this.nodes[this.message.from].log.term(senderIndex) === senderTerm
+    return [{ node: this.id, index }, ...(isUnchanged ? [{ node: this.message.from, index: senderIndex }] : [])]
   }
 
   /** @param {number} index @returns {LogPosition[]} the copies of an entry that the leader knows of */

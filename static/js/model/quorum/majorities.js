@@ -45,9 +45,9 @@ export function tallyQuorums(node, yes, no = 0) {
  * @param {number} lastIndex @param {number} lastTerm @param {NodeState} voter
  * @param {Record<string, boolean>} [rules]  the voter's rules, which default to the paper's
  */
-export function isUpToDate(lastIndex, lastTerm, { log, commit }, rules = {}) {
+export function isUpToDate(lastIndex, lastTerm, { log, commitIndex }, rules = {}) {
   if (rules.voteComparesLogs === false) return true
-  if (rules.voteComparesCommitIndex) return lastIndex >= commit && lastTerm >= log.term(commit)
+  if (rules.voteComparesCommitIndex) return lastIndex >= commitIndex && lastTerm >= log.term(commitIndex)
   const comparesTerms = lastTerm !== log.lastTerm && rules.voteComparesTerms !== false
   return comparesTerms ? lastTerm > log.lastTerm : lastIndex >= log.lastIndex
 }
@@ -65,19 +65,19 @@ const electionCache = new WeakMap()
  * @returns {QuorumTally[]}
  */
 export function electionTallies(journal, elected) {
-  const e = journal.event(elected)
-  const tallies = electionCache.get(e) ?? tallyWinningVotes(journal, e)
-  electionCache.set(e, tallies)
+  const event = journal.event(elected)
+  const tallies = electionCache.get(event) ?? tallyWinningVotes(journal, event)
+  electionCache.set(event, tallies)
   return tallies
 }
 
-/** @param {Journal} journal @param {import('../journal/types.js').Event} e  the event in which a node became leader */
-function tallyWinningVotes(journal, e) {
-  const { at = 0, m } = e
-  const before = journal.at(e.n - 1).nodes[at]
-  if (changedValue(e, 'term')) return tallyQuorums(before, 1 << at) // The node won as soon as it became a candidate.
-  const last = m ? journal.message(m).message : undefined
-  return tallyQuorums(before, before.granted | (1 << at) | (last?.ok ? 1 << last.f : 0), before.refused)
+/** @param {Journal} journal @param {import('../journal/types.js').Event} event  the event in which a node became leader */
+function tallyWinningVotes(journal, event) {
+  const { node = 0, messageId } = event
+  const before = journal.at(event.seq - 1).nodes[node]
+  if (changedValue(event, 'term')) return tallyQuorums(before, 1 << node) // The node won as soon as it became a candidate.
+  const last = messageId ? journal.message(messageId).message : undefined
+  return tallyQuorums(before, before.granted | (1 << node) | (last?.ok ? 1 << last.from : 0), before.rejected)
 }
 
 /**
@@ -88,8 +88,8 @@ function tallyWinningVotes(journal, e) {
  * @returns {QuorumTally[]}
  */
 export function replicationTallies(leader, index) {
-  const leaderLast = leader.writes > 0 ? leader.diskLast : leader.log.lastIndex
-  const stored = leader.match.map((match, id) => (id === leader.id ? leaderLast : match))
+  const leaderLast = leader.unflushedWrites > 0 ? leader.diskLastIndex : leader.log.lastIndex
+  const stored = leader.matchIndex.map((match, id) => (id === leader.id ? leaderLast : match))
   return tallyQuorums(
     leader,
     stored.reduce((set, last, id) => (id && last >= index ? set | (1 << id) : set), 0),
@@ -103,19 +103,19 @@ export const MAJORITY_COMMIT_NOTES = ['committed', 'committed-old-term']
  * Returns the replication tallies at the moment of a leader's decision about an entry. The state after the event
  * does not show them, because a commit can make the leader switch its configuration or step down.
  * @param {Journal} journal
- * @param {import('../journal/types.js').Event} e
- * @param {import('../journal/types.js').Note} decision  the note of `e` that records the decision; its first argument is the
+ * @param {import('../journal/types.js').Event} event
+ * @param {import('../journal/types.js').Note} decision  the note of `event` that records the decision; its first argument is the
  *   entry's index
  * @returns {QuorumTally[]}
  */
-export function commitTallies(journal, e, decision) {
-  const { match, voters, oldVoters } = journal.at(e.n - 1).nodes[e.at ?? 0]
-  const leader = { ...journal.at(e.n).nodes[e.at ?? 0], match: match.slice(), voters, oldVoters }
-  for (const note of e.why?.slice(0, e.why.indexOf(decision)) ?? []) {
+export function commitTallies(journal, event, decision) {
+  const { matchIndex, voters, oldVoters } = journal.at(event.seq - 1).nodes[event.node ?? 0]
+  const leader = { ...journal.at(event.seq).nodes[event.node ?? 0], matchIndex: matchIndex.slice(), voters, oldVoters }
+  for (const note of event.notes?.slice(0, event.notes.indexOf(decision)) ?? []) {
     const [first, second] = note.slice(1).map(Number)
-    if (/^(matched|match-assumed|match-index-lowered)$/.test(note[0])) leader.match[first] = second
+    if (/^(matched|match-assumed|match-index-lowered)$/.test(note[0])) leader.matchIndex[first] = second
     // If a new leader kept its old progress, that progress appears in the journal only after the election event.
-    if (note[0] === 'progress-kept') leader.match = journal.at(e.n).nodes[e.at ?? 0].match.slice()
+    if (note[0] === 'progress-kept') leader.matchIndex = journal.at(event.seq).nodes[event.node ?? 0].matchIndex.slice()
     if (note[0] === 'joint') Object.assign(leader, { oldVoters: first, voters: second })
     if (note[0] === 'membership-changed' || note[0] === 'learners')
       Object.assign(leader, { oldVoters: 0, voters: first })

@@ -27,8 +27,8 @@ export const majoritySize = voters => Math.floor(countNodes(voters) / 2) + 1
 export const newestLeader = state =>
   state.nodes.filter(node => node.up && node.role === LEADER).sort((a, b) => b.term - a.term)[0]
 
-/** @param {import('../journal/types.js').Event} e @returns {boolean} whether the event forces a configuration on its node */
-export const isForcedConfiguration = e => e.why?.some(([name]) => name === 'configuration-forced') ?? false
+/** @param {import('../journal/types.js').Event} event @returns {boolean} whether the event forces a configuration on its node */
+export const isForcedConfiguration = event => event.notes?.some(([name]) => name === 'configuration-forced') ?? false
 
 /**
  * Returns the status of a follower that is not a voter.
@@ -40,11 +40,11 @@ export const isForcedConfiguration = e => e.why?.some(([name]) => name === 'conf
  */
 export function nonVoterStatus(journal, state, { id, role, voters, oldVoters, learners: ownLearners }) {
   const bit = 1 << id
-  const [current] = journal.membershipHistory(state.n)
+  const [current] = journal.membershipHistory(state.seq)
   if (role !== FOLLOWER || current.set & bit) return ''
   if (state.nodes.some(node => node.joining & bit)) return 'catching up'
   if (current.learners & bit) return 'learner'
-  const sets = journal.membershipHistory(0, state.n)
+  const sets = journal.membershipHistory(0, state.seq)
   /** @param {typeof current} membership */
   const hasNode = ({ set, learners }) => (set | learners) & bit
   /**
@@ -60,8 +60,8 @@ export function nonVoterStatus(journal, state, { id, role, voters, oldVoters, le
   const removal = sets.findLast(removesNode)
   if (!removal) return 'new node'
   const { index, term } = removal
-  const isCommitted = journal.commitsAt(state.n)
-  const isPending = index && state.nodes.some(({ log }) => log.at(index)?.[0] === term && !isCommitted(log, index))
+  const isCommitted = journal.commitsAt(state.seq)
+  const isPending = index && state.nodes.some(({ log }) => log.at(index)?.term === term && !isCommitted(log, index))
   if (isPending) return 'leaving'
   return (voters | oldVoters | ownLearners) & bit ? 'removed, unaware' : 'left the cluster'
 }

@@ -16,10 +16,10 @@ const isRunning = node => node.up && !node.paused
  */
 export function listResponders(state, id) {
   /** @param {Packet} packet */
-  const isRequest = ({ m, hold }) => m.f === id && !isReply(m) && hold !== HELD_AT_LINK
+  const isRequest = ({ message, hold }) => message.from === id && !isReply(message) && hold !== HELD_AT_LINK
   // A node with unflushed writes may be withholding a reply to an earlier request.
   /** @param {NodeState} other */
-  const getsRequest = other => !linkStatus(state, id, other.id) || other.in.some(isRequest) || other.writes
+  const getsRequest = other => !linkStatus(state, id, other.id) || other.inbox.some(isRequest) || other.unflushedWrites
   if (!isRunning(state.nodes[id])) return []
   return state.nodes
     .filter(other => other.id !== id && isRunning(other))

@@ -42,7 +42,7 @@ export function listChangedRules(clusterRules, changedRules, state) {
 
 /** @param {import('../journal/types.js').State} state */
 const listOverrides = state =>
-  state.nodes.slice(1).map(({ id, own }) => ({ id, overrides: parseNodeOverrides(own).rules ?? {} }))
+  state.nodes.slice(1).map(({ id, overrides }) => ({ id, overrides: parseNodeOverrides(overrides).rules ?? {} }))
 
 /**
  * @param {string} name @param {boolean} isOn @param {Record<string, boolean>} clusterRules

@@ -6,7 +6,7 @@
 export const listHighlightedNodes = highlights => highlights.flatMap(({ node, index }) => (node && !index ? node : []))
 
 /** Reports whether a message is marked. @param {import('../schema/schema.js').Message} m @param {Highlight[]} highlights */
-export const isHighlighted = ({ f, o }, highlights) =>
+export const isHighlighted = ({ from: f, to: o }, highlights) =>
   highlights.some(({ node, from = f, to = o }) => !node && from === f && to === o)
 
 /**
@@ -33,9 +33,9 @@ export function focusOnMessages(items, highlights) {
   /** @type {((message: T['message'], highlight: Highlight) => boolean)[]} */
   const criteria = [
     (message, highlight) => isHighlighted(message, [highlight]),
-    ({ o }, { node, index }) => o === node && !index,
-    ({ o }, { node, to }) => o === (node ?? to),
-    ({ f }, { node }) => f === node,
+    ({ to }, { node, index }) => to === node && !index,
+    ({ to: o }, { node, to }) => o === (node ?? to),
+    ({ from }, { node }) => from === node,
   ]
   const matches = criteria.map(meets => highlights.flatMap(any => items.filter(({ message }) => meets(message, any))))
   return [...new Set(matches.find(found => found.length > 0))]

@@ -57,41 +57,47 @@ export class TraceTableBuilder {
    * @param {number} [upTo] the last event to process
    */
   read(upTo = this.journal.length) {
-    while (this.state.n < upTo) this.addEvent(this.journal.event(this.state.n + 1))
+    while (this.state.seq < upTo) this.addEvent(this.journal.event(this.state.seq + 1))
   }
 
-  /** @param {Event} e */
-  addEvent(e) {
-    if (e.k === 'section' || !this.tables.length) {
-      const omitted = e.k === 'section' && Boolean(e.q)
-      this.tables.push({ title: e.text ?? '', first: e.n, nodes: this.state.nodes.length - 1, omitted, rows: [] })
+  /** @param {Event} event */
+  addEvent(event) {
+    if (event.kind === 'section' || !this.tables.length) {
+      const omitted = event.kind === 'section' && Boolean(event.unrecorded)
+      this.tables.push({
+        title: event.text ?? '',
+        first: event.seq,
+        nodes: this.state.nodes.length - 1,
+        omitted,
+        rows: [],
+      })
       this.previous = null
     }
-    if (e.k === 'arrive') this.addNodeColumns()
-    const node = e.at ?? 0
+    if (event.kind === 'add-node') this.addNodeColumns()
+    const node = event.node ?? 0
     const before = this.roles[node]
-    applyEvent(this.state, e)
+    applyEvent(this.state, event)
     this.state.nodes.forEach((n, id) => {
-      if (e.k !== 'crash' || id !== node) this.roles[id] = markValue(n, 'role', ROLES[n.role].table) // A CRASH row shows the role before the crash.
+      if (event.kind !== 'crash' || id !== node) this.roles[id] = markValue(n, 'role', ROLES[n.role].table) // A CRASH row shows the role before the crash.
     })
-    if (e.q) return
-    if (e.k === 'network') this.addNetworkRows(e)
-    const [at, op] = this.describeOperation(e)
-    if (op) this.addRow(e, at, op)
+    if (event.unrecorded) return
+    if (event.kind === 'network') this.addNetworkRows(event)
+    const [at, op] = this.describeOperation(event)
+    if (op) this.addRow(event, at, op)
     const role = this.roles[node]
-    const manual = !e.v // A role change caused by a timer gets no row of its own, and appears in the next row instead.
-    const isManualTimeout = manual && e.k === 'timeout'
-    const isManualStepDown = manual && e.k === 'stepdown'
-    const showsRoleChange = e.k === 'handle' || isManualTimeout || isManualStepDown
+    const manual = !event.move // A role change caused by a timer gets no row of its own, and appears in the next row instead.
+    const isManualTimeout = manual && event.kind === 'timeout'
+    const isManualStepDown = manual && event.kind === 'stepdown'
+    const showsRoleChange = event.kind === 'handle' || isManualTimeout || isManualStepDown
     const switched = role !== before && showsRoleChange
-    if (switched || (isManualTimeout && role === 'CNDI')) this.addRow(e, node, 'NEW ROLE')
+    if (switched || (isManualTimeout && role === 'CNDI')) this.addRow(event, node, 'NEW ROLE')
   }
 
   /** Adds columns for a new node, which are empty in the existing rows of every table. */
   addNodeColumns() {
     this.minority.push(false)
     this.roles.push('')
-    applyEvent(this.recorded, { n: this.recorded.n + 1, k: 'arrive', at: this.recorded.nodes.length })
+    applyEvent(this.recorded, { seq: this.recorded.seq + 1, kind: 'add-node', node: this.recorded.nodes.length })
     this.previous?.push({ term: 0, lastTerm: 0, last: 0, commit: 0, unknown: 0, inferred: 0 })
     for (const table of this.tables) {
       table.nodes++
@@ -105,10 +111,10 @@ export class TraceTableBuilder {
   /**
    * Adds a NETSPLIT or NETJOIN row for each node that leaves or rejoins the majority. All nodes that leave are
    * marked as partitioned from the first of these rows, but a node that rejoins stays marked until its own row.
-   * @param {Event} e
+   * @param {Event} event
    */
-  addNetworkRows(e) {
-    for (const [from, to, state] of e.net ?? []) this.recorded.links[16 * from + to] = state
+  addNetworkRows(event) {
+    for (const [from, to, state] of event.links ?? []) this.recorded.links[16 * from + to] = state
     this.recorded.nodes.forEach((node, id) => {
       const { voters, oldVoters } = this.state.nodes[id]
       Object.assign(node, { voters, oldVoters })
@@ -119,46 +125,47 @@ export class TraceTableBuilder {
     now.forEach((minority, id) => {
       if (minority === split[id]) return
       this.minority[id] = minority
-      this.addRow(e, id, minority ? 'NETSPLIT' : 'NETJOIN')
+      this.addRow(event, id, minority ? 'NETSPLIT' : 'NETJOIN')
     })
   }
 
   /**
-   * @param {Event} e
+   * @param {Event} event
    * @returns {[number, string]} the node and the operation text of the event's row; the text is '' if the event has no row
    */
-  describeOperation(e) {
-    const at = e.at ?? 0
-    if (e.k !== 'send' && e.k !== 'handle') return [at, EVENTS[e.k].row]
-    const { message } = this.journal.message(e.m ?? 0)
+  describeOperation(event) {
+    const at = event.node ?? 0
+    if (event.kind !== 'send' && event.kind !== 'handle') return [at, EVENTS[event.kind].row]
+    const { message } = this.journal.message(event.messageId ?? 0)
     const { sent, handled, atSender } = findMessageFormat(message).row
-    if (e.k === 'send' && !isClient(message.o) && linkStatus(this.recorded, message.f, message.o)) return [at, ''] // a message sent on a cut link gets no row
-    if (e.k === 'send') return [at, formatMessageTemplate(sent, message)]
-    return [atSender ? message.f : at, formatMessageTemplate(handled, message)]
+    if (event.kind === 'send' && !isClient(message.to) && linkStatus(this.recorded, message.from, message.to))
+      return [at, ''] // a message sent on a cut link gets no row
+    if (event.kind === 'send') return [at, formatMessageTemplate(sent, message)]
+    return [atSender ? message.from : at, formatMessageTemplate(handled, message)]
   }
 
-  /** @param {Event} e @param {number} node @param {string} op */
-  addRow(e, node, op) {
+  /** @param {Event} event @param {number} node @param {string} op */
+  addRow(event, node, op) {
     const table = this.tables[this.tables.length - 1]
     if (table.omitted) return
-    const now = this.state.nodes.map(n => ({
-      term: n.term,
+    const now = this.state.nodes.map(node => ({
+      term: node.term,
       // The table ignores entries that a snapshot covers.
-      lastTerm: n.log.at(n.log.lastIndex)?.[0] ?? 0,
-      last: n.log.at(n.log.lastIndex) ? n.log.lastIndex : 0,
-      commit: n.commit,
-      unknown: n.unknown,
-      inferred: n.inferred,
+      lastTerm: node.log.at(node.log.lastIndex)?.term ?? 0,
+      last: node.log.at(node.log.lastIndex) ? node.log.lastIndex : 0,
+      commit: node.commitIndex,
+      unknown: node.unknown,
+      inferred: node.inferred,
     }))
     const { previous: seen } = this
     table.rows.push({
-      event: e.n,
+      event: event.seq,
       node,
       op,
       roles: this.roles.slice(1),
       deltas: now
         .map((after, id) =>
-          [seen ? formatDelta(seen[id], after) : '', this.partitionMarker(e, id, node, op)].join(' ').trim(),
+          [seen ? formatDelta(seen[id], after) : '', this.partitionMarker(event, id, node, op)].join(' ').trim(),
         )
         .slice(1),
     })
@@ -169,14 +176,14 @@ export class TraceTableBuilder {
    * Returns the text that marks a node's network partition in a row. A node in the minority shows "n=2", except in
    * the first row of a section and in the row of its own crash. A node shows "n=1" in the row in which it rejoins
    * the majority.
-   * @param {Event} e
+   * @param {Event} event
    * @param {number} id
    * @param {number} node
    * @param {string} op
    */
-  partitionMarker(e, id, node, op) {
+  partitionMarker(event, id, node, op) {
     if (op === 'NETJOIN' && node === id) return 'n=1'
-    return this.minority[id] && this.previous && !(e.k === 'crash' && e.at === id) ? 'n=2' : ''
+    return this.minority[id] && this.previous && !(event.kind === 'crash' && event.node === id) ? 'n=2' : ''
   }
 }
 

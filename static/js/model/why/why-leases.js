@@ -14,37 +14,37 @@ import { LEADER } from '../journal/types.js'
 
 /**
  * @param {Journal} journal
- * @param {Event} e  a timeout event
+ * @param {Event} event  a timeout event
  * @returns {boolean} whether the user fired the election timer while its timeout was known not to have elapsed
  */
-export function wasFiredEarly(journal, e) {
-  const { electionDue, contact } = journal.at(e.n - 1).nodes[e.at ?? 0]
-  return (e.t ?? 0) < (electionDue || contact)
+export function wasFiredEarly(journal, event) {
+  const { electionDue, contactUntil } = journal.at(event.seq - 1).nodes[event.node ?? 0]
+  return (event.time ?? 0) < (electionDue || contactUntil)
 }
 
 /**
  * @param {Journal} journal
- * @param {Event} e  the event in which the leader served the read
+ * @param {Event} event  the event in which the leader served the read
  * @param {number} until  the time at which the lease expires, in ms
  * @returns {string} the reason for the read, as a clause that follows "Because"
  */
-export function explainLeaseRead(journal, e, until) {
-  const { at = 0 } = e
-  const reason = `${nodeName(at)} holds a lease until ${until} ms and assumes that no other leader is elected before then (diss. §6.4.1)`
-  const { term } = journal.at(e.n).nodes[at]
+export function explainLeaseRead(journal, event, until) {
+  const { node = 0 } = event
+  const reason = `${nodeName(node)} holds a lease until ${until} ms and assumes that no other leader is elected before then (diss. §6.4.1)`
+  const { term } = journal.at(event.seq).nodes[node]
   const elected = journal
-    .events(0, e.n)
+    .events(0, event.seq)
     .find(
       other =>
-        other.at !== at &&
+        other.node !== node &&
         changedValue(other, 'role') === LEADER &&
-        journal.at(other.n).nodes[other.at ?? 0].term > term,
+        journal.at(other.seq).nodes[other.node ?? 0].term > term,
     )
   if (!elected) return reason
-  const winner = elected.at ?? 0
-  const newTerm = journal.at(elected.n).nodes[winner].term
-  const cause = [winner, ...listSupporters(electionTallies(journal, elected.n))]
-    .map(voter => explainEarlyVote(journal, voter, elected, at))
+  const winner = elected.node ?? 0
+  const newTerm = journal.at(elected.seq).nodes[winner].term
+  const cause = [winner, ...listSupporters(electionTallies(journal, elected.seq))]
+    .map(voter => explainEarlyVote(journal, voter, elected, node))
     .find(Boolean)
   return `${reason}. That assumption is wrong, because ${nodeName(winner)} has been elected in term ${newTerm}${cause ? `. ${cause}` : ''}`
 }
@@ -58,21 +58,22 @@ export function explainLeaseRead(journal, e, until) {
  *   election timeout had elapsed, or '' if it did not
  */
 function explainEarlyVote(journal, voter, elected, holder) {
-  const voted = findLastEvent(journal, voter, elected.n, e => changedValue(e, 'vote') === elected.at) || elected.n
-  const seq = findLastEvent(journal, voter, voted, e => (changedValue(e, 'leader') ?? holder) !== holder)
+  const voted =
+    findLastEvent(journal, voter, elected.seq, event => changedValue(event, 'votedFor') === elected.node) || elected.seq
+  const seq = findLastEvent(journal, voter, voted, event => (changedValue(event, 'leader') ?? holder) !== holder)
   if (!seq) return ''
-  const e = journal.event(seq)
-  const { leader, contact } = journal.at(seq - 1).nodes[voter]
-  if (leader !== holder || (e.t ?? 0) >= contact) return ''
+  const event = journal.event(seq)
+  const { leader, contactUntil } = journal.at(seq - 1).nodes[voter]
+  if (leader !== holder || (event.time ?? 0) >= contactUntil) return ''
   const name = nodeName(voter)
-  const m = e.m ? journal.message(e.m).message : undefined
-  if (isForcedElection(e)) return `${name} was told to start an election before its election timeout had elapsed`
-  if (e.k === 'timeout' && wasFiredEarly(journal, e))
+  const message = event.messageId ? journal.message(event.messageId).message : undefined
+  if (isForcedElection(event)) return `${name} was told to start an election before its election timeout had elapsed`
+  if (event.kind === 'timeout' && wasFiredEarly(journal, event))
     return `The user fired ${name}’s election timer before its election timeout had elapsed, which a lease assumes cannot happen`
-  if (m?.y !== 'rv' || seq !== voted) return ''
+  if (message?.type !== 'RequestVote' || seq !== voted) return ''
   const during =
-    (e.t ?? 0) < journal.at(seq).nodes[holder].lease
+    (event.time ?? 0) < journal.at(seq).nodes[holder].leaseUntil
       ? 'during the lease'
       : `while it still heard from ${nodeName(holder)}`
-  return `${name} voted ${during} because ${m.fd ? 'the election was forced' : 'leader stickiness is off'} (diss. §4.2.3)`
+  return `${name} voted ${during} because ${message.forced ? 'the election was forced' : 'leader stickiness is off'} (diss. §4.2.3)`
 }

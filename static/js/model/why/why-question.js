@@ -14,7 +14,7 @@ export function phraseWhyQuestion(state, target) {
   const nodes = state?.nodes ?? []
   if ('event' in target) return 'Why did this happen?'
   if ('commit' in target) return `Why is entry ${target.index} committed on ${nodeName(target.commit)}?`
-  if ('vote' in target) return `Why did ${nodeName(target.vote)} vote for ${nodeName(nodes[target.vote].vote)}?`
+  if ('vote' in target) return `Why did ${nodeName(target.vote)} vote for ${nodeName(nodes[target.vote].votedFor)}?`
   if ('term' in target) return `Why is ${nodeName(target.term)} in term ${nodes[target.term].term}?`
   if ('role' in target) return `Why is ${nodeName(target.role)} ${phraseRole(nodes[target.role])}?`
   if (target.index > nodes[target.entry].log.lastIndex)
