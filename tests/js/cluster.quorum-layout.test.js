@@ -63,8 +63,9 @@ for (const view of VIEWS)
         for (const outline of outlines)
           for (const { id, x, y } of ring.nodes) {
             const outside = distanceOutside(outline, [x, y])
-            if (!outline.group.members.includes(id)) assert.ok(outside > 0.8 * ring.r, `N-${id} is cut by ${where}`)
-            else assert.ok(outside < -ring.r - 2, `N-${id} is not inside ${where}`)
+            if (!outline.group.members.includes(id))
+              assert.ok(outside > 0.8 * ring.nodeRadius, `N-${id} is cut by ${where}`)
+            else assert.ok(outside < -ring.nodeRadius - 2, `N-${id} is not inside ${where}`)
             assert.ok(
               Math.min(x, y, view.width - x, view.height - y) >= outline.radius - overhang,
               `${where} is clipped at N-${id}`,

@@ -194,12 +194,12 @@ steps:
       const { waits, barriers, hasTimerLegend } = layoutCluster({ journal, cursor }, ring, () => 50)
       if (!hasTimerLegend) continue
       shown++
-      const { x, y, w, h } = timerLegendBox(ring)
+      const { x, y, width: boxWidth, height: boxHeight } = timerLegendBox(ring)
       const crosses = waits
         .flatMap(curve => sampleCurve(curve, 100))
-        .some(point => Math.abs(point[0] - x) < w / 2 && Math.abs(point[1] - y) < h / 2)
+        .some(point => Math.abs(point[0] - x) < boxWidth / 2 && Math.abs(point[1] - y) < boxHeight / 2)
       assert.ok(!crosses, `a client’s line at event ${cursor} and height ${height}`)
-      const crossing = findBarrierCrossing(barriers, [x - w / 2, y], [x + w / 2, y])
+      const crossing = findBarrierCrossing(barriers, [x - boxWidth / 2, y], [x + boxWidth / 2, y])
       assert.ok(!(crossing < 1), `a barrier at event ${cursor} and height ${height}`)
     }
   assert.ok(shown > 0)

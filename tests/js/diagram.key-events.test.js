@@ -65,15 +65,15 @@ test('at any width, every key event has its number and its whole text, and the r
     ]
     for (const width of [393, 720, 936, 1500]) {
       const result = layoutModel({ journal: run, cursor: last, keyEvents: keys }, width)
-      const { m, scene } = result
+      const { metrics, scene } = result
       assert.deepEqual(
         scene.keyBands.flatMap(band => band.captions.map(({ number, lines }) => [number, lines.join(' ')])),
         keys.map(({ text }, i) => [i + 1, text]),
       )
-      for (const { captions, top, h } of scene.keyBands) {
+      for (const { captions, top, height } of scene.keyBands) {
         const lineCount = captions.flatMap(caption => caption.lines).length
-        assert.ok(lineCount * m.fontSize * 1.2 <= h, 'the text fits in its band')
-        assert.ok(!scene.folds.some(fold => fold.y > top && fold.y < top + h))
+        assert.ok(lineCount * metrics.fontSize * 1.2 <= height, 'the text fits in its band')
+        assert.ok(!scene.folds.some(fold => fold.y > top && fold.y < top + height))
       }
       assert.equal(listTexts(scene).filter(text => text === 'Root cause').length, 1, `width ${width}`)
       assertReadable(result, `width ${width}`)
@@ -84,10 +84,10 @@ test('at any width, every key event has its number and its whole text, and the r
 
 test('on a phone, the background of a caption does not cover a label', () => {
   const keys = journal.events().flatMap(({ kind, seq }) => (kind === 'handle' ? [{ ...keyEvents[0], seq }] : []))
-  const { m, scene } = layoutModel({ ...model, keyEvents: keys }, 393)
-  const covers = scene.keyBands.map(({ captions, top }) => ({ top, bottom: top + captionsHeight(captions, m) }))
+  const { metrics, scene } = layoutModel({ ...model, keyEvents: keys }, 393)
+  const covers = scene.keyBands.map(({ captions, top }) => ({ top, bottom: top + captionsHeight(captions, metrics) }))
   assert.equal(covers.length, keys.length)
   assert.ok(scene.labels.length > 0)
-  for (const { text, y, h } of scene.labels)
-    assert.ok(!covers.some(({ top, bottom }) => y - h / 2 < bottom && y + h / 2 > top), text)
+  for (const { text, y, height } of scene.labels)
+    assert.ok(!covers.some(({ top, bottom }) => y - height / 2 < bottom && y + height / 2 > top), text)
 })

@@ -78,16 +78,16 @@ function findSendingEvent(journal, id) {
 test('each arrow starts on its sender’s lifeline at the event that sent it, and never at a node that is down', () => {
   let outlivingSender = 0
   for (const { name, journal, model } of runs) {
-    const { m, scene, view } = layoutModel(model, LAPTOP)
+    const { metrics, scene, view } = layoutModel(model, LAPTOP)
     for (const { id, points } of scene.arrows) {
       const { message, ended } = journal.message(id)
       const [{ x, y }] = points
       const sent = findSendingEvent(journal, id)
       const where = `${name}, message ${id}`
-      assert.equal(x, m.x(message.from), where)
+      assert.equal(x, metrics.x(message.from), where)
       const sentY = view.heights.yOf(sent)
-      const mark = scene.marks.find(box => box.y === sentY && Math.abs(box.x - x) <= box.w / 2)
-      assert.ok(sentY <= y && y <= sentY + (mark?.h ?? 0) / 2, `${where} starts at ${y}, but was sent at ${sentY}`)
+      const mark = scene.marks.find(box => box.y === sentY && Math.abs(box.x - x) <= box.width / 2)
+      assert.ok(sentY <= y && y <= sentY + (mark?.height ?? 0) / 2, `${where} starts at ${y}, but was sent at ${sentY}`)
       const lifeline = scene.lifelines.find(({ node, from, to }) => node === message.from && from <= y && y <= to)
       assert.notEqual(lifeline?.role ?? 'down', 'down', where)
       assert.ok(
@@ -102,15 +102,15 @@ test('each arrow starts on its sender’s lifeline at the event that sent it, an
 })
 
 /** Reports whether an arrow runs behind a box, away from the box's edge. @param {Arrow} arrow @param {Box} box */
-function runsBehind({ points }, { x, y, w, h }) {
+function runsBehind({ points }, { x, y, width, height }) {
   return points.slice(1).some((b, i) => {
     const a = points[i]
-    if (b.y < y - h / 2 || a.y > y + h / 2) return false
+    if (b.y < y - height / 2 || a.y > y + height / 2) return false
     const samples = Array.from({ length: 200 }, (_, k) => ({
       x: a.x + ((b.x - a.x) * k) / 200,
       y: a.y + ((b.y - a.y) * k) / 200,
     }))
-    return samples.some(point => Math.abs(point.x - x) < w / 2 - 2 && Math.abs(point.y - y) < h / 2 - 1)
+    return samples.some(point => Math.abs(point.x - x) < width / 2 - 2 && Math.abs(point.y - y) < height / 2 - 1)
   })
 }
 
@@ -119,7 +119,7 @@ const listRelayed = (journal, { arrows, marks }) =>
   arrows.filter(arrow => {
     const { from, to } = journal.message(arrow.id).message
     return marks.some(mark => {
-      if (mark.shape !== 'pill' || mark.y + mark.h < arrow.points[0].y) return false
+      if (mark.shape !== 'pill' || mark.y + mark.height < arrow.points[0].y) return false
       const { node = 0, kind } = journal.event(mark.seq ?? 0)
       const isThirdNode = kind !== 'network' && node !== from && node !== to
       return isThirdNode && runsBehind(arrow, mark)
@@ -165,10 +165,10 @@ test('the cross of a lost message does not lie on an arrow that was delivered', 
 test('an arrow stays between its two nodes', () => {
   for (const width of [PHONE, LAPTOP, 1200])
     for (const { name, journal, model } of runs) {
-      const { scene, m } = layoutModel(model, width)
+      const { scene, metrics } = layoutModel(model, width)
       for (const { id, points } of scene.arrows.filter(({ status }) => status === 'received')) {
         const { from, to } = journal.message(id).message
-        const ends = [m.x(from), m.x(to), points[0].x, points[points.length - 1].x]
+        const ends = [metrics.x(from), metrics.x(to), points[0].x, points[points.length - 1].x]
         const isBetween = points.every(({ x }) => x >= Math.min(...ends) && x <= Math.max(...ends))
         assert.ok(isBetween, `${name}, message ${id} at width ${width}`)
       }
@@ -186,7 +186,7 @@ test('arrows leave visibly before the crash of their sender', async () => {
         const requests = scene.arrows.filter(({ stroke }) => stroke === 'sent')
         assert.equal(requests.length, 4)
         for (const arrow of requests) {
-          assert.ok(arrow.points[0].y < crash.y - crash.h / 2 - 10, steps)
+          assert.ok(arrow.points[0].y < crash.y - crash.height / 2 - 10, steps)
           assert.ok(!runsBehind(arrow, crash), `${steps} at width ${width}`)
         }
       }
@@ -230,7 +230,7 @@ test('lifelines show the actual roles', () => {
 
 /** Describes the positions of the shapes in the history. @param {Scene} scene @returns {string[]} */
 const listPositions = scene => [
-  ...[...scene.marks, ...scene.labels].map(({ seq, x, y, w, text }) => JSON.stringify([seq, x, y, w, text])),
+  ...[...scene.marks, ...scene.labels].map(({ seq, x, y, width, text }) => JSON.stringify([seq, x, y, width, text])),
   ...scene.arrows.filter(({ status }) => status !== 'pending').map(({ id, points }) => JSON.stringify([id, points])),
   ...scene.sections.map(({ seq, y }) => JSON.stringify([seq, y])),
 ]
@@ -243,7 +243,7 @@ function continuesStep(journal, seq) {
 
 test('a shape that has been drawn never moves or disappears as the run grows', () => {
   for (const { name, journal: whole, model } of runs) {
-    const { m, scene: last } = layoutModel(model, LAPTOP)
+    const { metrics, scene: last } = layoutModel(model, LAPTOP)
     const finalPositions = new Set(listPositions(last))
     const journal = new Journal(whole.initialNodeCount)
     const foldState = new FoldState(new EventIndex(journal))
@@ -251,9 +251,9 @@ test('a shape that has been drawn never moves or disappears as the run grows', (
       // The simulator reports a message together with the event that sends it at once.
       while (continuesStep(whole, cursor)) cursor++
       journal.append(whole.events(journal.length, cursor))
-      const heights = foldState.update({ cursor }, m)
-      const pending = planPendingTargets(foldState.index, cursor, m, {})
-      const positions = listPositions(layoutDiagram({ heights, cursor, m, pending, top: 0, bottom: 1e7 }))
+      const heights = foldState.update({ cursor }, metrics)
+      const pending = planPendingTargets(foldState.index, cursor, metrics, {})
+      const positions = listPositions(layoutDiagram({ heights, cursor, metrics, pending, top: 0, bottom: 1e7 }))
       const moved = positions.filter(position => !finalPositions.has(position))
       assert.deepEqual(moved, [], `${name}, event ${cursor}`)
     }
@@ -275,10 +275,10 @@ test('once its fold is expanded, every message can be selected by pointer and by
   for (const { name, journal, model, width } of runs.flatMap(run =>
     [PHONE, LAPTOP].map(width => ({ ...run, width })),
   )) {
-    const { m, view } = layoutModel({ ...model, unfoldsRepeats: true }, width)
+    const { metrics, view } = layoutModel({ ...model, unfoldsRepeats: true }, width)
     const scene = layoutDiagram({
       ...view,
-      pending: planPendingTargets(view.heights.index, view.cursor, m, { limit: Infinity, showsSummarized: true }),
+      pending: planPendingTargets(view.heights.index, view.cursor, metrics, { limit: Infinity, showsSummarized: true }),
     })
     const handleIds = scene.handles.map(handle => handle.message.message.id)
     const pendingIds = listPendingMessages(journal.at(view.cursor)).map(pending => pending.message.id)

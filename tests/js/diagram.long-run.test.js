@@ -37,7 +37,7 @@ function countReads(run, start) {
   const foldState = new FoldState(new EventIndex(journal))
   for (let cursor = start; cursor <= start + FRAMES; cursor++) {
     journal.append(run.events(journal.length, cursor))
-    const view = { heights: foldState.update({ cursor, playing: true }, METRICS), cursor, m: METRICS }
+    const view = { heights: foldState.update({ cursor, playing: true }, METRICS), cursor, metrics: METRICS }
     const y = nowLineY(view)
     const pending = planPendingTargets(foldState.index, cursor, METRICS, {})
     layoutDiagram({ ...view, pending, top: Math.max(0, y - 400), bottom: y + 200 })
@@ -60,8 +60,8 @@ test('the lanes stay in place when time starts to pass and when the event number
   for (const width of [393, 520, 683, 966])
     for (const nodes of [3, 5, 9]) {
       const lanes = [{ events: 3 }, { events: 1200 }, { events: 60000, timed: true }].map(options => {
-        const m = computeMetrics({ width, nodes, ...options })
-        return [m.x(m.clients[0]), m.x(1), m.x(nodes)].join()
+        const metrics = computeMetrics({ width, nodes, ...options })
+        return [metrics.x(metrics.clients[0]), metrics.x(1), metrics.x(nodes)].join()
       })
       assert.equal(new Set(lanes).size, 1, `${nodes} nodes in ${width} pixels: ${lanes.join(' | ')}`)
     }

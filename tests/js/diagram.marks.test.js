@@ -116,8 +116,8 @@ test('a leader that removes itself commits first, and then steps down', async ()
 })
 
 test('only an arrow that passes a partition is faint within it', async () => {
-  const { journal, scene, m } = await draw(['isolate: N-2', ...ELECT])
-  const arrows = drawScene(createShape, scene, m)
+  const { journal, scene, metrics } = await draw(['isolate: N-2', ...ELECT])
+  const arrows = drawScene(createShape, scene, metrics)
     .flatMap(layer => layer.children)
     .filter(shape => typeof shape !== 'string')
     .filter(({ attributes }) => attributes['data-message'])
@@ -133,7 +133,7 @@ test('the name of a new leader’s requests stays below the reply that elected i
   const { scene } = await draw(ELECT, { width: 700 })
   const tag = scene.marks.find(({ text }) => text === 'Leader, term 1') ?? assert.fail()
   const label = scene.labels.find(({ seq }) => seq === tag.seq) ?? assert.fail()
-  assert.ok(label.x > tag.x && label.y - label.h / 2 > tag.y)
+  assert.ok(label.x > tag.x && label.y - label.height / 2 > tag.y)
 })
 
 test('a second vote for the same candidate is tagged', async () => {
@@ -149,7 +149,7 @@ test('a delayed heartbeat starts above the crash of its sender, and says how old
   const [arrow, ...others] = scene.arrows.filter(({ isDelayed }) => isDelayed)
   const crash = scene.marks.find(({ text }) => text === 'Crashes') ?? assert.fail()
   assert.deepEqual(others, [])
-  assert.ok(arrow.points[0].y < crash.y - crash.h / 2 && arrow.points[1].y > crash.y)
+  assert.ok(arrow.points[0].y < crash.y - crash.height / 2 && arrow.points[1].y > crash.y)
   assert.match(texts.join(), /Heartbeat, 1\d\d ms old/)
 })
 
@@ -168,9 +168,9 @@ test('a lost message is crossed out in transit, at a partition or at a node that
     [['crash: N-3', 'timeout: N-1', 'drain'], 3],
   ]
   for (const [steps, lane] of cases) {
-    const { scene, m } = await draw(steps)
+    const { scene, metrics } = await draw(steps)
     const cross = scene.marks.find(({ shape }) => shape === 'cross') ?? assert.fail(steps.join())
-    assert.equal(cross.x, m.x(lane), steps.join())
+    assert.equal(cross.x, metrics.x(lane), steps.join())
     assert.equal(scene.arrows.find(({ id }) => id === cross.message)?.status, 'lost')
   }
 })
@@ -183,18 +183,18 @@ test('a message that a partition holds waits at its edge until the network heals
     'rejoin: {node: N-1, mode: deliver}',
     'drain',
   ]
-  const { scene, m } = await draw(steps)
+  const { scene, metrics } = await draw(steps)
   const [, held, released] = scene.arrows[0].points
-  assert.deepEqual([held.x, released.x], [m.x(1.5), m.x(1.5)])
+  assert.deepEqual([held.x, released.x], [metrics.x(1.5), metrics.x(1.5)])
   assert.ok(released.y >= scene.partitions[0].to)
 })
 
 test('a rejection has a red arrow, and gives its reason at the last node of a phone', async () => {
   const steps = ['timeout: N-1', 'timeout: N-3', 'deliver: {from: N-1, to: N-3}']
-  const { scene, texts, m } = await draw(steps, { width: 393, keys: 'nodes: 3' })
+  const { scene, texts, metrics } = await draw(steps, { width: 393, keys: 'nodes: 3' })
   assert.match(texts.at(-1) ?? '', /Rejects: already voted/)
   assert.equal(scene.arrows.filter(({ isRejection }) => isRejection).length, 1)
-  assert.equal(scene.marks.at(-1)?.anchorX, m.x(3), 'a tag that covers another lifeline points at its own')
+  assert.equal(scene.marks.at(-1)?.anchorX, metrics.x(3), 'a tag that covers another lifeline points at its own')
 })
 
 test('snapshots, reads, disks and membership changes have their own marks', async () => {
@@ -264,11 +264,13 @@ test('pausing a node splits its lifeline into segments', async () => {
 })
 
 test('each client has a lane to the left of the nodes', async () => {
-  const { scene, m } = await draw(['request: {node: N-1, client: C-2, command: get x}'], {
+  const { scene, metrics } = await draw(['request: {node: N-1, client: C-2, command: get x}'], {
     keys: 'clients: {count: 2}',
   })
-  assert.ok(m.x(m.clients[0]) < m.x(m.clients[1]) && m.x(m.clients[1]) < m.x(1))
-  assert.equal(scene.marks[0].x, m.x(m.clients[1]))
+  assert.ok(
+    metrics.x(metrics.clients[0]) < metrics.x(metrics.clients[1]) && metrics.x(metrics.clients[1]) < metrics.x(1),
+  )
+  assert.equal(scene.marks[0].x, metrics.x(metrics.clients[1]))
 })
 
 test('a node that stores an entry and applies it shows its new value', async () => {

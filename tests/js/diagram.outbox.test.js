@@ -30,8 +30,8 @@ for (const name of ['test_command_1', 'test_command_2_leaders_2']) {
   })
 
   test(`${name}: no label lies on the arrow of another message`, () => {
-    for (const { x, y, w, h, seq, message, text } of scene.labels) {
-      const area = { left: x - w / 2, right: x + w / 2, top: y - h / 2, bottom: y + h / 2 }
+    for (const { x, y, width, height, seq, message, text } of scene.labels) {
+      const area = { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 }
       const others = scene.arrows.filter(({ id }) => id !== message && originOf(id) !== seq)
       const covered = others.filter(({ points }) => splitLine(points, [area]).inside.length > 0)
       assert.deepEqual(covered, [], `"${text}" of event ${seq}`)

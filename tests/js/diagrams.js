@@ -12,7 +12,7 @@ import { CLIENT } from '../../static/js/model/journal/types.js'
 /** @import { DiagramModel } from '../../static/js/diagram/diagram.js' */
 /** @import { View } from '../../static/js/diagram/coordinates.js' */
 /** @import { Box, PlacedFold, Scene } from '../../static/js/diagram/scene.js' */
-/** @typedef {{m: View['m'], view: View, scene: Scene}} Layout */
+/** @typedef {{metrics: View['metrics'], view: View, scene: Scene}} Layout */
 
 /**
  * Lays out the whole diagram of a model in the way that <rp-diagram> does.
@@ -23,7 +23,7 @@ import { CLIENT } from '../../static/js/model/journal/types.js'
  */
 export function layoutModel(model, width, toggled = []) {
   const { journal, cursor, config, keyEvents, explanation } = model
-  const m = computeMetrics({
+  const metrics = computeMetrics({
     width,
     nodes: journal.nodes,
     clients:
@@ -37,11 +37,11 @@ export function layoutModel(model, width, toggled = []) {
   })
   const foldState = new FoldState(new EventIndex(journal))
   for (const fold of toggled) foldState.toggle(fold)
-  const heights = foldState.update(model, m)
+  const heights = foldState.update(model, metrics)
   const { index, keyBands, showsSummarized } = foldState
-  const pending = planPendingTargets(index, cursor, m, { limit: Infinity, showsSummarized })
-  const view = { heights, cursor, m, keyBands, pending, explanation, top: 0, bottom: 1e7 }
-  return { m, view, scene: layoutDiagram(view) }
+  const pending = planPendingTargets(index, cursor, metrics, { limit: Infinity, showsSummarized })
+  const view = { heights, cursor, metrics, keyBands, pending, explanation, top: 0, bottom: 1e7 }
+  return { metrics, view, scene: layoutDiagram(view) }
 }
 
 /** Returns the texts of the marks and labels, from top to bottom. @param {Scene} scene */
@@ -52,17 +52,17 @@ export const listTexts = scene =>
     .filter(Boolean)
 
 /** Asserts that no two marks, labels, folds or handles overlap, and that none is clipped. @param {Layout} layout @param {string} name */
-export function assertReadable({ m, scene }, name) {
+export function assertReadable({ metrics, scene }, name) {
   const boxes = [...scene.marks, ...scene.labels, ...scene.handles, ...scene.folds.filter(fold => !fold.isTick)]
-  const sections = scene.sections.map(section => ({ ...section, x: m.width / 2, w: m.width }))
+  const sections = scene.sections.map(section => ({ ...section, x: metrics.width / 2, width: metrics.width }))
   assert.deepEqual(findOverlaps([...boxes, ...sections]), [], name)
   for (const box of boxes) {
-    const isInside = box.x - box.w / 2 >= 0 && box.x + box.w / 2 <= m.width
+    const isInside = box.x - box.width / 2 >= 0 && box.x + box.width / 2 <= metrics.width
     assert.ok(isInside, `${name}: ${describeBox(box)} is clipped`)
   }
   const stampYs = scene.stamps.filter(({ number, time }) => number || time).map(({ y }) => y)
   assert.ok(
-    stampYs.every((y, i) => i === 0 || y - stampYs[i - 1] >= m.markFontSize),
+    stampYs.every((y, i) => i === 0 || y - stampYs[i - 1] >= metrics.markFontSize),
     `${name}: texts in the margin overlap`,
   )
 }
@@ -88,13 +88,13 @@ const describeBox = ({ text, shape, seq, x, y }) =>
 
 /** @param {Box[]} boxes @returns {string[]} */
 function findOverlaps(boxes) {
-  const sorted = boxes.toSorted((a, b) => a.y - a.h / 2 - (b.y - b.h / 2))
+  const sorted = boxes.toSorted((a, b) => a.y - a.height / 2 - (b.y - b.height / 2))
   /** @type {string[]} */
   const found = []
   sorted.forEach((a, i) => {
-    for (let k = i + 1; k < sorted.length && sorted[k].y - sorted[k].h / 2 < a.y + a.h / 2 - 0.01; k++) {
+    for (let k = i + 1; k < sorted.length && sorted[k].y - sorted[k].height / 2 < a.y + a.height / 2 - 0.01; k++) {
       const b = sorted[k]
-      if (Math.abs(a.x - b.x) < (a.w + b.w) / 2 - 0.01) found.push(`${describeBox(a)} and ${describeBox(b)}`)
+      if (Math.abs(a.x - b.x) < (a.width + b.width) / 2 - 0.01) found.push(`${describeBox(a)} and ${describeBox(b)}`)
     }
   })
   return found

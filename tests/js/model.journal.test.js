@@ -67,7 +67,7 @@ test('appending to a branch does not change its parent', () => {
 
 test('a message is pending exactly when it has been created and has not ended', () => {
   for (const journal of runs) {
-    const waiting = new Set(listPendingMessages(journal.at(journal.length)).map(w => w.message.id))
+    const waiting = new Set(listPendingMessages(journal.at(journal.length)).map(pending => pending.message.id))
     const created = journal.events().flatMap(event => event.newMessages ?? [])
     for (const { id } of created) assert.equal(waiting.has(id), !journal.message(id).ended, `m${id}`)
   }

@@ -128,14 +128,15 @@ export function textBoxes(elements) {
     .filter(e => e.name === 'text')
     .map(({ text, attributes, at }) => {
       const size = Number(attributes['font-size']) * at.scale
-      const w = estimateTextWidth(text, size, Number(attributes['font-weight'] ?? 400))
-      const before = attributes['text-anchor'] === 'middle' ? w / 2 : attributes['text-anchor'] === 'end' ? w : 0
+      const width = estimateTextWidth(text, size, Number(attributes['font-weight'] ?? 400))
+      const before =
+        attributes['text-anchor'] === 'middle' ? width / 2 : attributes['text-anchor'] === 'end' ? width : 0
       return {
         text,
         x: at.x + Number(attributes.x ?? 0) * at.scale - before,
-        w,
+        width,
         y: at.y + Number(attributes.y ?? 0) * at.scale - 0.7 * size,
-        h: 0.8 * size,
+        height: 0.8 * size,
       }
     })
 }
@@ -145,12 +146,12 @@ export function assertNoOverlaps(elements, label) {
   const { width, height } = elements[0].attributes
   const sorted = textBoxes(elements).sort((a, b) => a.y - b.y)
   sorted.forEach((a, i) => {
-    assert.ok(a.x >= -0.5 && a.x + a.w <= Number(width) + 0.5, `${label}: "${a.text}" is clipped`)
-    assert.ok(a.y + a.h <= Number(height), `${label}: "${a.text}" is below the image`)
-    for (let k = i + 1; k < sorted.length && sorted[k].y < a.y + a.h; k++) {
+    assert.ok(a.x >= -0.5 && a.x + a.width <= Number(width) + 0.5, `${label}: "${a.text}" is clipped`)
+    assert.ok(a.y + a.height <= Number(height), `${label}: "${a.text}" is below the image`)
+    for (let k = i + 1; k < sorted.length && sorted[k].y < a.y + a.height; k++) {
       const b = sorted[k]
       assert.ok(
-        a.x >= b.x + b.w || b.x >= a.x + a.w,
+        a.x >= b.x + b.width || b.x >= a.x + a.width,
         `${label}: "${a.text}" and "${b.text}" overlap at ${Math.round(a.x)} ${Math.round(a.y)}`,
       )
     }

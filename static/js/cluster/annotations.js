@@ -75,24 +75,24 @@ const MIN_WIDTH_FOR_INSIDE = 300
 
 /**
  * Lists the positions for a label that touches a node, starting on the outside of the ring, where few messages travel.
- * @param {NodePosition} node @param {number} w @param {number} h @param {Surroundings['ring']} ring
+ * @param {NodePosition} node @param {number} width @param {number} height @param {Surroundings['ring']} ring
  * @returns {{outside: Box[], inside: Box[]}}
  */
-function listSpots(node, w, h, ring) {
+function listSpots(node, width, height, ring) {
   const [side, up] = [node.x < ring.x - 1 ? -1 : 1, node.y < ring.y - 1 ? -1 : 1]
-  const [dx, dy] = [node.r + 5 * ring.scale + w / 2, node.r + 2 + h / 2]
-  const [cornerX, cornerY] = [0.72 * node.r + 2 + w / 2, 0.72 * node.r + 2 + h / 2]
+  const [dx, dy] = [node.radius + 5 * ring.scale + width / 2, node.radius + 2 + height / 2]
+  const [cornerX, cornerY] = [0.72 * node.radius + 2 + width / 2, 0.72 * node.radius + 2 + height / 2]
   // The highest or lowest position beside the node that stays within the view.
-  const edgeY = Math.min(cornerY, (up < 0 ? node.y : ring.height - node.y) - h / 2 - 1.1)
-  const edgeX = Math.sqrt((node.r + 1.2) ** 2 - Math.max(0, edgeY - h / 2) ** 2) + w / 2
+  const edgeY = Math.min(cornerY, (up < 0 ? node.y : ring.height - node.y) - height / 2 - 1.1)
+  const edgeX = Math.sqrt((node.radius + 1.2) ** 2 - Math.max(0, edgeY - height / 2) ** 2) + width / 2
   /** @param {number[]} offset  The offset toward the outside of the ring. */
-  const toBox = ([x, y]) => ({ x: node.x + side * x, y: node.y + up * y, w, h })
+  const toBox = ([x, y]) => ({ x: node.x + side * x, y: node.y + up * y, width, height })
   // A label above or below a node at the edge of the view slides inward.
-  const inward = Math.min(0, (side < 0 ? node.x : ring.width - node.x) - w / 2 - 2 - sideMargin(ring))
+  const inward = Math.min(0, (side < 0 ? node.x : ring.width - node.x) - width / 2 - 2 - sideMargin(ring))
   // prettier-ignore
-  const outside = [[dx, 0], [dx - 3, 0.5 * node.r], [edgeX, edgeY], [inward, dy], [w / 3, dy], [cornerX, -cornerY]]
+  const outside = [[dx, 0], [dx - 3, 0.5 * node.radius], [edgeX, edgeY], [inward, dy], [width / 3, dy], [cornerX, -cornerY]]
   // prettier-ignore
-  const inside = [[-dx, 0], [inward, -dy], [-cornerX, -cornerY], [-cornerX, cornerY], [-w / 3, -dy]]
+  const inside = [[-dx, 0], [inward, -dy], [-cornerX, -cornerY], [-cornerX, cornerY], [-width / 3, -dy]]
   const needsInside = !ring.compact && !isClient(node.id) && ring.width < MIN_WIDTH_FOR_INSIDE * ring.scale
   return { outside: outside.map(toBox), inside: needsInside ? [] : inside.map(toBox) }
 }
@@ -103,9 +103,11 @@ function listSpots(node, w, h, ring) {
  * @param {Box} box @param {NodePosition} node @param {Surroundings} surroundings
  */
 function canPlace(box, node, { ring, barriers, occupied }) {
-  const { x, y, w, h } = box
-  const corners = [-1, 1].flatMap(i => [-1, 1].map(j => /** @type {Point} */ ([x + (i * w) / 2, y + (j * h) / 2])))
-  if (Math.min(x, ring.width - x) - w / 2 < sideMargin(ring)) return false
+  const { x, y, width, height } = box
+  const corners = [-1, 1].flatMap(i =>
+    [-1, 1].map(j => /** @type {Point} */ ([x + (i * width) / 2, y + (j * height) / 2])),
+  )
+  if (Math.min(x, ring.width - x) - width / 2 < sideMargin(ring)) return false
   const gap = distanceFromBox(box, node.x, node.y)
   return (
     occupied.isFree(box, 1) &&
@@ -117,11 +119,11 @@ function canPlace(box, node, { ring, barriers, occupied }) {
 /**
  * Reserves a box beside a node.
  * @param {'outside'|'inside'} area  The side of the ring.
- * @param {number} w @param {number} h @param {NodePosition} node @param {Surroundings} surroundings
+ * @param {number} width @param {number} height @param {NodePosition} node @param {Surroundings} surroundings
  * @returns {Box|undefined} the box, unless there is no space
  */
-export function placeBox(area, w, h, node, surroundings) {
-  const box = listSpots(node, w, h, surroundings.ring)[area].find(spot => canPlace(spot, node, surroundings))
+export function placeBox(area, width, height, node, surroundings) {
+  const box = listSpots(node, width, height, surroundings.ring)[area].find(spot => canPlace(spot, node, surroundings))
   if (box) surroundings.occupied.add(box)
   return box
 }
@@ -136,13 +138,13 @@ export function placeValue({ labels, isUnset }, node, surroundings) {
   const font = Math.max(11, (ring.nodes.length > 7 ? 11 : 12.5) * ring.scale)
   const sizes = labels.map(text => {
     const lines = text.split('\n')
-    const w = Math.max(...lines.map(line => measure(line, font, 600))) + (isUnset ? 0 : font)
-    return { w, h: (lines.length * ANNOTATION_LINE_SPACING + 0.4) * font }
+    const width = Math.max(...lines.map(line => measure(line, font, 600))) + (isUnset ? 0 : font)
+    return { width, height: (lines.length * ANNOTATION_LINE_SPACING + 0.4) * font }
   })
   for (const area of /** @type {const} */ (['outside', 'inside']))
-    for (const [i, { w, h }] of sizes.entries()) {
-      if (w > MAX_VALUE_WIDTH * ring.scale && i < labels.length - 1) continue
-      const box = placeBox(area, w, h, node, surroundings)
+    for (const [i, { width, height }] of sizes.entries()) {
+      if (width > MAX_VALUE_WIDTH * ring.scale && i < labels.length - 1) continue
+      const box = placeBox(area, width, height, node, surroundings)
       if (box) return [{ ...box, text: labels[i], tone: isUnset ? 'muted' : 'text', font }]
     }
   return []

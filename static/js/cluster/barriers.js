@@ -90,7 +90,7 @@ export function layoutBarriers(ring, { groups, inMinority }) {
  * @param {boolean} isOnlyBarrier  Whether there are no other barriers, which a straight line would cross.
  * @returns {Barrier}
  */
-function buildBarrier({ x, y, radius, r, startAngle, nodes, width, height, scale }, nodeIds, isOnlyBarrier) {
+function buildBarrier({ x, y, radius, nodeRadius, startAngle, nodes, width, height, scale }, nodeIds, isOnlyBarrier) {
   const halfStep = Math.PI / nodes.length
   const halfSpan = nodeIds.length * halfStep
   const middle = startAngle + (2 * nodeIds[0] - 3) * halfStep + halfSpan
@@ -101,7 +101,7 @@ function buildBarrier({ x, y, radius, r, startAngle, nodes, width, height, scale
     y + outward * Math.sin(middle) + across * Math.cos(middle),
   ]
   const [inner, outer] = [-1, 1].map(side => radius * Math.cos(halfSpan + side * halfStep))
-  if (isOnlyBarrier && inner - outer > 2 * r + 6 * scale) {
+  if (isOnlyBarrier && inner - outer > 2 * nodeRadius + 6 * scale) {
     const line = [at((inner + outer) / 2, -far), at((inner + outer) / 2, far)]
     return { nodes: nodeIds, line, area: [...line, at(far, far), at(far, -far)] }
   }
@@ -112,7 +112,7 @@ function buildBarrier({ x, y, radius, r, startAngle, nodes, width, height, scale
       return at(distance * Math.cos(angle), distance * Math.sin(angle))
     })
   const outside = arc(far)
-  const line = [outside[0], ...arc(0.72 * (radius - r)), outside[ARC_SEGMENTS]]
+  const line = [outside[0], ...arc(0.72 * (radius - nodeRadius)), outside[ARC_SEGMENTS]]
   return { nodes: nodeIds, line, area: [...line, ...outside.reverse()] }
 }
 

@@ -129,7 +129,7 @@ export function layoutCluster(model, ring, measure) {
     ...activity.flatMap(({ client, waitsFor }) => {
       if (!waitsFor || ring.compact) return []
       // The client's name can be wider than its circle, and would then block the spots beside it.
-      const widened = { ...client, r: clientBox(client, ring).w / 2 }
+      const widened = { ...client, radius: clientBox(client, ring).width / 2 }
       return placeAnnotation([{ text: 'waiting', tone: 'client' }], widened, surroundings, pathPoints)
     }),
     ...ring.nodes.flatMap(node => {
@@ -179,7 +179,7 @@ export function layoutCluster(model, ring, measure) {
  */
 function placeBeside(node, { outlines }, place) {
   const outline = outlines.findLast(({ group }) => group.members.includes(node.id))
-  const placed = outline ? place({ ...node, r: outline.radius }) : []
+  const placed = outline ? place({ ...node, radius: outline.radius }) : []
   return placed.length > 0 ? placed : place(node)
 }
 
@@ -191,7 +191,7 @@ function placeBeside(node, { outlines }, place) {
 function findOverflowBox({ width, height, scale }, { labels, tags }, occupied) {
   const [dx, dy] = [22 * scale, 14 * scale]
   const [usual, ...others] = [width - dx, dx].flatMap(x =>
-    [height - dy, dy].map(y => ({ x, y, w: 40 * scale, h: 24 * scale })),
+    [height - dy, dy].map(y => ({ x, y, width: 40 * scale, height: 24 * scale })),
   )
   if (![...labels, ...tags].some(box => boxesOverlap(box, usual, 0))) return usual
   const corner = others.find(box => occupied.isFree(box, 0)) ?? usual
@@ -214,8 +214,8 @@ function isRedundant({ text }, { id, votedFor }, { groups }) {
  * @param {Ring} ring @param {import('../model/schema/schema.js').Message} message
  * @returns {Curve[]} the most direct path of the message, or none unless it connects two places in the view
  */
-function findPath(ring, { from: f, to: o }) {
-  const [from, to] = [findPosition(ring, f), findPosition(ring, o)]
+function findPath(ring, message) {
+  const [from, to] = [findPosition(ring, message.from), findPosition(ring, message.to)]
   return from && to && from !== to ? [connectAroundDiscs(from, to, ring.nodes)] : []
 }
 
@@ -225,10 +225,11 @@ function findPath(ring, { from: f, to: o }) {
  * @param {import('./curves.js').Point[]} points
  */
 function isCrossed(box, barriers, points) {
-  const [left, right] = [box.x - box.w / 2, box.x + box.w / 2]
+  const [left, right] = [box.x - box.width / 2, box.x + box.width / 2]
   return (
-    [box.y - box.h / 2, box.y, box.y + box.h / 2].some(y => findBarrierCrossing(barriers, [left, y], [right, y]) < 1) ||
-    points.some(([x, y]) => distanceFromBox(box, x, y) < 2)
+    [box.y - box.height / 2, box.y, box.y + box.height / 2].some(
+      y => findBarrierCrossing(barriers, [left, y], [right, y]) < 1,
+    ) || points.some(([x, y]) => distanceFromBox(box, x, y) < 2)
   )
 }
 
@@ -272,10 +273,12 @@ function findAwaitedNode(journal, cursor, client) {
  * @returns {[number, number] | null}
  */
 function placeTimeDisplay({ width, height, scale }, occupied) {
-  const [w, h] = [64 * scale, LINE_HEIGHT * scale]
-  const x = width - w / 2 - 4
-  const y = [h / 2 + 4, height - h / 2 - 4].find(candidate => occupied.isFree({ x, y: candidate, w, h }))
+  const [boxWidth, boxHeight] = [64 * scale, LINE_HEIGHT * scale]
+  const x = width - boxWidth / 2 - 4
+  const y = [boxHeight / 2 + 4, height - boxHeight / 2 - 4].find(candidate =>
+    occupied.isFree({ x, y: candidate, width: boxWidth, height: boxHeight }),
+  )
   if (y === undefined) return null
-  occupied.add({ x, y, w, h })
+  occupied.add({ x, y, width: boxWidth, height: boxHeight })
   return [x, y]
 }

@@ -60,7 +60,7 @@ export function connectDiscs(a, b, bend = 0) {
 export function connectAroundDiscs(a, b, discs) {
   const others = discs.filter(disc => disc !== a && disc !== b)
   for (const bend of [0, 0.5, -0.5, 1, -1, 2, -2, 3, -3]) {
-    const curve = connectDiscs(a, b, bend * discs[0].r)
+    const curve = connectDiscs(a, b, bend * discs[0].radius)
     if (!entersDisc(sampleCurve(curve, 16), others)) return curve
   }
   return connectDiscs(a, b)
@@ -74,7 +74,7 @@ function findExit(curve, disc, inside, outside) {
   for (let i = 0; i < 10; i++) {
     const middle = (inside + outside) / 2
     const [x, y] = pointOnCurve(curve, middle)
-    if ((x - disc.x) ** 2 + (y - disc.y) ** 2 < disc.r ** 2) inside = middle
+    if ((x - disc.x) ** 2 + (y - disc.y) ** 2 < disc.radius ** 2) inside = middle
     else outside = middle
   }
   return inside
@@ -88,7 +88,7 @@ export function endDirection([, [cx, cy], [x, y]]) {
 
 /** @param {Point[]} points @param {Disc[]} discs @returns {boolean} whether any of the points lies in any of the discs */
 export const entersDisc = (points, discs) =>
-  discs.some(disc => points.some(([x, y]) => (x - disc.x) ** 2 + (y - disc.y) ** 2 < disc.r ** 2))
+  discs.some(disc => points.some(([x, y]) => (x - disc.x) ** 2 + (y - disc.y) ** 2 < disc.radius ** 2))
 
 /** @param {Point[]} points @returns {string} the points as SVG path coordinates */
 export const formatPoints = points => points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join(' ')

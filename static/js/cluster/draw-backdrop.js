@@ -2,7 +2,7 @@
  * Draws the cluster view's backdrop as SVG: the ring or its links, partitions, cut links, dropped messages,
  * quorum outlines, tallies and annotations.
  */
-import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { drawText, roundRect, roundToTenth } from '../diagram/draw-shapes.js'
 import { capitalize } from '../model/text/format.js'
 import { nodeName } from '../model/text/names.js'
 import { ANNOTATION_LINE_SPACING } from './annotations.js'
@@ -22,8 +22,16 @@ const LABEL_STYLE = { 'text-anchor': 'middle', 'font-weight': 500 }
 export function drawBackdrop(make, scene) {
   const { ring, clients, waits, barriers, cuts, drops, annotations, placedTallies, hasTimerLegend, hasLinkHint } = scene
   const { scale } = ring
-  const [cx, cy, r] = [ring.x, ring.y, ring.radius].map(roundToTenth)
-  const circle = { class: 'cluster-ring', cx, cy, r, ...NO_FILL, stroke: '--border', 'stroke-width': 1.3 * scale }
+  const [cx, cy, radius] = [ring.x, ring.y, ring.radius].map(roundToTenth)
+  const circle = {
+    class: 'cluster-ring',
+    cx,
+    cy,
+    r: radius,
+    ...NO_FILL,
+    stroke: '--border',
+    'stroke-width': 1.3 * scale,
+  }
   const hasCircle = ring.nodes.length > 1 && !ring.isPlayground && scene.quorums.groups.length < 2
   return [
     ...barriers.map(({ area }) =>
@@ -44,7 +52,7 @@ export function drawBackdrop(make, scene) {
       }),
     ),
     ...drops.map(drop => drawDroppedMessage(make, drop, scale)),
-    ...(ring.compact ? [] : clients).map(({ id, x, y, r: size }) =>
+    ...(ring.compact ? [] : clients).map(({ id, x, y, radius: size }) =>
       drawText(make, capitalize(nodeName(id)), x, y - size - 0.6 * LINE_HEIGHT * scale, 12.5 * scale, {
         ...LABEL_STYLE,
         fill: '--client',
@@ -66,7 +74,7 @@ export function drawBackdrop(make, scene) {
 function drawClientPlate(make, client, ring) {
   const box = clientBox(client, ring)
   const padding = 8 * ring.scale
-  return drawBox(make, { ...box, w: box.w + padding, h: box.h + padding }, padding, {
+  return drawBox(make, { ...box, width: box.width + padding, height: box.height + padding }, padding, {
     class: 'client-plate',
     fill: '--bg',
   })
@@ -77,16 +85,16 @@ function drawViolationHalos(make, { ring, clients, violated }) {
   const style = { class: 'violation-halo', fill: '--warn-soft', stroke: '--warn', 'stroke-width': 2.5 * ring.scale }
   return [...ring.nodes, ...clients]
     .filter(({ id }) => violated.nodes.includes(id))
-    .map(({ x, y, r }) => {
-      const [cx, cy, radius] = [x, y, 1.24 * r].map(roundToTenth)
+    .map(disc => {
+      const [cx, cy, radius] = [disc.x, disc.y, 1.24 * disc.radius].map(roundToTenth)
       return make('circle', { cx, cy, r: radius, ...style })
     })
 }
 
 /** @template T @param {ElementFactory<T>} make @param {ClusterScene['ring']} ring @returns {T} */
 function drawLinkHint(make, ring) {
-  const { x, y, w } = linkHintBox(ring)
-  return drawText(make, 'Click a link to cut it.', x + w / 2, y, 11.5 * ring.scale, {
+  const { x, y, width } = linkHintBox(ring)
+  return drawText(make, 'Click a link to cut it.', x + width / 2, y, 11.5 * ring.scale, {
     'text-anchor': 'end',
     fill: '--muted',
   })
@@ -96,27 +104,29 @@ function drawLinkHint(make, ring) {
  * Draws a remark as plain text, and a state machine's value on a gray background.
  * @template T @param {ElementFactory<T>} make @param {import('./annotations.js').Annotation} annotation @returns {T[]}
  */
-export function drawAnnotation(make, { text, x, y, w, h, font, tone }) {
+export function drawAnnotation(make, annotation) {
+  const { text, x, y, font, tone } = annotation
   const isValue = tone === 'text'
   const style = { ...LABEL_STYLE, fill: `--${tone}`, ...(isValue && { 'font-weight': 600 }) }
   const lines = text.split('\n').map((line, i, { length }) => {
     const offset = (i - (length - 1) / 2) * ANNOTATION_LINE_SPACING * font
     return drawText(make, line, x, y + offset, font, style)
   })
-  const [left, top, width, height, rx] = [x - w / 2, y - h / 2, w, h, 0.5 * font].map(Math.round)
-  return isValue ? [make('rect', { x: left, y: top, width, height, rx, fill: '--surface' }), ...lines] : lines
+  const { width, height } = annotation
+  const rect = roundRect(x - width / 2, y - height / 2, width, height)
+  return isValue ? [make('rect', { ...rect, rx: Math.round(0.5 * font), fill: '--surface' }), ...lines] : lines
 }
 
 /** @template T @param {ElementFactory<T>} make @param {ClusterScene['ring']} ring @returns {T[]} */
 function drawTimerLegend(make, ring) {
-  const { x, y, w } = timerLegendBox(ring)
+  const { x, y, width } = timerLegendBox(ring)
   const { scale } = ring
   const arc = { ...NO_FILL, 'stroke-width': 2.2 }
-  const transform = `translate(${roundToTenth(x - w / 2 + 6 * scale)} ${roundToTenth(y)}) scale(${scale})`
+  const transform = `translate(${roundToTenth(x - width / 2 + 6 * scale)} ${roundToTenth(y)}) scale(${scale})`
   return [
     make('circle', { r: 5, transform, ...arc, stroke: '--border' }),
     make('path', { d: 'M0 -5A5 5 0 1 1 -4.8 1.5', transform, ...arc, stroke: '--accent' }),
-    drawText(make, 'Election timer', x - w / 2 + 17 * scale, y, 11.5 * scale, { fill: '--muted' }),
+    drawText(make, 'Election timer', x - width / 2 + 17 * scale, y, 11.5 * scale, { fill: '--muted' }),
   ]
 }
 
@@ -165,13 +175,13 @@ function drawDroppedMessage(make, { curve, family }, scale) {
  */
 export function drawCutLink(make, { from, to, holds }, { nodes, scale }) {
   const [a, b] = [nodes[from - 1], nodes[to - 1]]
-  const length = roundToTenth(0.44 * (Math.hypot(b.x - a.x, b.y - a.y) - a.r - b.r))
+  const length = roundToTenth(0.44 * (Math.hypot(b.x - a.x, b.y - a.y) - a.radius - b.radius))
   const degrees = roundToTenth((Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI)
   const [head, bar] = [5 * scale, 9 * scale].map(roundToTenth)
   const stroke = { ...NO_FILL, stroke: '--warn', 'stroke-width': 2 * scale }
   return make(
     'g',
-    { transform: `translate(${formatPoints([[a.x, a.y]])}) rotate(${degrees}) translate(${roundToTenth(a.r)} 0)` },
+    { transform: `translate(${formatPoints([[a.x, a.y]])}) rotate(${degrees}) translate(${roundToTenth(a.radius)} 0)` },
     make('path', { d: `M0 0H${length - 3}m${-head} ${-head}l${head} ${head}l${-head} ${head}`, ...stroke }),
     make('path', {
       d: `M${length} ${-bar}V${bar}`,

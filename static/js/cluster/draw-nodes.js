@@ -42,30 +42,34 @@ export function nodeOutlineStyle(node, memberStatus, unit) {
 
 /**
  * @template T
- * @param {ElementFactory<T>} make @param {NodeState} node @param {Pick<Ring, 'r'|'scale'>} ring
+ * @param {ElementFactory<T>} make @param {NodeState} node @param {Pick<Ring, 'nodeRadius'|'scale'>} ring
  * @param {{memberStatus: string, timer: NodeTimer | null, now: number}} status @returns {T[]}
  */
-export function drawNode(make, node, { r, scale }, { memberStatus, timer, now }) {
-  const unit = Math.max(0.85 * scale, r / 38)
+export function drawNode(make, node, { nodeRadius, scale }, { memberStatus, timer, now }) {
+  const unit = Math.max(0.85 * scale, nodeRadius / 38)
   const disc = make('circle', {
-    r: roundToTenth(r),
+    r: roundToTenth(nodeRadius),
     fill: node.up ? '--panel' : '--bg',
     ...nodeOutlineStyle(node, memberStatus, unit),
   })
   // Nodes shrink below their minimum size only in clusters of more than nine, and then their text shrinks too.
-  const textScale = Math.min(scale, r / 27)
-  const [name, chip] = [Math.max(13 * textScale, 0.39 * r), Math.max(11 * textScale, 0.275 * r)]
-  const termLabel = r > 3.2 * chip && node.term < 100 ? `term ${formatTerm(node)}` : `t${formatTerm(node)}`
+  const textScale = Math.min(scale, nodeRadius / 27)
+  const [name, chip] = [Math.max(13 * textScale, 0.39 * nodeRadius), Math.max(11 * textScale, 0.275 * nodeRadius)]
+  const termLabel = nodeRadius > 3.2 * chip && node.term < 100 ? `term ${formatTerm(node)}` : `t${formatTerm(node)}`
   const width = 0.62 * chip * termLabel.length + 0.9 * chip
   const style = termStyle(node.term)
-  const chipBox = { x: roundToTenth(-width / 2), y: roundToTenth(0.52 * r - 0.7 * chip), width: roundToTenth(width) }
+  const chipBox = {
+    x: roundToTenth(-width / 2),
+    y: roundToTenth(0.52 * nodeRadius - 0.7 * chip),
+    width: roundToTenth(width),
+  }
   const icon = nodeIconName(node, memberStatus)
   const [hasChip, hasIcon] = [!isHidden('terms'), icon !== 'follower' || !isHidden('roles')]
   return [
-    ...drawTimerRing(make, timer, r, now),
+    ...drawTimerRing(make, timer, nodeRadius, now),
     disc,
-    ...(hasIcon ? [drawRoleIcon(make, node, icon, (hasChip ? -0.55 : -0.36) * r, r / 33)] : []),
-    drawText(make, nodeName(node.id), 0, (hasChip ? -0.04 : hasIcon ? 0.2 : 0) * r, name, {
+    ...(hasIcon ? [drawRoleIcon(make, node, icon, (hasChip ? -0.55 : -0.36) * nodeRadius, nodeRadius / 33)] : []),
+    drawText(make, nodeName(node.id), 0, (hasChip ? -0.04 : hasIcon ? 0.2 : 0) * nodeRadius, name, {
       'text-anchor': 'middle',
       'font-weight': 700,
       fill: node.up ? '--text' : '--muted',
@@ -73,11 +77,11 @@ export function drawNode(make, node, { r, scale }, { memberStatus, timer, now })
     ...(hasChip
       ? [
           make('rect', { ...chipBox, height: roundToTenth(1.4 * chip), rx: roundToTenth(0.7 * chip), ...style.rect }),
-          drawText(make, termLabel, 0, 0.52 * r, chip, { 'text-anchor': 'middle', ...style.text }),
+          drawText(make, termLabel, 0, 0.52 * nodeRadius, chip, { 'text-anchor': 'middle', ...style.text }),
         ]
       : []),
-    ...(node.overrides ? [drawBadge(make, OVERRIDES_ICON, r, -1, scale, '--accent')] : []),
-    ...(node.unflushedWrites ? [drawBadge(make, DISK_ICON, r, 1, scale, '--text')] : []),
+    ...(node.overrides ? [drawBadge(make, OVERRIDES_ICON, nodeRadius, -1, scale, '--accent')] : []),
+    ...(node.unflushedWrites ? [drawBadge(make, DISK_ICON, nodeRadius, 1, scale, '--text')] : []),
   ]
 }
 
@@ -104,14 +108,14 @@ export function drawRoleIcon(make, n, icon, y, size) {
  * @template T
  * @param {ElementFactory<T>} make
  * @param {string} d
- * @param {number} r
+ * @param {number} nodeRadius
  * @param {-1|1} side
  * @param {number} scale
  * @param {string} color
  * @returns {T}
  */
-export function drawBadge(make, d, r, side, scale, color) {
-  const transform = `translate(${roundToTenth(side * 0.85 * r)} ${roundToTenth(0.62 * r)}) scale(${scale})`
+export function drawBadge(make, d, nodeRadius, side, scale, color) {
+  const transform = `translate(${roundToTenth(side * 0.85 * nodeRadius)} ${roundToTenth(0.62 * nodeRadius)}) scale(${scale})`
   return make(
     'g',
     { transform },
@@ -124,12 +128,12 @@ export function drawBadge(make, d, r, side, scale, color) {
  * Draws a timer as a ring around a node. The full ring is the longest election timeout,
  * and the colored arc is the time remaining.
  * @template T
- * @param {ElementFactory<T>} make @param {NodeTimer | null} timer @param {number} r @param {number} now @returns {T[]}
+ * @param {ElementFactory<T>} make @param {NodeTimer | null} timer @param {number} nodeRadius @param {number} now @returns {T[]}
  */
-export function drawTimerRing(make, timer, r, now) {
+export function drawTimerRing(make, timer, nodeRadius, now) {
   if (!timer) return []
-  const width = 0.09 * r
-  const radius = roundToTenth(outerRadius(r) - width / 2)
+  const width = 0.09 * nodeRadius
+  const radius = roundToTenth(outerRadius(nodeRadius) - width / 2)
   const ring = { ...NO_FILL, 'stroke-width': roundToTenth(width) }
   const halfCircle = `A${radius} ${radius} 0 0 1 0 `
   return [
@@ -146,12 +150,18 @@ export function drawTimerRing(make, timer, r, now) {
   ]
 }
 
-/** @template T @param {ElementFactory<T>} make @param {number} r @returns {T[]} */
-export const drawClient = (make, r) => [
-  make('circle', { r, fill: '--panel', stroke: '--client', 'stroke-width': r / 12, 'stroke-dasharray': `${r / 7}` }),
+/** @template T @param {ElementFactory<T>} make @param {number} nodeRadius @returns {T[]} */
+export const drawClient = (make, nodeRadius) => [
+  make('circle', {
+    r: nodeRadius,
+    fill: '--panel',
+    stroke: '--client',
+    'stroke-width': nodeRadius / 12,
+    'stroke-dasharray': `${nodeRadius / 7}`,
+  }),
   make('path', {
     d: 'M-5 6.5c0-4 2-5.6 5-5.6c3 0 5 1.6 5 5.6zM-2.9-3a2.9 2.9 0 1 0 5.8 0a2.9 2.9 0 1 0-5.8 0',
-    transform: `scale(${(r / 13).toFixed(2)})`,
+    transform: `scale(${(nodeRadius / 13).toFixed(2)})`,
     fill: '--client',
   }),
 ]

@@ -2,7 +2,7 @@
  * Draws messages as pill-shaped labels, along with their arrows. Requests are solid, replies are outlined, rejections
  * are red boxes, and held messages have a pause icon.
  */
-import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { drawText, roundRect, roundToTenth } from '../diagram/draw-shapes.js'
 import { messageColor, termColorVar, termStyle } from '../diagram/shape-styles.js'
 import { isReply, messageFamily } from '../model/text/format.js'
 import { OUTCOME_ICONS } from '../model/messages/message-notation.js'
@@ -31,14 +31,14 @@ export function drawPill(make, { label, flight }) {
   const isSolid = !isReply(message) && !isHeld(flight)
   const isRejected = label.outcome === 'rejected'
   const unit = label.font / 12.5
-  const left = -label.w / 2
+  const left = -label.width / 2
   /**
-   * @param {number} x @param {number} middle @param {number} w @param {number} h @param {number} radius
+   * @param {number} x @param {number} middle @param {number} width @param {number} height @param {number} radius
    * @param {import('../diagram/shape-styles.js').Style} style
    */
-  const box = (x, middle, w, h, radius, style) => {
-    const [at, y, width, height, rx] = [left + x, middle - h / 2, w, h, radius].map(Math.round)
-    return make('rect', { x: at, y, width, height, rx, ...style })
+  const box = (x, middle, width, height, radius, style) => {
+    const rect = roundRect(left + x, middle - height / 2, width, height)
+    return make('rect', { ...rect, rx: Math.round(radius), ...style })
   }
   /** @param {string} d @param {number} x @param {number} width */
   const icon = (d, x, width) => {
@@ -47,9 +47,9 @@ export function drawPill(make, { label, flight }) {
   }
   const isPlainReply = label.word && !isSolid && !label.outcome
   const isDashed = isHeld(flight) || isPlainReply
-  const radius = isRejected ? 3.5 * unit : label.entries.length ? 8 * unit : label.h / 2
+  const radius = isRejected ? 3.5 * unit : label.entries.length ? 8 * unit : label.height / 2
   const parts = [
-    box(0, 0, label.w, label.h, radius, {
+    box(0, 0, label.width, label.height, radius, {
       fill: isSolid ? color : isRejected ? '--warn-soft' : '--panel',
       stroke: color,
       'stroke-width': roundToTenth(1.5 * unit),
@@ -61,11 +61,11 @@ export function drawPill(make, { label, flight }) {
   if (label.outcome && label.hasIcon)
     parts.push(icon(OUTCOME_ICONS[label.outcome], label.word ? label.wordX - 0.62 * outcomeWidth : -left, 1.6))
   const chipFont = 11 * label.scale
-  for (const { text, term, x, w } of label.entries) {
+  for (const { text, term, x, width } of label.entries) {
     const stroke = termColorVar(term)
     parts.push(
-      box(x, label.entriesY, w, CHIP_HEIGHT * label.scale, 5 * unit, { fill: '--panel', stroke }),
-      drawText(make, text, left + x + w / 2, label.entriesY, chipFont, {
+      box(x, label.entriesY, width, CHIP_HEIGHT * label.scale, 5 * unit, { fill: '--panel', stroke }),
+      drawText(make, text, left + x + width / 2, label.entriesY, chipFont, {
         ...CENTERED,
         fill: stroke,
         'font-weight': 700,
@@ -82,11 +82,11 @@ export function drawPill(make, { label, flight }) {
   const termFont = Math.max(11, roundToTenth(0.96 * label.font))
   return [
     ...parts,
-    box(label.chipX, label.wordY, label.chipW, CHIP_HEIGHT * unit, (CHIP_HEIGHT / 2) * unit, {
+    box(label.chipX, label.wordY, label.chipWidth, CHIP_HEIGHT * unit, (CHIP_HEIGHT / 2) * unit, {
       ...chip.rect,
       ...(isSolid ? { stroke: '--panel', 'stroke-width': unit } : {}),
     }),
-    drawText(make, `t${label.term}`, left + label.chipX + label.chipW / 2, label.wordY, termFont, {
+    drawText(make, `t${label.term}`, left + label.chipX + label.chipWidth / 2, label.wordY, termFont, {
       ...CENTERED,
       ...chip.text,
     }),

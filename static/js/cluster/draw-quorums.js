@@ -1,7 +1,7 @@
 // Draws the quorum outlines, with their labels, tags and chips, as SVG.
 
 import { clamp } from '../model/clamp.js'
-import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { drawText, roundRect, roundToTenth } from '../diagram/draw-shapes.js'
 import { formatPoints } from './curves.js'
 
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
@@ -50,24 +50,24 @@ export function drawQuorumOutlines(make, { quorums, quorumLayout, ring }) {
   )
   const halos = quorums.shared.map(id => {
     const node = ring.nodes[id - 1]
-    const [cx, cy, r] = [node.x, node.y, node.r + ring.scale].map(roundToTenth)
-    return make('circle', { class: 'quorum-halo', cx, cy, r, fill: '--highlight' })
+    const [cx, cy, radius] = [node.x, node.y, node.radius + ring.scale].map(roundToTenth)
+    return make('circle', { class: 'quorum-halo', cx, cy, r: radius, fill: '--highlight' })
   })
   return [...outlines, ...halos]
 }
 
 /** @template T @param {ElementFactory<T>} make @param {Box} box @param {number} rx @param {Style} style @returns {T} */
-export function drawBox(make, { x, y, w, h }, rx, style) {
-  const [left, top, width, height] = [x - w / 2, y - h / 2, w, h].map(roundToTenth)
-  return make('rect', { x: left, y: top, width, height, rx: roundToTenth(rx), ...style })
+export function drawBox(make, { x, y, width, height }, rx, style) {
+  const rect = roundRect(x - width / 2, y - height / 2, width, height, roundToTenth)
+  return make('rect', { ...rect, rx: roundToTenth(rx), ...style })
 }
 
 /**
  * Draws a line to the near side of a box. A line to its center could pass behind a node, and seem to point at that node.
  * @template T @param {ElementFactory<T>} make @param {Box} box @param {Point} anchor @param {string} stroke @returns {T}
  */
-function drawPointer(make, { x, y, w, h }, anchor, stroke) {
-  const reach = Math.max(w - h, 0) / 2 // The line stays clear of the rounded corners.
+function drawPointer(make, { x, y, width, height }, anchor, stroke) {
+  const reach = Math.max(width - height, 0) / 2 // The line stays clear of the rounded corners.
   const endX = clamp(anchor[0], x - reach, x + reach)
   return make('path', { d: `M${formatPoints([anchor, [endX, y]])}`, fill: 'none', stroke, 'stroke-width': 2 })
 }
@@ -85,13 +85,13 @@ function dotStyle(dot, color) {
 
 /** @template T @param {ElementFactory<T>} make @param {QuorumLabel} label @returns {T} */
 function drawLabel(make, label) {
-  const { x, y, w, group, title, status, anchor } = label
+  const { x, y, width, group, title, status, anchor } = label
   const { font, padding, lineHeight, dotSpacing } = label.metrics
   const { color, dots } = group
-  const [left, statusY] = [x - w / 2 + padding, y + lineHeight / 2]
+  const [left, statusY] = [x - width / 2 + padding, y + lineHeight / 2]
   const circles = dots.map((dot, i) => {
-    const [cx, cy, r] = [left + (i + 0.4) * dotSpacing, statusY, 0.33 * dotSpacing].map(roundToTenth)
-    return make('circle', { cx, cy, r, ...dotStyle(dot, color) })
+    const [cx, cy, radius] = [left + (i + 0.4) * dotSpacing, statusY, 0.33 * dotSpacing].map(roundToTenth)
+    return make('circle', { cx, cy, r: radius, ...dotStyle(dot, color) })
   })
   const statusX = left + (dots.length && dots.length * dotSpacing + 0.3 * font)
   return make(
@@ -107,13 +107,13 @@ function drawLabel(make, label) {
 
 /** Draws "In both" in yellow, or "No node in both" in red. @template T @param {ElementFactory<T>} make @param {QuorumTag} tag @returns {T} */
 function drawTag(make, tag) {
-  const { x, y, h, text, font, anchor } = tag
+  const { x, y, height, text, font, anchor } = tag
   const [background, fill] = anchor ? ['--highlight', '--on-highlight'] : ['--warn', '--panel']
   return make(
     'g',
     { class: 'quorum-tag' },
     ...(anchor ? [drawPointer(make, tag, anchor, background)] : []),
-    drawBox(make, tag, h / 2, { fill: background }),
+    drawBox(make, tag, height / 2, { fill: background }),
     drawText(make, text, x, y, font, { ...CENTERED, fill, 'font-weight': 600 }),
   )
 }

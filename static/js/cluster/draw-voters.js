@@ -45,16 +45,22 @@ function voterIndicatorStyle(state, color) {
  * @param {string} color
  * @param {number} x
  * @param {number} y
- * @param {number} r
+ * @param {number} radius
  * @returns {T[]}
  */
-export function drawVoterIndicator(make, state, color, x, y, r) {
+export function drawVoterIndicator(make, state, color, x, y, radius) {
   const iconColor = state === 'yes' ? '--panel' : state === 'yesInFlight' ? color : '--warn'
   return [
-    make('circle', { cx: x, cy: y, r: roundToTenth(r), 'stroke-width': 1.8, ...voterIndicatorStyle(state, color) }),
+    make('circle', {
+      cx: x,
+      cy: y,
+      r: roundToTenth(radius),
+      'stroke-width': 1.8,
+      ...voterIndicatorStyle(state, color),
+    }),
     make('path', {
       d: VOTER_ICONS[state],
-      transform: `translate(${x} ${y}) scale(${(r / 9.5).toFixed(2)})`,
+      transform: `translate(${x} ${y}) scale(${(radius / 9.5).toFixed(2)})`,
       ...{ ...NO_FILL, stroke: iconColor, 'stroke-width': 2, 'stroke-linecap': 'round', 'stroke-linejoin': 'round' },
     }),
   ]

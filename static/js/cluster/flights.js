@@ -29,8 +29,8 @@ import { isReply, messageLabels } from '../model/text/format.js'
 export function groupPendingMessages(journal, state) {
   /** @type {Map<string, Flight>} */
   const flights = new Map()
-  for (const message of listPendingMessages(state)) {
-    const { message: m, due, hold, outbox } = message
+  for (const pending of listPendingMessages(state)) {
+    const { message, due, hold, outbox } = pending
     const location = outbox
       ? 'inOutbox'
       : hold === HELD_AT_LINK
@@ -38,15 +38,22 @@ export function groupPendingMessages(journal, state) {
         : state.running && due > state.time && hold === FREE
           ? 'inTransit'
           : 'atReceiver'
-    const labels = messageLabels(m)
+    const labels = messageLabels(message)
     const { word, term } = labels[0]
-    const key = [location, location === 'inTransit' ? m.id : `${m.from} ${m.to}`, hold, word, term, m.type].join()
+    const key = [
+      location,
+      location === 'inTransit' ? message.id : `${message.from} ${message.to}`,
+      hold,
+      word,
+      term,
+      message.type,
+    ].join()
     const stack = flights.get(key)
-    if (stack) stack.messages.push(message)
+    if (stack) stack.messages.push(pending)
     else {
-      const seq = journal.message(m.id).sent
+      const seq = journal.message(message.id).sent
       const sent = seq ? (journal.event(seq).time ?? 0) : 0
-      flights.set(key, { messages: [message], location, sent, due, labels, key: `${m.id}`, isBundle: false })
+      flights.set(key, { messages: [pending], location, sent, due, labels, key: `${message.id}`, isBundle: false })
     }
   }
   return [...flights.values()].sort((a, b) => a.due - b.due || a.messages[0].message.id - b.messages[0].message.id)

@@ -1,17 +1,19 @@
 /**
  * Tracks which areas of the cluster view are occupied so that labels and messages can be placed without overlapping.
  *
- * @typedef {{x: number, y: number, w: number, h: number}} Box  A rectangle centered on (x, y).
- * @typedef {{x: number, y: number, r: number}} Disc
+ * @typedef {{x: number, y: number, width: number, height: number}} Box  A rectangle centered on (x, y).
+ * @typedef {{x: number, y: number, radius: number}} Disc
  */
 
 /** @param {Box} a @param {Box} b @param {number} margin @returns {boolean} whether the boxes are less than `margin` apart */
 export const boxesOverlap = (a, b, margin) =>
-  Math.abs(a.x - b.x) < (a.w + b.w) / 2 + margin && Math.abs(a.y - b.y) < (a.h + b.h) / 2 + margin
+  Math.abs(a.x - b.x) < (a.width + b.width) / 2 + margin && Math.abs(a.y - b.y) < (a.height + b.height) / 2 + margin
 
 /** @param {Box} box @param {number} x @param {number} y @returns {number} the distance to the point, or 0 if the box covers it */
 export const distanceFromBox = (box, x, y) =>
-  Math.sqrt(Math.max(0, Math.abs(x - box.x) - box.w / 2) ** 2 + Math.max(0, Math.abs(y - box.y) - box.h / 2) ** 2)
+  Math.sqrt(
+    Math.max(0, Math.abs(x - box.x) - box.width / 2) ** 2 + Math.max(0, Math.abs(y - box.y) - box.height / 2) ** 2,
+  )
 
 export class OccupancyMap {
   /** @type {Box[]} */
@@ -46,11 +48,11 @@ export class OccupancyMap {
    * @returns {boolean} whether the box is within bounds and overlaps no other shape
    */
   isFree(box, margin = 2) {
-    const { x, y, w, h } = box
-    const [a, b] = [w / 2, h / 2]
+    const { x, y, width, height } = box
+    const [a, b] = [width / 2, height / 2]
     if (x < a + 1 || x > this.bounds.width - a - 1) return false
     if (y < b + 1 || y > this.bounds.height - b - 1) return false
     if (this.#boxes.some(other => boxesOverlap(box, other, margin))) return false
-    return this.#discs.every(disc => distanceFromBox(box, disc.x, disc.y) >= disc.r + margin)
+    return this.#discs.every(disc => distanceFromBox(box, disc.x, disc.y) >= disc.radius + margin)
   }
 }

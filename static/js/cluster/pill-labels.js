@@ -8,16 +8,16 @@
  * @property {number} term  The term number to show in a chip, or -1 to show no chip.
  * @property {import('../model/messages/message-notation.js').Outcome} outcome
  * @property {boolean} hasIcon  Whether the outcome has an icon. Otherwise only the word and the label's style show it.
- * @property {{text: string, term: number, x: number, w: number}[]} entries  The chips of the entries.
+ * @property {{text: string, term: number, x: number, width: number}[]} entries  The chips of the entries.
  * @property {number} wordX
  * @property {number} wordY
  * @property {number} entriesY
  * @property {number} chipX
- * @property {number} chipW
+ * @property {number} chipWidth
  * @property {number} scale
  * @property {number} font
- * @property {number} w
- * @property {number} h
+ * @property {number} width
+ * @property {number} height
  */
 import { entryChips, messageOutcome, termToShow } from '../model/messages/message-notation.js'
 import { isHeld } from './flights.js'
@@ -40,20 +40,20 @@ const [DOT_SIZE, OUTCOME_DOT_SIZE] = [12, 16]
 function buildEntriesLabel(flight, scale, measure, limit) {
   const [chips, ...others] = flight.messages.map(({ message }) => entryChips(message, limit))
   const isShared = others.every(other => JSON.stringify(other) === JSON.stringify(chips))
-  let w = 3 * scale
+  let width = 3 * scale
   const entries = (isShared ? chips : []).map(({ text, term }) => {
-    const chip = { text, term, x: w, w: measure(text, 11 * scale, 700) + 8 * scale }
-    w += chip.w + 3 * scale
+    const chip = { text, term, x: width, width: measure(text, 11 * scale, 700) + 8 * scale }
+    width += chip.width + 3 * scale
     return chip
   })
-  return { ...buildDot(flight, scale), entries, w, h: (CHIP_HEIGHT + 6) * scale }
+  return { ...buildDot(flight, scale), entries, width, height: (CHIP_HEIGHT + 6) * scale }
 }
 
 /** @param {Flight} flight @param {number} scale @returns {PillLabel} */
 function buildDot({ messages }, scale) {
   const outcome = messageOutcome(messages[0].message)
   const size = (outcome ? OUTCOME_DOT_SIZE : DOT_SIZE) * scale
-  const offsets = { wordX: 0, wordY: 0, entriesY: 0, chipX: 0, chipW: 0 }
+  const offsets = { wordX: 0, wordY: 0, entriesY: 0, chipX: 0, chipWidth: 0 }
   return {
     word: '',
     term: -1,
@@ -63,8 +63,8 @@ function buildDot({ messages }, scale) {
     ...offsets,
     scale,
     font: 12.5 * scale,
-    w: size,
-    h: size,
+    width: size,
+    height: size,
   }
 }
 
@@ -77,7 +77,7 @@ function buildDot({ messages }, scale) {
  */
 export function buildCompactLabels(flight, scale, measure, length) {
   const label = buildEntriesLabel(flight, scale, measure, 1)
-  return [...(label.entries.length && length > 3 * label.w ? [label] : []), buildDot(flight, scale)]
+  return [...(label.entries.length && length > 3 * label.width ? [label] : []), buildDot(flight, scale)]
 }
 
 /**
@@ -94,16 +94,21 @@ export function buildPillLabels(flight, scale, measure, nodes) {
     const font = size * scale
     const wordX = (padding + (isHeld(flight) ? PAUSE_ICON_WIDTH : 0) + (hasIcon ? OUTCOME_ICON_WIDTH : 0)) * scale
     const chipX = wordX + measure(word, font, 600) + 5 * scale
-    const chipW = term < 0 ? 0 : measure(`t${term}`, 0.92 * font, 600) + 10 * scale
-    const w = chipX + (chipW ? chipW + 4 * scale : (padding - 5) * scale)
-    const h = (size + 1.25 * padding) * scale
-    const line = { ...full, word, term, hasIcon, wordX, chipX, chipW, font, w, h }
+    const chipWidth = term < 0 ? 0 : measure(`t${term}`, 0.92 * font, 600) + 10 * scale
+    const lineWidth = chipX + (chipWidth ? chipWidth + 4 * scale : (padding - 5) * scale)
+    const height = (size + 1.25 * padding) * scale
+    const line = { ...full, word, term, hasIcon, wordX, chipX, chipWidth, font, width: lineWidth, height }
     if (!full.entries.length) return line
-    const [width, extra] = [Math.max(w, full.w + 4 * scale), (CHIP_HEIGHT + 2) * scale]
-    const entries = full.entries.map(chip => ({ ...chip, x: chip.x + (width - full.w) / 2 }))
-    const indent = (width - w) / 2
-    const offsets = { wordX: wordX + indent, chipX: chipX + indent, wordY: -extra / 2, entriesY: h / 2 - 2.5 * scale }
-    return { ...line, ...offsets, entries, w: width, h: h + extra }
+    const [width, extra] = [Math.max(lineWidth, full.width + 4 * scale), (CHIP_HEIGHT + 2) * scale]
+    const entries = full.entries.map(chip => ({ ...chip, x: chip.x + (width - full.width) / 2 }))
+    const indent = (width - lineWidth) / 2
+    const offsets = {
+      wordX: wordX + indent,
+      chipX: chipX + indent,
+      wordY: -extra / 2,
+      entriesY: height / 2 - 2.5 * scale,
+    }
+    return { ...line, ...offsets, entries, width, height: height + extra }
   }
   const [{ word, term }] = labels
   const shownTerm = messages.some(({ message }) => termToShow(message, nodes[message.to]) >= 0) ? term : -1

@@ -41,6 +41,6 @@ export class PillPlan {
     const [pills, next] = this.#steps.slice(index)
     if (!next || now <= times[index]) return pills
     const fraction = (now - times[index]) / (times[index + 1] - times[index])
-    return pills.map((pill, i) => slidePill(pill, fraction * (next[i].slot.t - pill.slot.t), this.#scene))
+    return pills.map((pill, i) => slidePill(pill, fraction * (next[i].slot.fraction - pill.slot.fraction), this.#scene))
   }
 }

@@ -72,9 +72,9 @@ export function layoutQuorums(quorums, surroundings) {
 const distance = (a, b) => Math.sqrt((a[0] - b[0]) ** 2 + (a[1] - b[1]) ** 2)
 
 /** @param {Box} box @param {Point} point @returns {Point} the point of the box that is nearest to `point` */
-const clampToBox = ({ x, y, w, h }, point) => [
-  clamp(point[0], x - w / 2, x + w / 2),
-  clamp(point[1], y - h / 2, y + h / 2),
+const clampToBox = ({ x, y, width, height }, point) => [
+  clamp(point[0], x - width / 2, x + width / 2),
+  clamp(point[1], y - height / 2, y + height / 2),
 ]
 
 /** @param {Box} box @param {Point} point */
@@ -99,8 +99,8 @@ function findNearestPoint(shapes, point) {
 function findNearestOnSegment(a, b, point) {
   const dx = b[0] - a[0]
   const dy = b[1] - a[1]
-  const t = clamp(((point[0] - a[0]) * dx + (point[1] - a[1]) * dy) / (dx * dx + dy * dy || 1), 0, 1)
-  return [a[0] + t * dx, a[1] + t * dy]
+  const fraction = clamp(((point[0] - a[0]) * dx + (point[1] - a[1]) * dy) / (dx * dx + dy * dy || 1), 0, 1)
+  return [a[0] + fraction * dx, a[1] + fraction * dy]
 }
 
 /** @param {Point} from @param {Point} to @param {number} length @returns {Point} the point at `length` from `from` toward `to` */
@@ -119,19 +119,23 @@ function buildOutlines(groups, ring) {
   const center = id => [ring.nodes[id - 1].x, ring.nodes[id - 1].y]
   const gaps = outlineGaps(ring)
   // The nodes lie on a circle in ID order, so the members are the corners of a convex polygon.
-  const hulls = groups.map((group, i) => ({ group, shapes: [group.members.map(center)], radius: ring.r + gaps[i] }))
+  const hulls = groups.map((group, i) => ({
+    group,
+    shapes: [group.members.map(center)],
+    radius: ring.nodeRadius + gaps[i],
+  }))
   /** @param {Outline} outline */
   const cutsNode = ({ group, shapes, radius }) =>
     ring.nodes
       .filter(({ id }) => !group.members.includes(id))
-      .some(({ id }) => distance(findNearestPoint(shapes, center(id)), center(id)) < radius + 0.85 * ring.r)
+      .some(({ id }) => distance(findNearestPoint(shapes, center(id)), center(id)) < radius + 0.85 * ring.nodeRadius)
   if (ring.nodes.length < MIN_NODES_FOR_HALOS && !hulls.some(cutsNode)) return hulls
-  const room = distance(center(1), center(2)) / 2 - ring.r
+  const room = distance(center(1), center(2)) / 2 - ring.nodeRadius
   const shrink = clamp(room / gaps[groups.length - 1], 0.6, 1)
   return groups.map((group, i) => ({
     group,
     shapes: group.members.map(id => [center(id)]),
-    radius: ring.r + shrink * gaps[i],
+    radius: ring.nodeRadius + shrink * gaps[i],
   }))
 }
 
@@ -141,10 +145,10 @@ function placeChips(groups, { ring, occupied, measure }) {
   return ring.nodes.flatMap(node => {
     const { chip, color = '' } = groups.find(group => group.chip?.nodes.includes(node.id)) ?? {}
     if (!chip) return []
-    const [w, h] = [measure(chip.text, font, 700) + 0.7 * font, 1.45 * font]
+    const [width, height] = [measure(chip.text, font, 700) + 0.7 * font, 1.45 * font]
     const side = node.x < ring.x - 1 ? -1 : 1
-    const x = clamp(node.x + side * (0.45 * ring.r + w / 2), w / 2 + 1, ring.width - w / 2 - 1)
-    const box = { x, y: Math.max(node.y - 0.75 * ring.r, h / 2 + 1), w, h }
+    const x = clamp(node.x + side * (0.45 * ring.nodeRadius + width / 2), width / 2 + 1, ring.width - width / 2 - 1)
+    const box = { x, y: Math.max(node.y - 0.75 * ring.nodeRadius, height / 2 + 1), width, height }
     occupied.add(box)
     return [{ ...box, text: chip.text, font, color }]
   })
@@ -152,17 +156,17 @@ function placeChips(groups, { ring, occupied, measure }) {
 
 /**
  * Lists the free positions of a box, cheapest first.
- * @param {number} w @param {number} h @param {Surroundings} surroundings @param {(box: Box) => number} getCost
+ * @param {number} width @param {number} height @param {Surroundings} surroundings @param {(box: Box) => number} getCost
  * @returns {{box: Box, cost: number}[]}
  */
-function listFreeSpots(w, h, { ring, occupied }, getCost) {
+function listFreeSpots(width, height, { ring, occupied }, getCost) {
   /** @param {number} size @param {number} total @param {number} step */
   const position = (size, total, step) => size / 2 + 1.5 + ((total - size - 3) * step) / GRID_SIZE
-  const paddedWidth = w + 2 * sideMargin(ring)
+  const paddedWidth = width + 2 * sideMargin(ring)
   const spots = []
   for (let column = 0; column <= GRID_SIZE; column++)
     for (let row = 0; row <= GRID_SIZE; row++) {
-      const box = { x: position(paddedWidth, ring.width, column), y: position(h, ring.height, row), w, h }
+      const box = { x: position(paddedWidth, ring.width, column), y: position(height, ring.height, row), width, height }
       if (occupied.isFree(box, 1)) spots.push({ box, cost: getCost(box) })
     }
   return spots.sort((a, b) => a.cost - b.cost)
@@ -170,8 +174,8 @@ function listFreeSpots(w, h, { ring, occupied }, getCost) {
 
 /** Returns the cost of what a box covers: the inside of the ring, where messages travel, a line, or a client's place. @param {Box} box @param {QuorumSurroundings} surroundings */
 function measureObstruction(box, { ring, barriers, linePoints }) {
-  const { x, y, w, h } = box
-  const [left, right, top, bottom] = [x - w / 2, x + w / 2, y - h / 2, y + h / 2]
+  const { x, y, width, height } = box
+  const [left, right, top, bottom] = [x - width / 2, x + width / 2, y - height / 2, y + height / 2]
   const coversBarrier =
     findBarrierCrossing(barriers, [left, top], [right, bottom]) < 1 ||
     findBarrierCrossing(barriers, [left, bottom], [right, top]) < 1
@@ -216,9 +220,9 @@ function listLabelSpots(outline, other, form, surroundings) {
   )
   const [title, status] = [group.titles[form.wording], form.hasStatus ? group.statuses[form.wording] : '']
   const statusWidth = group.dots.length * dotSpacing + (status ? 0.3 * font + measure(status, font, 500) : 0)
-  const w = Math.max(measure(title, font, 600), statusWidth) + 2 * padding
+  const width = Math.max(measure(title, font, 600), statusWidth) + 2 * padding
   const preferred = listPreferredPoints(outline, ring)
-  const spots = listFreeSpots(w, 2 * lineHeight + padding, surroundings, box => {
+  const spots = listFreeSpots(width, 2 * lineHeight + padding, surroundings, box => {
     const { gap } = measureGap(box, outline)
     const isNearerToOther = other && measureGap(box, other).gap < Math.max(gap, 0)
     const offCenter = Math.min(...preferred.map(point => distance(point, [box.x, box.y])))
@@ -266,7 +270,7 @@ function placeLabels(outlines, surroundings) {
 /** @param {string} text @param {Surroundings} surroundings @param {(box: Box) => number} getCost @returns {QuorumTag[]} one tag, or none if there is no space */
 function placeTag(text, surroundings, getCost) {
   const { ring, occupied, measure } = surroundings
-  const font = Math.max(11, Math.min(12.5 * ring.scale, 0.36 * ring.r))
+  const font = Math.max(11, Math.min(12.5 * ring.scale, 0.36 * ring.nodeRadius))
   const [spot] = listFreeSpots(measure(text, font, 600) + 1.4 * font, 1.9 * font, surroundings, getCost)
   if (!spot || spot.cost === Infinity) return []
   occupied.add(spot.box)
@@ -286,15 +290,19 @@ function placeSharedTag(shared, surroundings) {
   /** @param {Box} box */
   const findNearestNode = box =>
     ring.nodes
-      .map(({ id, x, y }) => ({ id, center: /** @type {Point} */ ([x, y]), gap: distanceToBox(box, [x, y]) - ring.r }))
+      .map(({ id, x, y }) => ({
+        id,
+        center: /** @type {Point} */ ([x, y]),
+        gap: distanceToBox(box, [x, y]) - ring.nodeRadius,
+      }))
       .reduce((a, b) => (b.gap < a.gap ? b : a))
   const [, idealGap] = outlineGaps(ring)
   const tags = placeTag('In both', surroundings, box => {
     const { id, gap } = findNearestNode(box)
-    if (!shared.includes(id) || gap > 2 * ring.r) return Infinity
+    if (!shared.includes(id) || gap > 2 * ring.nodeRadius) return Infinity
     const obstruction = measureObstruction(box, surroundings)
     if (surroundings.hasMessages && obstruction >= COSTS.insideRing) return Infinity
     return Math.abs(gap - idealGap - 4) + obstruction
   })
-  return tags.map(tag => ({ ...tag, anchor: moveToward(findNearestNode(tag).center, [tag.x, tag.y], ring.r) }))
+  return tags.map(tag => ({ ...tag, anchor: moveToward(findNearestNode(tag).center, [tag.x, tag.y], ring.nodeRadius) }))
 }

@@ -1,7 +1,7 @@
 /**
  * Positions the nodes at equal distances around a circle, with the clients beside it. All lengths are in pixels.
  *
- * @typedef {{id: number, x: number, y: number, r: number}} NodePosition  The position of a node or client. For a node, the
+ * @typedef {{id: number, x: number, y: number, radius: number}} NodePosition  The position of a node or client. For a node, the
  *   radius includes the timer ring.
  *
  * @typedef {object} RingOptions
@@ -23,7 +23,7 @@
  * @property {boolean} compact
  * @property {boolean} isPlayground
  * @property {Box[]} corners  The areas that buttons cover.
- * @property {number} r  The radius of a node, excluding its timer ring.
+ * @property {number} nodeRadius  The radius of a node, excluding its timer ring.
  * @property {number} x  The x coordinate of the circle's center.
  * @property {number} y
  * @property {number} radius  The radius of the circle through the nodes' centers.
@@ -44,17 +44,17 @@ const [MIN_NODE_RADIUS, MAX_NODE_RADIUS] = [27, 46]
 /** The height of a line of annotation text, at scale 1. */
 export const LINE_HEIGHT = 16
 
-/** @param {number} r @returns {number} the radius of a node including its timer ring */
-export const outerRadius = r => 1.16 * r
+/** @param {number} nodeRadius @returns {number} the radius of a node including its timer ring */
+export const outerRadius = nodeRadius => 1.16 * nodeRadius
 
 /**
  * Returns the distances from the nodes to the inner and the outer quorum outline. They are 13 and 21 pixels on a laptop,
  * and 6 and 9 on a phone, where a ring of five nodes then need not shrink.
- * @param {Pick<Ring, 'r'>} ring
+ * @param {Pick<Ring, 'nodeRadius'>} ring
  */
-export const outlineGaps = ({ r }) => [
-  clamp(0.47 * r - 6.7, 0.22 * r, 0.31 * r),
-  clamp(0.8 * r - 12.6, 0.33 * r, 0.5 * r),
+export const outlineGaps = ({ nodeRadius }) => [
+  clamp(0.47 * nodeRadius - 6.7, 0.22 * nodeRadius, 0.31 * nodeRadius),
+  clamp(0.8 * nodeRadius - 12.6, 0.33 * nodeRadius, 0.5 * nodeRadius),
 ]
 
 /** The size of a quorum's label, at scale 1. A view that has no room for one beside the ring keeps room below it. */
@@ -72,7 +72,7 @@ export function layoutRing(options) {
   /** @param {Ring} ring */
   const touchesCorner = ring => corners.some(box => !new OccupancyMap(ring, ring.nodes).isFree(box, 0))
   let ring = placeNodes(options, corners, MAX_DIAMETER * scale)
-  let diameter = 2 * (ring.radius + ring.r) - SHRINK_STEP
+  let diameter = 2 * (ring.radius + ring.nodeRadius) - SHRINK_STEP
   for (; diameter >= MIN_DIAMETER * ring.scale && touchesCorner(ring); diameter -= SHRINK_STEP)
     ring = placeNodes(options, corners, diameter)
   if (options.hasQuorums) ring = makeRoomForQuorums(ring, options)
@@ -85,16 +85,16 @@ export function layoutRing(options) {
  */
 function makeRoomForQuorums(ring, options) {
   const { width, height, scale, nodes } = ring
-  const reach = ring.r + outlineGaps(ring)[1] + 0.5
+  const reach = ring.nodeRadius + outlineGaps(ring)[1] + 0.5
   const [xs, ys] = [nodes.map(node => node.x), nodes.map(node => node.y)]
   const [top, bottom] = [Math.min(...ys) - reach, Math.max(...ys) + reach]
   const sideRoom = Math.min(Math.min(...xs), width - Math.max(...xs)) - reach
   const labelRoom = sideRoom < LABEL_WIDTH * scale ? LABEL_HEIGHT * scale : 0
   const spare = height - (bottom - top) - labelRoom
-  const smaller = 2 * (ring.radius + ring.r) - SHRINK_STEP / 2
+  const smaller = 2 * (ring.radius + ring.nodeRadius) - SHRINK_STEP / 2
   if (Math.min(spare, sideRoom) < 0 && smaller >= MIN_OUTLINED_DIAMETER * scale) {
     const shrunk = placeNodes(options, ring.corners, smaller)
-    if (shrunk.r >= MIN_NODE_RADIUS * scale) return makeRoomForQuorums(shrunk, options)
+    if (shrunk.nodeRadius >= MIN_NODE_RADIUS * scale) return makeRoomForQuorums(shrunk, options)
   }
   if (nodes.length < 3) return ring
   const shift = Math.max(spare / 2, Math.min(0, (spare + labelRoom) / 2)) - top
@@ -107,12 +107,12 @@ function makeRoomForQuorums(ring, options) {
  * @param {number} width @param {number} height @param {number} scale @returns {Box[]}
  */
 function listCornerBoxes(width, height, scale) {
-  /** @param {-1|1} side @param {-1|1} edge @param {number} w @param {number} h */
-  const corner = (side, edge, w, h) => ({
-    x: width / 2 + side * (width / 2 - (w * scale) / 2 - 2),
-    y: height / 2 + edge * (height / 2 - (h * scale) / 2 - 2),
-    w: w * scale,
-    h: h * scale,
+  /** @param {-1|1} side @param {-1|1} edge @param {number} boxWidth @param {number} boxHeight */
+  const corner = (side, edge, boxWidth, boxHeight) => ({
+    x: width / 2 + side * (width / 2 - (boxWidth * scale) / 2 - 2),
+    y: height / 2 + edge * (height / 2 - (boxHeight * scale) / 2 - 2),
+    width: boxWidth * scale,
+    height: boxHeight * scale,
   })
   return [corner(-1, -1, 172, 46), corner(1, -1, 120, 46), corner(-1, 1, 108, 34), corner(1, 1, 156, 28)]
 }
@@ -136,12 +136,12 @@ function placeNodes(options, corners, maxDiameter) {
   /** @param {number} share  The node's radius as a fraction of the radius at which adjacent nodes touch. */
   const radiusForShare = share => ((diameter / 2) * share * sine) / (1 + share * sine)
   const comfortable = Math.min((compact ? 0.098 : 0.092) * diameter, MAX_NODE_RADIUS * scale, radiusForShare(0.56))
-  const r = Math.min(Math.max(comfortable, MIN_NODE_RADIUS * scale), radiusForShare(0.86))
-  const radius = diameter / 2 - r
+  const nodeRadius = Math.min(Math.max(comfortable, MIN_NODE_RADIUS * scale), radiusForShare(0.86))
+  const radius = diameter / 2 - nodeRadius
   const startAngle = findStartAngle(count, topNodes)
   const angles = Array.from({ length: count }, (_, i) => startAngle + (2 * Math.PI * i) / count)
   /** @param {-1|1} side @returns {number} how far the ring extends above or below its center */
-  const extent = side => Math.max(radius, ...angles.map(angle => side * radius * Math.sin(angle) + r))
+  const extent = side => Math.max(radius, ...angles.map(angle => side * radius * Math.sin(angle) + nodeRadius))
   const slack = height - extent(-1) - extent(1)
   const topBias = compact ? 0 : clamp(0.26 * slack, 0, 24 * scale)
   // The clients are at the top, so most of the spare height goes there.
@@ -150,9 +150,23 @@ function placeNodes(options, corners, maxDiameter) {
     id: i + 1,
     x: x + radius * Math.cos(angle),
     y: y + radius * Math.sin(angle),
-    r: outerRadius(r),
+    radius: outerRadius(nodeRadius),
   }))
-  return { width, height, scale, compact, isPlayground, corners, r, x, y, radius, startAngle, nodes, clients: [] }
+  return {
+    width,
+    height,
+    scale,
+    compact,
+    isPlayground,
+    corners,
+    nodeRadius,
+    x,
+    y,
+    radius,
+    startAngle,
+    nodes,
+    clients: [],
+  }
 }
 
 /**
@@ -173,9 +187,14 @@ function findStartAngle(count, topNodes) {
  * @param {Omit<NodePosition, 'id'>} client @param {Pick<Ring, 'scale'|'compact'>} ring
  * @returns {Box}
  */
-export function clientBox({ x, y, r }, { scale, compact }) {
+export function clientBox({ x, y, radius }, { scale, compact }) {
   const nameHeight = compact ? 0 : LINE_HEIGHT * scale
-  return { x, y: y - nameHeight / 2, w: Math.max(2 * r, compact ? 0 : 42 * scale), h: 2 * r + nameHeight }
+  return {
+    x,
+    y: y - nameHeight / 2,
+    width: Math.max(2 * radius, compact ? 0 : 42 * scale),
+    height: 2 * radius + nameHeight,
+  }
 }
 
 /**
@@ -183,12 +202,12 @@ export function clientBox({ x, y, r }, { scale, compact }) {
  * left corner if there is one.
  * @param {Ring} ring @returns {Box}
  */
-export function timerLegendBox({ x, y, radius, r, scale, height, corners }) {
-  const size = { w: 96 * scale, h: LINE_HEIGHT * scale }
+export function timerLegendBox({ x, y, radius, nodeRadius, scale, height, corners }) {
+  const size = { width: 96 * scale, height: LINE_HEIGHT * scale }
   if (corners.length > 0) return { x: 66 * scale, y: height - 46 * scale, ...size }
   return {
-    x: Math.max(64 * scale, x - radius - r - 24 * scale),
-    y: Math.max(11 * scale, y - radius - r + 4 * scale),
+    x: Math.max(64 * scale, x - radius - nodeRadius - 24 * scale),
+    y: Math.max(11 * scale, y - radius - nodeRadius + 4 * scale),
     ...size,
   }
 }
@@ -197,8 +216,8 @@ export function timerLegendBox({ x, y, radius, r, scale, height, corners }) {
 export const linkHintBox = ({ width, height, scale, corners }) => ({
   x: width - (corners.length > 0 ? 100 : 72) * scale,
   y: height - (corners.length > 0 ? 20 : 10) * scale,
-  w: 116 * scale,
-  h: LINE_HEIGHT * scale,
+  width: 116 * scale,
+  height: LINE_HEIGHT * scale,
 })
 
 /**
@@ -224,30 +243,35 @@ export function mapOccupancy(ring) {
  */
 function placeClients(ring, count) {
   const { width, height, scale, radius, nodes } = ring
-  const r = 0.5 * ring.r
+  const nodeRadius = 0.5 * ring.nodeRadius
   if (nodes.length === 1) {
     const gap = Math.min(0.7 * radius, height / (count + 0.5))
     return clientIds(count).map((id, i) => ({
       id,
       x: ring.x - 0.9 * radius,
       y: ring.y + (i - (count - 1) / 2) * gap,
-      r,
+      radius: nodeRadius,
     }))
   }
-  const [idealX, idealY] = [ring.x - 1.08 * radius - r, ring.y - 1.12 * radius - r]
+  const [idealX, idealY] = [ring.x - 1.08 * radius - nodeRadius, ring.y - 1.12 * radius - nodeRadius]
   const step = Math.max(width, height) / 60
-  /** @type {{x: number, y: number, r: number, cost: number}[]} */
+  /** @type {{x: number, y: number, radius: number, cost: number}[]} */
   const spots = []
   for (let x = step; x < width; x += step)
     for (let y = step; y < height; y += step) {
-      const isInside = Math.hypot(x - ring.x, y - ring.y) < radius + r
-      spots.push({ x, y, r, cost: Math.hypot(x - idealX, y - idealY) + (isInside ? width + height : 0) })
+      const isInside = Math.hypot(x - ring.x, y - ring.y) < radius + nodeRadius
+      spots.push({
+        x,
+        y,
+        radius: nodeRadius,
+        cost: Math.hypot(x - idealX, y - idealY) + (isInside ? width + height : 0),
+      })
     }
   spots.sort((a, b) => a.cost - b.cost)
   const occupied = mapOccupancy(ring)
-  const labels = nodes.map(({ x, y, r: size }) => {
-    const w = 56 * scale
-    return { x: x + (x < ring.x - 1 ? -1 : 1) * (size + w / 2), y, w, h: 22 * scale }
+  const labels = nodes.map(({ x, y, radius: size }) => {
+    const width = 56 * scale
+    return { x: x + (x < ring.x - 1 ? -1 : 1) * (size + width / 2), y, width, height: 22 * scale }
   })
   const reserved = [timerLegendBox(ring), ...labels]
   return clientIds(count).flatMap(id => {
@@ -259,7 +283,7 @@ function placeClients(ring, count) {
     const spot = spots.find(candidate => leavesRoom(candidate) && isFree(candidate)) ?? spots.find(isFree)
     if (!spot) return []
     occupied.add(clientBox(spot, ring))
-    return [{ id, x: spot.x, y: spot.y, r }]
+    return [{ id, x: spot.x, y: spot.y, radius: nodeRadius }]
   })
 }
 

@@ -72,19 +72,19 @@ export function placeTally(tally, surroundings) {
     for (const shown of [tally, { ...tally, text: '' }, { ...tally, rows: [] }]) {
       const { rows, text } = shown
       const pipWidths = rows.map(row => row.length * PIP_SPACING * ring.scale)
-      const w = Math.max(measure(text, FONT_SIZE * ring.scale, 600), ...pipWidths)
-      const h = (rows.length + (text ? 1 : 0)) * LINE_HEIGHT * ring.scale
-      const box = placeBox(area, w, h, ring.nodes[tally.node - 1], surroundings)
+      const width = Math.max(measure(text, FONT_SIZE * ring.scale, 600), ...pipWidths)
+      const height = (rows.length + (text ? 1 : 0)) * LINE_HEIGHT * ring.scale
+      const box = placeBox(area, width, height, ring.nodes[tally.node - 1], surroundings)
       if (box) return [{ ...shown, ...box }]
     }
   return []
 }
 
 /** @template T @param {ElementFactory<T>} make @param {PlacedTally} tally @param {number} scale @returns {T} */
-export function drawRingTally(make, { rows, text, x, y, w, h }, scale) {
-  const left = x - w / 2
+export function drawRingTally(make, { rows, text, x, y, width, height }, scale) {
+  const left = x - width / 2
   /** @param {number} line */
-  const lineY = line => roundToTenth(y - h / 2 + (line + 0.5) * LINE_HEIGHT * scale)
+  const lineY = line => roundToTenth(y - height / 2 + (line + 0.5) * LINE_HEIGHT * scale)
   const pips = rows.flatMap((row, line) =>
     row.flatMap((vote, i) =>
       drawVoterIndicator(

@@ -3,7 +3,7 @@
  * holds time on its way to the arrow. A finger or a resting mouse gives no such warning, so a press also picks from what
  * was on screen a moment earlier.
  *
- * @typedef {{scene: Scene, m: View['m'], top: number}} Picture  What the diagram shows. `top` is its scroll position.
+ * @typedef {{scene: Scene, metrics: View['metrics'], top: number}} Picture  What the diagram shows. `top` is its scroll position.
  */
 import { isNearArrow, measureArrowDistance, pickPastMessage } from './picking.js'
 
@@ -51,7 +51,7 @@ export class AimAssist {
    */
   update({ journal, playing, isWorkbench }, picture, isAdvancing) {
     // At zoom levels without text, arrows cannot be picked.
-    const hasMovingTargets = isAdvancing && picture.m.showsText
+    const hasMovingTargets = isAdvancing && picture.metrics.showsText
     this.#mayHold = Boolean(hasMovingTargets && playing && isWorkbench)
     if (!this.#mayHold) this.#releaseTime()
     // The same ID is another message in another journal.
@@ -74,9 +74,9 @@ export class AimAssist {
     const isTouch = e.pointerType !== 'mouse'
     const lookTime = e.timeStamp - USUAL_REACTION_MS
     const { x, y } = this.#locate(e)
-    const candidates = recent.flatMap(({ scene, m, top, time }, i) => {
+    const candidates = recent.flatMap(({ scene, metrics, top, time }, i) => {
       const point = { x, y: y + top - recent[0].top }
-      const message = pickPastMessage(scene, point, m.scale, isTouch)
+      const message = pickPastMessage(scene, point, metrics.scale, isTouch)
       if (!message) return []
       const endTime = recent[i - 1]?.time ?? Infinity
       const timeError = Math.max(0, time - lookTime, lookTime - endTime) / REACTION_DEVIATION_MS
@@ -105,8 +105,8 @@ export class AimAssist {
     if (Math.hypot(x - this.#mouse.x, y - this.#mouse.y) < MIN_MOVEMENT) return
     this.#mouse = { x, y }
     if (!this.#mayHold) return
-    const [{ scene, m }] = this.#pictures
-    if (isNearArrow(scene, this.#locate(e), m.scale)) this.#holdTime()
+    const [{ scene, metrics }] = this.#pictures
+    if (isNearArrow(scene, this.#locate(e), metrics.scale)) this.#holdTime()
   }
 
   /** Sets the attribute that overlay-hold.js looks for. */

@@ -6,7 +6,7 @@
  * @property {number} cursor  The sequence number of the current event.
  * @property {number} top  The top of the range to lay out, in pixels.
  * @property {number} bottom
- * @property {Metrics} m
+ * @property {Metrics} metrics
  * @property {import('./pending-targets.js').PendingPlan} pending
  * @property {number} [offset]  The empty space above the first event, in pixels.
  * @property {number} [minNowY]  The y coordinate of the now line of a diagram beside this one, which this one's must not be above.
@@ -27,22 +27,22 @@ export const NOW_GAP = 14
 /** The extra space for the current event while the user steps through a fold, in pixels at scale 1. */
 const FOLDED_CURSOR_HEIGHT = 30
 
-/** Converts a height to a y coordinate. @param {Pick<View, 'm' | 'offset'>} view @param {number} height */
-export const toPixels = ({ m, offset = 0 }, height) => offset + height * m.stretch
+/** Converts a height to a y coordinate. @param {Pick<View, 'metrics' | 'offset'>} view @param {number} height */
+export const toPixels = ({ metrics, offset = 0 }, height) => offset + height * metrics.stretch
 
-/** Converts a y coordinate to a height. @param {Pick<View, 'm' | 'offset'>} view @param {number} y */
-export const toHeight = ({ m, offset = 0 }, y) => (y - offset) / m.stretch
+/** Converts a y coordinate to a height. @param {Pick<View, 'metrics' | 'offset'>} view @param {number} y */
+export const toHeight = ({ metrics, offset = 0 }, y) => (y - offset) / metrics.stretch
 
-/** Returns the y coordinate of the now line. @param {Pick<View, 'heights' | 'cursor' | 'm' | 'offset' | 'marksCursor' | 'minNowY'>} view */
+/** Returns the y coordinate of the now line. @param {Pick<View, 'heights' | 'cursor' | 'metrics' | 'offset' | 'marksCursor' | 'minNowY'>} view */
 export function nowLineY(view) {
-  const { heights, cursor, m } = view
+  const { heights, cursor, metrics } = view
   const stepsThroughFold = view.marksCursor && cursor < heights.index.journal.length && heights.foldAt(cursor)
   const gap = NOW_GAP + (stepsThroughFold ? FOLDED_CURSOR_HEIGHT : 0)
-  return Math.max(Math.round(toPixels(view, heights.bottomOf(cursor)) + gap * m.scale), view.minNowY ?? 0)
+  return Math.max(Math.round(toPixels(view, heights.bottomOf(cursor)) + gap * metrics.scale), view.minNowY ?? 0)
 }
 
 /**
- * @param {Pick<View, 'heights' | 'cursor' | 'm' | 'offset'>} view @param {number} top @param {number} bottom
+ * @param {Pick<View, 'heights' | 'cursor' | 'metrics' | 'offset'>} view @param {number} top @param {number} bottom
  * @returns {{from: number, to: number}} the range of events between the y coordinates `top` and `bottom`
  */
 export function findEventRange(view, top, bottom) {

@@ -29,11 +29,11 @@ export class FoldButtons {
       this.buttons.push(button)
       this.root.append(button)
     }
-    folds.forEach(({ fullText, open, x, y, w, h }, i) => {
+    folds.forEach(({ fullText, open, x, y, width, height }, i) => {
       const button = this.buttons[i]
-      button.style.transform = `translate(${(x - w / 2).toFixed(1)}px, ${(y - h / 2).toFixed(1)}px)`
-      button.style.width = `${w}px`
-      button.style.height = `${h}px`
+      button.style.transform = `translate(${(x - width / 2).toFixed(1)}px, ${(y - height / 2).toFixed(1)}px)`
+      button.style.width = `${width}px`
+      button.style.height = `${height}px`
       for (const attribute of ['title', 'aria-label']) setText(button, fullText, attribute)
       button.ariaExpanded = String(open)
     })

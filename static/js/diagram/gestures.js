@@ -184,10 +184,10 @@ function nextInColumn(key, from, column) {
  * @returns {HTMLElement | undefined}
  */
 function nextHeaderOrHandle(key, from, headers, handles) {
-  const h = headers.indexOf(from)
-  if (h >= 0) {
-    if (key === 'ArrowRight') return headers[(h + 1) % headers.length]
-    if (key === 'ArrowLeft') return headers[(h + headers.length - 1) % headers.length]
+  const height = headers.indexOf(from)
+  if (height >= 0) {
+    if (key === 'ArrowRight') return headers[(height + 1) % headers.length]
+    if (key === 'ArrowLeft') return headers[(height + headers.length - 1) % headers.length]
     return key === 'ArrowDown' ? handles[0] : undefined
   }
   const i = handles.indexOf(from)

@@ -59,7 +59,7 @@ export class MessageHandles {
    * @param {import('./coordinates.js').View} view
    */
   animateEnded(view) {
-    const { heights, cursor, m } = view
+    const { heights, cursor, metrics } = view
     for (const [id, button] of this.#buttons) {
       const lifecycle = heights.index.journal.message(id)
       if (!lifecycle?.ended || lifecycle.ended > cursor || lifecycle.message !== this.#messages.get(id)?.message)
@@ -67,8 +67,8 @@ export class MessageHandles {
       const copy = html('div', { class: `diagram-ghost ${messageFamily(lifecycle.message)}` })
       copy.style.cssText = button.style.cssText
       this.root.after(copy)
-      const x = m.x(lifecycle.message.to) - parseFloat(button.style.width) / 2
-      const y = toPixels(view, heights.yOf(lifecycle.ended)) - m.handleHeight / 2
+      const x = metrics.x(lifecycle.message.to) - parseFloat(button.style.width) / 2
+      const y = toPixels(view, heights.yOf(lifecycle.ended)) - metrics.handleHeight / 2
       const animation =
         lifecycle.outcome === 'handle'
           ? copy.animate(
@@ -91,17 +91,17 @@ export class MessageHandles {
     const old = this.#buttons
     this.#buttons = new Map()
     this.#messages = new Map()
-    for (const h of handles) {
-      const { id } = h.message.message
+    for (const handle of handles) {
+      const { id } = handle.message.message
       const button =
         old.get(id) ??
         html('button', { class: 'diagram-handle', type: 'button', 'data-message': id, 'data-pending-message': id })
       old.delete(id)
       this.#buttons.set(id, button)
-      this.#messages.set(id, h.message)
-      const hint = h.hint && Boolean(isWorkbench) && !playing
-      renderHandle(button, { ...h, hint }, readOnly, selected === id)
-      button.classList.toggle('highlighted', isHighlighted(h.message.message, highlights))
+      this.#messages.set(id, handle.message)
+      const hint = handle.hint && Boolean(isWorkbench) && !playing
+      renderHandle(button, { ...handle, hint }, readOnly, selected === id)
+      button.classList.toggle('highlighted', isHighlighted(handle.message.message, highlights))
     }
     for (const stale of old.values()) stale.remove()
     this.#reorderButtons()
@@ -125,20 +125,20 @@ export class MessageHandles {
 
 /**
  * @param {HTMLButtonElement} button
- * @param {Handle} h
+ * @param {Handle} handle
  * @param {boolean} readOnly
  * @param {boolean} selected
  */
-function renderHandle(button, h, readOnly, selected) {
-  const { message: w, x, y, hint } = h
-  button.style.transform = `translate(${(x - h.w / 2).toFixed(1)}px, ${(y - h.h / 2).toFixed(1)}px)`
-  button.style.width = `${h.w}px`
-  button.style.height = `${h.h}px`
+function renderHandle(button, handle, readOnly, selected) {
+  const { message: pending, x, y, hint } = handle
+  button.style.transform = `translate(${(x - handle.width / 2).toFixed(1)}px, ${(y - handle.height / 2).toFixed(1)}px)`
+  button.style.width = `${handle.width}px`
+  button.style.height = `${handle.height}px`
   button.classList.toggle('hint', hint && !readOnly)
   button.classList.toggle('selected', selected)
-  const name = describePendingMessage(w)
+  const name = describePendingMessage(pending)
   setText(button, name, 'aria-label')
-  setText(button, describeNotation(w.message), 'aria-description')
+  setText(button, describeNotation(pending.message), 'aria-description')
   setText(button, readOnly ? name : '', 'title') // Otherwise the action popover describes the message.
   button.setAttribute('aria-disabled', String(readOnly))
 }

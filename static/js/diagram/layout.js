@@ -19,15 +19,15 @@ const OVERHANG = 30
 
 /** @param {View} view @returns {Scene} */
 export function layoutDiagram(view) {
-  const { heights, cursor, m, top, bottom } = view
+  const { heights, cursor, metrics, top, bottom } = view
   const scene = { ...emptyScene(), top, bottom, nowY: nowLineY(view) }
   scene.nodes = heights.index.journal.at(cursor).nodes.length - 1
-  const overhang = OVERHANG * m.scale
+  const overhang = OVERHANG * metrics.scale
   const { from, to } = view.events ?? findEventRange(view, top - overhang, bottom + overhang)
   layoutKeyBands(scene, view)
   layoutLifelines(scene, view, from, to)
   layoutFolds(scene, view, from, to)
-  if (m.showsText) for (const seq of heights.listDrawn(from, to)) layoutMark(scene, view, seq)
+  if (metrics.showsText) for (const seq of heights.listDrawn(from, to)) layoutMark(scene, view, seq)
   else layoutOverview(scene, view, from, to)
   layoutArrows(scene, view, from, to)
   layoutPendingTargets(scene, view)
@@ -36,7 +36,7 @@ export function layoutDiagram(view) {
 
 /** @param {Scene} scene @param {View} view */
 function layoutKeyBands(scene, view) {
-  if (!view.m.showsText) return
+  if (!view.metrics.showsText) return
   for (const { seq, captions, space } of view.keyBands ?? []) {
     if (seq > view.cursor) continue
     const top = toPixels(view, view.heights.yOf(seq) - space.above)
@@ -44,7 +44,7 @@ function layoutKeyBands(scene, view) {
       seq,
       captions,
       top,
-      h: (space.above + space.below) * view.m.stretch,
+      height: (space.above + space.below) * view.metrics.stretch,
       overhangs: Boolean(space.overhang),
     })
   }
@@ -52,10 +52,10 @@ function layoutKeyBands(scene, view) {
 
 /** Adds what stands in for the marks when the diagram is zoomed out. @param {Scene} scene @param {View} view @param {number} from @param {number} to */
 function layoutOverview(scene, view, from, to) {
-  const { heights, m } = view
+  const { heights, metrics } = view
   /** @param {number} seq */
   const yOf = seq => toPixels(view, heights.yOf(seq))
-  scene.milestones = layoutMilestones(heights.index, { from, to }, yOf, m.smallFontSize * 1.5)
+  scene.milestones = layoutMilestones(heights.index, { from, to }, yOf, metrics.smallFontSize * 1.5)
   for (const [seq, tags] of heights.options.findings) {
     const isViolation = tags.some(({ style }) => style === 'violation')
     if (isViolation && from <= seq && seq <= to) scene.rules.push({ y: yOf(seq), color: '--warn' })

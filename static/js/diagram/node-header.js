@@ -106,15 +106,17 @@ export function headerTerm(node, width) {
 }
 
 /**
- * @param {Metrics} m
+ * @param {Metrics} metrics
  * @param {number} id  The client's ID.
  * @returns {string} the label above the client's lane, or '' if it does not fit
  */
-export function clientLabel(m, id) {
-  const next = m.clients.includes(id + 1) ? (m.x(id) + m.x(id + 1)) / 2 : m.x(1) - headerWidth(m) / 2
-  return m.x(id) + 22 * m.scale > next || m.x(id) < 22 * m.scale ? '' : capitalize(nodeName(id))
+export function clientLabel(metrics, id) {
+  const next = metrics.clients.includes(id + 1)
+    ? (metrics.x(id) + metrics.x(id + 1)) / 2
+    : metrics.x(1) - headerWidth(metrics) / 2
+  return metrics.x(id) + 22 * metrics.scale > next || metrics.x(id) < 22 * metrics.scale ? '' : capitalize(nodeName(id))
 }
 
-/** @param {Metrics} m @returns {number} the width of a node header, in pixels */
-export const headerWidth = m =>
-  Math.floor(Math.min(m.laneGap - 4, Math.max(m.laneGap * 0.76, 112 * m.scale), 220 * m.scale))
+/** @param {Metrics} metrics @returns {number} the width of a node header, in pixels */
+export const headerWidth = metrics =>
+  Math.floor(Math.min(metrics.laneGap - 4, Math.max(metrics.laneGap * 0.76, 112 * metrics.scale), 220 * metrics.scale))

@@ -53,14 +53,14 @@ export class Overlay {
    */
   update(scene, view, { isHeld, offersDeliverAll, divergence, top, readOnly, suspended }) {
     this.#view = view
-    const { heights, cursor, m } = view
+    const { heights, cursor, metrics } = view
     const { journal } = heights.index
     const later = journal.length - cursor
-    const narrow = m.width < 600
+    const narrow = metrics.width < 600
     const laterText = pluralize(later, 'later event')
     this.#nowLine.hidden = false
     this.#nowLine.style.transform = `translateY(${scene.nowY}px)`
-    setText(this.#nowLabel, isHeld ? 'Time is held' : formatNowLabel(scene.pendingCount, 0, m))
+    setText(this.#nowLabel, isHeld ? 'Time is held' : formatNowLabel(scene.pendingCount, 0, metrics))
     this.#nowLabel.classList.toggle('time-held', isHeld)
     this.#deliverAllButton.hidden = !offersDeliverAll
     const past = readOnly
@@ -81,7 +81,7 @@ export class Overlay {
     this.#divergenceMarker.hidden = !divergence || divergence > cursor
     if (!this.#divergenceMarker.hidden) {
       this.#divergenceMarker.style.transform = `translateY(${toPixels(view, heights.yOf(divergence))}px)`
-      this.#divergenceMarker.style.paddingLeft = `${m.gutter + 10}px`
+      this.#divergenceMarker.style.paddingLeft = `${metrics.gutter + 10}px`
     }
     if (!this.#sectionTitle.isConnected) this.body.before(this.#sectionTitle)
     this.updateSectionTitle(top)

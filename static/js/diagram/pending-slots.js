@@ -21,9 +21,10 @@ const MAX_PHONE_WIDTH = 480
 /**
  * Returns the number of rows that stay in view while a run plays. On a laptop, that is enough for the replies to a broadcast.
  * A phone needs the space for the history.
- * @param {Metrics} m
+ * @param {Metrics} metrics
  */
-export const countReservedRows = m => (m.width <= MAX_PHONE_WIDTH ? 1 : clamp(Math.ceil((m.nodes - 1) / 2), 2, 4))
+export const countReservedRows = metrics =>
+  metrics.width <= MAX_PHONE_WIDTH ? 1 : clamp(Math.ceil((metrics.nodes - 1) / 2), 2, 4)
 
 export class PendingSlots {
   /** The slot of each message, by ID. A message has a negative ID while it is in its sender's outbox. @type {Map<number, Slot>} */
@@ -38,23 +39,23 @@ export class PendingSlots {
 
   /**
    * A new message takes the first free slot, and so does a message that is below the rows in view.
-   * @param {PendingMessage[]} messages @param {Metrics} m
+   * @param {PendingMessage[]} messages @param {Metrics} metrics
    * @returns {Slot[]} the slot of each message
    */
-  assign(messages, m) {
-    const lanes = [m.x(1), m.laneGap, m.pairsReplies].join()
+  assign(messages, metrics) {
+    const lanes = [metrics.x(1), metrics.laneGap, metrics.pairsReplies].join()
     if (lanes !== this.#lanes) this.reset()
     this.#lanes = lanes
     const keys = messages.map(({ message: { id }, outbox }) => (outbox ? -id : id))
     const kept = keys
       .map(key => this.#slots.get(key))
-      .map(slot => (slot && slot.row < countReservedRows(m) ? slot : null))
+      .map(slot => (slot && slot.row < countReservedRows(metrics) ? slot : null))
     /** @type {Slot[][]} */
     const rows = []
     for (const slot of kept) if (slot) (rows[slot.row] ??= []).push(slot)
     /** @type {Map<string, number>} The first row that may be free, for each set of positions. */
     const firstRows = new Map()
-    const slots = messages.map((message, i) => kept[i] ?? takeSlot(listPositions(message, m), rows, firstRows))
+    const slots = messages.map((message, i) => kept[i] ?? takeSlot(listPositions(message, metrics), rows, firstRows))
     this.#slots = new Map(keys.map((key, i) => [key, slots[i]]))
     return slots
   }
@@ -62,19 +63,19 @@ export class PendingSlots {
 
 /**
  * Returns the ranges of x coordinates that a message may take, best first. Two replies fit beside each other.
- * @param {PendingMessage} message @param {Metrics} m @returns {number[][]}
+ * @param {PendingMessage} message @param {Metrics} metrics @returns {number[][]}
  */
-function listPositions({ message, outbox }, m) {
+function listPositions({ message, outbox }, metrics) {
   const owner = outbox ? message.from : message.to
-  const x = m.x(owner)
-  const gap = (SLOT_GAP * m.scale) / 2
+  const x = metrics.x(owner)
+  const gap = (SLOT_GAP * metrics.scale) / 2
   if (isClient(owner)) {
-    const width = Math.max(m.laneGap, MIN_CLIENT_WIDTH * m.scale)
-    const left = Math.max(gap, Math.min(x, m.x(0.5)) - width * 0.8)
+    const width = Math.max(metrics.laneGap, MIN_CLIENT_WIDTH * metrics.scale)
+    const left = Math.max(gap, Math.min(x, metrics.x(0.5)) - width * 0.8)
     return [[left, Math.max(left + width * 0.8, x + 3 * gap) - gap]]
   }
-  const [left, right] = [x - m.laneGap / 2 + gap, x + m.laneGap / 2 - gap]
-  if (!isReply(message) || outbox || !m.pairsReplies) return [[left, right]]
+  const [left, right] = [x - metrics.laneGap / 2 + gap, x + metrics.laneGap / 2 - gap]
+  if (!isReply(message) || outbox || !metrics.pairsReplies) return [[left, right]]
   const halves = [
     [left, x - gap],
     [x + gap, right],

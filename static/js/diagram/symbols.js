@@ -21,15 +21,15 @@ export const ICONS = {
 }
 
 /**
- * @param {import('../model/messages/pending.js').PendingMessage} message
+ * @param {import('../model/messages/pending.js').PendingMessage} pending
  * @param {boolean} canAct  If it is false, a deliverable request has a dot, because a play icon would invite a click.
  * @returns {keyof typeof ICONS}
  */
-export function chooseHandleIcon({ message: m, hold, outbox, deliverable }, canAct) {
+export function chooseHandleIcon({ message, hold, outbox, deliverable }, canAct) {
   if (hold !== FREE) return 'clock'
   if (outbox) return 'outbox'
   if (!deliverable) return 'pause'
-  return messageOutcome(m) || (canAct ? 'play' : 'dot')
+  return messageOutcome(message) || (canAct ? 'play' : 'dot')
 }
 
 /** Marks a log entry that has not been flushed to disk. */

@@ -69,7 +69,7 @@ export function drawRing(scene) {
       ),
     ),
     ...drawQuorumChips(make, scene),
-    ...clients.map(({ x, y, r }) => translate(x, y, drawClient(make, r))),
+    ...clients.map(({ x, y, radius }) => translate(x, y, drawClient(make, radius))),
     ...pills.map(pill => translate(Math.round(pill.x), Math.round(pill.y), drawPill(make, pill))),
   ]
 }

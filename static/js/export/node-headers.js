@@ -77,15 +77,15 @@ function drawHeaderFrame(node, width, height, partitioned, memberStatus) {
  * @param {number} x
  * @param {number} y
  * @param {number} size
- * @param {Metrics} m
+ * @param {Metrics} metrics
  * @param {'middle'|'end'} anchor  The point of the chip that is aligned with `x`.
  */
-function drawTermChip(node, text, x, y, size, m, anchor) {
-  const w = Math.ceil(m.measure(text, size, 600)) + 12
-  const from = anchor === 'end' ? x - w : x - w / 2
+function drawTermChip(node, text, x, y, size, metrics, anchor) {
+  const width = Math.ceil(metrics.measure(text, size, 600)) + 12
+  const from = anchor === 'end' ? x - width : x - width / 2
   return [
-    make('rect', { x: roundToTenth(from), y: y - 8.5, width: w, height: 17, rx: 8.5, fill: termColorVar(node.term) }),
-    drawText(make, text, from + w / 2, y, size, { fill: '--on-term', 'font-weight': 600, 'text-anchor': 'middle' }),
+    make('rect', { x: roundToTenth(from), y: y - 8.5, width, height: 17, rx: 8.5, fill: termColorVar(node.term) }),
+    drawText(make, text, from + width / 2, y, size, { fill: '--on-term', 'font-weight': 600, 'text-anchor': 'middle' }),
   ]
 }
 
@@ -99,41 +99,44 @@ function drawTimerBar(fraction, width) {
     : []
 }
 
-/** @param {Metrics} m @returns {number} the height of the header row including its margins, in pixels */
-export const headersHeight = m => (HEADER_HEIGHTS[headerSize(headerWidth(m) / m.scale)] + 15) * m.scale
+/** @param {Metrics} metrics @returns {number} the height of the header row including its margins, in pixels */
+export const headersHeight = metrics =>
+  (HEADER_HEIGHTS[headerSize(headerWidth(metrics) / metrics.scale)] + 15) * metrics.scale
 
 /**
- * @param {State} state @param {Metrics} m
+ * @param {State} state @param {Metrics} metrics
  * @param {{partitioned: number[], memberStatuses: string[], timers: number[]}} context  The partitioned nodes, and each
  *   node's non-voter status and the filled part of its timer bar.
  * @returns {SvgNode[]}
  */
-export function drawHeaders(state, m, context) {
-  const width = headerWidth(m)
+export function drawHeaders(state, metrics, context) {
+  const width = headerWidth(metrics)
   const headers = state.nodes.slice(1).map(node => {
-    const at = `translate(${roundToTenth(m.x(node.id) - width / 2)} ${roundToTenth(7 * m.scale)})${m.scale === 1 ? '' : ` scale(${m.scale})`}`
+    const at = `translate(${roundToTenth(metrics.x(node.id) - width / 2)} ${roundToTenth(7 * metrics.scale)})${metrics.scale === 1 ? '' : ` scale(${metrics.scale})`}`
     return make(
       'g',
       { transform: at },
-      ...drawHeader(node, width / m.scale, m, context),
-      ...drawTimerBar(context.timers[node.id], width / m.scale),
+      ...drawHeader(node, width / metrics.scale, metrics, context),
+      ...drawTimerBar(context.timers[node.id], width / metrics.scale),
     )
   })
-  const clients = m.clients.flatMap(id => {
+  const clients = metrics.clients.flatMap(id => {
     const style = { fill: '--client', 'text-anchor': 'middle' }
-    const label = clientLabel(m, id)
-    return label ? [drawText(make, label, m.x(id), headersHeight(m) - 22 * m.scale, 11.5 * m.scale, style)] : []
+    const label = clientLabel(metrics, id)
+    return label
+      ? [drawText(make, label, metrics.x(id), headersHeight(metrics) - 22 * metrics.scale, 11.5 * metrics.scale, style)]
+      : []
   })
-  return [...clients, ...headers, ...drawLaterNames(state, m)]
+  return [...clients, ...headers, ...drawLaterNames(state, metrics)]
 }
 
-/** Names the lanes of the nodes that do not exist yet, and so have no role or term. @param {State} state @param {Metrics} m */
-function drawLaterNames(state, m) {
+/** Names the lanes of the nodes that do not exist yet, and so have no role or term. @param {State} state @param {Metrics} metrics */
+function drawLaterNames(state, metrics) {
   const style = { fill: '--muted', 'font-weight': 600, 'text-anchor': 'middle' }
   const names = []
-  for (let id = state.nodes.length; id <= m.nodes; id++) {
-    const name = headerName(id, headerWidth(m) / m.scale)
-    names.push(drawText(make, name, m.x(id), headersHeight(m) / 2, 12 * m.scale, style))
+  for (let id = state.nodes.length; id <= metrics.nodes; id++) {
+    const name = headerName(id, headerWidth(metrics) / metrics.scale)
+    names.push(drawText(make, name, metrics.x(id), headersHeight(metrics) / 2, 12 * metrics.scale, style))
   }
   return names
 }
@@ -141,11 +144,11 @@ function drawLaterNames(state, m) {
 /**
  * @param {NodeState} node
  * @param {number} width  The header's width at scale 1, in pixels.
- * @param {Metrics} m
+ * @param {Metrics} metrics
  * @param {Parameters<typeof drawHeaders>[2]} context
  * @returns {SvgNode[]}
  */
-function drawHeader(node, width, m, { partitioned, memberStatuses }) {
+function drawHeader(node, width, metrics, { partitioned, memberStatuses }) {
   const size = headerSize(width)
   const memberStatus = memberStatuses[node.id]
   const box = drawHeaderFrame(node, width, HEADER_HEIGHTS[size], partitioned.includes(node.id), memberStatus)
@@ -159,14 +162,14 @@ function drawHeader(node, width, m, { partitioned, memberStatuses }) {
       box,
       shape(17, 18.5),
       drawText(make, name, 30, 18.5, 13, nameStyle),
-      ...(width > 112 ? drawOverridesIcon(node, 40 + m.measure(name, 13, 600), 18.5) : []),
-      ...drawTermChip(node, headerTerm(node, width), width - 7, 18.5, 11, m, 'end'),
+      ...(width > 112 ? drawOverridesIcon(node, 40 + metrics.measure(name, 13, 600), 18.5) : []),
+      ...drawTermChip(node, headerTerm(node, width), width - 7, 18.5, 11, metrics, 'end'),
     ]
   const middle = { ...nameStyle, 'text-anchor': 'middle' }
   return [
     box,
     ...(size === 'mid' ? [shape(12, 15)] : []),
     drawText(make, name, size === 'mid' ? width / 2 + 7 : width / 2, 15, 12, middle),
-    ...drawTermChip(node, headerTerm(node, width), width / 2, 36, 11, m, 'middle'),
+    ...drawTermChip(node, headerTerm(node, width), width / 2, 36, 11, metrics, 'middle'),
   ]
 }

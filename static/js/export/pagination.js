@@ -23,7 +23,7 @@ export const printWidth = nodes => Math.max(720, 140 + 115 * nodes)
  */
 export function drawPages(journal, options, pageHeight, firstPageHeight, maxPages) {
   const { to, width } = options
-  const { heights, m } = selectExcerpt(journal, options, width)
+  const { heights, metrics } = selectExcerpt(journal, options, width)
   /** @param {number} from @param {number} end */
   const drawRange = (from, end) => drawPicture(journal, { ...options, from, to: end, cursor: to })
   /** @param {number} from @param {number} end */
@@ -42,7 +42,7 @@ export function drawPages(journal, options, pageHeight, firstPageHeight, maxPage
     const room = availableHeight - overhead
     const fitsRest = measureRange(from, to) <= availableHeight * MAX_SHRINK_FACTOR - overhead
     if (!fitsRest && availableHeight < pageHeight && room < MIN_EVENTS_HEIGHT) continue
-    let end = fitsRest ? to : clamp(heights.findEventAt(heights.topOf(from) + room / m.stretch), from, to)
+    let end = fitsRest ? to : clamp(heights.findEventAt(heights.topOf(from) + room / metrics.stretch), from, to)
     let svg = drawRange(from, end)
     // The page's title and legend depend on its events, so only the image itself shows whether it fits.
     while (end > from && parseSvgSize(svg).height > availableHeight * (end < to ? 1 : MAX_SHRINK_FACTOR)) {

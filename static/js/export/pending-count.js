@@ -12,20 +12,23 @@ import { element as make } from './markup.js'
 
 /**
  * @param {Scene} scene
- * @param {{m: Metrics, state: State}} view
+ * @param {{metrics: Metrics, state: State}} view
  * @returns {SvgNode[]}
  */
-export function drawPendingCount(scene, { m, state }) {
-  const text = formatNowLabel(scene.pendingCount, state.time, m)
-  const w = Math.ceil(m.measure(text, m.markFontSize, 600)) + 18
+export function drawPendingCount(scene, { metrics, state }) {
+  const text = formatNowLabel(scene.pendingCount, state.time, metrics)
+  const width = Math.ceil(metrics.measure(text, metrics.markFontSize, 600)) + 18
   const style = { rect: { fill: '--accent' }, text: { fill: '--on-accent', 'font-weight': 600 } }
   const omittedLabel = scene.omittedCount
     ? [
-        drawText(make, `and ${scene.omittedCount} more pending`, m.width / 2, scene.omittedY, m.fontSize, {
+        drawText(make, `and ${scene.omittedCount} more pending`, metrics.width / 2, scene.omittedY, metrics.fontSize, {
           fill: '--accent',
           'text-anchor': 'middle',
         }),
       ]
     : []
-  return [...drawPill(make, { x: 10 + w / 2, y: scene.nowY, w, h: 18 * m.scale, text }, m, style), ...omittedLabel]
+  return [
+    ...drawPill(make, { x: 10 + width / 2, y: scene.nowY, width, height: 18 * metrics.scale, text }, metrics, style),
+    ...omittedLabel,
+  ]
 }

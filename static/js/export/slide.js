@@ -87,7 +87,7 @@ function drawDiagramPart(journal, options) {
   for (let { from = 1 } = options; ;) {
     const view = selectExcerpt(journal, { ...options, from }, width, MAX_PENDING)
     const remarks = drawHeading({}, width, listRemarks(describeExcerpt(view), { ...options, cursor: options.to }))
-    const room = width / ASPECT_RATIO - remarks.height - headersHeight(view.m)
+    const room = width / ASPECT_RATIO - remarks.height - headersHeight(view.metrics)
     const excess = view.bottom - view.top - room
     if (excess <= 0 || (width === widest && from >= options.to))
       return {

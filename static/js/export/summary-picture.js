@@ -20,7 +20,7 @@ export function drawSummary(journal, summary, { answer, ...options }) {
   const { cursor, width: requestedWidth = chooseWidth(journal.nodes) } = options
   validateOptions(requestedWidth, options)
   const excerpt = selectExcerpt(journal, { ...options, summary, from: summary.opening }, Math.round(requestedWidth))
-  const { width, scale } = excerpt.m
+  const { width, scale } = excerpt.metrics
   const room = width / scale - 2 * MARGIN
   const diagram = drawDiagram(excerpt, options)
   const extent = cursor < journal.length ? `This summary ends at event ${cursor} of ${journal.length}.` : ''

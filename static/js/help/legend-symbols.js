@@ -53,7 +53,7 @@ const renderSymbolSvg = (...shapes) =>
 const NODE_RADIUS = 16
 const SAMPLE_TERM = 1
 /** @type {import('../cluster/annotations.js').Annotation} */
-const SAMPLE_VALUE = { text: 'x = 2', tone: 'text', x: 0, y: 0, w: 44, h: 20, font: 12.5 }
+const SAMPLE_VALUE = { text: 'x = 2', tone: 'text', x: 0, y: 0, width: 44, height: 20, font: 12.5 }
 
 /**
  * Draws a node with its role symbol and no name.
@@ -123,15 +123,15 @@ const logCellSymbol = (className, term, text) =>
 
 /** @param {TextMeasurer} measure @returns {Record<LegendSymbol, VNode>} */
 export function drawLegendSymbols(measure) {
-  const m = computeMetrics({ width: 700, nodes: 2, measure })
+  const metrics = computeMetrics({ width: 700, nodes: 2, measure })
   const [origin, span] = [
     { x: 0, y: 0 },
     { from: -18, to: 18 },
   ]
   /** @param {string} text @param {ReturnType<typeof tagStyle>} style */
   const chipSymbol = (text, style) => {
-    const w = measure(text, m.markFontSize, 600) + 14
-    return renderSymbolSvg(...drawTag(createSvgNode, { ...origin, w, h: 18, text }, m, style))
+    const width = measure(text, metrics.markFontSize, 600) + 14
+    return renderSymbolSvg(...drawTag(createSvgNode, { ...origin, width, height: 18, text }, metrics, style))
   }
   /** @param {Arrow['family']} family @param {Partial<Arrow>} [more] */
   const arrow = (family, more) => {
@@ -145,10 +145,12 @@ export function drawLegendSymbols(measure) {
   }
   /** @param {PlacedMark['shape']} shape @param {Partial<PlacedMark>} [more] */
   const markSymbol = (shape, more) =>
-    renderSymbolSvg(drawMark(createSvgNode, { shape, ...origin, w: 12, h: 12, ...more }, m))
+    renderSymbolSvg(drawMark(createSvgNode, { shape, ...origin, width: 12, height: 12, ...more }, metrics))
   /** @param {boolean} isTick */
   const foldSymbol = isTick =>
-    renderSymbolSvg(...drawFold(createSvgNode, { open: false, isTick, text: '9 …', ...origin, w: 56, h: 22 }, m))
+    renderSymbolSvg(
+      ...drawFold(createSvgNode, { open: false, isTick, text: '9 …', ...origin, width: 56, height: 22 }, metrics),
+    )
   /** @param {'majority'|'minority'} verdict */
   const outlineSymbol = verdict =>
     renderSymbolSvg(
@@ -161,9 +163,9 @@ export function drawLegendSymbols(measure) {
     hold: FREE,
     deliverable: true,
   })
-  const [left, right] = [-24, 26].map((x, i) => ({ id: i + 1, x, y: 0, r: 7 }))
-  const ends = [left, right].map(({ x, r }) =>
-    createSvgNode('circle', { cx: x, r, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }),
+  const [left, right] = [-24, 26].map((x, i) => ({ id: i + 1, x, y: 0, radius: 7 }))
+  const ends = [left, right].map(({ x, radius }) =>
+    createSvgNode('circle', { cx: x, r: radius, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }),
   )
   return {
     leader: drawNode({ role: LEADER }),
@@ -213,8 +215,18 @@ export function drawLegendSymbols(measure) {
     handle: renderSymbolSvg(
       ...drawHandle(
         createSvgNode,
-        { message: waiting, ...origin, w: 60, h: 28, text: 'N-1', entries: '', entriesWidth: 0, term: 0, hint: false },
-        m,
+        {
+          message: waiting,
+          ...origin,
+          width: 60,
+          height: 28,
+          text: 'N-1',
+          entries: '',
+          entriesWidth: 0,
+          term: 0,
+          hint: false,
+        },
+        metrics,
         true,
       ),
     ),

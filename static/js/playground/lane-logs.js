@@ -79,10 +79,10 @@ export function renderLaneLogs(model, markedIndex) {
  * Aligns the logs in a diagram's parent with the diagram's lifelines.
  * @param {CustomEvent} event  The diagram's rp-view event.
  */
-export function alignLaneLogs({ target, detail: { m } }) {
+export function alignLaneLogs({ target, detail: { metrics } }) {
   const { parentElement } = /** @type {Element} */ (target)
-  parentElement?.style.setProperty('--first-lane', `${m.x(1)}px`)
-  parentElement?.style.setProperty('--lane-gap', `${m.laneGap}px`)
+  parentElement?.style.setProperty('--first-lane', `${metrics.x(1)}px`)
+  parentElement?.style.setProperty('--lane-gap', `${metrics.laneGap}px`)
 }
 
 /**

@@ -221,7 +221,7 @@ export class Variables {
     return nodeIdsInSet(this.followers).reduce((set, id) => (isInRange(id) ? set | (1 << id) : set), 0)
   }
 
-  /** @param {(m: import('../schema/schema.js').Message) => unknown} matches @returns {number} the receivers of the event's matching messages */
+  /** @param {(message: import('../schema/schema.js').Message) => unknown} matches @returns {number} the receivers of the event's matching messages */
   receiversOf(matches) {
     return (this.event.newMessages ?? []).reduce(
       (set, message) => (matches(message) ? set | (1 << message.to) : set),

@@ -5,9 +5,11 @@
 /** Returns the IDs of the nodes that are marked as a whole. @param {Highlight[]} highlights */
 export const listHighlightedNodes = highlights => highlights.flatMap(({ node, index }) => (node && !index ? node : []))
 
-/** Reports whether a message is marked. @param {import('../schema/schema.js').Message} m @param {Highlight[]} highlights */
-export const isHighlighted = ({ from: f, to: o }, highlights) =>
-  highlights.some(({ node, from = f, to = o }) => !node && from === f && to === o)
+/** Reports whether a message is marked. @param {import('../schema/schema.js').Message} message @param {Highlight[]} highlights */
+export const isHighlighted = (message, highlights) =>
+  highlights.some(
+    ({ node, from = message.from, to = message.to }) => !node && from === message.from && to === message.to,
+  )
 
 /**
  * Returns the items that belong to a section's highlighted nodes, or all items if none does. Highlighting only entries
