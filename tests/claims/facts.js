@@ -182,11 +182,11 @@ export class Facts {
 
   /** Whether the event lost its message as it was sent, or because the links changed. */
   get isLostByNetwork() {
-    const { kind, seq, messageId, cause = seq } = this.event
+    const { kind, seq, messageId, causeSeq = seq } = this.event
     const previous = this.run[seq - 2].event
     return (
       kind === 'lose' &&
-      Boolean((previous.kind === 'send' && previous.messageId === messageId) || this.run[cause - 1].event.links)
+      Boolean((previous.kind === 'send' && previous.messageId === messageId) || this.run[causeSeq - 1].event.links)
     )
   }
 

@@ -21,7 +21,7 @@ const measure = (text, size, weight = 400) => text.length * size * (weight > 500
 /** @param {number} candidate @param {number} nodes  The members, as a bitset. @param {number} voters */
 function buildGroup(candidate, nodes, voters) {
   const configuration = { voters, oldVoters: 0 }
-  const election = { ...configuration, candidate, term: 12, started: 1, won: 0, votes: nodes, isOpen: true }
+  const election = { ...configuration, candidate, term: 12, startedSeq: 1, wonSeq: 0, votes: nodes, isOpen: true }
   return { ...buildSupportGroup({ configuration, nodes, unconfirmed: 0, election }, false), color: '' }
 }
 

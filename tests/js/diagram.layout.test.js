@@ -53,26 +53,26 @@ for (const width of [PHONE, 600, LAPTOP, 1920])
  * @param {Journal} journal @param {number} id @returns {number}
  */
 function findSendingEvent(journal, id) {
-  const { message, sent, created } = journal.message(id)
-  if (message.duplicateOf && sent === created) return findSendingEvent(journal, message.duplicateOf)
-  const { time, action, move: step } = journal.event(created)
-  const since = journal.events(created, sent)
+  const { message, sentSeq, createdSeq } = journal.message(id)
+  if (message.duplicateOf && sentSeq === createdSeq) return findSendingEvent(journal, message.duplicateOf)
+  const { time, action, move: step } = journal.event(createdSeq)
+  const since = journal.events(createdSeq, sentSeq)
   const senderOnlySends = since.every(
     event => event.node !== message.from || ['send', 'lose', 'hold-at-link'].includes(event.kind),
   )
   const isAtOnce =
     senderOnlySends && since.every(event => event.time === time && event.action === action && event.move === step)
-  if (isAtOnce) return created
-  if (isReply(message)) return sent === created + 1 && journal.event(sent).time === time ? created : sent
+  if (isAtOnce) return createdSeq
+  if (isReply(message)) return sentSeq === createdSeq + 1 && journal.event(sentSeq).time === time ? createdSeq : sentSeq
   /** @param {import('../../static/js/model/journal/types.js').Event} e */
   const concernsSibling = ({ kind, messageId = 0, time }) => {
-    if (!['send', 'lose', 'hold-at-link'].includes(kind) || time !== journal.event(sent).time) return false
+    if (!['send', 'lose', 'hold-at-link'].includes(kind) || time !== journal.event(sentSeq).time) return false
     const other = journal.message(messageId)
     const [name, otherName] = [message, other.message].map(sibling => JSON.stringify(labelMessage(sibling, {})))
-    return other.created === created && name === otherName
+    return other.createdSeq === createdSeq && name === otherName
   }
   const together = since.slice(since.findLastIndex(event => !concernsSibling(event)) + 1)
-  return together.find(event => event.kind === 'send')?.seq ?? sent
+  return together.find(event => event.kind === 'send')?.seq ?? sentSeq
 }
 
 test('each arrow starts on its sender’s lifeline at the event that sent it, and never at a node that is down', () => {
@@ -80,7 +80,7 @@ test('each arrow starts on its sender’s lifeline at the event that sent it, an
   for (const { name, journal, model } of runs) {
     const { metrics, scene, view } = layoutModel(model, LAPTOP)
     for (const { id, points } of scene.arrows) {
-      const { message, ended } = journal.message(id)
+      const { message, endedSeq } = journal.message(id)
       const [{ x, y }] = points
       const sent = findSendingEvent(journal, id)
       const where = `${name}, message ${id}`
@@ -94,7 +94,7 @@ test('each arrow starts on its sender’s lifeline at the event that sent it, an
         points.every((point, i) => i === 0 || point.y >= points[i - 1].y),
         `${where} runs upward`,
       )
-      const later = journal.events(sent, ended || journal.length)
+      const later = journal.events(sent, endedSeq || journal.length)
       if (later.some(event => event.node === message.from && changedValue(event, 'up') === 0)) outlivingSender++
     }
   }

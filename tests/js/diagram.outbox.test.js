@@ -20,8 +20,8 @@ for (const name of ['test_command_1', 'test_command_2_leaders_2']) {
     /** @type {Map<number, number>} The event at which each round's first arrow starts. */
     const starts = new Map()
     for (const { id } of requests) {
-      const { created } = journal.message(id)
-      starts.set(created, Math.min(originOf(id), starts.get(created) ?? Infinity))
+      const { createdSeq } = journal.message(id)
+      starts.set(createdSeq, Math.min(originOf(id), starts.get(createdSeq) ?? Infinity))
     }
     assert.deepEqual(
       scene.labels.filter(({ message }) => !message).map(({ seq }) => seq),
@@ -43,7 +43,7 @@ for (const name of ['test_command_1', 'test_command_2_leaders_2']) {
       assert.ok(scene.arrows.some(({ id }) => id === message))
     const unsent = journal
       .events()
-      .filter(event => event.kind === 'drop' && !journal.message(event.messageId ?? 0).sent)
+      .filter(event => event.kind === 'drop' && !journal.message(event.messageId ?? 0).sentSeq)
     assert.equal(listTexts(scene).filter(text => text.endsWith('never sent')).length, unsent.length)
   })
 }

@@ -48,7 +48,7 @@ test('node events are described', () => {
     'The client stops waiting for N-1 and abandons request 1: set x 1',
   )
   assert.equal(sentenceFor({ kind: 'configure', text: 'election 400 ms' }), 'N-1 now has overrides: election 400 ms')
-  assert.equal(sentenceFor({ kind: 'configure', cause: 1 }), 'N-1 adapts its leases to the new election timeout')
+  assert.equal(sentenceFor({ kind: 'configure', causeSeq: 1 }), 'N-1 adapts its leases to the new election timeout')
   assert.equal(sentenceFor({ kind: 'configure' }), 'N-1 returns to the cluster-wide settings')
 })
 

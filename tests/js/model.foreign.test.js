@@ -64,7 +64,7 @@ test('unknown state, guesses and faults are described as such', () => {
   journal.append([
     { seq: 1, kind: 'start', node: 1, changes: [['up', 1], ['foreign', 1], ['unknown', 1 + 2], ['inferred', 4]] },
     { seq: 2, kind: 'timeout', node: 1, changes: [['votedFor', 1]] },
-    { seq: 3, kind: 'fault', node: 1, cause: 2, text: 'deadlock', changes: [['up', 0]] },
+    { seq: 3, kind: 'fault', node: 1, causeSeq: 2, text: 'deadlock', changes: [['up', 0]] },
   ])
   assert.equal(describeNodeState(journal.at(1).nodes[1]), 'role unknown, term ?')
   assert.match(captionSentence(journal.event(2), journal), /It votes for itself\.$/)
@@ -97,7 +97,7 @@ test('a leader whose code fails is not said to step down', () => {
   journal.append([
     { seq: 1, kind: 'start', node: 1, changes: [['up', 1], ['foreign', 1], ['role', 3]] },
     { seq: 2, kind: 'heartbeat', node: 1, changes: [['role', 0]] },
-    { seq: 3, kind: 'fault', node: 1, cause: 2, text: 'panic', changes: [['up', 0]] },
+    { seq: 3, kind: 'fault', node: 1, causeSeq: 2, text: 'panic', changes: [['up', 0]] },
   ])
   assert.doesNotMatch(captionSentence(journal.event(2), journal), /follower/)
 })

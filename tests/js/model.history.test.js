@@ -69,7 +69,7 @@ test('operations that a linearizability violation names are marked', () => {
   assert.deepEqual(
     layoutHistory(journalWithRequests(), 13, 2, false, [3, 10])
       .operations.filter(operation => operation.violating)
-      .map(operation => operation.sent[0]),
+      .map(operation => operation.sentSeqs[0]),
     [10, 3],
   )
 })
@@ -87,5 +87,5 @@ test('a long history shows only the latest operations and the violating ones', (
       },
     ])
   const { operations, omitted } = layoutHistory(journal, 60, 1, false, [2])
-  assert.deepEqual([omitted, operations[0].sent, operations[1].sent], [19, [2], [21]])
+  assert.deepEqual([omitted, operations[0].sentSeqs, operations[1].sentSeqs], [19, [2], [21]])
 })

@@ -69,7 +69,7 @@ test('a message is pending exactly when it has been created and has not ended', 
   for (const journal of runs) {
     const waiting = new Set(listPendingMessages(journal.at(journal.length)).map(pending => pending.message.id))
     const created = journal.events().flatMap(event => event.newMessages ?? [])
-    for (const { id } of created) assert.equal(waiting.has(id), !journal.message(id).ended, `m${id}`)
+    for (const { id } of created) assert.equal(waiting.has(id), !journal.message(id).endedSeq, `m${id}`)
   }
 })
 
@@ -96,7 +96,13 @@ test('the journal records when a message is created, sent, held and ended', () =
   ])
   const lifecycles = [1, 2, 3, 4].map(id => journal.message(id))
   assert.deepEqual(
-    lifecycles.map(({ created, sent, heldAt, ended, outcome }) => [created, sent, heldAt, ended, outcome]),
+    lifecycles.map(({ createdSeq, sentSeq, heldSeq, endedSeq, outcome }) => [
+      createdSeq,
+      sentSeq,
+      heldSeq,
+      endedSeq,
+      outcome,
+    ]),
     [
       [1, 3, 4, 7, 'handle'],
       [2, 0, 0, 9, 'drop'],

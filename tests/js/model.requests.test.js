@@ -51,7 +51,7 @@ function journalWithRequests(redirect = { status: 'redirect', leader: 1 }, resen
     ask(3, 2, 2, 1),
     ...answer(4, 3, redirect),
     ask(7, 4, 1, SECOND_CLIENT_BASE + 1, 17),
-    { seq: 8, kind: 'abandon', node: 1, cause: 7, text: 'request C-2/1: add x 1' },
+    { seq: 8, kind: 'abandon', node: 1, causeSeq: 7, text: 'request C-2/1: add x 1' },
     ask(9, 5, 2, 1),
     ...answer(10, 6, { status: 'result', text: 'x = 1' }),
   ])
@@ -66,21 +66,21 @@ test('retries count as one request, and each client has its own requests', () =>
     serial: 1,
     command: 'add x 1',
     node: 2,
-    sent: [1, 3, 9],
-    ended: 12,
+    sentSeqs: [1, 3, 9],
+    endedSeq: 12,
     response: 'x = 1',
     succeeded: true,
     mayBeApplied: true,
   })
   const [other] = listClientRequests(journal, journal.length, 17, false)
-  assert.deepEqual([other.node, other.ended, other.response], [1, 8, ''], 'C-2 should have abandoned its request')
+  assert.deepEqual([other.node, other.endedSeq, other.response], [1, 8, ''], 'C-2 should have abandoned its request')
 })
 
 test('a redirect ends a request unless the client retries automatically', () => {
   const journal = journalWithRequests()
-  assert.equal(listClientRequests(journal, 5, 16, false)[0].ended, 0, 'no response has arrived yet')
+  assert.equal(listClientRequests(journal, 5, 16, false)[0].endedSeq, 0, 'no response has arrived yet')
   assert.deepEqual(listClientRequests(journal, 6, 16, false)[0].response, 'redirect to N-1 · outcome unknown')
-  assert.equal(listClientRequests(journal, 6, 16, true)[0].ended, 0)
+  assert.equal(listClientRequests(journal, 6, 16, true)[0].endedSeq, 0)
 })
 
 test('a request is shown as not applied only if no other attempt can have been applied', () => {
@@ -108,8 +108,8 @@ test('every retry of a write that may have been applied has a note, unless the n
     serial: 1,
     command: 'add x 5',
     node: 1,
-    sent: [1],
-    ended: 0,
+    sentSeqs: [1],
+    endedSeq: 0,
     response: '',
     succeeded: false,
     mayBeApplied: true,

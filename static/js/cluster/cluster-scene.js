@@ -255,9 +255,9 @@ function findDroppedMessages(journal, cursor) {
 function findAwaitedNode(journal, cursor, client) {
   const answered = new Set()
   for (let seq = cursor; seq > Math.max(0, cursor - REQUEST_SEARCH_EVENTS); seq--) {
-    const { kind, messageId, cause } = journal.event(seq)
+    const { kind, messageId, causeSeq } = journal.event(seq)
     if (kind !== 'client-request' && kind !== 'handle' && kind !== 'abandon') continue
-    const id = kind === 'abandon' ? journal.event(cause ?? seq).messageId : messageId
+    const id = kind === 'abandon' ? journal.event(causeSeq ?? seq).messageId : messageId
     const message = id && journal.message(id).message
     if (!message) continue
     if (kind === 'client-request' && message.from === client) return answered.has(message.serial) ? 0 : message.to

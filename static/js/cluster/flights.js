@@ -51,7 +51,7 @@ export function groupPendingMessages(journal, state) {
     const stack = flights.get(key)
     if (stack) stack.messages.push(pending)
     else {
-      const seq = journal.message(message.id).sent
+      const seq = journal.message(message.id).sentSeq
       const sent = seq ? (journal.event(seq).time ?? 0) : 0
       flights.set(key, { messages: [pending], location, sent, due, labels, key: `${message.id}`, isBundle: false })
     }

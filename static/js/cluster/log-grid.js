@@ -58,13 +58,14 @@ export class LogGrid extends HTMLElement {
     if (!this.#table.isConnected) {
       this.append(this.#heading, this.#key, this.#body)
       watchTableKeys(this.#table)
-      this.#table.addEventListener('click', e => this.#onActivate(e))
-      for (const name of ['pointerover', 'focusin']) this.#table.addEventListener(name, e => this.#pointAt(e.target))
+      this.#table.addEventListener('click', event => this.#onActivate(event))
+      for (const name of ['pointerover', 'focusin'])
+        this.#table.addEventListener(name, event => this.#pointAt(event.target))
       this.#table.addEventListener('pointerleave', () => this.#pointAt(this.#table.querySelector(':focus')))
       this.#table.addEventListener('focusout', () => this.#pointAt(null))
-      this.#table.addEventListener('contextmenu', e => this.#onActivate(e))
-      this.#table.addEventListener('keydown', e => {
-        if (e.key === 'Enter') this.#onActivate(e)
+      this.#table.addEventListener('contextmenu', event => this.#onActivate(event))
+      this.#table.addEventListener('keydown', event => {
+        if (event.key === 'Enter') this.#onActivate(event)
       })
     }
     this.#resizeObserver.observe(this)
@@ -168,16 +169,16 @@ export class LogGrid extends HTMLElement {
     emit(this, 'rp-point-entry', { entry: row && gridCell ? { node: row.id, index: gridCell.to } : null })
   }
 
-  /** Handles a click, a context menu request or the Enter key on a cell. @param {Event} e */
-  #onActivate(e) {
-    const cell = e.target instanceof Element && e.target.closest('th, td')
+  /** Handles a click, a context menu request or the Enter key on a cell. @param {Event} event */
+  #onActivate(event) {
+    const cell = event.target instanceof Element && event.target.closest('th, td')
     if (!(cell instanceof HTMLTableCellElement) || !this.#layout || !this.#model) return
     const { columns, rows } = this.#layout
     const row = rows.find(({ id }) => `${id}` === cell.parentElement?.dataset.row)
     const column = columns[cell.cellIndex - 1]
     const gridCell = row?.cells[cell.cellIndex - 1]
-    if (e.type === 'contextmenu' && (gridCell || !row)) return
-    e.preventDefault()
+    if (event.type === 'contextmenu' && (gridCell || !row)) return
+    event.preventDefault()
     if (gridCell?.kind === 'hidden') this.#revealColumns(gridCell)
     else if (!row && column?.hidden) this.#revealColumns(column)
     // The events would be taken for the current branch, so the other branch of a comparison emits none.

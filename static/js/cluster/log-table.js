@@ -199,28 +199,28 @@ function listViolationClasses(cell, { columns, violatedColumns }, above, below) 
   return [isTinted && 'tinted', ...(cell.isViolated ? outline : [])]
 }
 
-/** @param {GridCell} c @param {(string|false)[]} extraClasses @returns {CellSpec} */
-function buildEntryCell(c, extraClasses) {
-  const gone = c.change === 'gone'
+/** @param {GridCell} cell @param {(string|false)[]} extraClasses @returns {CellSpec} */
+function buildEntryCell(cell, extraClasses) {
+  const gone = cell.change === 'gone'
   const className = [
-    c.kind,
-    c.status !== 'known' && c.status,
-    c.change && 'changed',
+    cell.kind,
+    cell.status !== 'known' && cell.status,
+    cell.change && 'changed',
     gone && 'removed',
-    c.decided && 'decisive',
+    cell.decided && 'decisive',
     ...extraClasses,
   ]
   return {
-    key: JSON.stringify([c, extraClasses]),
-    span: c.span,
-    class: [...className.filter(Boolean).map(name => `log-${name}`), `t${termColor(c.term)}`].join(' '),
-    name: c.name,
+    key: JSON.stringify([cell, extraClasses]),
+    span: cell.span,
+    class: [...className.filter(Boolean).map(name => `log-${name}`), `t${termColor(cell.term)}`].join(' '),
+    name: cell.name,
     createChildren: () => [
       html(
         'span',
         { class: 'log-box' },
-        ...(c.kind !== 'snapshot' && c.term ? [html('b', {}, termName(c.term))] : []),
-        html('span', {}, c.text),
+        ...(cell.kind !== 'snapshot' && cell.term ? [html('b', {}, termName(cell.term))] : []),
+        html('span', {}, cell.text),
       ),
     ],
   }
@@ -231,14 +231,14 @@ function buildEntryCell(c, extraClasses) {
  * @param {HTMLTableElement} table
  */
 export function watchTableKeys(table) {
-  table.addEventListener('keydown', e => {
-    const { target, key } = e
-    if (hasModifier(e) || !(target instanceof HTMLTableCellElement)) return
+  table.addEventListener('keydown', event => {
+    const { target, key } = event
+    if (hasModifier(event) || !(target instanceof HTMLTableCellElement)) return
     const row = /** @type {HTMLTableRowElement} */ (target.parentElement)
     const [dx, dy] = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }[key] ?? []
     if (dx === undefined) return
-    e.preventDefault()
-    e.stopPropagation()
+    event.preventDefault()
+    event.stopPropagation()
     const next = dx ? row.cells[target.cellIndex + dx] : table.rows[row.rowIndex + (dy ?? 0)]
     if (next instanceof HTMLTableRowElement) cellAt(next, columnOf(target))?.focus()
     else next?.focus()

@@ -51,9 +51,9 @@ const FACTS = {
     if (timer) return [{ text: `times out in ${formatTime(remainingTime(timer, state.time))}` }]
     return node.up && node.role === LEADER && state.running ? [{ text: 'no election timer' }] : []
   },
-  progress: (n, { progress }) =>
+  progress: ({ id }, { progress }) =>
     progress.flatMap(({ node, match, next }) =>
-      node === n.id ? [{ text: `matchIndex ${match}` }, { text: `nextIndex ${next}` }] : [],
+      node === id ? [{ text: `matchIndex ${match}` }, { text: `nextIndex ${next}` }] : [],
     ),
   disk({ unflushedWrites, term, votedFor, log, diskTerm, diskVotedFor, diskLastIndex }) {
     if (!unflushedWrites) [diskTerm, diskVotedFor, diskLastIndex] = [term, votedFor, log.lastIndex]

@@ -56,7 +56,7 @@ function formatVerdict({ election }, { count, needed, confirmed }, scope = '') {
   const isOver = election && !election.isOpen
   if (count < needed && isOver) return [`not a majority${scope}`, 'too few']
   if (count < needed) return [`needs ${needed - count} more${scope}`, `needs ${needed - count}`]
-  if (isOver && !election.won) return [`a majority${scope}, but did not win`, 'did not win']
+  if (isOver && !election.wonSeq) return [`a majority${scope}, but did not win`, 'did not win']
   if (confirmed >= needed) return [`a majority${scope}`, 'majority']
   const delayed = count - confirmed
   if (!election) return [`a majority${scope}, ${delayed} not on disk`, `${delayed} not on disk`]

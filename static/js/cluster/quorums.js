@@ -76,7 +76,7 @@ function chooseDecisions(journal, state, copies, marked) {
     .flatMap(({ id, term }) => findVotes(journal, state, id, term) ?? [])
   if (copies && markedVotes.length > 0) return [copies, markedVotes[0]]
   const hasMarkedVotes = markedVotes.every(({ election }) =>
-    latest.some(any => any.election?.started === election?.started),
+    latest.some(any => any.election?.startedSeq === election?.startedSeq),
   )
   const [votes, rivalVotes] = hasMarkedVotes ? latest : markedVotes
   return rivalVotes ? [rivalVotes, votes] : [copies ?? findLatestCopies(journal, state), votes]

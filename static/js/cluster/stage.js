@@ -33,7 +33,7 @@ export class Stage extends HTMLElement {
   connectedCallback() {
     if (!this.firstChild) {
       this.append(html('div', { class: 'stage-layout' }, this.#cluster, this.#side))
-      this.#cluster.addEventListener('rp-render', e => this.#followRing(/** @type {CustomEvent} */ (e).detail))
+      this.#cluster.addEventListener('rp-render', event => this.#followRing(/** @type {CustomEvent} */ (event).detail))
       this.#logs.addEventListener('rp-logs-render', () => this.#arrangeIfChanged())
     }
     for (const element of [this, this.#logs]) this.#resizeObserver.observe(element)

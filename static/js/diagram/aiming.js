@@ -39,7 +39,7 @@ export class AimAssist {
   /** @param {HTMLElement} body  The element that contains the drawing. */
   constructor(body) {
     this.#body = body
-    body.addEventListener('pointermove', e => e.pointerType === 'mouse' && this.#trackMouse(e))
+    body.addEventListener('pointermove', event => event.pointerType === 'mouse' && this.#trackMouse(event))
     body.addEventListener('pointerleave', () => this.#stopAiming())
     // The menu that a click opens has its own hold, and closing it must let time pass at once.
     body.addEventListener('click', () => this.#stopAiming(), true)
@@ -65,15 +65,15 @@ export class AimAssist {
    * Returns the message that a press has probably aimed at. Each recent picture offers the message at that point, and the one
    * that best fits both the place and the time of the press wins. Marks and folds do not compete, because an unwanted menu
    * does less harm than an unwanted rewind.
-   * @param {PointerEvent} e @returns {import('./picking.js').Pick | undefined}
+   * @param {PointerEvent} event @returns {import('./picking.js').Pick | undefined}
    */
-  pickSeenMessage(e) {
+  pickSeenMessage(event) {
     // Folds are the only buttons that move with the history.
-    if (/** @type {Element} */ (e.target).closest('button:not(.diagram-fold)')) return undefined
-    const recent = this.#listPicturesSince(e.timeStamp - MAX_REACTION_MS)
-    const isTouch = e.pointerType !== 'mouse'
-    const lookTime = e.timeStamp - USUAL_REACTION_MS
-    const { x, y } = this.#locate(e)
+    if (/** @type {Element} */ (event.target).closest('button:not(.diagram-fold)')) return undefined
+    const recent = this.#listPicturesSince(event.timeStamp - MAX_REACTION_MS)
+    const isTouch = event.pointerType !== 'mouse'
+    const lookTime = event.timeStamp - USUAL_REACTION_MS
+    const { x, y } = this.#locate(event)
     const candidates = recent.flatMap(({ scene, metrics, top, time }, i) => {
       const point = { x, y: y + top - recent[0].top }
       const message = pickPastMessage(scene, point, metrics.scale, isTouch)
@@ -97,16 +97,16 @@ export class AimAssist {
     return { x: clientX - left, y: clientY - top }
   }
 
-  /** @param {PointerEvent} e */
-  #trackMouse(e) {
-    const { clientX: x, clientY: y } = e
+  /** @param {PointerEvent} event */
+  #trackMouse(event) {
+    const { clientX: x, clientY: y } = event
     // Entering the diagram is not always a movement, because a menu can close under a resting mouse.
-    this.#mouse ??= { x: x - e.movementX, y: y - e.movementY }
+    this.#mouse ??= { x: x - event.movementX, y: y - event.movementY }
     if (Math.hypot(x - this.#mouse.x, y - this.#mouse.y) < MIN_MOVEMENT) return
     this.#mouse = { x, y }
     if (!this.#mayHold) return
     const [{ scene, metrics }] = this.#pictures
-    if (isNearArrow(scene, this.#locate(e), metrics.scale)) this.#holdTime()
+    if (isNearArrow(scene, this.#locate(event), metrics.scale)) this.#holdTime()
   }
 
   /** Sets the attribute that overlay-hold.js looks for. */

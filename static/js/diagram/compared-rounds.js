@@ -43,7 +43,7 @@ function getHeartbeatIndex(journal) {
 function listRoundsInProgress(journal, cursor) {
   const repeats = getRepeatIndex(journal)
   const rounds = listPendingMessages(journal.at(cursor)).map(({ message }) =>
-    repeats.roundOf(journal.message(message.id).created),
+    repeats.roundOf(journal.message(message.id).createdSeq),
   )
   const latest = [...new Set(rounds)].sort((a, b) => b - a).slice(0, MAX_PENDING_ROUNDS)
   let current = cursor

@@ -14,8 +14,8 @@ export class FoldButtons {
   root = html('div', { class: 'diagram-folds', role: 'group', 'aria-label': 'Folded events' })
 
   constructor() {
-    this.root.addEventListener('click', e => {
-      const fold = this.#folds[this.buttons.findIndex(button => button === e.target)]
+    this.root.addEventListener('click', event => {
+      const fold = this.#folds[this.buttons.findIndex(button => button === event.target)]
       if (fold) emit(this.root, 'rp-toggle-fold', fold)
     })
   }

@@ -79,16 +79,16 @@ export function watchGestures(root, handles) {
   let suppressClick = false // When true, the next click is ignored because it ends a long press or a drag.
   root.addEventListener(
     'click',
-    e => {
+    event => {
       if (!suppressClick) return
       suppressClick = false
-      e.stopPropagation()
+      event.stopPropagation()
     },
     true,
   )
-  root.addEventListener('click', e => {
-    const button = closestButton(e.target)
-    const trackOwner = isTrack(e.target) && findMessageButton(e.target)
+  root.addEventListener('click', event => {
+    const button = closestButton(event.target)
+    const trackOwner = isTrack(event.target) && findMessageButton(event.target)
     if (trackOwner) openMenu(trackOwner)
     if (!button) return
     const pending = handles.pendingMessage(selectionOf(button).id)
@@ -96,19 +96,19 @@ export function watchGestures(root, handles) {
     else if (pending) deliverOrOpenMenu(button, pending)
   })
   // Moving the focus to the view would close the message's actions between the press and the click.
-  root.addEventListener('mousedown', e => isTrack(e.target) && e.preventDefault())
-  root.addEventListener('contextmenu', e => {
-    const button = closestButton(e.target) ?? findMessageButton(e.target)
+  root.addEventListener('mousedown', event => isTrack(event.target) && event.preventDefault())
+  root.addEventListener('contextmenu', event => {
+    const button = closestButton(event.target) ?? findMessageButton(event.target)
     if (!button) return
-    e.preventDefault()
+    event.preventDefault()
     openMenu(button)
   })
-  root.addEventListener('pointerdown', e => {
-    const button = closestButton(e.target)
-    isTouch = e.pointerType !== 'mouse'
+  root.addEventListener('pointerdown', event => {
+    const button = closestButton(event.target)
+    isTouch = event.pointerType !== 'mouse'
     suppressClick = false
     clearTimeout(longPressTimer)
-    if (!button || e.button !== 0 || !e.isPrimary) return
+    if (!button || event.button !== 0 || !event.isPrimary) return
     if (isTouch) {
       longPressTimer = window.setTimeout(() => {
         suppressClick = true
@@ -116,37 +116,37 @@ export function watchGestures(root, handles) {
       }, LONG_PRESS_MS)
     }
     if (button.dataset.message)
-      trackDrag(button, e, handles, () => {
+      trackDrag(button, event, handles, () => {
         clearTimeout(longPressTimer)
         suppressClick = true
       })
   })
   for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(longPressTimer))
-  root.addEventListener('keydown', e => {
+  root.addEventListener('keydown', event => {
     isTouch = false
-    handleKeyDown(e, handles)
+    handleKeyDown(event, handles)
   })
 }
 
 /** @param {string} letter */
 const isMessageShortcut = letter => Boolean(SHORTCUT_ACTIONS[letter]) || letter === MESSAGE_KEYS.inspect.key
 
-/** @param {KeyboardEvent} e @param {Handles} handles */
-function handleKeyDown(e, handles) {
-  const button = closestButton(e.target)
-  if (!button || e.ctrlKey || e.metaKey) return
+/** @param {KeyboardEvent} event @param {Handles} handles */
+function handleKeyDown(event, handles) {
+  const button = closestButton(event.target)
+  if (!button || event.ctrlKey || event.metaKey) return
   const pending = button.dataset.message ? handles.pendingMessage(selectionOf(button).id) : undefined
-  const letter = e.key.toLowerCase()
-  if (button.dataset.mergedMessages && !e.altKey && isMessageShortcut(letter)) openMenu(button)
-  else if (e.altKey) {
-    const hasMoved = pending && e.key === 'ArrowDown' && moveBehindNext(button, handles)
+  const letter = event.key.toLowerCase()
+  if (button.dataset.mergedMessages && !event.altKey && isMessageShortcut(letter)) openMenu(button)
+  else if (event.altKey) {
+    const hasMoved = pending && event.key === 'ArrowDown' && moveBehindNext(button, handles)
     if (!hasMoved) return
-  } else if (e.key === 'ContextMenu' || (e.key === 'F10' && e.shiftKey)) openMenu(button)
+  } else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) openMenu(button)
   else if (pending && letter === MESSAGE_KEYS.inspect.key) emit(button, 'rp-select', selectionOf(button))
   else if (pending && SHORTCUT_ACTIONS[letter]) emit(button, 'rp-action', { action: SHORTCUT_ACTIONS[letter](pending) })
   else return
-  e.preventDefault()
-  e.stopPropagation()
+  event.preventDefault()
+  event.stopPropagation()
 }
 
 /**
@@ -158,17 +158,19 @@ function handleKeyDown(e, handles) {
  * @param {() => HTMLElement[]} handles
  */
 export function watchRovingFocus(root, headers, folds, handles) {
-  root.addEventListener('keydown', e => {
-    if (hasModifier(e) || !(e.target instanceof HTMLElement)) return
-    const next = nextInColumn(e.key, e.target, folds()) ?? nextHeaderOrHandle(e.key, e.target, headers(), handles())
+  root.addEventListener('keydown', event => {
+    if (hasModifier(event) || !(event.target instanceof HTMLElement)) return
+    const next =
+      nextInColumn(event.key, event.target, folds()) ??
+      nextHeaderOrHandle(event.key, event.target, headers(), handles())
     if (!next) return
-    e.preventDefault()
-    e.stopPropagation()
+    event.preventDefault()
+    event.stopPropagation()
     next.focus()
   })
-  root.addEventListener('focusin', e => {
+  root.addEventListener('focusin', event => {
     for (const group of [headers(), folds(), handles()]) {
-      if (group.some(b => b === e.target)) for (const b of group) b.tabIndex = b === e.target ? 0 : -1
+      if (group.some(b => b === event.target)) for (const b of group) b.tabIndex = b === event.target ? 0 : -1
     }
   })
 }
@@ -209,17 +211,17 @@ export function watchZoom(root, zoom) {
   watchPinch(root, zoom)
   root.addEventListener(
     'wheel',
-    e => {
-      if (!e.ctrlKey && !e.metaKey) return
-      e.preventDefault()
-      zoom(e.deltaY > 0 ? 1 : -1)
+    event => {
+      if (!event.ctrlKey && !event.metaKey) return
+      event.preventDefault()
+      zoom(event.deltaY > 0 ? 1 : -1)
     },
     { passive: false },
   )
-  root.addEventListener('keydown', e => {
-    if (hasModifier(e)) return
-    if (e.key === '+' || e.key === '=') zoom(-1)
-    else if (e.key === '-') zoom(1)
+  root.addEventListener('keydown', event => {
+    if (hasModifier(event)) return
+    if (event.key === '+' || event.key === '=') zoom(-1)
+    else if (event.key === '-') zoom(1)
   })
 }
 
@@ -234,22 +236,22 @@ function watchPinch(root, zoom) {
   const touchDistance = ({ touches: [a, b] }) => Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY)
   /** @param {Event} event */
   const move = event => {
-    const e = /** @type {TouchEvent} */ (event)
-    if (e.touches.length !== 2 || !startDistance) return
-    e.preventDefault()
-    const ratio = touchDistance(e) / startDistance
+    const touchEvent = /** @type {TouchEvent} */ (event)
+    if (touchEvent.touches.length !== 2 || !startDistance) return
+    touchEvent.preventDefault()
+    const ratio = touchDistance(touchEvent) / startDistance
     if (ratio < PINCH_STEP_RATIO && ratio > 1 / PINCH_STEP_RATIO) return
-    startDistance = touchDistance(e)
+    startDistance = touchDistance(touchEvent)
     zoom(ratio > 1 ? -1 : 1)
   }
   root.addEventListener(
     'touchstart',
-    e => {
-      startDistance = e.touches.length === 2 ? touchDistance(e) : 0
+    event => {
+      startDistance = event.touches.length === 2 ? touchDistance(event) : 0
       // Listen on the touched elements, because a zoom step removes them from the DOM and their events then stop
       // bubbling to the root.
       if (startDistance)
-        for (const { target } of e.touches) target.addEventListener('touchmove', move, { passive: false })
+        for (const { target } of event.touches) target.addEventListener('touchmove', move, { passive: false })
     },
     { passive: true },
   )

@@ -62,13 +62,13 @@ export class MessageHandles {
     const { heights, cursor, metrics } = view
     for (const [id, button] of this.#buttons) {
       const lifecycle = heights.index.journal.message(id)
-      if (!lifecycle?.ended || lifecycle.ended > cursor || lifecycle.message !== this.#messages.get(id)?.message)
+      if (!lifecycle?.endedSeq || lifecycle.endedSeq > cursor || lifecycle.message !== this.#messages.get(id)?.message)
         continue
       const copy = html('div', { class: `diagram-ghost ${messageFamily(lifecycle.message)}` })
       copy.style.cssText = button.style.cssText
       this.root.after(copy)
       const x = metrics.x(lifecycle.message.to) - parseFloat(button.style.width) / 2
-      const y = toPixels(view, heights.yOf(lifecycle.ended)) - metrics.handleHeight / 2
+      const y = toPixels(view, heights.yOf(lifecycle.endedSeq)) - metrics.handleHeight / 2
       const animation =
         lifecycle.outcome === 'handle'
           ? copy.animate(

@@ -47,35 +47,35 @@ export function trackDrag(button, downEvent, handles, onDragStart) {
   let dragging = false
   const list = /** @type {HTMLElement} */ (button.parentElement)
   const dropIndicator = html('div', { class: 'diagram-drop-indicator' }, html('span', {}, 'move here'))
-  /** @param {PointerEvent} e */
-  const findDropTarget = e =>
+  /** @param {PointerEvent} event */
+  const findDropTarget = event =>
     findHandlesQueuedAfter(handles, moved)
-      .filter(b => b.getBoundingClientRect().top < e.clientY)
+      .filter(b => b.getBoundingClientRect().top < event.clientY)
       .pop()
-  /** @param {PointerEvent} e */
-  const move = e => {
-    if (!dragging && Math.abs(e.clientY - downEvent.clientY) < DRAG_THRESHOLD_PX) return
+  /** @param {PointerEvent} event */
+  const move = event => {
+    if (!dragging && Math.abs(event.clientY - downEvent.clientY) < DRAG_THRESHOLD_PX) return
     if (!dragging) {
       onDragStart()
       button.classList.add('dragged')
       list.append(dropIndicator)
     }
     dragging = true
-    button.style.translate = `0 ${e.clientY - downEvent.clientY}px`
-    const dropTarget = findDropTarget(e)
+    button.style.translate = `0 ${event.clientY - downEvent.clientY}px`
+    const dropTarget = findDropTarget(event)
     const box = (dropTarget ?? button).getBoundingClientRect()
     dropIndicator.hidden = !dropTarget
     dropIndicator.style.transform = `translateY(${box.bottom + 3 - list.getBoundingClientRect().top}px)`
   }
-  /** @param {PointerEvent} e */
-  const end = e => {
+  /** @param {PointerEvent} event */
+  const end = event => {
     document.removeEventListener('pointermove', move)
     document.removeEventListener('pointerup', end)
     document.removeEventListener('pointercancel', end)
     button.style.translate = ''
     button.classList.remove('dragged')
     dropIndicator.remove()
-    const dropTarget = dragging && e.type === 'pointerup' ? findDropTarget(e) : undefined
+    const dropTarget = dragging && event.type === 'pointerup' ? findDropTarget(event) : undefined
     if (dropTarget)
       emit(button, 'rp-action', { action: { do: 'reorder', message: moved.message.id, after: messageOf(dropTarget) } })
   }

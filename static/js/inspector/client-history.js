@@ -81,22 +81,33 @@ function renderIntervals({ lines, operations, rows, omitted }, journal, seek) {
 
 /** @param {Operation} operation @param {Journal} journal @param {(seq: number) => void} [seek] */
 function renderOperation(
-  { client, command, response: answer, succeeded: done, sent, ended, column, top, bottom, violating: isViolating },
+  {
+    client,
+    command,
+    response: answer,
+    succeeded: done,
+    sentSeqs,
+    endedSeq,
+    column,
+    top,
+    bottom,
+    violating: isViolating,
+  },
   journal,
   seek,
 ) {
-  const status = answer || (ended ? 'abandoned' : 'pending')
-  const [start, end] = [sent[0], ended].map(seq => journal.event(seq)?.time ?? 0)
-  const period = start + end > 0 && `${start}–${ended ? end : ''} ms`
+  const status = answer || (endedSeq ? 'abandoned' : 'pending')
+  const [start, end] = [sentSeqs[0], endedSeq].map(seq => journal.event(seq)?.time ?? 0)
+  const period = start + end > 0 && `${start}–${endedSeq ? end : ''} ms`
   /** @param {string} text  Text for screen readers only. */
   const screenReaderText = text => h('span', { class: 'visually-hidden' }, text)
   return h(
     seek ? 'button' : 'div',
     {
-      key: sent[0],
-      class: `operation ${ended ? '' : 'pending'} ${isViolating ? 'violated' : ''}`,
+      key: sentSeqs[0],
+      class: `operation ${endedSeq ? '' : 'pending'} ${isViolating ? 'violated' : ''}`,
       style: gridArea(1 + top, bottom - top + 1, column, 1),
-      onclick: seek && (() => seek(ended || sent[0])),
+      onclick: seek && (() => seek(endedSeq || sentSeqs[0])),
     },
     h('samp', null, isViolating && '✗ ', screenReaderText(`${nodeName(client)}: `), command),
     period && h('span', { class: 'tabular-nums muted' }, screenReaderText(', '), period),

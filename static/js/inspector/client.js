@@ -58,11 +58,11 @@ class ClientDetails extends Component {
 
   /** @param {number} client @param {ClientRequest} request */
   #renderRequest(client, request) {
-    const { serial, command, node, sent, ended, response: answer, succeeded: done } = request
+    const { serial, command, node, sentSeqs, endedSeq, response: answer, succeeded: done } = request
     const { state } = this.app.store
     const { rules } = this.state.config
     const risk = state && !done && describeRetryRisk(request, rules, state)
-    const status = answer || (ended ? 'abandoned' : `waiting for ${nodeName(node)}`)
+    const status = answer || (endedSeq ? 'abandoned' : `waiting for ${nodeName(node)}`)
     return h(
       'li',
       { key: serial },
@@ -72,10 +72,10 @@ class ClientDetails extends Component {
         null,
         h('samp', null, command),
         ' ',
-        h('strong', { class: done ? 'success' : ended ? 'muted' : 'warn' }, status),
-        ended > 0 && [
+        h('strong', { class: done ? 'success' : endedSeq ? 'muted' : 'warn' }, status),
+        endedSeq > 0 && [
           ' ',
-          whyButton(this.app, { event: ended }, `Why did request ${requestName(serial)} end this way?`),
+          whyButton(this.app, { event: endedSeq }, `Why did request ${requestName(serial)} end this way?`),
         ],
         !done && [
           ' ',
@@ -90,7 +90,7 @@ class ClientDetails extends Component {
           'p',
           { class: 'small muted' },
           'sent ',
-          sent.map((seq, i) => [i > 0 && ', ', this.#renderAttempt(seq)]),
+          sentSeqs.map((seq, i) => [i > 0 && ', ', this.#renderAttempt(seq)]),
         ),
         risk && h('p', { class: 'small muted' }, risk),
         h(

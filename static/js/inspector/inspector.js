@@ -67,11 +67,12 @@ class Inspector extends Component {
   /** Renders the link from a delivered message to the event that handled it. @param {number} id */
   #renderHandlerButton(id) {
     const lifecycle = this.app.store.branch?.journal.message(id)
-    if (lifecycle?.outcome !== 'handle' || lifecycle.ended > this.state.cursor || !this.closest('#panel')) return null
-    const { message, ended } = lifecycle
+    if (lifecycle?.outcome !== 'handle' || lifecycle.endedSeq > this.state.cursor || !this.closest('#panel'))
+      return null
+    const { message, endedSeq } = lifecycle
     return h(
       'button',
-      { class: 'link small inspector-handler', key: 'handler', onclick: () => this.app.inspectEvent(ended) },
+      { class: 'link small inspector-handler', key: 'handler', onclick: () => this.app.inspectEvent(endedSeq) },
       noWrapNames(`Show how ${isClient(message.to) ? 'the client' : nodeName(message.to)} handled it`),
     )
   }

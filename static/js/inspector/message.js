@@ -82,10 +82,10 @@ function renderHistory(app, journal, lifecycle) {
       whyButton(app, { event: seq }, `Why was this ${name} ${verb}?`),
     )
   return [
-    historyItem(lifecycle.created, 'created'),
-    lifecycle.sent !== lifecycle.created && historyItem(lifecycle.sent, 'sent'),
-    historyItem(lifecycle.heldAt, 'held by a partition'),
-    lifecycle.heldAt < lifecycle.releasedAt && historyItem(lifecycle.releasedAt, 'released'),
-    historyItem(lifecycle.ended, outcome),
+    historyItem(lifecycle.createdSeq, 'created'),
+    lifecycle.sentSeq !== lifecycle.createdSeq && historyItem(lifecycle.sentSeq, 'sent'),
+    historyItem(lifecycle.heldSeq, 'held by a partition'),
+    lifecycle.heldSeq < lifecycle.releasedSeq && historyItem(lifecycle.releasedSeq, 'released'),
+    historyItem(lifecycle.endedSeq, outcome),
   ]
 }

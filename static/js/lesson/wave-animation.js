@@ -22,9 +22,9 @@ export function listWaves(journal, from, to) {
   let start = from
   for (const { seq, kind, messageId = 0 } of journal.events(from, to)) {
     const removesMessage = kind === 'handle' || kind === 'drop'
-    if (!removesMessage || journal.message(messageId).created <= start) continue
+    if (!removesMessage || journal.message(messageId).createdSeq <= start) continue
     // A client's request arrives in the step in which it is sent.
-    if (journal.message(messageId).created === seq - 1 && journal.event(seq - 1).kind === 'client-request') continue
+    if (journal.message(messageId).createdSeq === seq - 1 && journal.event(seq - 1).kind === 'client-request') continue
     start = seq - 1
     ends.push(start)
   }

@@ -21,7 +21,7 @@ function describeResponse(request) {
   if (!request) return 'Not sent'
   if (request.succeeded) return `Confirmed: ${request.response}`
   const [reason] = request.response.split(' · ') // The rest is advice for the client.
-  return capitalize(reason) || (request.ended ? 'No response' : 'No response yet')
+  return capitalize(reason) || (request.endedSeq ? 'No response' : 'No response yet')
 }
 
 /**
@@ -37,12 +37,12 @@ export function compareResponses(runs, cursors) {
   const rows = [...new Set(sides.flatMap(requests => [...requests.keys()]))].map(key => {
     const requests = sides.map(side => side.get(key))
     const sender = requests.findIndex(Boolean)
-    const { sent, command } = /** @type {ClientRequest} */ (requests[sender])
+    const { sentSeqs, command } = /** @type {ClientRequest} */ (requests[sender])
     const { journal } = runs[sender]
-    const { from: client } = journal.message(journal.event(sent[0]).messageId ?? 0).message
+    const { from: client } = journal.message(journal.event(sentSeqs[0]).messageId ?? 0).message
     return requests.map((request, side) => {
       const violation = runs[side].violations.find(({ invariant }) => invariant === 'Linearizability')
-      const isViolated = violation !== undefined && violation.event === request?.ended
+      const isViolated = violation !== undefined && violation.event === request?.endedSeq
       return { client, command, response: describeResponse(request), isViolated }
     })
   })

@@ -54,11 +54,15 @@ function alignStep(from, seq, to) {
   const [time, action, move] = momentOf(from, seq)
   const end = findEventAtMoment(to, [time, action, Infinity])
   const wanted = identifyEvent(from.journal, findStepEdge(from.journal, seq, -1))
-  const distance = (/** @type {number} */ n) => Math.abs(momentOf(to, n)[2] - move)
+  /** @param {number} candidate */
+  const distance = candidate => {
+    const [, , candidateMove] = momentOf(to, candidate)
+    return Math.abs(candidateMove - move)
+  }
   let closest = 0
-  for (let n = findEventAtMoment(to, [time, action - 1, Infinity]) + 1; n <= end; n++) {
-    const isCloser = !closest || distance(n) < distance(closest)
-    if (isCloser && identifyEvent(to.journal, n) === wanted) closest = n
+  for (let candidate = findEventAtMoment(to, [time, action - 1, Infinity]) + 1; candidate <= end; candidate++) {
+    const isCloser = !closest || distance(candidate) < distance(closest)
+    if (isCloser && identifyEvent(to.journal, candidate) === wanted) closest = candidate
   }
   return closest ? findStepEdge(to.journal, closest, 1) : end
 }

@@ -25,7 +25,7 @@ export function computePace(journal, state, nextTime) {
   let pace = Math.max(DEFAULT_SPEED, nextTime < Infinity ? (nextTime - state.time) / MAX_WAIT_SECONDS : 0)
   for (const { message, due, hold, outbox } of listPendingMessages(state)) {
     if (outbox || hold !== FREE || due <= state.time) continue
-    const sentAt = journal.event(journal.message(message.id).sent)?.time ?? 0
+    const sentAt = journal.event(journal.message(message.id).sentSeq)?.time ?? 0
     pace = Math.min(pace, Math.max(MIN_PACE, (due - sentAt) / FLIGHT_SECONDS))
   }
   return pace

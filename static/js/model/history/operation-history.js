@@ -29,9 +29,11 @@ const MAX_OPERATIONS = 40
  * @returns {ClientHistory}
  */
 export function layoutHistory(journal, upTo, clients, autoRetry, violatingEvents) {
-  const all = listClientRequests(journal, upTo, 0, autoRetry).sort((a, b) => a.sent[0] - b.sent[0])
-  const shown = all.filter(({ sent }, i) => i >= all.length - MAX_OPERATIONS || violatingEvents.includes(sent[0]))
-  const boundaries = [...new Set(shown.flatMap(({ sent, ended }) => [sent[0], ended || Infinity]))].sort(
+  const all = listClientRequests(journal, upTo, 0, autoRetry).sort((a, b) => a.sentSeqs[0] - b.sentSeqs[0])
+  const shown = all.filter(
+    ({ sentSeqs }, i) => i >= all.length - MAX_OPERATIONS || violatingEvents.includes(sentSeqs[0]),
+  )
+  const boundaries = [...new Set(shown.flatMap(({ sentSeqs, endedSeq }) => [sentSeqs[0], endedSeq || Infinity]))].sort(
     (a, b) => a - b,
   )
   /** @type {ClientLane[]} */
@@ -43,7 +45,7 @@ export function layoutHistory(journal, upTo, clients, autoRetry, violatingEvents
     /** For each of the client's columns, the first row in which it is free. @type {number[]} */
     const free = [0]
     for (const request of shown.filter(({ serial }) => CLIENT + (serial >>> 24) === client)) {
-      const [top, bottom] = [boundaries.indexOf(request.sent[0]), boundaries.indexOf(request.ended || Infinity)]
+      const [top, bottom] = [boundaries.indexOf(request.sentSeqs[0]), boundaries.indexOf(request.endedSeq || Infinity)]
       const freeColumn = free.findIndex(row => row <= top)
       const offset = freeColumn < 0 ? free.length : freeColumn
       free[offset] = bottom + 1
@@ -53,7 +55,7 @@ export function layoutHistory(journal, upTo, clients, autoRetry, violatingEvents
         column: column + offset,
         top,
         bottom,
-        violating: violatingEvents.includes(request.sent[0]),
+        violating: violatingEvents.includes(request.sentSeqs[0]),
       })
     }
     lines.push({ client, column, columns: free.length })

@@ -134,7 +134,7 @@ export class RepeatIndex {
     const node = this.#node(isClient(event.node ?? 0) ? 0 : (event.node ?? 0))
     // It is no surprise that a request is rejected after a partition has held it.
     const hasNewRejection =
-      this.#trackRejections(event) && !(event.messageId && this.#journal.message(event.messageId).heldAt)
+      this.#trackRejections(event) && !(event.messageId && this.#journal.message(event.messageId).heldSeq)
     const hasEffect = hasNewRejection || !this.#changesNothing(event, node)
     const deviates = event.notes !== undefined && deviationTexts(event).length > 0
     const isRepeat = !hasEffect && !deviates && this.#continuesPattern(event, node)
@@ -164,7 +164,7 @@ export class RepeatIndex {
   #findRound(event, node) {
     if (startsRound(event)) return this.has(event.seq) ? event.seq : 0
     const cause =
-      event.kind === 'flush' ? node.lastChange : event.messageId && this.#journal.message(event.messageId).created
+      event.kind === 'flush' ? node.lastChange : event.messageId && this.#journal.message(event.messageId).createdSeq
     return cause && this.has(cause) ? this.#rounds[cause] : 0
   }
 
@@ -221,7 +221,7 @@ export class RepeatIndex {
     if (event.kind === 'client-request') return isAutomatic && Boolean(event.text)
     if (event.kind === 'flush') return this.has(node.lastChange)
     const isMessageEvent = MESSAGE_KINDS.has(event.kind) || (event.kind === 'duplicate' && isAutomatic)
-    return isMessageEvent && event.messageId !== undefined && this.has(journal.message(event.messageId).created)
+    return isMessageEvent && event.messageId !== undefined && this.has(journal.message(event.messageId).createdSeq)
   }
 
   /** @param {Event} event @param {NodeHistory} node */

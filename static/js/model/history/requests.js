@@ -5,8 +5,8 @@
  * @property {number} serial
  * @property {string} command
  * @property {number} node  the node to which the request was last sent
- * @property {number[]} sent  the events in which the request was sent, including retries
- * @property {number} ended  the event in which the client received a response or abandoned the request, or 0 while
+ * @property {number[]} sentSeqs  the events in which the request was sent, including retries
+ * @property {number} endedSeq  the event in which the client received a response or abandoned the request, or 0 while
  *   it is still waiting
  * @property {string} response  the text of the response, or '' if there is none. Unless the response is a result, the
  *   text says whether the request was not applied or its outcome is unknown.
@@ -36,12 +36,12 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
   const receive = (response, seq) => {
     const request = all.get(response.serial ?? 0)
     const willRetry = autoRetry && (response.status === 'redirect' || response.status === 'retry')
-    if (!request || request.ended || willRetry) return
+    if (!request || request.endedSeq || willRetry) return
     // A late response to an earlier attempt says nothing about a retry that the client has sent since.
-    const resent = message(journal.event(request.sent[request.sent.length - 1]).messageId).resent
+    const resent = message(journal.event(request.sentSeqs[request.sentSeqs.length - 1]).messageId).resent
     const text = messageText(resent ? { ...response, notApplied: undefined } : response)
     Object.assign(request, {
-      ended: seq,
+      endedSeq: seq,
       response: text,
       succeeded: response.status === 'result',
       mayBeApplied: Boolean(resent) || !response.notApplied,
@@ -52,21 +52,21 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
     if (event.kind === 'client-request') {
       const { from, serial = 0, to, text = '' } = message(event.messageId)
       const before = all.get(serial)
-      const sent = [...(before?.sent ?? []), seq]
+      const sent = [...(before?.sentSeqs ?? []), seq]
       if (!client || from === client)
         all.set(serial, {
           serial,
           command: text,
           node: to,
-          sent,
-          ended: 0,
+          sentSeqs: sent,
+          endedSeq: 0,
           response: '',
           succeeded: false,
           mayBeApplied: true,
         })
     } else if (event.kind === 'abandon') {
-      const request = all.get(message(journal.event(event.cause ?? 0).messageId).serial ?? 0)
-      if (request) request.ended = seq
+      const request = all.get(message(journal.event(event.causeSeq ?? 0).messageId).serial ?? 0)
+      if (request) request.endedSeq = seq
     } else if (event.kind === 'handle' && isClient(event.node ?? 0)) {
       receive(message(event.messageId), seq)
     }

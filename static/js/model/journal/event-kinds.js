@@ -17,7 +17,7 @@ export const stopsNode = event => event.kind === 'crash' || event.kind === 'faul
  */
 export function omitRoleOfFault(event, journal) {
   const next = journal.event(event.seq + 1)
-  return next?.kind === 'fault' && next.cause === event.seq
+  return next?.kind === 'fault' && next.causeSeq === event.seq
     ? { ...event, changes: event.changes?.filter(([field]) => field !== 'role') }
     : event
 }

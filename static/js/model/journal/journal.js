@@ -4,15 +4,16 @@
  * @typedef {object} MessageLifecycle  The sequence numbers of the events that created, sent and ended a message. A
  *   field is 0 if its event has not happened.
  * @property {Message} message
- * @property {number} created  the event that created the message
- * @property {number} sent  the event in which the message was sent; for a client request, this equals `created`
- * @property {number} heldAt  the last event in which the message was held back because its link was cut
- * @property {number} releasedAt  the last event that released the message after it was delayed or held
- * @property {number} ended  the event in which the message was handled, lost or dropped
+ * @property {number} createdSeq  the event that created the message
+ * @property {number} sentSeq  the event in which the message was sent; for a client request, this equals `createdSeq`
+ * @property {number} heldSeq  the last event in which the message was held back because its link was cut
+ * @property {number} releasedSeq  the last event that released the message after it was delayed or held
+ * @property {number} endedSeq  the event in which the message was handled, lost or dropped
  * @property {'handle'|'lose'|'drop'|''} outcome
  *
- * @typedef {{seq: number, term: number, set: number, learners: number, forced: boolean, index?: number}} Membership
- *   `index` is the index of the leader's uncommitted configuration entry, if it had one.
+ * @typedef {{seq: number, term: number, allVoters: number, learners: number, forced: boolean, index?: number}} Membership
+ *   `index` is the index of the leader's uncommitted configuration entry, if it had one. During joint consensus,
+ *   `allVoters` holds both the old and the new voters.
  */
 import { CommitHistory } from '../history/commit-history.js'
 import { isForcedConfiguration } from '../quorum/membership.js'
@@ -52,7 +53,7 @@ export class Journal {
   constructor(nodes) {
     this.#initialNodeCount = nodes
     this.#latestState = newState(nodes)
-    this.#membershipHistory = [{ seq: 0, term: 0, set: 2 ** (nodes + 1) - 2, learners: 0, forced: false }]
+    this.#membershipHistory = [{ seq: 0, term: 0, allVoters: 2 ** (nodes + 1) - 2, learners: 0, forced: false }]
   }
 
   /** The number of nodes at the start of the run. */
@@ -101,23 +102,23 @@ export class Journal {
   #trackMessages(event) {
     for (const message of event.newMessages ?? []) {
       const parent = message.duplicateOf ? this.message(message.duplicateOf) : undefined
-      const sent = event.kind === 'client-request' || parent?.sent ? event.seq : 0
+      const sent = event.kind === 'client-request' || parent?.sentSeq ? event.seq : 0
       this.#lifecycles[message.id - 1] = {
         message,
-        created: event.seq,
-        sent,
-        heldAt: 0,
-        releasedAt: 0,
-        ended: 0,
+        createdSeq: event.seq,
+        sentSeq: sent,
+        heldSeq: 0,
+        releasedSeq: 0,
+        endedSeq: 0,
         outcome: '',
       }
     }
-    if (event.kind === 'send') this.message(event.messageId ?? 0).sent = event.seq
-    if (event.kind === 'hold-at-link') this.message(event.messageId ?? 0).heldAt = event.seq
-    if (event.kind === 'release') this.message(event.messageId ?? 0).releasedAt = event.seq
+    if (event.kind === 'send') this.message(event.messageId ?? 0).sentSeq = event.seq
+    if (event.kind === 'hold-at-link') this.message(event.messageId ?? 0).heldSeq = event.seq
+    if (event.kind === 'release') this.message(event.messageId ?? 0).releasedSeq = event.seq
     if (event.kind === 'handle' || event.kind === 'lose' || event.kind === 'drop') {
       const lifecycle = this.message(event.messageId ?? 0)
-      lifecycle.ended = event.seq
+      lifecycle.endedSeq = event.seq
       lifecycle.outcome = event.kind
     }
   }
@@ -129,18 +130,18 @@ export class Journal {
    */
   #trackMembership(event) {
     const node = this.#latestState.nodes[event.node ?? 0]
-    const { term, set, learners } = this.#membershipHistory[this.#membershipHistory.length - 1]
+    const { term, allVoters, learners } = this.#membershipHistory[this.#membershipHistory.length - 1]
     const forced = isForcedConfiguration(event)
     if (!forced && (node?.role !== LEADER || node.term < term)) return
     const members = node.voters | node.oldVoters
-    if (members === set && node.learners === learners && node.term <= term) return
+    if (members === allVoters && node.learners === learners && node.term <= term) return
     const uncommitted = forced ? [] : node.log.slice(node.commitIndex + 1)
     const age = uncommitted.reverse().findIndex(entry => entry.kind === 'members')
     const index = age < 0 ? undefined : node.log.lastIndex - age
     this.#membershipHistory.push({
       seq: event.seq,
       term: node.term,
-      set: members,
+      allVoters: members,
       learners: node.learners,
       forced,
       index,
@@ -148,7 +149,7 @@ export class Journal {
   }
 
   /**
-   * Returns the cluster's membership over a range of events. The voters in `set` and the `learners` are bitsets in
+   * Returns the cluster's membership over a range of events. `allVoters` and `learners` are bitsets in
    * which bit i represents node i. `forced` marks a configuration that was imposed outside the protocol.
    * @param {number} from  the first event of the range @param {number} [to]  the last event of the range
    * @returns {Membership[]} the membership at `from`, followed by every change
@@ -188,14 +189,14 @@ export class Journal {
     return state
   }
 
-  /** @param {number} n @returns {Journal} a new journal with the first `n` events, for a branch that forks there */
-  prefix(n) {
+  /** @param {number} length @returns {Journal} a new journal with the first `length` events, for a branch that forks there */
+  prefix(length) {
     const branch = new Journal(this.#initialNodeCount)
-    branch.#latestState = cloneState(this.at(n))
-    branch.#events = this.#events.slice(0, n)
-    branch.#snapshots = this.#snapshots.slice(0, Math.floor(n / SNAPSHOT_INTERVAL))
-    branch.#membershipHistory = this.#membershipHistory.filter(membership => membership.seq <= n)
-    branch.#settingChanges = this.settingChanges(n)
+    branch.#latestState = cloneState(this.at(length))
+    branch.#events = this.#events.slice(0, length)
+    branch.#snapshots = this.#snapshots.slice(0, Math.floor(length / SNAPSHOT_INTERVAL))
+    branch.#membershipHistory = this.#membershipHistory.filter(membership => membership.seq <= length)
+    branch.#settingChanges = this.settingChanges(length)
     branch.#commits = this.#commits.prefix(branch.#latestState)
     for (const event of branch.#events) branch.#trackMessages(event)
     return branch

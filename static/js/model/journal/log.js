@@ -97,10 +97,10 @@ export class Log {
 
   /** @param {Entry[]} entries */
   append(entries) {
-    for (const e of entries) {
-      if (this.#to < this.#backingArray.length && this.#backingArray[this.#to] !== e)
+    for (const entry of entries) {
+      if (this.#to < this.#backingArray.length && this.#backingArray[this.#to] !== entry)
         this.#backingArray = this.#backingArray.slice(0, this.#to)
-      if (this.#to === this.#backingArray.length) this.#backingArray.push(e)
+      if (this.#to === this.#backingArray.length) this.#backingArray.push(entry)
       this.#to++
     }
   }

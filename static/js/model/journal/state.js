@@ -55,21 +55,33 @@ export const linkStatus = (state, from, to) => state.links[from * NODE_SLOTS + t
  * @returns {number | undefined} the field's new value, or undefined if the event did not change it
  */
 export function changedValue(event, field) {
-  return event.changes?.find(c => c[0] === field)?.[1]
+  const [, value] = event.changes?.find(([changed]) => changed === field) ?? []
+  return value
+}
+
+/**
+ * @param {Event} event
+ * @param {Field} field  a field that has a value for each peer, such as matchIndex
+ * @param {number} peer
+ * @returns {number | undefined} the new value for that peer, or undefined if the event did not change it
+ */
+export function changedPeerValue(event, field, peer) {
+  const [, value] = event.changes?.find(([changed, , id]) => changed === field && id === peer) ?? []
+  return value
 }
 
 /**
  * @param {State} state
  * @param {number} id
  * @param {number} [firstNode]  the ID of the node whose inbox and outbox are searched first
- * @returns {{queue: Packet[], i: number, outbox: boolean} | null} the queue and position of pending message `id`,
+ * @returns {{queue: Packet[], position: number, outbox: boolean} | null} the queue and position of pending message `id`,
  *   or null if it is not pending
  */
 function findPacket(state, id, firstNode = 0) {
   /** @param {Packet[]} queue @param {boolean} outbox */
   const searchQueue = (queue, outbox) => {
     // Most events concern a recent message.
-    for (let i = queue.length - 1; i >= 0; i--) if (queue[i].message.id === id) return { queue, i, outbox }
+    for (let i = queue.length - 1; i >= 0; i--) if (queue[i].message.id === id) return { queue, position: i, outbox }
     return null
   }
   /** @param {NodeState | undefined} node */
@@ -91,8 +103,8 @@ function requirePacket(state, event) {
 
 /** @param {State} state @param {Event} event @returns {Packet} the event's message, after removing it from its queue */
 function removePacket(state, event) {
-  const { queue, i } = requirePacket(state, event)
-  return queue.splice(i, 1)[0]
+  const { queue, position } = requirePacket(state, event)
+  return queue.splice(position, 1)[0]
 }
 
 /** @param {State} state @param {Event} event */
@@ -111,15 +123,15 @@ function moveMessage(state, event) {
     case 'delay':
     case 'release':
     case 'hold-at-link': {
-      const { queue, i } = requirePacket(state, event)
-      queue[i] = withHoldStatus(queue[i], event)
+      const { queue, position } = requirePacket(state, event)
+      queue[position] = withHoldStatus(queue[position], event)
       break
     }
     case 'reorder': {
       const packet = removePacket(state, event)
       const behind = findPacket(state, changedValue(event, 'after') ?? 0)
       if (!behind) throw new Error(`event ${event.seq} moves m${event.messageId} behind a message that is not pending`)
-      behind.queue.splice(behind.i + 1, 0, packet)
+      behind.queue.splice(behind.position + 1, 0, packet)
       break
     }
     case 'client-request':
@@ -127,9 +139,9 @@ function moveMessage(state, event) {
         getInbox(state, message.to).push({ message, due: changedValue(event, 'due') ?? 0, hold: FREE })
       break
     case 'duplicate': {
-      const { queue, i } = requirePacket(state, event)
+      const { queue, position } = requirePacket(state, event)
       for (const message of event.newMessages ?? [])
-        queue.push({ message, due: changedValue(event, 'due') ?? 0, hold: queue[i].hold })
+        queue.push({ message, due: changedValue(event, 'due') ?? 0, hold: queue[position].hold })
       break
     }
     case 'start':
@@ -234,18 +246,18 @@ function applyNodeChanges(node, event) {
 
 /**
  * Applies the next event to the state in place. It throws if the event is out of order or malformed.
- * @param {State} s
+ * @param {State} state
  * @param {Event} event
  */
-export function applyEvent(s, event) {
-  if (event.seq !== s.seq + 1) throw new Error(`event ${event.seq} does not follow event ${s.seq}`)
-  s.seq = event.seq
-  s.time = event.time ?? 0
-  for (const [from, to, state] of event.links ?? []) s.links[from * NODE_SLOTS + to] = state
-  if (event.kind === 'clock' || event.kind === 'start') s.running = changedValue(event, 'timers') ?? s.running
-  if (event.kind === 'add-node') s.nodes.push(newNode(event.node ?? 0, 0))
-  moveMessage(s, event)
-  const node = s.nodes[event.node ?? 0]
+export function applyEvent(state, event) {
+  if (event.seq !== state.seq + 1) throw new Error(`event ${event.seq} does not follow event ${state.seq}`)
+  state.seq = event.seq
+  state.time = event.time ?? 0
+  for (const [from, to, status] of event.links ?? []) state.links[from * NODE_SLOTS + to] = status
+  if (event.kind === 'clock' || event.kind === 'start') state.running = changedValue(event, 'timers') ?? state.running
+  if (event.kind === 'add-node') state.nodes.push(newNode(event.node ?? 0, 0))
+  moveMessage(state, event)
+  const node = state.nodes[event.node ?? 0]
   if (node) applyNodeChanges(node, event)
 }
 
@@ -301,12 +313,12 @@ export function newNode(id, voters) {
 }
 
 /**
- * @param {[string, string][]} kv  the state machine's key-value pairs
+ * @param {[string, string][]} pairs  the state machine's key-value pairs
  * @param {([string, string] | [string])[]} writes
  * @returns {[string, string][]} the pairs after the writes, sorted by key; a write without a value deletes its key
  */
-function applyKeyValueWrites(kv, writes) {
-  const all = new Map(kv)
+function applyKeyValueWrites(pairs, writes) {
+  const all = new Map(pairs)
   for (const [key, value] of writes) {
     if (value === undefined) all.delete(key)
     else all.set(key, value)
@@ -315,13 +327,13 @@ function applyKeyValueWrites(kv, writes) {
 }
 
 /**
- * @param {[number, string][]} done  the saved client responses, keyed by request ID (§8)
+ * @param {[number, string][]} responses  the saved client responses, keyed by request ID (§8)
  * @param {([number, string] | [number])[]} writes
  * @returns {[number, string][]} the saved responses after the writes, sorted by request ID; a write without a
  *   result deletes its entry
  */
-function applyResponseWrites(done, writes) {
-  const all = new Map(done)
+function applyResponseWrites(responses, writes) {
+  const all = new Map(responses)
   for (const [request, result] of writes) {
     if (result === undefined) all.delete(request)
     else all.set(request, result)

@@ -12,9 +12,9 @@ export const quantifyAll = count => (count === 2 ? 'both' : `all ${count}`)
  * @param {Journal} journal @param {number} id
  */
 export function listBroadcast(journal, id) {
-  const { message, created } = journal.message(id)
+  const { message, createdSeq } = journal.message(id)
   if (message.type === 'ClientReply') return [id] // Each response answers another request.
-  return (journal.event(created).newMessages ?? [])
+  return (journal.event(createdSeq).newMessages ?? [])
     .filter(({ type }) => type === message.type)
     .map(sibling => sibling.id)
 }
@@ -34,7 +34,7 @@ export function startsStep(journal, seq) {
  * @param {Journal} journal @param {number[]} ids  At least one of these messages must have ended.
  */
 export function canDelayAll(journal, ids) {
-  const first = Math.min(...ids.map(id => journal.message(id).ended || Infinity))
+  const first = Math.min(...ids.map(id => journal.message(id).endedSeq || Infinity))
   const sent = journal.at(first - 1).nodes.flatMap(node => node.inbox)
   return ids.every(id => sent.some(({ message, hold }) => message.id === id && hold !== HELD_AT_LINK))
 }

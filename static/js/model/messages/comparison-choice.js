@@ -85,9 +85,9 @@ function choosePending(journal, node, highlights) {
   const packets = highlighted.length > 0 ? highlighted : requests
   const packet = packets.find(({ hold }) => hold === FREE) ?? packets[0]
   if (!packet) return undefined
-  const { created } = journal.message(packet.message.id)
+  const { createdSeq } = journal.message(packet.message.id)
   const interest = node.up && packet.hold === FREE ? INTEREST.pending : INTEREST.routine
-  return { id: packet.message.id, seq: created, action: journal.event(created).action ?? 0, interest }
+  return { id: packet.message.id, seq: createdSeq, action: journal.event(createdSeq).action ?? 0, interest }
 }
 
 /**

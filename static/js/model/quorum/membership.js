@@ -41,12 +41,12 @@ export const isForcedConfiguration = event => event.notes?.some(([name]) => name
 export function nonVoterStatus(journal, state, { id, role, voters, oldVoters, learners: ownLearners }) {
   const bit = 1 << id
   const [current] = journal.membershipHistory(state.seq)
-  if (role !== FOLLOWER || current.set & bit) return ''
+  if (role !== FOLLOWER || current.allVoters & bit) return ''
   if (state.nodes.some(node => node.joining & bit)) return 'catching up'
   if (current.learners & bit) return 'learner'
   const sets = journal.membershipHistory(0, state.seq)
   /** @param {typeof current} membership */
-  const hasNode = ({ set, learners }) => (set | learners) & bit
+  const hasNode = ({ allVoters, learners }) => (allVoters | learners) & bit
   /**
    * Reports whether a membership change removed the node. If the term also changed and the change was not forced, the
    * node was never a member, because a new leader overwrote the entry that added it.

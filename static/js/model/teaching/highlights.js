@@ -36,7 +36,7 @@ export function focusOnMessages(items, highlights) {
   const criteria = [
     (message, highlight) => isHighlighted(message, [highlight]),
     ({ to }, { node, index }) => to === node && !index,
-    ({ to: o }, { node, to }) => o === (node ?? to),
+    (message, { node, to }) => message.to === (node ?? to),
     ({ from }, { node }) => from === node,
   ]
   const matches = criteria.map(meets => highlights.flatMap(any => items.filter(({ message }) => meets(message, any))))

@@ -77,8 +77,8 @@ export class TraceTableBuilder {
     const node = event.node ?? 0
     const before = this.roles[node]
     applyEvent(this.state, event)
-    this.state.nodes.forEach((n, id) => {
-      if (event.kind !== 'crash' || id !== node) this.roles[id] = markValue(n, 'role', ROLES[n.role].table) // A CRASH row shows the role before the crash.
+    this.state.nodes.forEach((state, id) => {
+      if (event.kind !== 'crash' || id !== node) this.roles[id] = markValue(state, 'role', ROLES[state.role].table) // A CRASH row shows the role before the crash.
     })
     if (event.unrecorded) return
     if (event.kind === 'network') this.addNetworkRows(event)
@@ -200,6 +200,6 @@ const DELTA_FIELDS = [
 
 /** @param {NodeSummary} before @param {NodeSummary} after */
 const formatDelta = (before, after) =>
-  DELTA_FIELDS.flatMap(([short, of, part]) =>
-    before[of] === after[of] ? [] : `${short}-${markValue(after, part, after[of])}`,
+  DELTA_FIELDS.flatMap(([short, field, part]) =>
+    before[field] === after[field] ? [] : `${short}-${markValue(after, part, after[field])}`,
   ).join(' ')
