@@ -6,6 +6,7 @@
  *   A change to one node's log. `added` is the first new index, and `oldCommit` and `newCommit` are the commit
  *   index before and after the event.
  */
+import { findNoteArgs } from '../model/journal/notes.js'
 import { MAJORITY_COMMIT_NOTES } from '../model/quorum/majorities.js'
 import { changedValue } from '../model/journal/state.js'
 
@@ -61,9 +62,9 @@ export function findDecisiveEntries(event, journal) {
 export function findExplanationEntries(events, journal) {
   return [...events].flatMap(seq => {
     const event = journal.event(seq)
-    const stored = event.notes?.find(([name]) => name === 'stored')
+    const [, lastStoredIndex] = findNoteArgs(event, 'stored') ?? []
     const positions = findDecisiveEntries(event, journal)
-    if (stored) positions.push({ node: event.node ?? 0, index: Number(stored[2]) })
+    if (lastStoredIndex !== undefined) positions.push({ node: event.node ?? 0, index: lastStoredIndex })
     return positions.map(position => ({ ...position, seq }))
   })
 }

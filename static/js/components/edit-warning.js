@@ -1,5 +1,6 @@
 // The line that precedes an explanation of a run in which a node was edited manually.
 
+import { hasNote } from '../model/journal/notes.js'
 import { h } from './vdom.js'
 import { EDIT_WARNING } from '../model/schema/schema.js'
 
@@ -9,8 +10,6 @@ import { EDIT_WARNING } from '../model/schema/schema.js'
  * @param {number} seq  the last event that the explanation depends on
  */
 export function renderEditWarning(journal, seq) {
-  const isEdited = journal
-    .events(0, seq)
-    .some(event => event.kind === 'edit' && event.notes?.some(([name]) => name === 'edited'))
+  const isEdited = journal.events(0, seq).some(event => event.kind === 'edit' && hasNote(event, 'edited'))
   return isEdited && h('p', { class: 'edit-warning', key: 'edit-warning' }, EDIT_WARNING)
 }

@@ -20,7 +20,7 @@ const MILESTONE_KINDS = {
   crash: { priority: 2, label: ({ node }) => `✕ ${nodeName(node)}` },
   partition: { priority: 2, label: () => '≠ partition' },
   heal: { priority: 2, label: () => '= healed' },
-  commit: { priority: 1, label: ({ entries }) => `✓ ${entries?.[1]}` },
+  commit: { priority: 1, label: ({ indexes }) => `✓ ${indexes?.last}` },
 }
 
 /** @param {Milestone} milestone */

@@ -2,6 +2,7 @@
 
 import { h } from '../components/vdom.js'
 import { noWrapNames } from '../components/nowrap.js'
+import { hasNote } from '../model/journal/notes.js'
 import { capitalize, deviationTexts, toSentence } from '../model/text/format.js'
 import { joinTokens, traceHandler } from '../model/pseudocode/pseudocode.js'
 
@@ -40,7 +41,7 @@ export const renderNote = text =>
 /** @param {Event} event @returns {string[]} what the reader must know in addition to the pseudocode */
 const listRemarks = event => [
   ...deviationTexts(event),
-  ...(event.notes?.some(([name]) => name === 'awaiting-flush') ? ['its messages wait until the write is on disk'] : []),
+  ...(hasNote(event, 'awaiting-flush') ? ['its messages wait until the write is on disk'] : []),
 ]
 
 /** @param {Token[]} tokens */

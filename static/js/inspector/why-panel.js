@@ -10,6 +10,7 @@ import { findPseudocode, renderPseudocode } from './event-reasons.js'
 import { renderNodeQuestions } from './node-questions.js'
 import { whyNotButton } from './why.js'
 import { captionSentence } from '../model/captions/captions.js'
+import { findNoteArgs } from '../model/journal/notes.js'
 import { deviationTexts, formatEventTime } from '../model/text/format.js'
 import { pluralize } from '../model/text/names.js'
 
@@ -66,7 +67,7 @@ class WhyPanel extends Component {
     const code = findPseudocode(this.app.store, event)
     if (explanation.question && !code) return null // The checklist says more than the summary would.
     const affected = event.messageId ? journal.message(event.messageId).message.to : (event.node ?? 0)
-    const blocked = Number(event.notes?.find(([name]) => name === 'commit-old-term')?.[1] ?? 0)
+    const [blocked = 0] = findNoteArgs(event, 'commit-old-term') ?? []
     const question = /** @type {const} */ ({ topic: 'commit', node: event.node, index: blocked })
     const sentence = captionSentence(event, journal)
     return [

@@ -1,14 +1,14 @@
 // Divides the events of a player's step into stops. One press of Next plays through the routine stops, and waits at the next
 // one that shows an idea.
 
-import { CAPTION_TEMPLATES } from '../model/captions/caption-templates.js'
+import { isKeyNote } from '../model/captions/caption-templates.js'
 import { endsSplitVote, outdatesCaption } from '../model/captions/caption-validity.js'
 import {
   buildCaption,
   captionAt,
   captionOf,
   describeDecision,
-  findPrimaryNote,
+  findPrimaryNoteName,
   getCaptionIndex,
   leaderStepsDown,
 } from '../model/captions/captions.js'
@@ -49,9 +49,9 @@ const TRANSPORT_KINDS = new Set(['send', 'lose', 'drop', 'hold-at-link'])
  */
 function isNotableDecision(event, journal) {
   if (deviationTexts(event).length > 0 || leaderStepsDown(event, journal)) return true
-  const [name] = findPrimaryNote(event) ?? []
+  const name = findPrimaryNoteName(event)
   if (!name) return event.kind === 'network' && !event.links
-  if (CAPTION_TEMPLATES[name]?.[0] !== 2 || ROUTINE_NOTES.test(name)) return false
+  if (!isKeyNote(name) || ROUTINE_NOTES.test(name)) return false
   return describeDecision(event, journal) !== '' // It is empty if the decision is about a hidden concept.
 }
 
@@ -188,7 +188,7 @@ function outdatesStop(later, { moments, event }, journal) {
  */
 function describeExtraVotes(journal, seq, cursor) {
   const event = journal.event(seq)
-  const isWin = findPrimaryNote(event)?.[0] === 'elected'
+  const isWin = findPrimaryNoteName(event) === 'elected'
   if (!isWin || isHidden('roles')) return ''
   const { term } = journal.at(seq).nodes[event.node ?? 0]
   const counted = electionTallies(journal, seq).flatMap(({ voters }) => voters.filter(({ status }) => status === 'yes'))

@@ -11,7 +11,7 @@
  * @property {ComparedMoment} opening  The first violation, or else the end of the runs.
  */
 import { findDivergence } from '../app/session/compared-runs.js'
-import { findPrimaryNote } from '../model/captions/captions.js'
+import { findPrimaryNoteName } from '../model/captions/captions.js'
 import { alignCursor, findEventAtMoment, momentOf } from '../model/comparison/alignment.js'
 import { isClient } from '../model/journal/types.js'
 import { listMomentChips } from '../story/chips.js'
@@ -39,8 +39,8 @@ function findStepEdge(journal, seq, direction) {
 /** Identifies what happens in an event, apart from details that other rules can change. @param {Journal} journal @param {number} seq */
 function identifyEvent(journal, seq) {
   const event = journal.event(seq)
-  const { kind, node = 0, messageId: message } = event
-  const subject = isClient(node) && message ? journal.message(message).message.serial : findPrimaryNote(event)?.[0]
+  const { kind, node = 0, messageId } = event
+  const subject = isClient(node) && messageId ? journal.message(messageId).message.serial : findPrimaryNoteName(event)
   return [kind, node, subject].join()
 }
 

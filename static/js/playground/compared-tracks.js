@@ -25,7 +25,8 @@ function listAlignedPeriods(layout, [current, other]) {
     if (position === 0) return 0
     if (position >= 100 && end < other.journal.length) return 100
     const seq = own.eventAt(position)
-    return layout.positionOf(alignCursor(other, seq, current), momentOf(other, seq)[0])
+    const [time] = momentOf(other, seq)
+    return layout.positionOf(alignCursor(other, seq, current), time)
   }
   return own.listPeriods().map(({ term, left, right }) => ({ term, left: translate(left), right: translate(right) }))
 }

@@ -75,7 +75,10 @@ const NUMBER_WORDS = ['no', 'one', 'two']
 const formatMissing = (n, one, many) => `${NUMBER_WORDS[n] ?? n} more ${pluralWord(n, one, many)}`
 
 /** Returns the value of x, which is the recording's only key. @param {State['nodes'][number]} node */
-const valueOf = node => node.stateMachine[0]?.[1]
+function valueOf(node) {
+  const [, value] = node.stateMachine[0] ?? []
+  return value
+}
 
 /** Describes what the cluster is doing. @param {State} state @returns {Narration} */
 function narrate(state) {

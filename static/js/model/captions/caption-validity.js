@@ -2,6 +2,7 @@
 // make it false: a candidate that "now has 2 of 5" votes may have won, and a new leader may have crashed.
 
 import { findOwnSplitVote, findSplitVote } from '../history/split-votes.js'
+import { hasNote } from '../journal/notes.js'
 import { changedValue } from '../journal/state.js'
 import { isClient } from '../journal/types.js'
 
@@ -17,9 +18,6 @@ const PROGRESS_FIELDS = ['leader', 'granted', 'commitIndex', 'snapshotIndex', 'v
 
 /** @param {Event} event @param {Field[]} fields */
 const changesAny = (event, fields) => fields.some(field => changedValue(event, field) !== undefined)
-
-/** @param {Event} event @param {string} name */
-const hasNote = (event, name) => Boolean(event.notes?.some(note => note[0] === name))
 
 /** Reports whether a leader wins an election or commits an entry. @param {Event} event */
 export const reachesQuorum = event => Boolean(event.notes?.some(([name]) => /^(elected|committed)/.test(name)))

@@ -25,7 +25,8 @@ const findOriginalAction = ({ journal, shifts }, seq) =>
     (action, counts) => {
       const i = counts.findLastIndex(([, replayed]) => replayed < action)
       const [original, replayed] = counts[i] ?? [0, 0]
-      return Math.min(action + original - replayed, counts[i + 1]?.[0] ?? Infinity)
+      const [nextOriginal = Infinity] = counts[i + 1] ?? []
+      return Math.min(action + original - replayed, nextOriginal)
     },
     journal.event(seq).action ?? 0,
   )
@@ -38,7 +39,7 @@ export function momentOf(run, seq) {
   // A what-if splits the action in which it forks, so the moves of the later parts continue those of the first.
   const previous = run.shifts.some(counts => counts.length > 0) ? findEndOfPreviousAction(run.journal, seq) : 0
   const isContinued = previous > 0 && findOriginalAction(run, previous) === action
-  const earlierMoves = isContinued ? momentOf(run, previous)[2] : 0
+  const [, , earlierMoves = 0] = isContinued ? momentOf(run, previous) : []
   return [0, action, earlierMoves ? earlierMoves + (move || 1) : move]
 }
 
@@ -66,7 +67,11 @@ export function runsTimers(journal) {
 }
 
 /** @param {Moment} a @param {Moment} b @returns {number} a negative number if `a` is earlier, and 0 if they are equal */
-export const compareMoments = (a, b) => a[0] - b[0] || a[1] - b[1] || a[2] - b[2]
+export function compareMoments(a, b) {
+  const [time, action, move] = a
+  const [otherTime, otherAction, otherMove] = b
+  return time - otherTime || action - otherAction || move - otherMove
+}
 
 /** @param {ComparedRun} run @param {Moment} moment @returns {number} the last event at or before the moment, or 0 */
 export function findEventAtMoment(run, moment) {

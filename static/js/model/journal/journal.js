@@ -16,7 +16,7 @@
  *   `allVoters` holds both the old and the new voters.
  */
 import { CommitHistory } from '../history/commit-history.js'
-import { isForcedConfiguration } from '../quorum/membership.js'
+import { isForcedConfiguration } from './notes.js'
 import { applyEvent, cloneState, newState } from './state.js'
 import { LEADER } from './types.js'
 

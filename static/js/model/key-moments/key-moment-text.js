@@ -159,7 +159,7 @@ function labelDefeat(journal, defeat) {
 }
 
 /** @param {Journal} journal @param {KeyMoment} commit */
-function labelCommit(journal, { node, seq, entries: [first, last] = [0, 0] }) {
+function labelCommit(journal, { node, seq, indexes: { first, last } = { first: 0, last: 0 } }) {
   const range = first < last ? `entries ${first}–${last}` : `entry ${last}`
   if (!isHidden('commits')) return `${capitalize(range)} ${first < last ? 'commit' : 'commits'}`
   const { log, lastApplied } = journal.at(seq).nodes[node]

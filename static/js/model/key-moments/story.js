@@ -26,7 +26,7 @@ function isAlike(earlier, later, journal) {
   if (later.kind === 'loss' || later.kind === 'split') return true
   if (later.kind === 'snapshot') return earlier.node === later.node
   if (later.kind === 'commit') {
-    const isNext = earlier.entries?.[1] === (later.entries?.[0] ?? 0) - 1
+    const isNext = earlier.indexes?.last === (later.indexes?.first ?? 0) - 1
     return isNext && earlier.node === later.node
   }
   const { kind } = journal.event(later.seq)
@@ -39,7 +39,7 @@ const merge = (later, earlier) => ({
   first: Math.min(earlier.first, later.first),
   count: earlier.count + later.count,
   candidates: [...new Set([...earlier.candidates, ...later.candidates])],
-  entries: earlier.entries && later.entries && [earlier.entries[0], later.entries[1]],
+  indexes: earlier.indexes && later.indexes && { first: earlier.indexes.first, last: later.indexes.last },
 })
 
 /** Removes the elections that a split vote consists of from the end of a story. @param {KeyMoment | undefined} story @param {KeyMoment} split */

@@ -111,16 +111,16 @@ export const MAJORITY_COMMIT_NOTES = ['committed', 'committed-old-term']
 export function commitTallies(journal, event, decision) {
   const { matchIndex, voters, oldVoters } = journal.at(event.seq - 1).nodes[event.node ?? 0]
   const leader = { ...journal.at(event.seq).nodes[event.node ?? 0], matchIndex: matchIndex.slice(), voters, oldVoters }
-  for (const note of event.notes?.slice(0, event.notes.indexOf(decision)) ?? []) {
-    const [first, second] = note.slice(1).map(Number)
-    if (/^(matched|match-assumed|match-index-lowered)$/.test(note[0])) leader.matchIndex[first] = second
+  for (const [name, ...args] of event.notes?.slice(0, event.notes.indexOf(decision)) ?? []) {
+    const [first, second] = args.map(Number)
+    if (/^(matched|match-assumed|match-index-lowered)$/.test(name)) leader.matchIndex[first] = second
     // If a new leader kept its old progress, that progress appears in the journal only after the election event.
-    if (note[0] === 'progress-kept') leader.matchIndex = journal.at(event.seq).nodes[event.node ?? 0].matchIndex.slice()
-    if (note[0] === 'joint') Object.assign(leader, { oldVoters: first, voters: second })
-    if (note[0] === 'membership-changed' || note[0] === 'learners')
-      Object.assign(leader, { oldVoters: 0, voters: first })
+    if (name === 'progress-kept') leader.matchIndex = journal.at(event.seq).nodes[event.node ?? 0].matchIndex.slice()
+    if (name === 'joint') Object.assign(leader, { oldVoters: first, voters: second })
+    if (name === 'membership-changed' || name === 'learners') Object.assign(leader, { oldVoters: 0, voters: first })
   }
-  return replicationTallies(leader, Number(decision[1]))
+  const [, index] = decision
+  return replicationTallies(leader, Number(index))
 }
 
 /** @param {QuorumTally[]} tallies @returns {number[]} the voters that agreed, in ascending order */

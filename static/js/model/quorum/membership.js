@@ -27,9 +27,6 @@ export const majoritySize = voters => Math.floor(countNodes(voters) / 2) + 1
 export const newestLeader = state =>
   state.nodes.filter(node => node.up && node.role === LEADER).sort((a, b) => b.term - a.term)[0]
 
-/** @param {import('../journal/types.js').Event} event @returns {boolean} whether the event forces a configuration on its node */
-export const isForcedConfiguration = event => event.notes?.some(([name]) => name === 'configuration-forced') ?? false
-
 /**
  * Returns the status of a follower that is not a voter.
  * @param {import('../journal/journal.js').Journal} journal @param {State} state  the cluster state at some event of
