@@ -7,13 +7,13 @@
  * @typedef {NodeRemark & Box & {font: number}} Annotation  The text displayed beside a node.
  */
 import { capitalize, nodeRoleName } from '../model/text/format.js'
-import { nonVoterStatus } from '../model/quorum/membership.js'
 import { nodeName, nodeNames, pluralize } from '../model/text/names.js'
 import { CANDIDATE, CLOCK_FROZEN, PRE_CANDIDATE, isClient } from '../model/journal/types.js'
 import { findBarrierCrossing } from './barriers.js'
 import { distanceFromBox } from './occupancy.js'
 import { LINE_HEIGHT, sideMargin } from './ring-layout.js'
 import { isHidden } from '../model/teaching/hidden.js'
+import { nonVoterStatus } from '../model/text/member-status.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { State } from '../model/journal/types.js' */

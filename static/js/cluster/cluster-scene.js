@@ -32,7 +32,6 @@
  * @property {TextMeasurer} measure
  */
 import { messageFamily } from '../model/text/format.js'
-import { nonVoterStatus } from '../model/quorum/membership.js'
 import { buildRemarks, placeAnnotation, placeValue } from './annotations.js'
 import { analyzePartition, findBarrierCrossing, layoutBarriers } from './barriers.js'
 import { connectAroundDiscs, sampleCurve, sliceCurve } from './curves.js'
@@ -46,6 +45,7 @@ import { listRingTallies, placeTally } from './ring-tallies.js'
 import { computeTallies } from './tallies.js'
 import { computeTimers } from '../model/history/election-timers.js'
 import { isHidden } from '../model/teaching/hidden.js'
+import { nonVoterStatus } from '../model/text/member-status.js'
 import { findViolationMarks } from '../model/why/violation-marks.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */

@@ -18,13 +18,13 @@
  * @property {boolean} isPartial  Whether an entry that fails the test may be committed nevertheless.
  */
 
-import { getCommitStatus, knownCommitIndex, limitToKnownCommits } from '../model/history/commit-history.js'
+import { getCommitStatus, knownCommitIndex, limitToKnownCommits } from '../model/journal/commit-history.js'
 import { hidesState, isUnknown } from '../model/journal/reported-state.js'
 import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
 import { entryLabels, formatEntry } from '../model/journal/entries.js'
 import { isHidden } from '../model/teaching/hidden.js'
 
-/** @import { CommitStatus, CommitTest } from '../model/history/commit-history.js' */
+/** @import { CommitStatus, CommitTest } from '../model/journal/commit-history.js' */
 /** @import { NodeState } from '../model/journal/types.js' */
 
 /**

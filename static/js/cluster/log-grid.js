@@ -5,7 +5,7 @@
  * after its rows have changed, and rp-point-entry when the pointer or the focus reaches or leaves an entry. It shows log comparisons if `reservedLanes` is set, or if the model has a `focusedMessage`.
  */
 import { createFrameScheduler, emit, html, measureText } from '../diagram/elements.js'
-import { nonVoterStatus } from '../model/quorum/membership.js'
+import { nonVoterStatus } from '../model/text/member-status.js'
 import { chooseLanes, insertLanes } from './comparison-lanes.js'
 import { COMPARISON_FONT_SIZE, listComparedCells, measureVerdictColumn } from './draw-comparison.js'
 import { findViolationMarks } from '../model/why/violation-marks.js'

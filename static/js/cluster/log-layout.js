@@ -11,7 +11,7 @@
  * @property {number} term  The term of the entry or snapshot, or 0 if the cell has none.
  * @property {string} text  The text displayed beside the term.
  * @property {string} name  The cell's label for screen readers.
- * @property {import('../model/history/commit-history.js').CommitStatus} status
+ * @property {import('../model/journal/commit-history.js').CommitStatus} status
  * @property {boolean} unflushed  Whether the entry has not been flushed to disk yet.
  * @property {EntryChange} change
  * @property {boolean} decided  Whether the entry at this index, or its absence, determined the outcome of the

@@ -7,7 +7,7 @@
  * @property {boolean} isUnset  Whether the state machine has no keys.
  */
 import { commandOf } from '../model/journal/entries.js'
-import { truncate } from '../model/messages/message-format.js'
+import { truncate } from '../model/text/message-format.js'
 
 /** @import { NodeState } from '../model/journal/types.js' */
 

@@ -3,7 +3,7 @@
 import { h } from '../components/vdom.js'
 import { whyButton } from './why.js'
 import { formatEntry } from '../model/journal/entries.js'
-import { isUnknownField, messageFields } from '../model/messages/message-format.js'
+import { isUnknownField, messageFields } from '../model/text/message-format.js'
 import { capitalize, formatEventTime, messageName } from '../model/text/format.js'
 
 /** @import { App } from '../app/app.js' */

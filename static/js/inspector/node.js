@@ -8,12 +8,12 @@ import { renderQuorum } from './quorum.js'
 import { renderNodeQuestions } from './node-questions.js'
 import { findLastEvent } from '../model/history/backtrack.js'
 import { describeEvent } from '../model/text/event-text.js'
-import { nonVoterStatus } from '../model/quorum/membership.js'
 import { nodeName, requestName } from '../model/text/names.js'
 import { formatOverrides } from '../model/text/format.js'
 import { listPendingMessages } from '../model/messages/pending.js'
 import { isUnknown } from '../model/journal/reported-state.js'
 import { FOLLOWER, LEADER } from '../model/journal/types.js'
+import { nonVoterStatus } from '../model/text/member-status.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { NodeState } from '../model/journal/types.js' */

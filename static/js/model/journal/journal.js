@@ -15,7 +15,7 @@
  *   `index` is the index of the leader's uncommitted configuration entry, if it had one. During joint consensus,
  *   `allVoters` holds both the old and the new voters.
  */
-import { CommitHistory } from '../history/commit-history.js'
+import { CommitHistory } from './commit-history.js'
 import { isForcedConfiguration } from './notes.js'
 import { applyEvent, cloneState, newState } from './state.js'
 import { LEADER } from './types.js'

@@ -11,7 +11,7 @@
  */
 import { formatEntry } from '../journal/entries.js'
 import { isReply, messageTerm } from '../text/format.js'
-import { isUnknownField } from './message-format.js'
+import { isUnknownField } from '../text/message-format.js'
 import { isUnknown } from '../journal/reported-state.js'
 import { isHidden } from '../teaching/hidden.js'
 

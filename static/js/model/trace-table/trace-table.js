@@ -18,7 +18,7 @@ import { markValue } from '../journal/reported-state.js'
 import { isClient } from '../journal/types.js'
 import { applyEvent, cloneState, linkStatus } from '../journal/state.js'
 import { EVENTS, ROLES } from '../schema/schema.js'
-import { formatMessageTemplate, findMessageFormat } from '../messages/message-format.js'
+import { formatMessageTemplate, findMessageFormat } from '../text/message-format.js'
 
 /** @import { Journal } from '../journal/journal.js' */
 /** @import { Event } from '../journal/types.js' */

@@ -6,21 +6,16 @@
  * @typedef {'known' | 'unaware' | 'uncommitted'} CommitStatus  Whether an entry is committed and its node knows it, is
  *   committed without the node knowing, or is not committed.
  */
-import { STATE_PARTS, isUnknown } from '../journal/reported-state.js'
-import { changedValue } from '../journal/state.js'
-import { LEADER } from '../journal/types.js'
+import { isSameEntry } from './entries.js'
+import { STATE_PARTS, isUnknown } from './reported-state.js'
+import { changedValue } from './state.js'
+import { LEADER } from './types.js'
 
-/** @import { Log } from '../journal/log.js' */
-/** @import { Entry, Event, NodeState, State } from '../journal/types.js' */
+/** @import { Log } from './log.js' */
+/** @import { Entry, Event, NodeState, State } from './types.js' */
 
 /** The parts of a node's state that show what a leader has committed. */
 const COMMIT_EVIDENCE = STATE_PARTS.role | STATE_PARTS.commit | STATE_PARTS.log
-
-/** Reports whether two entries have the same term and content. @param {Entry} a @param {Entry | undefined} b */
-export function isSameEntry(a, b) {
-  if (a.term !== b?.term) return false
-  return a.kind === b.kind && a.serial === b.serial && a.command === b.command
-}
 
 /**
  * Returns the last index that a node regards as committed. A crashed node has forgotten it. If an implementation does
@@ -87,8 +82,8 @@ export class CommitHistory {
 
   /**
    * Records that event `seq` committed the entries after index `recorded`, through index `through`.
-   * @param {import('../journal/log.js').Log} log
-   * @param {import('../journal/log.js').Log} compacted  An earlier version of `log`, which has the entries that the event compacted.
+   * @param {import('./log.js').Log} log
+   * @param {import('./log.js').Log} compacted  An earlier version of `log`, which has the entries that the event compacted.
    * @param {number} recorded @param {number} through @param {number} seq
    */
   #recordEntries(log, compacted, recorded, through, seq) {

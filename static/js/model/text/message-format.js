@@ -1,7 +1,7 @@
 /**
  * Formats messages and their fields by filling in the schema's templates. It mirrors raft/message_format.go.
  */
-import { nodeIdsInSet, nodeName, requestName, pluralize } from '../text/names.js'
+import { nodeIdsInSet, nodeName, requestName, pluralize } from './names.js'
 import { UNKNOWN_SYMBOL } from '../journal/reported-state.js'
 import { MESSAGES, MESSAGE_FIELDS, MESSAGE_FIELD_NUMBERS } from '../schema/schema.js'
 import { selectWording } from '../teaching/hidden.js'

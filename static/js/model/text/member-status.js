@@ -1,0 +1,41 @@
+// Describes the place in the cluster of a node that does not vote (§6).
+
+import { FOLLOWER } from '../journal/types.js'
+
+/** @import { NodeState, State } from '../journal/types.js' */
+
+/**
+ * Returns the status of a follower that is not a voter.
+ * @param {import('../journal/journal.js').Journal} journal @param {State} state  the cluster state at some event of
+ *   `journal` @param {NodeState} node
+ * @returns {''|'catching up'|'learner'|'new node'|'leaving'|'removed, unaware'|'left the cluster'} the status, or '' if
+ *   the node is a voter or not a follower. A node is leaving until the entry that removes it is committed, and then
+ *   unaware for as long as its own configuration includes it.
+ */
+export function nonVoterStatus(journal, state, { id, role, voters, oldVoters, learners: ownLearners }) {
+  const bit = 1 << id
+  const [current] = journal.membershipHistory(state.seq)
+  if (role !== FOLLOWER || current.allVoters & bit) return ''
+  if (state.nodes.some(node => node.joining & bit)) return 'catching up'
+  if (current.learners & bit) return 'learner'
+  const sets = journal.membershipHistory(0, state.seq)
+  /** @param {typeof current} membership */
+  const hasNode = ({ allVoters, learners }) => (allVoters | learners) & bit
+  /**
+   * Reports whether a membership change removed the node. If the term also changed and the change was not forced, the
+   * node was never a member, because a new leader overwrote the entry that added it.
+   * @param {typeof sets[number]} membership
+   * @param {number} i
+   */
+  const removesNode = (membership, i) => {
+    if (i === 0 || hasNode(membership) || !hasNode(sets[i - 1])) return false
+    return membership.forced || sets[i - 1].term === membership.term
+  }
+  const removal = sets.findLast(removesNode)
+  if (!removal) return 'new node'
+  const { index, term } = removal
+  const isCommitted = journal.commitsAt(state.seq)
+  const isPending = index && state.nodes.some(({ log }) => log.at(index)?.term === term && !isCommitted(log, index))
+  if (isPending) return 'leaving'
+  return (voters | oldVoters | ownLearners) & bit ? 'removed, unaware' : 'left the cluster'
+}
