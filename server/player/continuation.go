@@ -6,8 +6,8 @@ import (
 	"raftplay/server/api"
 )
 
-// MaxContinuationBytes is the size of the encoded events at which a continuation ends early. A typical one has a twentieth of that.
-const MaxContinuationBytes = 1 << 20
+// MaxContinuationBytes is the size of the encoded events at which a continuation ends early. A typical one has a fortieth of that.
+const MaxContinuationBytes = 3 << 20
 
 // ContinueOriginal returns what would happen in original if time passed until replay ends, so that a comparison can show
 // two runs of equal duration. checker must have checked all of original, which may have released its history. Neither

@@ -118,7 +118,7 @@ func TestHandoutIsSelfContained(t *testing.T) {
 // The handout of a long run is still small enough to send by email.
 func TestHandoutsAreSmall(t *testing.T) {
 	document, run := generate(t, "title: T\nnodes: 5\ntimers: {mode: running}\nsteps:\n  - timed: {count: 1100}\n")
-	if run.Events.Len() < 2000 || len(document) > 1_200_000 {
+	if run.Events.Len() < 2000 || len(document) > 1_350_000 {
 		t.Errorf("a handout with %d events has %d bytes", run.Events.Len(), len(document))
 	}
 }
