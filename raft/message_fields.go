@@ -46,7 +46,7 @@ func entriesField(number int, key, description string, get func(*Message) []Entr
 }
 
 // MessageFields lists the message fields in the order in which a journal writes them, after the
-// message's ID, parent and type.
+// message's ID, the ID of its original if it is a duplicate, and its type.
 var MessageFields = []MessageField{
 	numberField(1, "from", UnitNode, "the sender", func(m *Message) uint64 { return uint64(m.From) }),
 	numberField(2, "to", UnitNode, "the receiver", func(m *Message) uint64 { return uint64(m.To) }),

@@ -156,7 +156,7 @@ func countPromptResults(journal *trace.Journal) (count int) {
 		for _, entry := range e.Entries {
 			deadlines[entry.Serial] = cmp.Or(deadlines[entry.Serial], e.Time+500)
 		}
-		for _, m := range e.Created {
+		for _, m := range e.NewMessages {
 			isResult := m.Type == raft.ClientReply && m.Status == raft.Result
 			if isResult && e.Time <= deadlines[m.Serial] {
 				count++

@@ -87,8 +87,8 @@ func countMessages(j *trace.Journal, includes func(seq int) bool) map[string]int
 	for e := range j.Events(0) {
 		id := e.Message
 		switch {
-		case e.Kind == trace.Request, e.Kind == trace.Duplicate && sent[id]:
-			id = e.Created[0].ID
+		case e.Kind == trace.ClientRequest, e.Kind == trace.Duplicate && sent[id]:
+			id = e.NewMessages[0].ID
 		case !slices.Contains([]trace.Kind{trace.Send, trace.Handle, trace.Lose, trace.Drop}, e.Kind):
 			continue
 		}

@@ -23,7 +23,7 @@ func measureService(journal *trace.Journal, fault int) Result {
 				appendedAt[entry.Serial] = e.Time
 			}
 		}
-		for _, m := range e.Created {
+		for _, m := range e.NewMessages {
 			if m.Type == raft.ClientRequest {
 				sentAt[m.Serial] = e.Time
 			}

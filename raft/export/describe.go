@@ -60,8 +60,8 @@ func eventSentence(j *trace.Journal, e *trace.Event) string {
 
 // messageOf returns the ID of the message that e concerns, or 0 if there is none.
 func messageOf(e *trace.Event) trace.MessageID {
-	if e.Kind == trace.Request {
-		return e.Created[0].ID
+	if e.Kind == trace.ClientRequest {
+		return e.NewMessages[0].ID
 	}
 	return e.Message
 }

@@ -96,9 +96,9 @@ func messageLifetimes(j *trace.Journal) map[trace.MessageID]messageLifetime {
 	lifetimes := map[trace.MessageID]messageLifetime{}
 	for e := range j.Events(0) {
 		switch e.Kind {
-		case trace.Request, trace.Duplicate:
-			for _, m := range e.Created {
-				if e.Kind == trace.Request || lifetimes[e.Message].sent != 0 {
+		case trace.ClientRequest, trace.Duplicate:
+			for _, m := range e.NewMessages {
+				if e.Kind == trace.ClientRequest || lifetimes[e.Message].sent != 0 {
 					lifetimes[m.ID] = messageLifetime{sent: e.Seq}
 				}
 			}
@@ -160,11 +160,11 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 		w.addArrow(e.Message, delivered)
 	case trace.Lose, trace.Drop:
 		w.addArrow(e.Message, lost)
-	case trace.Send, trace.Request:
+	case trace.Send, trace.ClientRequest:
 		w.addIfInFlight(messageOf(e), e)
 	case trace.Duplicate:
-		w.addNote(messageNote, e.Created[0].To, eventSentence(w.journal, e))
-		w.addIfInFlight(e.Created[0].ID, e)
+		w.addNote(messageNote, e.NewMessages[0].To, eventSentence(w.journal, e))
+		w.addIfInFlight(e.NewMessages[0].ID, e)
 	case trace.HoldAtLink:
 		w.addHold(e)
 	case trace.Release:
@@ -282,13 +282,13 @@ func (w *diagramBuilder) addArrow(id trace.MessageID, end deliveryStatus) {
 	if m.Foreign != nil && m.Foreign.Name != "" && m.Foreign.Name != m.TypeName() {
 		remarks = append(remarks, m.Foreign.Name)
 	}
-	if m.Parent != 0 {
+	if m.DuplicateOf != 0 {
 		remarks = append(remarks, "duplicate")
 	}
 	// An arrow is drawn where its message ends, so it must not suggest that the sender sent it in its current role and term.
 	senderMovedOn := m.From <= raft.MaxNodes && w.lastTransition[m.From] > lifetime.sent
 	link := [2]raft.NodeID{m.From, m.To}
-	if end == delivered && m.Parent == 0 {
+	if end == delivered && m.DuplicateOf == 0 {
 		w.newestDelivered[link] = max(w.newestDelivered[link], id)
 	}
 	switch {

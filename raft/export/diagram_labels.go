@@ -58,7 +58,7 @@ func labelChanges(e *trace.Event, before, after *trace.NodeState) []string {
 	clearedByNewTerm := after.VotedFor == raft.None && changes(trace.CurrentTerm)
 	add(changes(trace.VotedFor) && !clearedByNewTerm, "Vote: "+after.Format(raft.VotePart, vote))
 	add(changes(trace.SnapshotIndex), "Snapshot: "+after.Format(raft.LogPart, fmt.Sprintf("index=%d", after.Log.SnapshotIndex)))
-	add(changes(trace.LastLogIndex) || len(e.Entries) > 0, labelLog(after))
+	add(changes(trace.LogTruncatedTo) || len(e.Entries) > 0, labelLog(after))
 	add(changes(trace.CommitIndex), labelCommit(after))
 	return lines
 }

@@ -51,11 +51,11 @@ var featuresByNote = map[raft.NoteCode]string{
 
 // featuresByKind maps an event kind to the feature that a section uses if it has such an event.
 var featuresByKind = map[trace.Kind]string{
-	trace.Request: "client commands",
-	trace.Crash:   "crash",
-	trace.Restart: "restart",
-	trace.Wipe:    "a node that loses its disk",
-	trace.Flush:   "disk latency",
+	trace.ClientRequest: "client commands",
+	trace.Crash:         "crash",
+	trace.Restart:       "restart",
+	trace.Wipe:          "a node that loses its disk",
+	trace.Flush:         "disk latency",
 }
 
 // usedFeatures returns the features that the section's author lists as used. If there are none, it

@@ -75,7 +75,7 @@ func apply(t *testing.T, run *sim.Run, actions ...sim.Action) {
 // responses lists the status and the text of every response to a client.
 func responses(run *sim.Run) (list []string) {
 	for e := range run.Journal().Events(0) {
-		for _, m := range e.Created {
+		for _, m := range e.NewMessages {
 			if m.Type == raft.ClientReply {
 				list = append(list, strings.TrimSpace(m.Status.String()+" "+m.Text))
 			}

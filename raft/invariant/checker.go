@@ -182,7 +182,7 @@ func (c *Checker) applyChanges(e *trace.Event, n *node) {
 			c.progress[e.Node][change.Peer].NextIndex = raft.Index(change.Value)
 		case trace.MatchIndex:
 			c.progress[e.Node][change.Peer].MatchIndex = raft.Index(change.Value)
-		case trace.LastLogIndex:
+		case trace.LogTruncatedTo:
 			// The log can be shorter than the node's if the node kept entries after a snapshot that they do not follow.
 			n.log = n.log.prefix(int(change.Value))
 			n.installedUpTo = min(n.installedUpTo, raft.Index(change.Value))
@@ -199,13 +199,13 @@ func (c *Checker) applyChanges(e *trace.Event, n *node) {
 			n.snapshotConfig.Old = raft.NodeSet(change.Value)
 		case trace.SnapshotLearners:
 			n.snapshotConfig.Learners = raft.NodeSet(change.Value)
-		case trace.Writes:
+		case trace.UnflushedWrites:
 			n.disk.Writes = uint8(change.Value)
 		case trace.DiskTerm:
 			n.disk.Term = raft.Term(change.Value)
-		case trace.DiskVote:
+		case trace.DiskVotedFor:
 			n.disk.VotedFor = raft.NodeID(change.Value)
-		case trace.DiskLast:
+		case trace.DiskLastIndex:
 			n.disk.LastIndex = raft.Index(change.Value)
 		}
 	}

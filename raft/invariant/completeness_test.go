@@ -23,7 +23,7 @@ func (s *fixture) duplicate(at raft.NodeID, t raft.Term) trace.MessageID {
 func (s *fixture) createMessage(kind trace.Kind, node raft.NodeID, handled trace.MessageID, m raft.Message) trace.MessageID {
 	s.seq++
 	s.message++
-	s.Check(&trace.Event{Seq: s.seq, Kind: kind, Node: node, Message: handled, Created: []trace.Message{{ID: s.message, Message: &m}}})
+	s.Check(&trace.Event{Seq: s.seq, Kind: kind, Node: node, Message: handled, NewMessages: []trace.Message{{ID: s.message, Message: &m}}})
 	return s.message
 }
 

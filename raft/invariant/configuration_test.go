@@ -24,7 +24,7 @@ func TestConfigurationAgreement(t *testing.T) {
 		"snapshot before the entry":     {changes: snapshot(1, three)},
 		"snapshot after the entry":      {changes: snapshot(3, four)},
 		"entry that is not applied yet": {changes: set(voters, three)},
-		"truncation on a new node":      {changes: set(uint64(trace.LastLogIndex), 1, voters, 0)},
+		"truncation on a new node":      {changes: set(uint64(trace.LogTruncatedTo), 1, voters, 0)},
 		"empty snapshot": {snapshot(1, 0),
 			"N-4 has a snapshot through entry 1 from term 1 with an empty configuration, but the cluster was created with the configuration N-1 N-2 N-3",
 			[]invariant.EntryID{{Index: 1, Term: 1}}},
@@ -33,7 +33,7 @@ func TestConfigurationAgreement(t *testing.T) {
 			[]invariant.EntryID{{Index: 2, Term: 1}, {Index: 3, Term: 1}}},
 		"applied entry is ignored": {set(applied, 2, voters, three),
 			"N-4 has the configuration N-1 N-2 N-3, but entry 2 from term 1 holds the configuration N-1 N-2 N-3 N-4", []invariant.EntryID{{Index: 2, Term: 1}}},
-		"truncated entry is still applied": {set(uint64(trace.LastLogIndex), 1),
+		"truncated entry is still applied": {set(uint64(trace.LogTruncatedTo), 1),
 			"N-4 has the configuration N-1 N-2 N-3 N-4, but the cluster was created with the configuration N-1 N-2 N-3", nil},
 	} {
 		t.Run(name, func(t *testing.T) {

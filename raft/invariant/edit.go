@@ -41,7 +41,7 @@ func (h *history) trackEditedCommands(e *trace.Event, n *node) {
 			}
 		}
 	}
-	if len(h.replies) == 0 || len(e.Created) == 0 || h.replies[len(h.replies)-1].message < e.Created[0].ID {
+	if len(h.replies) == 0 || len(e.NewMessages) == 0 || h.replies[len(h.replies)-1].message < e.NewMessages[0].ID {
 		return // The event created no result.
 	}
 	applied := min(n.applied, raft.Index(n.log.len))

@@ -102,8 +102,8 @@ func (c *Checker) recordVotes(e *trace.Event, old, n *node) {
 	if storesOwnVote && (campaigns || hasUnflushedVote) {
 		c.recordVote(e, e.Node, durable)
 	}
-	for i := range e.Created {
-		if m := &e.Created[i]; m.Type == raft.RequestVoteReply && m.OK {
+	for i := range e.NewMessages {
+		if m := &e.NewMessages[i]; m.Type == raft.RequestVoteReply && m.OK {
 			c.recordVote(e, m.From, vote{m.Term, m.To})
 		}
 	}
@@ -236,7 +236,7 @@ func (c *Checker) checkProgress(e *trace.Event, n *node) {
 			if change.Field == trace.MatchIndex {
 				c.checkMatchIndex(e, e.Node, change.Peer)
 			}
-		case trace.LastLogIndex:
+		case trace.LogTruncatedTo:
 			for id := raft.NodeID(1); id <= c.maxID; id++ {
 				if c.nodes[id].role == raft.Leader {
 					c.checkMatchIndex(e, id, e.Node)

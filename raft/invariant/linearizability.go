@@ -99,8 +99,8 @@ func (c *Checker) UncheckedSince() int { return c.history.uncheckedSince }
 // original request, unless all earlier attempts were reported as not applied.
 func (c *Checker) trackClients(e *trace.Event) {
 	h := &c.history
-	for i := range e.Created {
-		m := &e.Created[i]
+	for i := range e.NewMessages {
+		m := &e.NewMessages[i]
 		isConclusive := m.Status == raft.Result || m.NotApplied
 		switch {
 		case m.Type == raft.ClientRequest:

@@ -18,7 +18,7 @@ func (c clientFixture) event(kind trace.Kind, at raft.NodeID, message trace.Mess
 	e := trace.Event{Seq: c.seq, Kind: kind, Node: at, Message: message}
 	for _, m := range created {
 		c.message++
-		e.Created = append(e.Created, trace.Message{Message: &m, ID: c.message})
+		e.NewMessages = append(e.NewMessages, trace.Message{Message: &m, ID: c.message})
 	}
 	c.Check(&e)
 }
@@ -28,7 +28,7 @@ func requestID(client, request int) raft.RequestID {
 }
 
 func (c clientFixture) request(client, request int, command string) {
-	c.event(trace.Request, raft.Client+raft.NodeID(client), 0,
+	c.event(trace.ClientRequest, raft.Client+raft.NodeID(client), 0,
 		raft.Message{Type: raft.ClientRequest, To: 1, Serial: requestID(client, request), Text: command})
 }
 

@@ -16,7 +16,7 @@ import (
 var trustedFields = [256]raft.StateParts{
 	trace.NextIndex: raft.ProgressPart | raft.LogPart, trace.MatchIndex: raft.ProgressPart | raft.LogPart,
 	trace.Voters: raft.ConfigurationPart, trace.OldVoters: raft.ConfigurationPart, trace.Learners: raft.ConfigurationPart,
-	trace.LastLogIndex: raft.LogPart, trace.SnapshotIndex: raft.LogPart,
+	trace.LogTruncatedTo: raft.LogPart, trace.SnapshotIndex: raft.LogPart,
 	trace.SnapshotVoters: raft.LogPart, trace.SnapshotOldVoters: raft.LogPart, trace.SnapshotLearners: raft.LogPart,
 }
 

@@ -283,8 +283,8 @@ func stepForEvent(run *sim.Run, e *trace.Event) (d replayStep, ok bool) {
 		d.Do, d.Node = sim.Heartbeat, e.Node
 	case trace.Restart:
 		d.Do, d.Node = sim.Restart, e.Node
-	case trace.Request:
-		d.Do, d.Node, d.Command, d.Hold = sim.Request, e.Node, e.Created[0].Text, sim.HoldBoth
+	case trace.ClientRequest:
+		d.Do, d.Node, d.Command, d.Hold = sim.Request, e.Node, e.NewMessages[0].Text, sim.HoldBoth
 	case trace.Flush:
 		if d.Action = cause; cause.Do != sim.Flush {
 			d.Action = sim.Action{Do: sim.Flush, Node: e.Node, Count: 1}

@@ -450,7 +450,7 @@ func (w *walk) take(next walkStep) error {
 	w.state = next.state
 	err := w.run.Apply(a)
 	for e := range w.run.Journal().Events(before) {
-		for _, m := range e.Created {
+		for _, m := range e.NewMessages {
 			if m.From.IsClient() && e.Kind != trace.Duplicate && !slices.Contains(w.retryable, m.Serial) {
 				w.retryable = append(w.retryable, m.Serial)
 			}

@@ -45,7 +45,7 @@ func phaseKeyOf(s *stepRecord) phaseKey {
 		return phaseKey{kind: replicationPhase, node: s.Node, term: s.after[s.Node].CurrentTerm}
 	case sim.Request, sim.Retry:
 		for _, e := range s.events {
-			for _, m := range e.Created {
+			for _, m := range e.NewMessages {
 				if m.Type == raft.ClientRequest {
 					return phaseKey{kind: commandPhase, request: m.Serial}
 				}

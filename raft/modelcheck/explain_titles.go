@@ -104,7 +104,7 @@ func commandTitle(records []stepRecord) string {
 				return fmt.Sprintf("%s appends a client command", m.To)
 			}
 			if slices.ContainsFunc(records[i].events, func(e *trace.Event) bool {
-				return slices.ContainsFunc(e.Created, func(m trace.Message) bool { return m.To.IsClient() })
+				return slices.ContainsFunc(e.NewMessages, func(m trace.Message) bool { return m.To.IsClient() })
 			}) {
 				return fmt.Sprintf("%s responds to a client", m.To)
 			}

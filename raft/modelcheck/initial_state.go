@@ -260,8 +260,8 @@ func (t *journalTracker) fork(journal *trace.Journal) *journalTracker {
 // reaches.
 func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 	t.state.Apply(e)
-	for i := range e.Created {
-		if m := e.Created[i].Message; m.Type == raft.ClientRequest {
+	for i := range e.NewMessages {
+		if m := e.NewMessages[i].Message; m.Type == raft.ClientRequest {
 			t.operations.addAttempt(m)
 		}
 	}
@@ -303,8 +303,8 @@ func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 	outcomes = globalTransitionOutcomes(localTransitionOutcomes(prev, cur, m, e.Notes.All()), ^outcomeSet(0), t.nodes, prev, cur, &t.history)
 	if e.Kind != trace.Edit && e.Kind != trace.Wipe { // A manual change to votedFor is not a vote.
 		var sent []raft.Message
-		for i := range e.Created {
-			sent = append(sent, *e.Created[i].Message)
+		for i := range e.NewMessages {
+			sent = append(sent, *e.NewMessages[i].Message)
 		}
 		var more outcomeSet
 		t.history, more = t.history.recordVotes(votesCast(prev, cur, sent), prev, cur)
@@ -332,7 +332,7 @@ func (t *journalTracker) trackEditedCommands(e *trace.Event, cur *nodeState) {
 			t.operations.addEditedCommand(editedCommand{cur.log.prefixOfLength(index), entry.Command})
 		}
 	}
-	if slices.ContainsFunc(e.Created, func(m trace.Message) bool { return revealsState(m.Message) }) {
+	if slices.ContainsFunc(e.NewMessages, func(m trace.Message) bool { return revealsState(m.Message) }) {
 		t.observedIndex = max(t.observedIndex, min(int(cur.observed.LastApplied), cur.log.length))
 		t.operations.observeEdits(cur)
 	}
@@ -341,7 +341,7 @@ func (t *journalTracker) trackEditedCommands(e *trace.Event, cur *nodeState) {
 // firstChangedIndex returns the lowest log index that an event removed or appended, or 0 if the log
 // is unchanged.
 func firstChangedIndex(e *trace.Event, prev *nodeState) raft.Index {
-	last, cut := e.Value(trace.LastLogIndex)
+	last, cut := e.Value(trace.LogTruncatedTo)
 	switch {
 	case cut:
 		return raft.Index(last) + 1

@@ -59,7 +59,7 @@ func TestWinnersWinInTheSimulatorWithTheStatedVotes(t *testing.T) {
 			}
 			voters := []int{int(c.Node)}
 			for e := range run.Journal().Events(start) {
-				for _, m := range e.Created {
+				for _, m := range e.NewMessages {
 					if m.Type == raft.RequestVoteReply && m.OK {
 						voters = append(voters, int(m.From))
 					}
@@ -115,7 +115,7 @@ func TestRepairRoundsEqualTheSimulatorsMessages(t *testing.T) {
 					continue
 				}
 				if m := run.Journal().Message(e.Message); m.Type == raft.AppendEntries {
-					rounds[e.Node] = append(rounds[e.Node], Round{m.PrevLogIndex + 1, m.PrevLogIndex, m.PrevLogTerm, e.Created[0].OK})
+					rounds[e.Node] = append(rounds[e.Node], Round{m.PrevLogIndex + 1, m.PrevLogIndex, m.PrevLogTerm, e.NewMessages[0].OK})
 				}
 			}
 			for _, f := range repair.Followers {

@@ -246,7 +246,7 @@ func (c *Cluster) sendRequest(r pendingRequest, held bool, reason string) {
 	cause := r.cause
 	r.cause = c.seq + 1
 	c.clients.addPending(r)
-	c.recordEvent(event{kind: trace.Request, node: r.target, message: p.id, cause: cause,
+	c.recordEvent(event{kind: trace.ClientRequest, node: r.target, message: p.id, cause: cause,
 		change: trace.Change{Field: trace.Due, Value: uint64(p.due)}, extra: &eventExtra{created: c.created, text: reason}})
 	switch {
 	case held:

@@ -89,7 +89,7 @@ func TestAbandonedRequestGetsNoResponse(t *testing.T) {
 	applyAll(t, run, Action{Do: Timeout, Node: 1}, drain, Action{Do: Request, Node: 1, Command: "set x 1"})
 	since := run.Journal().Len()
 	applyAll(t, run, Action{Do: Abandon}, drain)
-	if e := run.Journal().Event(since + 1); run.Journal().Event(e.Cause).Kind != trace.Request {
+	if e := run.Journal().Event(since + 1); run.Journal().Event(e.Cause).Kind != trace.ClientRequest {
 		t.Errorf("the cause of the Abandon event is event %d, want the Request event", e.Cause)
 	}
 	if got := clientResponses(run); len(got) != 0 {
@@ -122,7 +122,7 @@ func TestClientWithTimeoutFindsLeader(t *testing.T) {
 // countRequests returns the number of requests that clients have sent, including retries.
 func countRequests(run *Run) (n int) {
 	for e := range run.Journal().Events(0) {
-		if e.Kind == trace.Request {
+		if e.Kind == trace.ClientRequest {
 			n++
 		}
 	}
@@ -164,7 +164,7 @@ func testRetriesEveryNode(t *testing.T, timeout int64) {
 	var nodes []raft.NodeID
 	var times []int64
 	for e := range run.Journal().Events(0) {
-		if e.Kind == trace.Request {
+		if e.Kind == trace.ClientRequest {
 			nodes, times = append(nodes, e.Node), append(times, e.Time)
 		}
 	}

@@ -286,7 +286,7 @@ func (c *Cluster) State() *trace.State {
 func toTraceQueue(q []packet) trace.Queue[trace.Packet] {
 	var out []trace.Packet
 	for _, p := range q {
-		out = append(out, trace.Packet{Message: trace.Message{ID: p.id, Parent: p.parent, Message: p.msg}, Due: p.due, Hold: p.hold})
+		out = append(out, trace.Packet{Message: trace.Message{ID: p.id, DuplicateOf: p.parent, Message: p.msg}, Due: p.due, Hold: p.hold})
 	}
 	return trace.QueueOf(out)
 }

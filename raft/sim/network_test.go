@@ -121,7 +121,7 @@ func TestLinksLoseAndDuplicate(t *testing.T) {
 		events := mustApply(t, cl, campaign)
 		created := 0
 		for _, e := range events {
-			created += len(e.Created)
+			created += len(e.NewMessages)
 		}
 		if got := len(inboxIDs(cl, 2)) + len(inboxIDs(cl, 3)); countEvents(events, trace.Lose) != c.lost || created != c.created || got != c.pending {
 			t.Errorf("%+v: got %d lost, %d created and %d pending messages", c.network, countEvents(events, trace.Lose), created, got)
@@ -267,7 +267,7 @@ func TestHeartbeatCanTargetOneFollower(t *testing.T) {
 		c := startCluster(t, nil, campaign, drain)
 		created := 0
 		for _, e := range mustApply(t, c, Action{Do: Heartbeat, Node: 1, To: to}) {
-			created += len(e.Created)
+			created += len(e.NewMessages)
 		}
 		if created != want || len(inboxIDs(c, 2)) != 1 {
 			t.Errorf("a heartbeat to %s created %d messages, and the inbox of N-2 holds %v", to, created, inboxIDs(c, 2))

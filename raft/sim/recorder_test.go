@@ -38,7 +38,7 @@ func TestSnapshotsAreRecorded(t *testing.T) {
 				{Field: trace.SnapshotIndex, Value: 2},
 				{Field: trace.SnapshotTerm, Value: 3},
 				{Field: trace.SnapshotDigest},
-				{Field: trace.LastLogIndex, Value: 2},
+				{Field: trace.LogTruncatedTo, Value: 2},
 			}, 0,
 		},
 		"disk is wiped": {

@@ -74,9 +74,9 @@ func (e *Event) AppendCanonical(b []byte) []byte {
 		c.string(w.Key)
 		c.string(w.Value)
 	}
-	for i := range e.Created {
+	for i := range e.NewMessages {
 		c.uint(tagCreated)
-		c.writeMessage(&e.Created[i])
+		c.writeMessage(&e.NewMessages[i])
 	}
 	for _, l := range e.Links {
 		c.uint(tagLink)
@@ -144,7 +144,7 @@ func (c *canonicalEncoder) writeEntry(tag uint64, e *raft.Entry) {
 // writeMessage encodes a message's ID, parent, type and nonzero fields.
 func (c *canonicalEncoder) writeMessage(m *Message) {
 	c.uint(uint64(m.ID))
-	c.uint(uint64(m.Parent))
+	c.uint(uint64(m.DuplicateOf))
 	c.uint(uint64(m.Type))
 	for i := range messageFields {
 		f := &messageFields[i]

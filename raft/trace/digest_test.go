@@ -16,7 +16,7 @@ func fullEvent() Event {
 		Serial: 13, Status: 1, Leader: 14, Text: "x"}
 	return Event{Seq: 1, Time: 2, Kind: Handle, Node: 3, Message: 4, Cause: 5, Action: 6, Move: 7, Unrecorded: true,
 		Changes: []Change{{Field: NextIndex, Peer: 2, Value: 3}}, Entries: []raft.Entry{{Term: 1, Kind: 1, Serial: 2, Command: "c"}},
-		Writes: []Write{{Key: "k", Value: "v", Deleted: true}}, Created: []Message{{ID: 1, Parent: 2, Message: message}},
+		Writes: []Write{{Key: "k", Value: "v", Deleted: true}}, NewMessages: []Message{{ID: 1, DuplicateOf: 2, Message: message}},
 		Links: []Link{{From: 1, To: 2, State: Cut}}, Notes: NotesOf(raft.Note{Code: 1}), Text: "t"}
 }
 
@@ -218,7 +218,7 @@ func BenchmarkDigest(b *testing.B) {
 	for seq := range 2300 {
 		e := fullEvent()
 		e.Seq, e.Kind, e.Message, e.Changes, e.Entries = seq+1, Timeout, 0, []Change{{CurrentTerm, 0, 7}}, nil
-		e.Created = []Message{{ID: MessageID(seq + 1), Message: e.Created[0].Message}}
+		e.NewMessages = []Message{{ID: MessageID(seq + 1), Message: e.NewMessages[0].Message}}
 		j.Append(&e)
 	}
 	for b.Loop() {

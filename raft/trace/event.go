@@ -19,8 +19,8 @@ type MessageID uint32
 
 // Message is a Raft message together with its ID in the run. It is immutable.
 type Message struct {
-	ID     MessageID
-	Parent MessageID // Parent is the ID of the original if this message is a duplicate, and 0 otherwise.
+	ID          MessageID
+	DuplicateOf MessageID // DuplicateOf is the ID of the original if this message is a duplicate, and 0 otherwise.
 	*raft.Message
 }
 
@@ -72,14 +72,14 @@ type Event struct {
 
 	Unrecorded bool // Unrecorded omits the event from the trace table.
 
-	Changes []Change
-	Entries []raft.Entry // Entries are appended to the node's log.
-	Writes  []Write      // Writes are applied to the node's state machine.
-	Created []Message    // Created holds the messages that the event creates. They go into the node's outbox, except in Request and Duplicate events.
-	Links   []Link
-	Notes   Notes    // Notes explain the decisions that the node made.
-	Text    string   // Text is a section title, a description of a node's overrides, or the reason for a client's retry.
-	Debug   []string // Debug holds the lines that another implementation printed. Hashes ignore them.
+	Changes     []Change
+	Entries     []raft.Entry // Entries are appended to the node's log.
+	Writes      []Write      // Writes are applied to the node's state machine.
+	NewMessages []Message    // NewMessages are created by the event. They go into the node's outbox, except in ClientRequest and Duplicate events.
+	Links       []Link
+	Notes       Notes    // Notes explain the decisions that the node made.
+	Text        string   // Text is a section title, a description of a node's overrides, or the reason for a client's retry.
+	Debug       []string // Debug holds the lines that another implementation printed. Hashes ignore them.
 	// Problems holds what the event shows to be wrong with the behavior of another implementation. Hashes and the JSON form omit them.
 	Problems []monitor.Problem
 }
@@ -99,9 +99,9 @@ func (e *Event) Value(f Field) (value uint64, changed bool) {
 // occupy a kilobyte.
 func (e *Event) Weight() int {
 	carried := len(e.Entries) + len(e.Writes)
-	for i := range e.Created {
-		carried += len(e.Created[i].Entries)
-		if data := e.Created[i].Data; data != nil {
+	for i := range e.NewMessages {
+		carried += len(e.NewMessages[i].Entries)
+		if data := e.NewMessages[i].Data; data != nil {
 			carried += len(data.StateMachine.Pairs())
 		}
 	}

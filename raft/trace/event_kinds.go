@@ -6,16 +6,16 @@ type Kind uint8
 
 // These are the event kinds.
 const (
-	Start     Kind = 1  // Start means that a node starts with the cluster.
-	Section   Kind = 2  // Section begins a scenario section, whose title is in Text.
-	Timeout   Kind = 3  // Timeout means that a node's election timer fired or that it was forced to campaign.
-	Heartbeat Kind = 4  // Heartbeat means that a leader's heartbeat timer fired.
-	Request   Kind = 5  // Request means that a client sends a request to a node.
-	Send      Kind = 6  // Send means that a message leaves its sender's outbox.
-	Handle    Kind = 7  // Handle means that a message is processed by its receiver.
-	Lose      Kind = 8  // Lose means that the network or a crashed node loses a message.
-	Drop      Kind = 9  // Drop means that an action discards a message.
-	Duplicate Kind = 10 // Duplicate means that the network or an action copies a message. The copy is in Created.
+	Start         Kind = 1  // Start means that a node starts with the cluster.
+	Section       Kind = 2  // Section begins a scenario section, whose title is in Text.
+	Timeout       Kind = 3  // Timeout means that a node's election timer fired or that it was forced to campaign.
+	Heartbeat     Kind = 4  // Heartbeat means that a leader's heartbeat timer fired.
+	ClientRequest Kind = 5  // ClientRequest means that a client sends a request to a node.
+	Send          Kind = 6  // Send means that a message leaves its sender's outbox.
+	Handle        Kind = 7  // Handle means that a message is processed by its receiver.
+	Lose          Kind = 8  // Lose means that the network or a crashed node loses a message.
+	Drop          Kind = 9  // Drop means that an action discards a message.
+	Duplicate     Kind = 10 // Duplicate means that the network or an action copies a message. The copy is in NewMessages.
 	// Delay means that a message is postponed to the time in the event's Due change. Without such a change, the
 	// message is held until it is released.
 	Delay             Kind = 11
@@ -66,7 +66,7 @@ var Kinds = []KindInfo{
 	{Section, "section", "", "a scenario section begins", "Section: {text}"},
 	{Timeout, "timeout", "", "an election timer fires, or the node is forced to campaign", "{at}’s election timer expires"},
 	{Heartbeat, "heartbeat", "", "a heartbeat timer fires", "{at}’s heartbeat timer fires"},
-	{Request, "client-request", "CMD START", "a client sends a request", "{from} sends {at} a request: {command}"},
+	{ClientRequest, "client-request", "CMD START", "a client sends a request", "{from} sends {at} a request: {command}"},
 	{Send, "send", "", "a message leaves its sender's outbox", "{at} sends the {noun} to {to}"},
 	{Handle, "handle", "", "a message is handled by its receiver", "{at} handles the {noun} from {from}"},
 	{Lose, "lose", "", "the network or a crashed node loses a message", "{message} is lost"},

@@ -80,7 +80,7 @@ func TestEventsRoundTripThroughStorage(t *testing.T) {
 		}
 		for maybe() {
 			id++
-			e.Created = append(e.Created, Message{ID: id, Message: &raft.Message{Term: raft.Term(number())}})
+			e.NewMessages = append(e.NewMessages, Message{ID: id, Message: &raft.Message{Term: raft.Term(number())}})
 		}
 		for maybe() {
 			e.Links = append(e.Links, Link{1, 2, Cut})
@@ -106,7 +106,7 @@ func TestEventsRoundTripThroughStorage(t *testing.T) {
 			if got.Notes, want.Notes = (Notes{}), (Notes{}); !reflect.DeepEqual(got, want) || !slices.Equal(gotNotes, wantNotes) {
 				t.Fatalf("event %d:\n got %+v %v\nwant %+v %v", seq, got, gotNotes, want, wantNotes)
 			}
-			for _, m := range want.Created {
+			for _, m := range want.NewMessages {
 				if j.Message(m.ID) != m {
 					t.Fatalf("m%d is %+v, want %+v", m.ID, j.Message(m.ID), m)
 				}
@@ -157,7 +157,7 @@ func TestPrefixIsIndependent(t *testing.T) {
 // messages.
 func TestPrefixHasIndependentMessages(t *testing.T) {
 	send := func(seq int, id MessageID, text string) *Event {
-		return &Event{Seq: seq, Kind: Request, Node: 1, Created: []Message{{ID: id, Message: &raft.Message{To: 1, Text: text}}}}
+		return &Event{Seq: seq, Kind: ClientRequest, Node: 1, NewMessages: []Message{{ID: id, Message: &raft.Message{To: 1, Text: text}}}}
 	}
 	j := NewJournal(3)
 	j.Append(send(1, 1, "shared"))
@@ -176,7 +176,7 @@ func TestCloneRetainsTruncatedEntries(t *testing.T) {
 	s := NewState(3)
 	s.Apply(&Event{Seq: 1, Kind: Edit, Node: 1, Entries: []raft.Entry{{Term: 1}, {Term: 1}}})
 	clone := s.Clone()
-	s.Apply(&Event{Seq: 2, Kind: Edit, Node: 1, Changes: []Change{{Field: LastLogIndex, Value: 1}}, Entries: []raft.Entry{{Term: 7}}})
+	s.Apply(&Event{Seq: 2, Kind: Edit, Node: 1, Changes: []Change{{Field: LogTruncatedTo, Value: 1}}, Entries: []raft.Entry{{Term: 7}}})
 	if got, inClone := s.Nodes[1].Log.Entries[1].Term, clone.Nodes[1].Log.Entries[1].Term; got != 7 || inClone != 1 {
 		t.Errorf("the entry has term %d in the original and %d in the clone, want 7 and 1", got, inClone)
 	}

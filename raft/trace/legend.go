@@ -29,7 +29,7 @@ func Legend() []LegendColumn {
 		{"ae+N-2", "the node sends this message to N-2", true},
 		{"N-1+ae", "the node handles this message from N-1; both rows of an ae_reply name the node that replies", true},
 		{Short: "NEW ROLE", Meaning: "the node changes its role or starts another election"},
-		{Short: Request.Info().Row, Meaning: "a client sends the node a request"},
+		{Short: ClientRequest.Info().Row, Meaning: "a client sends the node a request"},
 		{Short: Abandon.Info().Row, Meaning: "the client receives the node's response or stops waiting for it"},
 		{Short: Crash.Info().Row, Meaning: Crash.Info().Description},
 		{Short: Restart.Info().Row, Meaning: Restart.Info().Description},

@@ -43,12 +43,12 @@ func TestApplySnapshotChanges(t *testing.T) {
 		"snapshot covers the whole log": {[]Event{grown, {Changes: snapshotChanges(3, 2)}}, 4, 3, 2, 0},
 		"snapshot extends past the log": {[]Event{grown, {Changes: snapshotChanges(7, 4)}}, 8, 7, 4, 0},
 		"append after a snapshot":       {[]Event{grown, {Changes: snapshotChanges(3, 2)}, {Entries: entriesWithTerms(5)}}, 4, 4, 5, 1},
-		"truncate after a snapshot":     {[]Event{grown, {Changes: snapshotChanges(1, 1)}, {Changes: []Change{{Field: LastLogIndex, Value: 2}}}}, 2, 2, 1, 1},
-		"snapshot discards the suffix":  {[]Event{grown, {Changes: append(snapshotChanges(2, 2), Change{Field: LastLogIndex, Value: 2})}}, 3, 2, 2, 0},
+		"truncate after a snapshot":     {[]Event{grown, {Changes: snapshotChanges(1, 1)}, {Changes: []Change{{Field: LogTruncatedTo, Value: 2}}}}, 2, 2, 1, 1},
+		"snapshot discards the suffix":  {[]Event{grown, {Changes: append(snapshotChanges(2, 2), Change{Field: LogTruncatedTo, Value: 2})}}, 3, 2, 2, 0},
 		"disk is wiped": {[]Event{
 			grown,
 			{Changes: snapshotChanges(2, 1)},
-			{Changes: append(snapshotChanges(0, 0), Change{Field: LastLogIndex})},
+			{Changes: append(snapshotChanges(0, 0), Change{Field: LogTruncatedTo})},
 		}, 1, 0, 0, 0},
 	} {
 		log, before := logAfter(c.events...)

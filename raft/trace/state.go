@@ -144,7 +144,7 @@ func (s *State) apply(e *Event, log []raft.Entry) {
 	if e.Node != raft.None && int(e.Node) < len(s.Nodes) {
 		s.Nodes[e.Node].apply(e, log)
 	}
-	s.queued += len(e.Created)
+	s.queued += len(e.NewMessages)
 	s.weight += e.Weight() + s.queued/pendingPerWeight
 }
 
@@ -206,13 +206,13 @@ func (s *State) updateQueues(e *Event) {
 		q, i := s.locateMessage(e.Node, MessageID(changedValue(e, After)))
 		p.orderID = q.At(i).OrderKey()
 		q.Insert(i+1, p)
-	case Request:
-		for _, m := range e.Created {
+	case ClientRequest:
+		for _, m := range e.NewMessages {
 			s.inbox(m.To).Push(Packet{Message: m, Due: changedValue(e, Due)})
 		}
 	case Duplicate:
 		q, i := s.locateMessage(e.Node, e.Message)
-		for _, m := range e.Created {
+		for _, m := range e.NewMessages {
 			q.Push(Packet{Message: m, Due: changedValue(e, Due), Hold: q.At(i).Hold})
 		}
 	case Start, Section, Timeout, Heartbeat, Crash, Restart, Wipe, Network, Edit, Clock,
@@ -259,7 +259,7 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.Progress[c.Peer].NextIndex = raft.Index(c.Value)
 		case MatchIndex:
 			n.Progress[c.Peer].MatchIndex = raft.Index(c.Value)
-		case LastLogIndex:
+		case LogTruncatedTo:
 			n.Log.truncateAfter(raft.Index(c.Value))
 			n.logCuts++
 		case SnapshotIndex:
@@ -297,19 +297,19 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.Configuration.Learners = raft.NodeSet(c.Value)
 		case Joining:
 			n.Joining = raft.NodeSet(c.Value)
-		case Target:
+		case TransferTarget:
 			n.TransferTarget = raft.NodeID(c.Value)
 		case LeaseUntil:
 			n.LeaseUntil = int64(c.Value)
-		case Writes:
+		case UnflushedWrites:
 			n.Disk.Writes = uint8(c.Value)
 		case DiskTerm:
 			n.Disk.Term = raft.Term(c.Value)
-		case DiskVote:
+		case DiskVotedFor:
 			n.Disk.VotedFor = raft.NodeID(c.Value)
 		case DiskDue:
 			n.DiskDue = int64(c.Value)
-		case DiskLast:
+		case DiskLastIndex:
 			n.Disk.LastIndex = raft.Index(c.Value)
 		case LinkTo:
 			n.setLinkOverride(LinkOverride{raft.NodeID(c.Value), e.Text})
@@ -327,8 +327,8 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 	if len(e.Writes) > 0 {
 		n.applyWrites(e.Writes)
 	}
-	if e.Kind != Request && e.Kind != Duplicate {
-		for _, m := range e.Created {
+	if e.Kind != ClientRequest && e.Kind != Duplicate {
+		for _, m := range e.NewMessages {
 			n.Outbox.Push(Packet{Message: m})
 		}
 	}

@@ -76,8 +76,8 @@ func (r *eventStorage) add(e *Event) {
 	if !e.Notes.Empty() {
 		r.addNotes(e.Notes)
 	}
-	if len(e.Created) > 0 {
-		r.created.add(e.Created, messagesPerChunk)
+	if len(e.NewMessages) > 0 {
+		r.created.add(e.NewMessages, messagesPerChunk)
 	}
 	if len(e.Writes) > 0 {
 		r.writes.add(e.Writes, writesPerChunk)
@@ -137,7 +137,7 @@ func (r *eventStorage) readEvent(e *Event) {
 	e.Cause, e.Action, e.Move, e.Unrecorded = int(to.cause), int(to.action), int(to.move), to.unrecorded
 	e.Changes = r.changes.slice(from.changes, to.changes, hints.changes)
 	e.Notes = Notes{r.notes.slice(from.notes, to.notes, hints.notes), r.texts}
-	e.Created = r.created.slice(from.created, to.created, hints.created)
+	e.NewMessages = r.created.slice(from.created, to.created, hints.created)
 	e.Writes = r.writes.slice(from.writes, to.writes, hints.writes)
 	if to.entries > from.entries {
 		e.Entries = r.entries.slice(from.entries, to.entries, hints.entries)[0]

@@ -60,8 +60,8 @@ func (r *twinReplay) repeat(e *trace.Event) {
 		r.apply(sim.Action{Do: sim.Timeout, Node: e.Node})
 	case trace.Heartbeat:
 		r.apply(sim.Action{Do: sim.Heartbeat, Node: e.Node})
-	case trace.Request:
-		r.apply(sim.Action{Do: sim.Request, Node: e.Created[0].To, Command: e.Created[0].Text, Hold: sim.HoldBoth})
+	case trace.ClientRequest:
+		r.apply(sim.Action{Do: sim.Request, Node: e.NewMessages[0].To, Command: e.NewMessages[0].Text, Hold: sim.HoldBoth})
 	case trace.Handle:
 		r.applyToCounterparts(sim.Deliver, e.Message)
 	case trace.Duplicate:
@@ -117,9 +117,9 @@ func (r *twinReplay) findMessageBetweenTwins() (trace.Message, bool) {
 // pairMessages finds the counterparts of the messages that e created, among those that the large run
 // created after its event start.
 func (r *twinReplay) pairMessages(e *trace.Event, start int) {
-	for _, m := range e.Created {
+	for _, m := range e.NewMessages {
 		for later := range r.large.Journal().Events(start) {
-			for _, c := range later.Created {
+			for _, c := range later.NewMessages {
 				hasSameEnds := slices.Contains(withTwin(m.From), c.From) && slices.Contains(withTwin(m.To), c.To)
 				if hasSameEnds && c.Type == m.Type {
 					r.counterparts[m.ID] = append(r.counterparts[m.ID], c.ID)

@@ -20,7 +20,7 @@ func (d *Definitions) Add(e *trace.Event) {
 	}
 	info := e.Kind.Info()
 	d.Events[info.Name] = NewEventDefinition(info)
-	for _, m := range e.Created {
+	for _, m := range e.NewMessages {
 		kind := m.Type.Kind()
 		if _, ok := d.Messages[kind.Name]; !ok {
 			definition := NewMessageDefinition(kind)

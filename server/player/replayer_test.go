@@ -54,7 +54,7 @@ func dropFirstBroadcast(run *sim.Run) (changes []sim.Action) {
 // listMessages returns the IDs of the messages that satisfy matches.
 func listMessages(run *sim.Run, matches func(trace.Message) bool) (ids []trace.MessageID) {
 	for e := range run.Journal().Events(0) {
-		for _, m := range e.Created {
+		for _, m := range e.NewMessages {
 			if matches(m) {
 				ids = append(ids, m.ID)
 			}

@@ -33,8 +33,8 @@ func playRandomRun(t *testing.T, seed uint64, isTimed bool) (*sim.Run, randomrun
 // their order within one millisecond is compared too.
 func listOutcomes(journal *trace.Journal, end int64, ignored trace.MessageID) (outcomes []string) {
 	for e := range journal.Events(0) {
-		isAnswered := e.Kind == trace.Handle && len(e.Created) > 0 && e.Message != ignored
-		isByUser := e.Kind == trace.Crash || e.Kind == trace.Request
+		isAnswered := e.Kind == trace.Handle && len(e.NewMessages) > 0 && e.Message != ignored
+		isByUser := e.Kind == trace.Crash || e.Kind == trace.ClientRequest
 		if (isAnswered || isByUser) && e.Time < end {
 			outcomes = append(outcomes, fmt.Sprint(e.Time, e.Node, e.Kind))
 		}
@@ -71,14 +71,14 @@ func findHarmlessHeartbeats(journal *trace.Journal) (harmless []trace.MessageID)
 			}
 			continue
 		}
-		isIdle[e.Message] = len(e.Created) == 0
-		if len(e.Created) != 1 || e.Created[0].Type != raft.AppendEntriesReply {
+		isIdle[e.Message] = len(e.NewMessages) == 0
+		if len(e.NewMessages) != 1 || e.NewMessages[0].Type != raft.AppendEntriesReply {
 			continue
 		}
 		if previous, ok := latest[e.Node]; ok && isIdle[previous.reply] && e.Time < previous.deadline {
 			harmless = append(harmless, previous.id)
 		}
-		latest[e.Node] = delivery{e.Message, e.Created[0].ID, deadline}
+		latest[e.Node] = delivery{e.Message, e.NewMessages[0].ID, deadline}
 	}
 	return harmless
 }

@@ -93,7 +93,7 @@ func TestForkInheritsDivergence(t *testing.T) {
 // memory.
 func TestLargeEventsCountAsSeveral(t *testing.T) {
 	large := trace.Event{Entries: make([]raft.Entry, 16), Writes: make([]trace.Write, 8),
-		Created: []trace.Message{{Message: &raft.Message{Entries: make([]raft.Entry, 64)}}}}
+		NewMessages: []trace.Message{{Message: &raft.Message{Entries: make([]raft.Entry, 64)}}}}
 	if got := large.Weight(); got != 12 {
 		t.Errorf("weight of an event with 88 entries and writes = %d, want 12", got)
 	}

@@ -164,9 +164,9 @@ func followersOf(v *raft.Visible) raft.NodeSet { return v.Configuration.Members(
 // observe applies e and returns an error if the event breaks a rule.
 func (o *churnOracle) observe(e *trace.Event) error {
 	if e.Kind == trace.Duplicate {
-		o.origins[e.Created[0].ID] = o.origins[e.Message]
+		o.origins[e.NewMessages[0].ID] = o.origins[e.Message]
 	}
-	if e.Node == raft.None || int(e.Node) >= len(o.state.Nodes) || e.Kind == trace.Duplicate || e.Kind == trace.Request {
+	if e.Node == raft.None || int(e.Node) >= len(o.state.Nodes) || e.Kind == trace.Duplicate || e.Kind == trace.ClientRequest {
 		o.state.Apply(e)
 		return nil
 	}
@@ -180,7 +180,7 @@ func (o *churnOracle) observe(e *trace.Event) error {
 	if e.Kind == trace.Handle {
 		handled = o.origins[e.Message]
 	}
-	for _, m := range e.Created {
+	for _, m := range e.NewMessages {
 		o.origins[m.ID] = &messageOrigin{m.Message, e.Seq, n.Visible, handled}
 		if m.Type == raft.InstallSnapshot && n.Progress[m.To].MatchIndex >= m.LastLogIndex {
 			return fmt.Errorf("%s sends its snapshot to %s, which has acknowledged all of it", e.Node, m.To)
@@ -231,7 +231,7 @@ func (o *churnOracle) checkMessage(e *trace.Event, m *messageOrigin, before *raf
 	n, h := &o.state.Nodes[e.Node], &o.nodes[e.Node]
 	switch m.Type {
 	case raft.AppendEntries, raft.InstallSnapshot:
-		if m.Term != n.CurrentTerm || n.Leader != m.From || len(e.Created) == 0 && n.Disk.Writes == 0 {
+		if m.Term != n.CurrentTerm || n.Leader != m.From || len(e.NewMessages) == 0 && n.Disk.Writes == 0 {
 			break // The node has ignored the request.
 		}
 		h.unguided = false
@@ -246,7 +246,7 @@ func (o *churnOracle) checkMessage(e *trace.Event, m *messageOrigin, before *raf
 			break
 		}
 		o.covered["reply from before a rejoin"]++
-		if n.Visible != *before || len(e.Created) > 0 {
+		if n.Visible != *before || len(e.NewMessages) > 0 {
 			return fmt.Errorf("%s acts on a reply from before it added %s again at event %d", e.Node, m.From, h.addedAt[m.From])
 		}
 	case raft.PreVoteReply, raft.RequestVoteReply:

@@ -81,7 +81,7 @@ func (m *learnerMonitor) check(e *trace.Event, before raft.Visible, after *trace
 	if after.Role != raft.Follower && !m.everVoter.Has(e.Node) {
 		return fmt.Errorf("%s is a %s but was never a voter", e.Node, after.Role)
 	}
-	for _, created := range e.Created {
+	for _, created := range e.NewMessages {
 		asksForSupport := created.Type == raft.RequestVote || created.Type == raft.PreVote || created.Type == raft.TimeoutNow
 		delayed := e.Kind == trace.Flush || e.Kind == trace.Duplicate // The message may stem from an earlier configuration.
 		if asksForSupport && !delayed && config.IsLearner(created.To) && before.Configuration.IsLearner(created.To) {

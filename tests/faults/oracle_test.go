@@ -32,7 +32,7 @@ type termLog struct {
 // observe processes e and reports whether any leader lacks an entry that was committed in an
 // earlier term.
 func (j *oracle) observe(e *trace.Event) (broken bool) {
-	for _, m := range e.Created {
+	for _, m := range e.NewMessages {
 		j.terms[m.ID] = m.Term
 	}
 	if e.Node == raft.None || e.Node.IsClient() {

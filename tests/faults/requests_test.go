@@ -71,7 +71,7 @@ func (o *requestOracle) observe(journal *trace.Journal, e *trace.Event) {
 			o.checkRefusal(entry.Serial)
 		}
 	}
-	for _, m := range e.Created {
+	for _, m := range e.NewMessages {
 		switch r := o.requests[m.Serial]; {
 		case m.Type == raft.ClientRequest:
 			if r == nil {

@@ -189,7 +189,7 @@ func (b *expander) mirror(e *trace.Event) {
 		on(sim.Deliver)
 	case e.Kind == trace.Lose:
 		on(sim.Drop)
-	case e.Kind == trace.Duplicate && b.state.FindPending(e.Created[0].ID) == nil:
+	case e.Kind == trace.Duplicate && b.state.FindPending(e.NewMessages[0].ID) == nil:
 		on(sim.Duplicate)
 	}
 }

@@ -100,7 +100,7 @@ func snapshotJournal() *trace.Journal {
 	snapshot := func(to, term uint64) []trace.Change {
 		return []trace.Change{{Field: trace.SnapshotIndex, Value: to}, {Field: trace.SnapshotTerm, Value: term}, {Field: trace.SnapshotDigest, Value: to*1000 + term}}
 	}
-	cut := func(to uint64) trace.Change { return trace.Change{Field: trace.LastLogIndex, Value: to} }
+	cut := func(to uint64) trace.Change { return trace.Change{Field: trace.LogTruncatedTo, Value: to} }
 	event(trace.Start, 1, nil)
 	event(trace.Start, 2, nil)
 	event(trace.Timeout, 1, commands(1, 1, 1, 2, 2))

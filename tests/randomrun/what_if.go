@@ -25,11 +25,11 @@ func (g Generator) WhatIf(journal *trace.Journal) []sim.Action {
 	endings := map[trace.MessageID]trace.Kind{}
 	var ended, requests []trace.MessageID
 	for e := range journal.Events(0) {
-		created := append([]trace.Message(nil), e.Created...)
+		created := append([]trace.Message(nil), e.NewMessages...)
 		for _, m := range created {
 			broadcasts[m.ID] = created
 		}
-		if e.Kind == trace.Request {
+		if e.Kind == trace.ClientRequest {
 			requests = append(requests, e.Message)
 		}
 		if e.Kind == trace.Handle || e.Kind == trace.Drop {

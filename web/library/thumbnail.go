@@ -154,7 +154,7 @@ func updateRecentArrows(recent []thumbnailArrow, e *trace.Event) []thumbnailArro
 		}
 		return id
 	}
-	for _, m := range e.Created {
+	for _, m := range e.NewMessages {
 		if from, to := lane(m.From), lane(m.To); max(from, to) <= thumbnailNodes && from != to {
 			recent = append(recent, thumbnailArrow{From: from, To: to, Type: m.Type.Kind().Name, id: m.ID, seq: e.Seq})
 		}

@@ -145,7 +145,7 @@ func playRandomSchedule(seed uint64, sent map[string]bool) error {
 		if e.Kind == trace.Fault {
 			return fmt.Errorf("event %d is a fault: %q", seq, e.Debug)
 		}
-		for _, m := range e.Created {
+		for _, m := range e.NewMessages {
 			if m.Foreign != nil {
 				sent[m.Foreign.Name] = true
 			}

@@ -67,8 +67,8 @@ func handledWith(verdict string) func(*world) bool {
 // sent returns the original messages that satisfy matches.
 func (w *world) sent(matches func(trace.Message) bool) (all []trace.Message) {
 	for _, e := range w.events {
-		for _, m := range e.Created {
-			if m.Parent == 0 && matches(m) {
+		for _, m := range e.NewMessages {
+			if m.DuplicateOf == 0 && matches(m) {
 				all = append(all, m)
 			}
 		}
@@ -312,8 +312,8 @@ var messageClaims = map[string]func(w *world) bool{
 	"This has gone on for %d ms, while clients sent %d new requests.": func(w *world) bool {
 		recent := map[raft.RequestID]bool{}
 		for _, e := range w.events {
-			if e.Kind == trace.Request && e.Time >= w.Time-int64(w.number(0)) {
-				recent[e.Created[0].Serial] = true
+			if e.Kind == trace.ClientRequest && e.Time >= w.Time-int64(w.number(0)) {
+				recent[e.NewMessages[0].Serial] = true
 			}
 		}
 		return len(recent) >= w.number(1)
@@ -360,7 +360,7 @@ var messageClaims = map[string]func(w *world) bool{
 
 	"The client received the result of “%s”.": func(w *world) bool {
 		isResult := func(m trace.Message) bool { return w.isResponse(m) && m.Status == raft.Result }
-		return w.attempt().Created[0].Text == w.args[0] && w.handled(w.attempt().Seq, isResult) != nil
+		return w.attempt().NewMessages[0].Text == w.args[0] && w.handled(w.attempt().Seq, isResult) != nil
 	},
 	"The client received a %s response from %s, which %s.": func(w *world) bool { return w.hasResponse(w.args[0], 1) && w.noted(1, 2) },
 	"The client abandoned the request, so it ignores any response.": func(w *world) bool {

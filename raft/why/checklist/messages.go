@@ -43,10 +43,10 @@ func (a *advisor) trackMessages(since int, matches messageFilter) (all []deliver
 		case e.Kind == trace.Lose || e.Kind == trace.Drop:
 			all[i].lost = seq
 		}
-		for _, m := range e.Created {
-			if i, isCopy := positions[m.Parent]; isCopy {
+		for _, m := range e.NewMessages {
+			if i, isCopy := positions[m.DuplicateOf]; isCopy {
 				positions[m.ID] = i
-			} else if m.Parent == 0 && matches(m.Message) {
+			} else if m.DuplicateOf == 0 && matches(m.Message) {
 				positions[m.ID] = len(all)
 				all = append(all, delivery{message: m.Message, created: seq})
 			}

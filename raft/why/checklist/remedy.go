@@ -80,7 +80,7 @@ func (a *advisor) describeLoad(t target, d stall.Diagnosis) []string {
 	if ms < 2*max(d.ReachedMs, a.cluster.Timers().ElectionMax) {
 		return nil
 	}
-	requests := a.countEvents(start.Seq, func(e *trace.Event) bool { return e.Kind == trace.Request && e.Text == "" })
+	requests := a.countEvents(start.Seq, func(e *trace.Event) bool { return e.Kind == trace.ClientRequest && e.Text == "" })
 	if requests < minRounds {
 		return nil
 	}

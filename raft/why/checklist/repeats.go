@@ -122,7 +122,7 @@ func (a *advisor) describeStep(e *trace.Event, before, after raft.NodeSet) step 
 		return describe(lostLeader, "%s steps down.", e.Node)
 	case after&^before != 0:
 		return describe(consequence, "%s becomes leader.", e.Node)
-	case e.Kind == trace.Timeout && !before.Has(e.Node) && len(e.Changes)+len(e.Created) > 0:
+	case e.Kind == trace.Timeout && !before.Has(e.Node) && len(e.Changes)+len(e.NewMessages) > 0:
 		return describe(newElection, "The election timer of %s expires.", e.Node)
 	case isReply && !m.OK:
 		return describe(rejection, "%s receives a rejection from %s (%s).", m.To, m.From, m.Type)

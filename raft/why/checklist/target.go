@@ -79,7 +79,7 @@ func (a *advisor) findEntryTarget(q Question) (t target) {
 		t.inputs = append(t.inputs, stall.Input("send a command to "+a.leader.ID.String(), a.sendCommand()[0]))
 	}
 	reachesIndex := func(e *trace.Event) bool {
-		last, _ := e.Value(trace.LastLogIndex)
+		last, _ := e.Value(trace.LogTruncatedTo)
 		return raft.Index(last) >= q.Index || len(e.Entries) > 0 && a.run.Journal().StateAt(e.Seq).Nodes[e.Node].Log.LastIndex() >= q.Index
 	}
 	if e := a.findFirstEvent(0, reachesIndex); e != nil {
@@ -144,7 +144,7 @@ func (a *advisor) findRequestTarget(id raft.RequestID) (t target) {
 		trial.Cluster.OnResponse(func(m *raft.Message) { hasResult = hasResult || m.Serial == id && m.Status == raft.Result })
 		return func() bool { return hasResult }
 	}
-	t.since = a.findFirstEvent(0, func(e *trace.Event) bool { return e.Kind == trace.Request && e.Created[0].Serial == id }).Seq
+	t.since = a.findFirstEvent(0, func(e *trace.Event) bool { return e.Kind == trace.ClientRequest && e.NewMessages[0].Serial == id }).Seq
 	retryAt := func(to raft.NodeID) sim.Action {
 		return sim.Action{Do: sim.Retry, Node: to, Client: id.Client(), Request: id.Number()}
 	}

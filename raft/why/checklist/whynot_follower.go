@@ -139,7 +139,7 @@ func (a *advisor) findLoss(n *trace.NodeState, index raft.Index) *trace.Event {
 		return nil
 	}
 	return a.findLastEvent(func(e *trace.Event) bool {
-		last, isTruncated := e.Value(trace.LastLogIndex)
+		last, isTruncated := e.Value(trace.LogTruncatedTo)
 		if e.Node != n.ID || !isTruncated || raft.Index(last) >= index {
 			return false
 		}

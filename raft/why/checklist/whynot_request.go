@@ -13,12 +13,12 @@ import (
 func (c *checklist) explainRequest(id raft.RequestID) bool {
 	isRequest := func(m *raft.Message) bool { return m.Type == raft.ClientRequest && m.Serial == id }
 	isResponse := func(m *raft.Message) bool { return m.Type == raft.ClientReply && m.Serial == id }
-	sent := c.findLastEvent(func(e *trace.Event) bool { return e.Kind == trace.Request && isRequest(e.Created[0].Message) })
+	sent := c.findLastEvent(func(e *trace.Event) bool { return e.Kind == trace.ClientRequest && isRequest(e.NewMessages[0].Message) })
 	if sent == nil {
 		return false
 	}
 	c.Title = fmt.Sprintf("Why hasn’t request %s been answered?", id)
-	command := sent.Created[0].Text
+	command := sent.NewMessages[0].Text
 	// An error that answers an earlier attempt can arrive after the result.
 	isResult := func(m *raft.Message) bool { return isResponse(m) && m.Status == raft.Result }
 	receivesResult := func(e *trace.Event) bool {
@@ -92,11 +92,11 @@ func (c *checklist) explainError(sent *trace.Event, response trace.Message) {
 
 // findCreation returns the event that created m, or its original if m is a duplicate.
 func (a *advisor) findCreation(m trace.Message) *trace.Event {
-	for m.Parent != 0 {
-		m = a.run.Journal().Message(m.Parent)
+	for m.DuplicateOf != 0 {
+		m = a.run.Journal().Message(m.DuplicateOf)
 	}
 	return a.findLastEvent(func(e *trace.Event) bool {
-		return slices.ContainsFunc(e.Created, func(other trace.Message) bool { return other.ID == m.ID })
+		return slices.ContainsFunc(e.NewMessages, func(other trace.Message) bool { return other.ID == m.ID })
 	})
 }
 

@@ -41,7 +41,7 @@ func (m moment) has(n *trace.NodeState, i int, compacted bool) bool {
 // granted reports whether voter had sent its vote to candidate in term t.
 func (m moment) granted(voter, candidate raft.NodeID, t int) bool {
 	for seq := m.event.Seq; seq > 0; seq-- {
-		for _, c := range m.journal.Event(seq).Created {
+		for _, c := range m.journal.Event(seq).NewMessages {
 			if c.Type == raft.RequestVoteReply && c.OK && c.From == voter && c.To == candidate && int(c.Term) == t {
 				return true
 			}
@@ -140,7 +140,7 @@ var claims = compileClaims(map[string]func(m moment) bool{
 	},
 	`^@.*(?:,| and) stores entry &`: func(m moment) bool { return m.has(m.node(1), 2, true) },
 	`^After that response, .* sends "(.*)"`: func(m moment) bool {
-		return m.event.Kind == trace.Request && m.event.Created[0].Text == m.groups[1]
+		return m.event.Kind == trace.ClientRequest && m.event.NewMessages[0].Text == m.groups[1]
 	},
 })
 

@@ -81,10 +81,10 @@ func (h *history) readThrough(seq int) {
 		h.yield()
 		e := h.journal.Event(h.current.Seq + 1)
 		h.current.Apply(e)
-		for _, m := range e.Created {
+		for _, m := range e.NewMessages {
 			origin := int32(e.Seq)
-			if m.Parent != 0 {
-				origin = h.created[m.Parent]
+			if m.DuplicateOf != 0 {
+				origin = h.created[m.DuplicateOf]
 			}
 			h.created = append(h.created, origin)
 			h.hiddenFields = h.hiddenFields || !isFullyDescribed(m.Message)

@@ -28,16 +28,16 @@ const (
 )
 
 var fieldAspects = map[trace.Field]aspect{
-	trace.CurrentTerm:  termAspect,
-	trace.Role:         roleAspect,
-	trace.VotedFor:     voteAspect,
-	trace.Granted:      tallyAspect,
-	trace.LastLogIndex: logAspect,
-	trace.MatchIndex:   matchAspect,
-	trace.CommitIndex:  commitAspect,
-	trace.LastApplied:  applyAspect,
-	trace.Voters:       configurationAspect,
-	trace.OldVoters:    configurationAspect,
+	trace.CurrentTerm:    termAspect,
+	trace.Role:           roleAspect,
+	trace.VotedFor:       voteAspect,
+	trace.Granted:        tallyAspect,
+	trace.LogTruncatedTo: logAspect,
+	trace.MatchIndex:     matchAspect,
+	trace.CommitIndex:    commitAspect,
+	trace.LastApplied:    applyAspect,
+	trace.Voters:         configurationAspect,
+	trace.OldVoters:      configurationAspect,
 }
 
 var messageAspects = map[raft.MessageType]aspect{
@@ -63,8 +63,8 @@ type outgoing struct {
 
 // listOutgoing returns the messages that e creates, followed by those in held.
 func listOutgoing(e *trace.Event, held []raft.Message) (messages []outgoing) {
-	for _, m := range e.Created {
-		if m.Parent == 0 {
+	for _, m := range e.NewMessages {
+		if m.DuplicateOf == 0 {
 			messages = append(messages, outgoing{m.Message, false})
 		}
 	}
