@@ -120,7 +120,7 @@ export class Facts {
     return this.event.kind === 'handle' && types.includes(this.message.type)
   }
 
-  /** Reports whether the node sent a matching message, or may be holding one for its disk. @param {(m: Message) => unknown} matches */
+  /** Reports whether the node sent a matching message, or may be holding one for its disk. @param {(message: Message) => unknown} matches */
   sends(matches) {
     return (this.event.newMessages ?? []).some(matches) || this.has('awaiting-flush')
   }

@@ -10,7 +10,7 @@ import { performByPointer } from './task-pointer.js'
 import { findSectionBranch } from '../../static/js/app/teaching/script-branches.js'
 import { FINAL_TEST, INCIDENTS } from '../../static/js/model/teaching/course.js'
 
-/** @import { Action } from '../../static/js/model/journal/types.js' */
+/** @import { Action, Event } from '../../static/js/model/journal/types.js' */
 /** @import { ScenarioCard } from '../../static/js/net/wire.js' */
 
 /** The number of scenarios in one test. */
@@ -25,7 +25,7 @@ const DEVICES = {
   phone: { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true },
 }
 
-/** @param {string} source  A scenario's name or a link. @param {number} [run] @returns {{actions: Action[], events: {a?: number}[]}} */
+/** @param {string} source  A scenario's name or a link. @param {number} [run] @returns {{actions: Action[], events: Event[]}} */
 const exportRun = (source, run = 1) =>
   JSON.parse(
     execFileSync(BINARY, ['export', '--format', 'json', '--run', String(run), source], {
@@ -349,7 +349,7 @@ async function walkScenario(app, card, touch) {
     while (turn) {
       /** @type {number} */
       const cursor = turn.cursor
-      const action = run.actions[(run.events[cursor].a ?? 0) - 1]
+      const action = run.actions[(run.events[cursor].action ?? 0) - 1]
       await performByPointer(app, action, { touch, clickDelivers }).catch(cause => {
         throw new Error(`${card.name}: could not perform ${JSON.stringify(action)}: ${cause.message}`)
       })

@@ -68,7 +68,7 @@ const FAILOVERS = await Promise.all(
  * Returns the time in milliseconds for which the caption of each matching event is on screen.
  * @param {Journal[]} journals
  * @param {number} speed
- * @param {(e: Event) => unknown} matches
+ * @param {(event: Event) => unknown} matches
  */
 const measureDisplay = (journals, speed, matches) =>
   journals.flatMap(journal => {
@@ -77,7 +77,7 @@ const measureDisplay = (journals, speed, matches) =>
     return events.map(event => FRAME_MS * frames.filter(({ seq }) => seq === event.seq).length)
   })
 
-/** @param {string} name @returns {(e: Event) => unknown} */
+/** @param {string} name @returns {(event: Event) => unknown} */
 const hasNote = name => event => event.notes?.some(note => note[0] === name)
 
 for (const speed of [1, 4]) {
@@ -129,7 +129,7 @@ const countNodes = set => set.toString(2).replaceAll('0', '').length
 /**
  * What a caption says about the picture. A claim gets the caption's node, the numbers that the pattern captures, the
  * state on screen and the captioned event. It does not use the code that decides when a caption is outdated.
- * @type {[RegExp, (node: NodeState, numbers: number[], state: State, e: Event) => unknown][]}
+ * @type {[RegExp, (node: NodeState, numbers: number[], state: State, event: Event) => unknown][]}
  */
 const PICTURE_CLAIMS = [
   [/There is no leader yet/, (_node, _numbers, { nodes }) => nodes.every(({ role }) => role === FOLLOWER)],

@@ -25,7 +25,7 @@ function listDecisions(journal, from) {
 
 /**
  * Describes one event of each run. It returns undefined if the texts are equal, or if one is empty.
- * @param {Event[]} events @param {Journal[]} journals @param {(e: Event, journal: Journal) => string} describe
+ * @param {Event[]} events @param {Journal[]} journals @param {(event: Event, journal: Journal) => string} describe
  */
 function describeBoth(events, journals, describe) {
   const [a, b] = events.map((event, side) => ({ seq: event.seq, text: describe(event, journals[side]) }))
