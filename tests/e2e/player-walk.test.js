@@ -1,5 +1,5 @@
 // Walks through every step of every lesson, incident and challenge on a laptop and on a phone, and checks the layout of
-// each. It solves each task with the mouse or by touch.
+// each. It solves each task with the mouse or by touch. Without RAFTPLAY_ALL_TESTS, it walks through a sample of them.
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
@@ -7,6 +7,7 @@ import { test } from 'node:test'
 import { chromiumTest, fetchFromServer } from './harness.js'
 import { BINARY } from './server.js'
 import { performByPointer } from './task-pointer.js'
+import { sample } from '../js/sample.js'
 import { findSectionBranch } from '../../static/js/app/teaching/script-branches.js'
 import { FINAL_TEST, INCIDENTS } from '../../static/js/model/teaching/course.js'
 
@@ -373,7 +374,7 @@ const cards = await fetchFromServer('api/scenarios')
 
 for (const [device, options] of Object.entries(DEVICES))
   for (const [kind, isOfKind] of Object.entries(KINDS)) {
-    const scenarios = cards.filter(isOfKind)
+    const scenarios = sample(cards.filter(isOfKind))
     for (let first = 0; first < scenarios.length; first += BATCH_SIZE) {
       const batch = scenarios.slice(first, first + BATCH_SIZE)
       const range = `${kind}s ${first + 1} to ${first + batch.length}`
