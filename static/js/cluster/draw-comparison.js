@@ -49,7 +49,9 @@ export const measureVerdictColumn = width => (width < MIN_WIDTH_FOR_VERDICT ? 0 
 
 /** @param {LogComparison[]} comparisons @returns {import('./log-events.js').LogPosition[]} the cells that the lines lead to */
 export const listComparedCells = comparisons =>
-  comparisons.flatMap(({ message, link }) => (link ? [{ node: message.to, index: link.index }] : []))
+  comparisons.flatMap(({ message, receiverSide }) =>
+    receiverSide ? [{ node: message.to, index: receiverSide.index }] : [],
+  )
 
 /** @param {ComparisonFrame} frame @param {number} from @param {number} [to] @returns {Span | null} the columns of those indexes */
 function findSpan({ columns, edges }, from, to = from) {
@@ -76,9 +78,9 @@ const toRect = ({ left, right }, middle, height, rx) => ({
 /** @typedef {Span & {term: number, labels: string[], isNamed: boolean}} MessageCell */
 
 /** @param {LogComparison} comparison @param {ComparisonFrame} frame @returns {MessageCell[]} the cells from left to right */
-function layoutMessageCells({ message, named }, frame) {
-  if (!named) return []
-  const { index, term } = named
+function layoutMessageCells({ message, referencedEntry }, frame) {
+  if (!referencedEntry) return []
+  const { index, term } = referencedEntry
   /** @type {MessageCell[]} */
   const cells = []
   /** @param {Span | null} span @param {number} term @param {string[]} labels @param {boolean} isNamed */
@@ -156,13 +158,13 @@ function drawBar(make, message, cells, { edges, width, measure }) {
  * @template T
  * @param {ElementFactory<T>} make @param {LogComparison} comparison @param {ComparisonFrame} frame @returns {T[]}
  */
-function drawLink(make, { named, link, verdict }, frame) {
+function drawLink(make, { referencedEntry, receiverSide, verdict }, frame) {
   // A request with nothing to compare has no line, but it is still marked as undecided.
-  const labels = link?.labels ?? (verdict ? [] : ['?'])
+  const labels = receiverSide?.labels ?? (verdict ? [] : ['?'])
   if (labels.length === 0) return []
   const { edges, width, measure } = frame
-  const start = link && named && findSpan(frame, Math.max(1, named.index))
-  const end = link && findSpan(frame, link.index)
+  const start = receiverSide && referencedEntry && findSpan(frame, Math.max(1, referencedEntry.index))
+  const end = receiverSide && findSpan(frame, receiverSide.index)
   const fitting = labels.find(text => measure(text, SMALL_FONT_SIZE, 600) + 12 <= width)
   const label = fitting ?? truncateText(labels[labels.length - 1], width - 12, SMALL_FONT_SIZE, measure, 600)
   const half = Math.max(12, measure(label, SMALL_FONT_SIZE, 600) / 2 + 6)
