@@ -80,7 +80,7 @@ func gradeHomework(cmd *cli.Command, output outputOptions) error {
 	return writeOutput(output.file, cmd.Writer, h.formatScores(own.scenario, output.format))
 }
 
-// grade returns the grade of the student's best link. Its explanation says why if there is none.
+// grade returns the grade of the student's best link. If no link can be graded, the explanation gives the reason.
 func (s *submitter) grade(scenario *lang.Scenario) player.Grade {
 	best := player.Grade{Explanation: cmp.Or(s.problem, "no link was submitted")}
 	for i, payload := range s.payloads {

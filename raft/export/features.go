@@ -101,7 +101,7 @@ func featureOfMessage(m *raft.Message) string {
 }
 
 // describeFeatures returns a line of inline Markdown for each name. A name that is not in [Features]
-// is its author's own description.
+// is treated as a description that the author wrote.
 func describeFeatures(names []string) []string {
 	lines := slices.Clone(names)
 	for i, name := range names {

@@ -9,7 +9,7 @@ import (
 // the run without the complete tables.
 type Definitions struct {
 	Events   map[string]EventDefinition   `json:"events,omitempty"`   // keyed by the kind's name
-	Messages map[string]MessageDefinition `json:"messages,omitempty"` // keyed by the type's code in the journal
+	Messages map[string]MessageDefinition `json:"messages,omitempty"` // keyed by the type's name
 	Notes    map[string]NoteDefinition    `json:"notes,omitempty"`    // keyed by the note's name
 }
 

@@ -17,17 +17,17 @@
  * @property {import('../journal/types.js').NodeId} from  the sender
  * @property {import('../journal/types.js').NodeId} to  the receiver
  * @property {number} [term]  the sender's term; in a pre-vote, the proposed term
- * @property {number} [lastLogIndex]  lastLogIndex
- * @property {number} [lastLogTerm]  lastLogTerm
+ * @property {number} [lastLogIndex]  the end of the sender's log or snapshot; in TimeoutNow, the target's last matching entry; in ReadIndexReply, the read index
+ * @property {number} [lastLogTerm]  the term of the entry at lastLogIndex
  * @property {number} [forced]  the request bypasses leader stickiness
- * @property {number} [prevLogIndex]  prevLogIndex
- * @property {number} [prevLogTerm]  prevLogTerm
- * @property {number} [leaderCommit]  leaderCommit
- * @property {import('../journal/types.js').Entry[]} [entries]  entries
+ * @property {number} [prevLogIndex]  the index of the entry before the new ones; a reply repeats it
+ * @property {number} [prevLogTerm]  the term of the entry at prevLogIndex
+ * @property {number} [leaderCommit]  the leader's commitIndex
+ * @property {import('../journal/types.js').Entry[]} [entries]  the log entries to store, of which a heartbeat has none
  * @property {number} [ok]  the vote was granted or the entries were accepted
- * @property {number} [matchIndex]  matchIndex
- * @property {number} [conflictIndex]  conflictIndex
- * @property {number} [conflictTerm]  conflictTerm
+ * @property {number} [matchIndex]  the last index at which the follower's log matches the leader's
+ * @property {number} [conflictIndex]  the follower's hint for the leader's nextIndex
+ * @property {number} [conflictTerm]  the term of the follower's conflicting entry
  * @property {number} [serial]  the serial number of the client's request
  * @property {'result'|'redirect'|'retry'|'rejected'} [status]  the status of a client response
  * @property {import('../journal/types.js').NodeId} [leader]  the leader that the client is redirected to
@@ -52,7 +52,7 @@
 
 /**
  * @typedef {object} NodeFields  The scalar state variables of a node.
- * @property {number} role  follower, pre-candidate, candidate or leader
+ * @property {number} role  0 (follower), 1 (pre-candidate), 2 (candidate) or 3 (leader)
  * @property {number} term  currentTerm
  * @property {number} votedFor  votedFor
  * @property {number} leader  the leader of the current term, if the node knows it
