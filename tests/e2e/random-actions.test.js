@@ -9,6 +9,7 @@ import { createHash } from 'node:crypto'
 import { chromiumTest, fetchFromServer } from './harness.js'
 import { ON_SITE } from './server.js'
 import { performRandomActions } from './random-driver.js'
+import { IS_SAMPLE } from '../js/sample.js'
 
 /** @import { AppPage } from './app-page.js' */
 
@@ -21,7 +22,7 @@ import { performRandomActions } from './random-driver.js'
  */
 
 const SEED = process.env.RANDOM_SEED ?? '1'
-const ACTIONS_PER_SCREEN = Number(process.env.RANDOM_ACTIONS ?? 140)
+const ACTIONS_PER_SCREEN = Number(process.env.RANDOM_ACTIONS ?? (IS_SAMPLE ? 70 : 140))
 /** Actions can lead away from a screen, so a test continues until at least this many were performed on it. */
 const MIN_ACTIONS_ON_SCREEN = ACTIONS_PER_SCREEN / 10
 const BURST_LENGTH = 35
