@@ -7,7 +7,7 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { stat } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { test } from 'node:test'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -36,19 +36,28 @@ async function runInProcess(files) {
   finishLoading()
 }
 
+/** A test that starts a static site takes this many times as long as others, because each page loads the simulator. */
+const STATIC_SITE_WEIGHT = 2.5
+
+/** Estimates how long a test file runs, in arbitrary units. @param {string} file */
+async function estimateCost(file) {
+  const source = await readFile(file, 'utf8')
+  return source.length * (source.includes("from './site.js'") ? STATIC_SITE_WEIGHT : 1)
+}
+
 /**
- * Distributes files among workers by assigning each file, largest first, to the least loaded worker.
+ * Distributes files among workers by assigning each file, costliest first, to the least loaded worker.
  * @param {string[]} files
  * @param {number} workerCount
  */
 async function distributeFiles(files, workerCount) {
-  const sized = await Promise.all(files.map(async file => ({ file, size: (await stat(file)).size })))
-  sized.sort((a, b) => b.size - a.size)
-  const groups = Array.from({ length: workerCount }, () => ({ files: /** @type {string[]} */ ([]), size: 0 }))
-  for (const { file, size } of sized) {
-    const smallest = groups.reduce((smallest, group) => (group.size < smallest.size ? group : smallest))
-    smallest.files.push(file)
-    smallest.size += size
+  const estimates = await Promise.all(files.map(async file => ({ file, cost: await estimateCost(file) })))
+  estimates.sort((a, b) => b.cost - a.cost)
+  const groups = Array.from({ length: workerCount }, () => ({ files: /** @type {string[]} */ ([]), cost: 0 }))
+  for (const { file, cost } of estimates) {
+    const lightest = groups.reduce((lightest, group) => (group.cost < lightest.cost ? group : lightest))
+    lightest.files.push(file)
+    lightest.cost += cost
   }
   return groups.map(group => group.files).filter(files => files.length > 0)
 }
