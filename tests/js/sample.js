@@ -1,5 +1,5 @@
 // Lets random and exhaustive tests run a small, fixed sample. They run at their full size if RAFTPLAY_ALL_TESTS is set,
-// as it is by ./check -all JOB. Package testenv does the same for the Go tests.
+// as it is by ./check -all. Package testenv does the same for the Go tests.
 
 import assert from 'node:assert/strict'
 

@@ -1,12 +1,17 @@
 package repo
 
 import (
+	"os"
+	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/goccy/go-yaml"
+
+	"raftplay/tests/testenv"
 )
 
 // findWords returns the distinct words that the first group of pattern matches in a file, in sorted order.
@@ -31,6 +36,40 @@ func TestWorkflowRunsEveryJobOfCheck(t *testing.T) {
 	used := findWords(t, "check", `(?m)^\t+(?:run_stage '.*' |\$\{\w+:\+)?["'](\w+): `)
 	if used = append(used, "lint"); !slices.Equal(slices.Sorted(slices.Values(used)), jobs) {
 		t.Errorf("the commands of ./check belong to the jobs %v, but all_jobs has %v", used, jobs)
+	}
+}
+
+// The release guide relies on ./check -all, so only .ci/run may use samples.
+func TestOnlyCIRunSamplesCheckAll(t *testing.T) {
+	testenv.RequireTool(t, "sh", "dash")
+	testenv.RequireTool(t, "npm", "npm")
+
+	// This copy of ./check prints the variable instead of running the jobs.
+	const runJobs = `run_all_checks ${2+"$2"}`
+	before, after, found := strings.Cut(readFile(t, "check"), runJobs)
+	if !found {
+		t.Fatalf("./check does not contain %s", runJobs)
+	}
+	scripts := fstest.MapFS{
+		"check":   {Mode: 0o755, Data: []byte(before + `echo "all=[${RAFTPLAY_ALL_TESTS-}]"` + after)},
+		".ci/run": {Mode: 0o755, Data: []byte(readFile(t, ".ci/run"))},
+	}
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, scripts); err != nil {
+		t.Fatal(err)
+	}
+
+	for command, want := range map[string]string{
+		"./check -all":    "all=[1]",
+		"./check -all go": "all=[1]",
+		".ci/run":         "all=[]",
+	} {
+		shell := exec.Command("sh", "-c", "unset RAFTPLAY_ALL_TESTS; "+command)
+		shell.Dir = dir
+		output, err := shell.CombinedOutput()
+		if err != nil || !strings.Contains(string(output), want) {
+			t.Errorf("%s: got %q and error %v, want %q", command, output, err, want)
+		}
 	}
 }
 
