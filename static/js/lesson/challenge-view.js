@@ -30,7 +30,7 @@ export const renderGoal = (status, scenario) =>
   h(
     'section',
     { class: 'challenge-goal', key: 'goal', 'aria-label': 'Goal' },
-    h('h2', null, h('span', null, 'Goal: '), renderInline(status.goal, scenario)),
+    h('h2', { id: 'goal-title' }, h('span', null, 'Goal: '), renderInline(status.goal, scenario)),
     renderConditions(status, scenario),
   )
 
@@ -41,7 +41,7 @@ export function renderLimits(app, status) {
   const moves = solvedAt ? countSolutionMoves(status) : status.actionCount
   return h(
     'section',
-    { class: 'challenge-limits', key: 'limits', 'aria-label': 'Limits', 'aria-live': 'off' },
+    { class: 'challenge-limits', key: 'limits', 'aria-label': 'Limits' },
     h(
       'p',
       null,

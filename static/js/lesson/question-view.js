@@ -65,7 +65,8 @@ export function renderQuestion(store, open, reveal) {
       ),
       h(
         'span',
-        { id: choice >= 0 ? `answer-${choice}` : null },
+        // Otherwise Orca reads fragments of every choice along with a new question or a verdict.
+        { id: choice >= 0 ? `answer-${choice}` : null, 'aria-live': is(explained) ? null : 'off' },
         isJudged && h('span', { class: 'visually-hidden' }, is(correct) ? 'The correct answer: ' : 'A wrong answer: '),
         renderInline(judgeAnswer(store, open, answer).text, scenario),
       ),

@@ -20,7 +20,7 @@ export function renderSectionDetails({ store }, { section, number, expectations 
     hasDetails &&
     h(
       'details',
-      { class: 'section-details small', key: number, 'aria-live': 'off' },
+      { class: 'section-details small', key: number },
       h('summary', null, 'What this section checks'),
       h('ul', { class: 'expectations' }, expectations.map(renderExpectation)),
       renderFeatureList('Demonstrated', section.tests, scenario),

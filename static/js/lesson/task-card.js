@@ -40,7 +40,7 @@ function renderCard({ store }, { label, goal, controls, feedback }) {
       'div',
       { class: 'challenge-goal', key: 'goal' },
       h('p', { class: 'task-label', 'aria-live': 'off' }, label),
-      h('h2', null, renderInline(goal, scenario)),
+      h('h2', { id: 'goal-title' }, renderInline(goal, scenario)),
       h('div', { key: 'controls', 'aria-live': 'off' }, controls),
     ),
     h(
@@ -116,7 +116,7 @@ export function renderTask(app, status, restart) {
     controls: !status.solvedAt && [
       renderButtons(app, status),
       instruction && h('p', { class: 'task-instruction' }, instruction),
-      instruction && h('p', { class: 'task-keys' }, KEYBOARD_HELP),
+      instruction && h('p', { class: 'task-keys', id: 'task-keys' }, KEYBOARD_HELP),
     ],
     feedback: chooseFeedback(status, view),
   })
