@@ -79,7 +79,7 @@ chromiumTest('a vote is not counted until its animation reaches the candidate', 
     sample()
     Object.assign(window, { seen })
   })
-  await app.button('RequestVote reply from N-2 to N-1, pending').click()
+  await app.button('RequestVote reply from N-2 to N-1, pending: success').click()
   await page.waitForFunction(() => /** @type {any} */ (window).seen.at(-1) === 'at rest, counted')
   assert.deepEqual(await page.evaluate(() => /** @type {any} */ (window).seen), [
     'at rest, not counted',

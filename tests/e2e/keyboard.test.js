@@ -26,7 +26,7 @@ async function pressUntilFocused(app, key, target) {
 }
 
 /**
- * Starts recording the text that is added to live regions.
+ * Starts recording the text that is added to live regions, and each focused heading with its description.
  * @param {AppPage} app
  * @returns {Promise<() => Promise<string[]>>} A function that returns the announcements so far.
  */
@@ -35,6 +35,12 @@ async function recordAnnouncements({ page }) {
     /** @type {string[]} */
     const announcements = []
     Object.assign(window, { announcements })
+    document.addEventListener('focusin', ({ target }) => {
+      if (!(target instanceof HTMLHeadingElement)) return
+      const ids = target.getAttribute('aria-describedby')?.split(' ') ?? []
+      const description = ids.map(id => document.getElementById(id)?.textContent ?? '').join(' ')
+      announcements.push(`Heading: ${target.textContent} ${description}`)
+    })
     new MutationObserver(records => {
       for (const { target, addedNodes, type } of records) {
         const parent = target instanceof Element ? target : target.parentElement
@@ -52,6 +58,28 @@ async function recordAnnouncements({ page }) {
 /** @param {AppPage} app @param {() => Promise<string[]>} announcements @param {RegExp} pattern */
 const waitForAnnouncement = (app, announcements, pattern) =>
   app.eventually(async () => assert.match((await announcements()).join('\n'), pattern))
+
+/**
+ * Asserts that the controls with keys of their own are in widgets, because a screen reader keeps the keys elsewhere.
+ * @param {AppPage} app
+ */
+async function assertScreenReaderPassesKeys({ page }) {
+  const selectors = [
+    '.diagram-headers',
+    '.diagram-handle',
+    '.diagram-folds',
+    '.diagram-history',
+    '.cluster-node',
+    '.cluster-pill',
+    '.step-buttons',
+    '.action-bar',
+  ]
+  for (const selector of selectors) {
+    const control = page.locator(selector).first()
+    await control.waitFor({ state: 'attached' })
+    assert.ok(await control.evaluate(element => element.closest('[role="toolbar"]') !== null), selector)
+  }
+}
 
 crossBrowserTest('each new screen has its own title and takes the focus at its heading', async (openPage, { url }) => {
   const app = await openPage({}, `${url}/#/`)
@@ -85,14 +113,16 @@ crossBrowserTest('a lesson is read aloud and can be completed by keyboard', asyn
   for (let label; (label = await app.primaryButton.textContent()) !== 'Next lesson'; await app.waitForStep()) {
     const hasChoices = await page.getByRole('radio').first().isVisible()
     // Tabbing the wrong way leaves the page, after which Firefox no longer activates buttons by keyboard.
+    const isAtHeading = await app.isFocused(page.locator('.player-text > h1'))
+    const towardText = isAtHeading ? 'Tab' : 'Shift+Tab'
     if (label === 'Try again')
       await pressUntilFocused(app, hasChoices ? 'Tab' : 'Shift+Tab', app.button('Show the answer and full explanation'))
-    else if (await app.taskHelpButton.isVisible()) await pressUntilFocused(app, 'Shift+Tab', app.taskHelpButton)
-    else if (label !== 'Check answer') await waitForFocus(app, app.primaryButton)
+    else if (await app.taskHelpButton.isVisible()) await pressUntilFocused(app, towardText, app.taskHelpButton)
+    else if (label !== 'Check answer') await page.locator(':is(.player-text > h1, .primary):focus').waitFor()
     else if (hasChoices) {
       await pressUntilFocused(
         app,
-        'Shift+Tab',
+        towardText,
         page.locator('.question:focus-within :focus, .question:not(:focus-within)'),
       )
       await page.keyboard.press('Space')
@@ -106,7 +136,11 @@ crossBrowserTest('a lesson is read aloud and can be completed by keyboard', asyn
     await page.keyboard.press('End')
   }
   const heard = await announcements()
-  assert.match(heard.join('\n'), /Two messages in flight.{40,}\?/, 'a step’s title, text and question should be read')
+  assert.match(
+    heard.join('\n'),
+    /Heading: Two messages in flight.{40,}\?/,
+    'a step’s title, text and question should be read',
+  )
   for (const text of ['But N-1 is still a candidate', 'The horizontal blue line'])
     assert.equal(heard.filter(announcement => announcement.includes(text)).length, 1, `“${text}” should be read once`)
   assert.ok(!heard.join().includes('has stored entry 1 as well'), 'a loading step should not caption the previous one')
@@ -146,6 +180,7 @@ crossBrowserTest('a message is delayed, released, duplicated and dropped by keyb
   await keyboard.press('t')
   await waitForAnnouncement(app, announcements, /^Event \d+\. N-1/m)
   await keyboard.press('ArrowDown')
+  await assertScreenReaderPassesKeys(app)
   await activate(app, app.button('Delay'))
   const held = app.diagram.getByRole('button', { name: /^RequestVote from N-1 to N-2, (?!pending)/ })
   await waitForFocus(app, held)
@@ -211,14 +246,23 @@ chromiumTest('the cluster view announces events when the diagram is hidden', asy
   await waitForAnnouncement(app, announcements, /^N-1.* term 1/m)
 })
 
-chromiumTest('playback announces only the event at which it pauses', async openPage => {
+chromiumTest('playback speaks captions, and then the event at which it pauses', async openPage => {
   const app = await openPage()
   await app.waitForRole(1, 'follower', 0)
   const announcements = await recordAnnouncements(app)
   const events = async () => (await announcements()).filter(text => /^Event \d+\./.test(text))
   await app.button('Play').press('Enter')
   await app.diagram.getByRole('button', { name: /, leader, term \d+$/ }).waitFor()
+  await waitForAnnouncement(app, announcements, /^N-\d.* leader of term \d/m)
   assert.deepEqual(await events(), [])
-  await app.page.keyboard.press('Enter')
+
+  const slider = app.page.getByRole('slider', { name: 'Position in the run' })
+  await slider.focus()
+  const spokenPosition = await slider.getAttribute('aria-valuetext')
+  const { at } = await app.position()
+  await app.eventually(async () => assert.ok((await app.position()).at > at))
+  assert.equal(await slider.getAttribute('aria-valuetext'), spokenPosition, 'the slider should not speak every event')
+
+  await app.button('Pause').press('Enter')
   await app.eventually(async () => assert.notDeepEqual(await events(), []))
 })

@@ -98,7 +98,7 @@ chromiumTest('a free run pauses at each key event, and a second Next jumps to it
   /** Waits until the run pauses with the nodes in these roles, in any order. @param {...string} roles */
   const waitForPause = (...roles) =>
     app.eventually(async () => {
-      const headers = await app.diagram.getByRole('group', { name: 'Nodes' }).ariaSnapshot()
+      const headers = await app.diagram.getByRole('toolbar', { name: 'Nodes' }).ariaSnapshot()
       assert.deepEqual(headers.match(/(?<="N-\d, )\w+, term \d/g)?.sort(), roles)
       assert.equal(
         await app.page.locator('rp-screen').evaluate(screen => /** @type {any} */ (screen).state.playing),

@@ -12,7 +12,7 @@ import { eventSentence } from '../../static/js/model/text/event-text.js'
 import { describeMessage, describeNodeState, messageText, termColor } from '../../static/js/model/text/format.js'
 import { setHiddenConcepts } from '../../static/js/model/teaching/hidden.js'
 import { isUpToDate } from '../../static/js/model/quorum/majorities.js'
-import { describeNotation } from '../../static/js/model/messages/message-notation.js'
+import { nameMessageButton } from '../../static/js/model/messages/message-notation.js'
 import { describeRole } from '../../static/js/model/text/subject-text.js'
 import { layoutModel } from './diagrams.js'
 import { playScenario, randomJournals, streamParityRuns } from './journals.js'
@@ -40,7 +40,7 @@ function listTexts(journal) {
       ...(event.newMessages ?? []).flatMap(message => [
         describeMessage(message),
         messageText(message),
-        describeNotation(message),
+        nameMessageButton({ message, hold: 0 }),
       ]),
       ...nodes.flatMap(node => [describeNodeState(node), describeRole(journal, state, node.id)]),
       ...rows.flatMap(({ cells }) => cells.flatMap(({ name, text }) => [name, text])),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  describeNotation,
+  nameMessageButton,
   entryChips,
   messageOutcome,
   termToShow,
@@ -60,8 +60,11 @@ test('every kind of reply is a success, a rejection or neither', () => {
 })
 
 test('screen readers get the chips and the outcome in words', () => {
-  assert.equal(describeNotation(append(1, 1, 1, 2)), 'carries entries 3 to 5 from term 1, entry 6 from term 2 (no-op)')
-  assert.equal(describeNotation(message('AppendEntriesReply', {})), 'rejected')
+  /** @param {ReturnType<typeof message>} sent */
+  const describeContent = sent => nameMessageButton({ message: sent, hold: 0 }).split(', pending: ')[1]
+  assert.equal(describeContent(message('ClientRequest', { text: 'set x 2' })), 'set x 2')
+  assert.equal(describeContent(append(1, 1, 1, 2)), 'carries entries 3 to 5 from term 1, entry 6 from term 2 (no-op)')
+  assert.equal(describeContent(message('AppendEntriesReply', {})), 'rejected')
 })
 
 test('a message shows its term unless the receiver is known to have the same term', () => {

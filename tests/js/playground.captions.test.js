@@ -5,7 +5,7 @@ import { computePace } from '../../static/js/app/playback/pace.js'
 import { linkStatus } from '../../static/js/model/journal/state.js'
 import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { CANDIDATE, FOLLOWER, HELD, LEADER } from '../../static/js/model/journal/types.js'
-import { CaptionThrottle } from '../../static/js/playground/caption-throttle.js'
+import { CaptionThrottle, SpeechThrottle } from '../../static/js/playground/caption-throttle.js'
 import { playScenario, randomJournals } from './journals.js'
 import { IS_SAMPLE } from './sample.js'
 
@@ -105,6 +105,44 @@ testWithClock('the commits and the leaders of another implementation have captio
   const times = measureDisplay([journal], 1, leaderChanges)
   assert.ok(times.length >= 12 && times.every(ms => ms >= 1000), String(times))
 })
+
+/**
+ * Returns the captions that are spoken while a run plays, and for a minute after its last event.
+ * @param {Journal} journal
+ * @param {number} speed
+ */
+function listen(journal, speed) {
+  const cursors = play(journal, speed).map(({ cursor }) => cursor)
+  const throttle = new SpeechThrottle(() => {})
+  /** @type {(Frame & {time: number})[]} */
+  const spoken = []
+  for (const cursor of [...cursors, ...Array(60_000 / FRAME_MS).fill(journal.length)]) {
+    realTime += FRAME_MS
+    const caption = throttle.captionToSpeak(journal, cursor, true)
+    if (caption && caption.seq !== spoken.at(-1)?.seq) spoken.push({ ...caption, cursor, time: realTime })
+  }
+  return spoken
+}
+
+for (const speed of [1, 20]) {
+  testWithClock(`at ${speed}×, speech does not pile up, and names only a leader that still leads`, () => {
+    const MS_PER_WORD = 60_000 / 200
+    for (const journal of FAILOVERS) {
+      const spoken = listen(journal, speed)
+      spoken.slice(1).forEach(({ time }, i) => {
+        const previous = spoken[i]
+        assert.ok(time - previous.time >= previous.text.split(' ').length * MS_PER_WORD, previous.text)
+      })
+
+      const wins = spoken.filter(({ seq }) => hasNote('elected')(journal.event(seq)))
+      assert.equal(wins.at(-1)?.seq, journal.events().findLast(hasNote('elected'))?.seq)
+      for (const { seq, cursor, text } of wins) {
+        const { up, role } = journal.at(cursor).nodes[journal.event(seq).node ?? 0]
+        assert.ok(up && role === LEADER, text)
+      }
+    }
+  })
+}
 
 testWithClock('the user’s action has a caption at once', () => {
   const frames = play(FAILOVERS[3], 1)

@@ -2,7 +2,7 @@
  * Places a transparent HTML button over each fold in the diagram so that the user can expand
  * and collapse it.
  */
-import { emit, html, setText } from './elements.js'
+import { createVerticalToolbar, emit, html, setText } from './elements.js'
 
 /** @import { PlacedFold } from './scene.js' */
 
@@ -11,7 +11,7 @@ export class FoldButtons {
   buttons = []
   /** @type {PlacedFold[]} */
   #folds = []
-  root = html('div', { class: 'diagram-folds', role: 'group', 'aria-label': 'Folded events' })
+  root = createVerticalToolbar('Folded events', { class: 'diagram-folds' })
 
   constructor() {
     this.root.addEventListener('click', event => {
@@ -22,6 +22,7 @@ export class FoldButtons {
 
   /** @param {PlacedFold[]} folds */
   update(folds) {
+    const previous = this.#folds
     this.#folds = folds
     while (this.buttons.length > folds.length) this.buttons.pop()?.remove()
     while (this.buttons.length < folds.length) {
@@ -29,12 +30,16 @@ export class FoldButtons {
       this.buttons.push(button)
       this.root.append(button)
     }
-    folds.forEach(({ fullText, open, x, y, width, height }, i) => {
+    folds.forEach(({ fullText, open, range, x, y, width, height }, i) => {
       const button = this.buttons[i]
       button.style.transform = `translate(${(x - width / 2).toFixed(1)}px, ${(y - height / 2).toFixed(1)}px)`
       button.style.width = `${width}px`
       button.style.height = `${height}px`
-      for (const attribute of ['title', 'aria-label']) setText(button, fullText, attribute)
+      // A screen reader would speak the focused fold's name again after every heartbeat round that it gains.
+      const isSameFold = range !== null && range.first === previous[i]?.range?.first
+      if (!isSameFold || button !== document.activeElement) {
+        for (const attribute of ['title', 'aria-label']) setText(button, fullText, attribute)
+      }
       button.ariaExpanded = String(open)
     })
     if (folds.length && !this.buttons.some(button => button.tabIndex === 0)) this.buttons[0].tabIndex = 0

@@ -1,8 +1,8 @@
 /**
  * Manages the handles of pending messages, which are transparent HTML buttons over their shapes in the diagram.
  */
-import { describePendingMessage, messageFamily } from '../model/text/format.js'
-import { describeNotation } from '../model/messages/message-notation.js'
+import { messageFamily } from '../model/text/format.js'
+import { nameMessageButton } from '../model/messages/message-notation.js'
 import { isHighlighted } from '../model/teaching/highlights.js'
 import { html, setText } from './elements.js'
 import { toPixels } from './coordinates.js'
@@ -136,9 +136,8 @@ function renderHandle(button, handle, readOnly, selected) {
   button.style.height = `${handle.height}px`
   button.classList.toggle('hint', hint && !readOnly)
   button.classList.toggle('selected', selected)
-  const name = describePendingMessage(pending)
+  const name = nameMessageButton(pending)
   setText(button, name, 'aria-label')
-  setText(button, describeNotation(pending.message), 'aria-description')
   setText(button, readOnly ? name : '', 'title') // Otherwise the action popover describes the message.
   button.setAttribute('aria-disabled', String(readOnly))
 }

@@ -24,7 +24,11 @@ class Timeline extends Component {
     'keyEvents',
     'breakpoint',
     'comparedBranch',
+    'playing',
   )
+
+  /** What the range input tells screen readers. */
+  #spokenPosition = { cursor: 0, text: '' }
 
   render() {
     const { branch, length } = this.app.store
@@ -50,6 +54,9 @@ class Timeline extends Component {
       ...(layout.isPartitionedAt(cursor) ? ['links are cut'] : []),
       ...describeFindings(cursor, info),
     ]
+    // A screen reader speaks every change of a focused slider, which would drown out the captions of playback.
+    const keepsPosition = this.state.playing && this.contains(document.activeElement)
+    if (!keepsPosition) this.#spokenPosition = { cursor, text: descriptions.join(', ') }
     return [
       h(
         'div',
@@ -73,9 +80,13 @@ class Timeline extends Component {
         min: start,
         max: length,
         step: 1,
-        '.value': String(cursor),
+        '.value': String(this.#spokenPosition.cursor),
         'aria-label': 'Position in the run',
-        'aria-valuetext': descriptions.join(', '),
+        'aria-valuetext': this.#spokenPosition.text,
+        // A key must move from the event on screen, even if playback has left the input's value behind.
+        onkeydown: (/** @type {any} */ event) => {
+          event.currentTarget.value = String(cursor)
+        },
         oninput: (/** @type {any} */ event) => this.app.seek(event.currentTarget.valueAsNumber),
       }),
       h(

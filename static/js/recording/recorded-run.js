@@ -5,6 +5,7 @@ import { renderAuthorNotice } from '../components/author-notice.js'
 import { renderInferredNotice } from '../components/inferred-notice.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { CaptionThrottle } from '../playground/caption-throttle.js'
+import { renderSpokenCaption } from '../playground/spoken-caption.js'
 import { renderDivergenceNotice } from '../playground/divergence-notice.js'
 import { loadComponent } from '../components/lazy.js'
 import { renderInline } from '../components/inline-markdown.js'
@@ -61,6 +62,7 @@ class RecordedRun extends Component {
       renderAuthorNotice(this.app.store),
       renderInferredNotice(branch.journal),
       renderDivergenceNotice(this.app, branch),
+      renderSpokenCaption(),
       this.#renderRunSwitch(),
       this.#renderViews(model),
       // The key events have their own captions.

@@ -5,6 +5,7 @@ import { renderAuthorNotice } from '../components/author-notice.js'
 import { renderInferredNotice } from '../components/inferred-notice.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { CaptionThrottle } from '../playground/caption-throttle.js'
+import { renderSpokenCaption } from '../playground/spoken-caption.js'
 import { renderInline, renderMarkdown } from '../components/markdown.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { handleStageEvents } from '../playground/stage-events.js'
@@ -74,6 +75,7 @@ class Presentation extends Component {
         null,
         h('rp-presentation-bar', { class: 'presentation-bar' }),
         !showsQuestion && renderStorySoFar(this.app, branch),
+        renderSpokenCaption(),
       ),
       renderAuthorNotice(store),
       renderInferredNotice(branch.journal),
@@ -87,7 +89,12 @@ class Presentation extends Component {
       this.#renderViews(model),
       h(
         'footer',
-        { class: 'presentation-footer', key: 'footer', 'aria-live': 'polite', 'aria-busy': String(playing) },
+        {
+          class: 'presentation-footer',
+          key: 'footer',
+          'aria-live': playing ? 'off' : 'polite',
+          'aria-busy': String(playing),
+        },
         context,
         scenario && h('rp-question', { key: 'question' }),
         !showsQuestion && this.#renderNarration(branch, model),

@@ -10,7 +10,7 @@
  * @typedef {'success' | 'rejected' | ''} Outcome
  */
 import { formatEntry } from '../journal/entries.js'
-import { isReply, messageTerm } from '../text/format.js'
+import { describePendingMessage, isReply, messageFamily, messageLabels, messageTerm } from '../text/format.js'
 import { isUnknownField } from '../text/message-format.js'
 import { isUnknown } from '../journal/reported-state.js'
 import { isHidden } from '../teaching/hidden.js'
@@ -72,7 +72,7 @@ export function messageOutcome(message) {
  * @param {Message} message
  * @returns {string} the message's outcome or chips in words, for screen readers, or '' if it has neither
  */
-export function describeNotation(message) {
+function describeNotation(message) {
   const chips = entryChips(message).map(({ text, term, command }) =>
     [
       `${text.includes('–') ? 'entries' : 'entry'} ${text.slice(1).replace('–', ' to ')}`,
@@ -83,6 +83,18 @@ export function describeNotation(message) {
       .join(' '),
   )
   return chips.length ? `carries ${chips.join(', ')}` : messageOutcome(message)
+}
+
+/**
+ * Returns the accessible name of a pending message's button. It ends with the command, the entries or the outcome, which
+ * other users see on the message's label.
+ * @param {{message: Message, hold: number, outbox?: boolean}} pending
+ */
+export function nameMessageButton(pending) {
+  const { message } = pending
+  const name = describePendingMessage(pending)
+  const content = messageFamily(message) === 'client' ? messageLabels(message)[0].word : describeNotation(message)
+  return content ? `${name}: ${content}` : name
 }
 
 /**
