@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"sync/atomic"
 	"time"
 
@@ -47,7 +48,8 @@ func (c lectureConfig) measure(ctx context.Context, binary string, settings serv
 	defer server.stop()
 	ctx, cancel := context.WithTimeout(ctx, lectureTimeout)
 	defer cancel()
-	school := newAPIClient(server.base, lectureHallIP)
+	var received atomic.Int64
+	school := newAPIClientWithDialer(newCountingDialer(&received), server.base, lectureHallIP)
 	school.frameTimeout = lectureTimeout // A page waits for as long as its connection is open.
 
 	l := &lecture{lectureConfig: c, students: make([]*lectureStudent, c.students)}
@@ -65,13 +67,14 @@ func (c lectureConfig) measure(ctx context.Context, binary string, settings serv
 		start, peakMemory := time.Now(), server.watchMemory(settings.memoryLimit)
 		err := phase.run()
 		took, peak := time.Since(start), peakMemory()
+		receivedBytes := received.Swap(0)
 		if peak > settings.memoryLimit {
 			return fmt.Errorf("%s: the server exceeded its memory limit with %.0f MB", phase.name, megabytes(float64(peak)))
 		}
 		var killsErr error
 		kills, killsErr = scrapeKills(server.base)
-		emit(phase.name, fmt.Sprintf("%s, peak memory %.0f MB; so far, kills %s and reconnects %d",
-			formatDuration(took), megabytes(float64(peak)), kills, l.retries.Load()))
+		emit(phase.name, fmt.Sprintf("%s, %.1f MB on the wire, peak memory %.0f MB; so far, kills %s and reconnects %d",
+			formatDuration(took), megabytes(float64(receivedBytes)), megabytes(float64(peak)), kills, l.retries.Load()))
 		if err := errors.Join(err, killsErr); err != nil {
 			return fmt.Errorf("%s: %w", phase.name, err)
 		}
@@ -163,4 +166,27 @@ func (l *lecture) reload(ctx context.Context, loads *latencyStats) error {
 		loads.record(start, "reload", err)
 		return err
 	})
+}
+
+// newCountingDialer returns a dialer whose connections add the number of bytes that they read to received.
+func newCountingDialer(received *atomic.Int64) dialFunc {
+	return func(ctx context.Context, network, address string) (net.Conn, error) {
+		conn, err := new(net.Dialer).DialContext(ctx, network, address)
+		if err != nil {
+			return nil, err
+		}
+		return countingConn{conn, received}, nil
+	}
+}
+
+// countingConn is a connection that counts the bytes that it reads.
+type countingConn struct {
+	net.Conn
+	received *atomic.Int64
+}
+
+func (c countingConn) Read(p []byte) (int, error) {
+	n, err := c.Conn.Read(p)
+	c.received.Add(int64(n))
+	return n, err
 }
