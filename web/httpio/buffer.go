@@ -2,6 +2,7 @@ package httpio
 
 import (
 	"bufio"
+	"bytes"
 	"compress/gzip"
 	"errors"
 	"io"
@@ -69,6 +70,18 @@ func (b *Buffer) Send(w http.ResponseWriter, contentType string) {
 			return // the client disconnected
 		}
 	}
+}
+
+// Gzip returns plain compressed with gzip at the fastest level.
+func Gzip(plain []byte) []byte {
+	z := gzipWriters.Get().(*gzip.Writer)
+	defer gzipWriters.Put(z)
+
+	var compressed bytes.Buffer
+	z.Reset(&compressed)
+	_, _ = z.Write(plain) // writing to a bytes.Buffer cannot fail
+	_ = z.Close()
+	return compressed.Bytes()
 }
 
 // gzipWriters pools gzip writers, because each one uses more memory than a typical response.

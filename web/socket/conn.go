@@ -23,9 +23,10 @@ import (
 // Opcodes and close codes from RFC 6455. Only upgrade.go imports the WebSocket library, which the
 // WebAssembly module does not need.
 const (
-	textMessage  = 1
-	closeMessage = 8
-	pingMessage  = 9
+	textMessage   = 1
+	binaryMessage = 2
+	closeMessage  = 8
+	pingMessage   = 9
 
 	closeAbnormal        = 1006
 	closeInvalidData     = 1007
@@ -129,6 +130,7 @@ type Conn struct {
 	participant Participant
 	client      fairshare.Owner  // owner that the connection is charged to
 	quota       *fairshare.Quota // quota in which the connection holds a slot
+	acceptsGzip bool             // true if the client asked for large frames to be compressed
 	caughtUp    bool             // true once the events that predate the connection have been sent
 	responses   chan []byte      // holds nil for a request that gets no response
 	unanswered  atomic.Int32     // number of requests that have been read, but whose responses have not been sent
@@ -403,7 +405,8 @@ func (c *Conn) sendUpdates() bool {
 }
 
 // waitForBandwidth blocks until the client's bandwidth limit allows sending frame. If the wait
-// would be too long, it sends a goodbye frame and returns false.
+// would be too long, it sends a goodbye frame and returns false. The limit counts uncompressed
+// bytes, so that it also bounds the CPU time for compression.
 func (c *Conn) waitForBandwidth(frame []byte) bool {
 	if c.server.guard.FrameBandwidth.Wait(context.Background(), c.client, len(frame)) == nil {
 		return true
@@ -414,9 +417,12 @@ func (c *Conn) waitForBandwidth(frame []byte) bool {
 
 // send writes one frame. It returns false if the client has disconnected or is too slow.
 func (c *Conn) send(frame []byte) bool {
+	// Encode first, so that the time for compression does not make the client look slow.
+	kind, message := c.encodeMessage(frame)
+
 	start, wait := time.Now(), c.server.limits.WriteTimeout
 	_ = c.transport.SetWriteDeadline(start.Add(wait)) // ignore the error, because the next write would fail too
-	err := c.transport.WriteMessage(textMessage, frame)
+	err := c.transport.WriteMessage(kind, message)
 	var failure net.Error
 	switch {
 	case errors.As(err, &failure) && failure.Timeout(): // the frame is partly written, so no goodbye frame can follow

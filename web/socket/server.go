@@ -30,6 +30,7 @@ type Server struct {
 	log              *slog.Logger
 	provisionalQuota *fairshare.Quota       // limits the connections that must prove class membership to stay open
 	requestRate      *fairshare.RateLimiter // limits each client's requests per second
+	compressions     chan struct{}          // semaphore with maxCompressions slots
 
 	open    sync.WaitGroup // WebSocket connections that have not ended
 	mu      sync.Mutex
@@ -45,6 +46,7 @@ func NewServer(limits api.Limits, g *guard.Guard, recorder metrics.Recorder, log
 		log:              log,
 		provisionalQuota: fairshare.NewQuota(maxProvisionalSockets),
 		requestRate:      fairshare.NewRateLimiter(requestsPerSecond, requestBurst, guard.MaxFrameDelay),
+		compressions:     make(chan struct{}, maxCompressions),
 	}
 }
 

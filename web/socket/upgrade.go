@@ -20,7 +20,8 @@ import (
 const sendBufferBytes = 64 << 10
 
 // upgrader accepts any origin because guard.Hosts.CheckOrigin has already validated the request.
-// Compression is off because its state would use too much memory per connection.
+// The permessage-deflate extension is off, because Safari has a history of faults with it.
+// [Conn.encodeMessage] compresses frames instead.
 var upgrader = websocket.Upgrader{
 	ReadBufferSize:  1024,
 	WriteBufferSize: 4096,
@@ -47,6 +48,8 @@ func (s *Server) Upgrade(w http.ResponseWriter, r *http.Request, id string, mayB
 		return
 	}
 	c := s.newConn(id, client, quota)
+	// Loopback clients are no exception, because a tunnel or a forwarded port can hide a slow network.
+	c.acceptsGzip = r.URL.Query().Get("gzip") == "1"
 	ws, err := upgrader.Upgrade(s.guard.ThrottleWebSocket(w, c.Owner), r, nil)
 	if err != nil {
 		quota.Add(client, -1)
