@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"compress/gzip"
 	"context"
 	"encoding/json"
 	"errors"
@@ -9,6 +10,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/gorilla/websocket"
@@ -135,12 +137,12 @@ func (v *apiClient) reconnectAfter(ctx context.Context, cause error, path, key s
 	return l, nil
 }
 
-// dial opens a WebSocket connection to path without sending a hello frame.
+// dial opens a WebSocket connection to path without sending a hello frame. It asks for compression, as the page does.
 func (v *apiClient) dial(ctx context.Context, path string) (*liveConn, error) {
 	dialer := websocket.Dialer{NetDialContext: v.dialer, ReadBufferSize: 1024, WriteBufferSize: 512, HandshakeTimeout: requestTimeout}
 	header := v.headers("")
 	header.Del("Authorization") // Browsers cannot send it in a WebSocket handshake.
-	conn, resp, err := dialer.DialContext(ctx, "ws://"+v.base.Host+path, header)
+	conn, resp, err := dialer.DialContext(ctx, "ws://"+v.base.Host+path+"?gzip=1", header)
 	if err != nil {
 		if resp != nil && resp.StatusCode != http.StatusSwitchingProtocols {
 			err = fmt.Errorf("%s: %w", resp.Status, err)
@@ -168,16 +170,27 @@ func (l *liveConn) disconnect() {
 	l.Close()
 }
 
-// readMessage returns the next message. The bytes are valid until the next call.
+// readMessage returns the next message, decompressed if necessary. The bytes are valid until the next call.
 func (l *liveConn) readMessage() ([]byte, error) {
-	_, message, err := l.NextReader()
+	kind, message, err := l.NextReader()
 	if err != nil {
 		return nil, err
+	}
+	if kind == websocket.BinaryMessage {
+		z := gzipReaders.Get().(*gzip.Reader)
+		defer gzipReaders.Put(z)
+		if err := z.Reset(message); err != nil {
+			return nil, err
+		}
+		message = z
 	}
 	l.buf.Reset()
 	_, err = l.buf.ReadFrom(message)
 	return l.buf.Bytes(), err
 }
+
+// gzipReaders pools gzip readers, because allocating one for each frame would take CPU time from the server.
+var gzipReaders = sync.Pool{New: func() any { return new(gzip.Reader) }}
 
 // broadcastPrefixes identify the frames that readUntil skips without decoding them.
 var broadcastPrefixes = [][]byte{[]byte(`{"type":"events"`), []byte(`{"type":"branch"`), []byte(`{"type":"viewers"`)}
