@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
+import { readFrameText } from './frames.js'
 import { chromiumTest, crossBrowserServerTest, serverTest } from './harness.js'
 
 /** @import { AppPage } from './app-page.js' */
@@ -121,7 +122,7 @@ serverTest(
     await assertAccessible(teacher, 'empty class')
     let received = ''
     const lynx = await openPage(PHONE, `${server.url}/c/${code.toLowerCase()}`, async page => {
-      page.on('websocket', socket => socket.on('framereceived', ({ payload }) => (received += payload)))
+      page.on('websocket', socket => socket.on('framereceived', ({ payload }) => (received += readFrameText(payload))))
     })
     await lynx.waitForText('The data is stored until this server stops')
     await assertAccessible(lynx, 'join form')

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
 import { PHONE, assignFromCatalog, createClass } from './class-actions.js'
 import { reloadAsDiverged } from './diverged-session.js'
+import { readFrameText } from './frames.js'
 import { chromiumTest, serverTest } from './harness.js'
 import { addChecksum, encodeField, encodePayload, LINK_FORMAT } from './payload.js'
 import { EMBED_PAGE } from './server.js'
@@ -199,7 +200,7 @@ serverTest(
           upstream.send(message)
         })
         upstream.onMessage(message => {
-          const frame = JSON.parse(String(message))
+          const frame = JSON.parse(readFrameText(message))
           socket.send(JSON.stringify(frame.type === 'welcome' ? { ...frame, behaviorVersion } : frame))
         })
       })

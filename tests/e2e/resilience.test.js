@@ -1,6 +1,8 @@
 // Tests that the screens survive hasty users, network failures, unusable storage and scenarios of unusual shapes.
 
 import assert from 'node:assert/strict'
+import { gzipSync } from 'node:zlib'
+import { readFrameText } from './frames.js'
 import { chromiumTest, serverTest } from './harness.js'
 
 /** @import { Page, WebSocketRoute } from 'playwright-core' */
@@ -49,6 +51,32 @@ serverTest('the player finishes a step that a lost connection interrupted', asyn
   await (await request).close({ code: 1001 })
   await app.page.getByRole('button', { name: /^N-1, candidate/ }).waitFor()
 })
+
+serverTest(
+  'the page says that it waits for a backlog, and recovers from a corrupt frame',
+  async (openPage, { url }) => {
+    let sendCorruptFrame = () => {}
+    // Only connections that ask for compression are intercepted. They stall after the first event.
+    const app = await openPage({}, `${url}/#/new`, page =>
+      page.routeWebSocket(/gzip=1/, socket => {
+        sendCorruptFrame = () => socket.send(Buffer.from('not gzip'))
+        socket.connectToServer().onMessage(message => {
+          const frame = JSON.parse(readFrameText(message))
+          socket.send(gzipSync(JSON.stringify({ ...frame, events: frame.events?.slice(0, 1) })))
+        })
+      }),
+    )
+    const notice = app.page.getByRole('alert').getByText('Loading the rest of the run…')
+    await notice.waitFor()
+    sendCorruptFrame()
+    await app
+      .button(/^N-3, follower/)
+      .first()
+      .waitFor()
+    await app.elect(1)
+    await notice.waitFor({ state: 'detached' })
+  },
+)
 
 serverTest('a request that is pending when the user leaves does not affect the next run', async (openPage, { url }) => {
   const proxy = new SocketProxy()

@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict'
+import { EventEmitter, once } from 'node:events'
 import { test } from 'node:test'
+import { gzipSync } from 'node:zlib'
 import { LiveConnection } from '../../static/js/net/live.js'
 
 /** A fake WebSocket whose server side is controlled by the test. */
 class FakeSocket {
   CONNECTING = 0
   readyState = 1
+  acceptsGzip = false
   /** @type {any[]} */
   sent = []
   /** @param {string} text */
@@ -24,9 +27,13 @@ class FakeSocket {
   receive(frame) {
     this.onmessage?.({ data: JSON.stringify(frame) })
   }
+  /** @param {Uint8Array} bytes */
+  receiveBinary(bytes) {
+    this.onmessage?.({ data: new Uint8Array(bytes).buffer })
+  }
   /** @type {(() => void)|undefined} */
   onopen
-  /** @type {((message: {data: string}) => void)|undefined} */
+  /** @type {((message: {data: string|ArrayBuffer}) => void)|undefined} */
   onmessage
   /** @type {((close: {code: number, reason: string}) => void)|undefined} */
   onclose
@@ -46,20 +53,32 @@ function connect(random = 0.5) {
   /** @type {any[]} */
   const frames = []
   let eventCount = 0
+  const changes = new EventEmitter()
   const live = new LiveConnection({
     url: 'ws://x/live',
     key: 'secret',
     eventCounts: () => ({ 1: eventCount }),
     onFrame: frame => frames.push(frame),
-    onChange: (connection, why) => statuses.push(why ? `${connection}: ${why}` : connection),
-    open: () => {
-      sockets.push(new FakeSocket())
+    onChange: (connection, why) => {
+      statuses.push(why ? `${connection}: ${why}` : connection)
+      changes.emit(connection)
+    },
+    open: (_url, acceptsGzip) => {
+      sockets.push(Object.assign(new FakeSocket(), { acceptsGzip }))
       return /** @type {any} */ (sockets[sockets.length - 1])
     },
     clock: { set: (run, ms) => timers.push({ run, ms }), clear: () => {}, random: () => random },
   })
   live.start()
-  return { live, sockets, waits: timers, news: statuses, frames, hold: (/** @type {number} */ n) => (eventCount = n) }
+  return {
+    live,
+    sockets,
+    changes,
+    waits: timers,
+    news: statuses,
+    frames,
+    hold: (/** @type {number} */ n) => (eventCount = n),
+  }
 }
 
 const WELCOME = { type: 'welcome', version: 1, branches: [] }
@@ -201,3 +220,44 @@ test('the server’s goodbye message takes precedence over the default close rea
   sockets[0].drop(4002)
   assert.equal(statuses[1], 'ended: Its teacher closed it.')
 })
+
+/** @param {unknown} frame */
+const compress = frame => gzipSync(JSON.stringify(frame))
+
+/** @param {number} from */
+const eventsFrom = from => ({ type: 'events', branch: 1, from, events: [] })
+
+test('compressed frames, text frames and the close event stay in order', async () => {
+  const { sockets, frames, changes, news: statuses } = connect()
+  const large = { ...WELCOME, note: 'é'.repeat(500_000) }
+  const goodbye = { type: 'goodbye', message: 'Its teacher closed it.' }
+  sockets[0].receiveBinary(compress(large))
+  sockets[0].receive(eventsFrom(0))
+  sockets[0].receiveBinary(compress(eventsFrom(1)))
+  sockets[0].receive(goodbye)
+  sockets[0].drop(4002)
+  await once(changes, 'ended')
+  assert.deepEqual(frames, [large, eventsFrom(0), eventsFrom(1), goodbye])
+  assert.deepEqual(statuses, ['connecting', 'open', 'ended: Its teacher closed it.'])
+})
+
+for (const [fault, bytes] of Object.entries({
+  'is not gzip': Buffer.from('{}'),
+  'is empty': Buffer.alloc(0),
+  'is truncated': compress(eventsFrom(1)).subarray(0, -12),
+  'is not JSON': gzipSync('{'),
+})) {
+  test(`a compressed frame that ${fault} causes a reconnect without compression, and no gap`, async () => {
+    const { sockets, frames, changes, waits: timers } = connect()
+    sockets[0].receive(WELCOME)
+    sockets[0].receiveBinary(compress(eventsFrom(0)))
+    sockets[0].receiveBinary(bytes)
+    sockets[0].receive(eventsFrom(2))
+    await once(changes, 'reconnecting')
+    timers[0].run()
+    await new Promise(setImmediate)
+    assert.deepEqual(frames, [WELCOME, eventsFrom(0)])
+    assert.deepEqual([sockets[0].acceptsGzip, sockets[1].acceptsGzip], [true, false])
+    assert.equal(timers.length, 1)
+  })
+}

@@ -69,6 +69,36 @@ test('the store has no branch between the welcome frame and the first events', (
   assert.equal(store.state?.nodes.length, 4)
 })
 
+test('a backlog is reported from when it has taken a while until all branches have loaded', t => {
+  t.mock.timers.enable({ apis: ['setTimeout'] })
+  const { store, session } = openSessionAt(0)
+  session.receive({ type: 'branch', branch: { id: 2, name: '', parent: 1, forkPoint: 7, length: 8 } })
+  session.receive({ type: 'events', branch: 1, from: 0, events: events(1, 5) })
+  assert.equal(store.view.isCatchingUp, false)
+  t.mock.timers.tick(1000)
+  assert.equal(store.view.isCatchingUp, true)
+  session.receive({ type: 'events', branch: 1, from: 5, events: events(6, 9) })
+  assert.equal(store.view.isCatchingUp, true)
+  session.receive({ type: 'events', branch: 2, from: 7, events: events(8, 8) })
+  assert.equal(store.view.isCatchingUp, false)
+
+  // The events of an action precede the branch's new length.
+  session.receive({ type: 'events', branch: 1, from: 9, events: events(10, 11) })
+  t.mock.timers.tick(1000)
+  assert.equal(store.view.isCatchingUp, true)
+  session.receive({ type: 'branch', branch: { id: 1, name: 'main', parent: 0, forkPoint: 0, length: 11 } })
+  assert.equal(store.view.isCatchingUp, false)
+})
+
+test('a backlog is not reported if it loads quickly or the user leaves', t => {
+  t.mock.timers.enable({ apis: ['setTimeout'] })
+  const [loaded, left] = [openSessionAt(0), openSessionAt(0)]
+  loaded.session.receive({ type: 'events', branch: 1, from: 0, events: events(1, 9) })
+  left.session.stop()
+  t.mock.timers.tick(1000)
+  assert.deepEqual([loaded.store.view.isCatchingUp, left.store.view.isCatchingUp], [false, false])
+})
+
 test('a recording is read-only, and Play restarts it from the end', () => {
   const { store, session } = openSessionAt(0)
   session.receive({ type: 'events', branch: 1, from: 0, events: events(1, 9) })
@@ -119,10 +149,10 @@ test('the page discards its events and branches after the server loses changes',
   receive({ type: 'events', branch: 1, from: 0, events: events(1, 5) })
   receive({ type: 'branch', branch: { id: 2, name: 'lost', parent: 1, forkPoint: 4, length: 4 } })
   store.set({ branch: 2 })
-  assert.deepEqual(reconnect(4005), ['?history=2-ab', { 1: 5, 2: 4 }])
+  assert.deepEqual(reconnect(4005), ['?history=2-ab&gzip=1', { 1: 5, 2: 4 }])
 
   receive({ type: 'goodbye', message: 'changes were lost' })
-  assert.deepEqual(reconnect(4006), ['?history=', {}])
+  assert.deepEqual(reconnect(4006), ['?history=&gzip=1', {}])
   receive(welcome) // The new history has as many events as the lost one.
   assert.deepEqual(store.view.branches?.eventCounts(), { 1: 0 })
   assert.equal(store.view.branch, 1)

@@ -1,4 +1,4 @@
-// Shows toast messages, and a persistent notice when the connection is lost.
+// Shows toast messages, and a persistent notice when the connection is lost or the run is still loading.
 
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
@@ -27,7 +27,7 @@ function listControlsBeside(toast) {
 }
 
 class Toasts extends Component {
-  static watchedKeys = stateKeys('toasts', 'connection', 'connectionError', 'limitNotice', 'page')
+  static watchedKeys = stateKeys('toasts', 'connection', 'connectionError', 'isCatchingUp', 'limitNotice', 'page')
 
   /** The ID of the animation frame that will look for covered controls again. */
   #frame = 0
@@ -69,7 +69,12 @@ class Toasts extends Component {
   render() {
     const { toasts, page } = this.state
     return [
-      page === 'session' && [this.#renderReconnectingNotice(), this.#renderEndedNotice(), this.#renderLimitNotice()],
+      page === 'session' && [
+        this.#renderBacklogNotice(),
+        this.#renderReconnectingNotice(),
+        this.#renderEndedNotice(),
+        this.#renderLimitNotice(),
+      ],
       // Only the newest toast is visible, because a stack of them would cover the run.
       toasts.map(({ id, text, tone }, i) =>
         i < toasts.length - 1
@@ -86,6 +91,13 @@ class Toasts extends Component {
             ),
       ),
     ]
+  }
+
+  /** The text has no progress figure, because a screen reader would speak every change. */
+  #renderBacklogNotice() {
+    const { connection, isCatchingUp } = this.state
+    if (connection !== 'open' || !isCatchingUp) return null
+    return h('div', { class: 'toast', key: 'backlog' }, h('p', { class: 'grow' }, 'Loading the rest of the run…'))
   }
 
   #renderReconnectingNotice() {

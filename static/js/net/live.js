@@ -41,9 +41,22 @@ export class RequestRejectedError extends Error {
  * @property {(connection: ConnectionState, why: string) => void} onChange
  * @property {(why: string) => void} [onRollback]  is called before reconnecting if the server lost changes that the page
  *   may have received
- * @property {(url: string) => Socket} [open]
+ * @property {(url: string, acceptsGzip: boolean) => Socket} [open]
  * @property {{set: (f: () => void, ms: number) => unknown, clear: (id: any) => void, random: () => number}} [clock]
  */
+
+/**
+ * @param {ArrayBuffer} bytes
+ * @returns {Promise<Frame|null>} the frame in a binary message, or null if it cannot be decompressed
+ */
+async function decompressFrame(bytes) {
+  try {
+    const stream = new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip'))
+    return JSON.parse(await new Response(stream).text())
+  } catch {
+    return null
+  }
+}
 
 /** A WebSocket connection that reconnects automatically until it is stopped or the server ends it. */
 export class LiveConnection {
@@ -56,6 +69,7 @@ export class LiveConnection {
   #failedAttempts = 0
   #stopped = false
   #ready = false
+  #acceptsGzip = true
   #closeReason = ''
   /** @type {unknown} */
   #reconnectTimer = null
@@ -65,7 +79,7 @@ export class LiveConnection {
   /** @param {ConnectionOptions} options */
   constructor(options) {
     this.#options = options
-    this.#openSocket = options.open ?? (url => transport.connect(url))
+    this.#openSocket = options.open ?? ((url, acceptsGzip) => transport.connect(url, acceptsGzip))
     this.#clock = options.clock ?? {
       set: (f, ms) => setTimeout(f, ms),
       clear: id => clearTimeout(id),
@@ -97,10 +111,7 @@ export class LiveConnection {
    */
   reconnectNow() {
     if (this.#stopped) return
-    if (this.#ready) {
-      this.resync()
-      this.#handleDisconnect(0, '')
-    }
+    if (this.#ready) this.#abandonSocket()
     if (this.#socket) return
     this.#clock.clear(this.#reconnectTimer)
     this.#connect()
@@ -129,16 +140,60 @@ export class LiveConnection {
 
   #connect() {
     const { url, query, key, eventCounts } = this.#options
-    const socket = this.#openSocket(url + (query?.() ?? ''))
+    const socket = this.#openSocket(url + (query?.() ?? ''), this.#acceptsGzip)
     this.#socket = socket
     socket.onopen = () =>
       socket.send(JSON.stringify({ do: 'hello', version: 1, key, have: eventCounts(), id: ++this.#lastRequestId }))
-    socket.onmessage = message => {
-      if (socket === this.#socket) this.#handleFrame(JSON.parse(message.data))
+    this.#receiveInOrder(socket)
+  }
+
+  /**
+   * Handles a socket's messages and its close event in the order of their arrival, until the socket is replaced.
+   * Decompression is asynchronous, so the events that follow a compressed frame wait in a queue.
+   * @param {Socket} socket
+   */
+  #receiveInOrder(socket) {
+    let queue = Promise.resolve()
+    let queueLength = 0
+    /**
+     * @template T
+     * @param {T|Promise<T>} input
+     * @param {(input: T) => void} handle
+     */
+    const deliver = (input, handle) => {
+      if (socket !== this.#socket) return
+      if (queueLength === 0 && !(input instanceof Promise)) return handle(input)
+
+      queueLength++
+      queue = queue
+        .then(async () => {
+          const value = await input
+          queueLength--
+          if (socket === this.#socket) handle(value)
+        })
+        .catch(error => reportError(error))
     }
-    socket.onclose = close => {
-      if (socket === this.#socket) this.#handleDisconnect(close.code, close.reason)
+
+    socket.onmessage = ({ data }) => {
+      const decoded = typeof data === 'string' ? JSON.parse(data) : decompressFrame(data)
+      deliver(decoded, frame => (frame ? this.#handleFrame(frame) : this.#reconnectWithoutGzip()))
     }
+    socket.onclose = close => deliver(close, ({ code, reason }) => this.#handleDisconnect(code, reason))
+  }
+
+  /**
+   * Abandons the socket at once, because its later frames would leave a gap. The server resends the missing frame
+   * uncompressed, so the failure cannot repeat.
+   */
+  #reconnectWithoutGzip() {
+    this.#acceptsGzip = false
+    this.#abandonSocket()
+  }
+
+  /** Closes the socket, and schedules a reconnect without waiting for the close event. */
+  #abandonSocket() {
+    this.resync()
+    this.#handleDisconnect(0, '')
   }
 
   /** @param {Frame} frame */

@@ -10,7 +10,8 @@
  * @typedef {object} Transport
  * @property {(path: string, init?: RequestInit) => Promise<Response>} fetch  Sends a request. If no response arrives,
  *   the promise is rejected with an error whose message is meant for the user.
- * @property {(path: string) => Socket} connect  Opens a live connection.
+ * @property {(path: string, acceptsGzip?: boolean) => Socket} connect  Opens a live connection. If `acceptsGzip` is
+ *   true, a message may be an ArrayBuffer that holds a gzipped frame.
  */
 
 /** Adds the token of a server that runs the user's program. See web/guard/token.go. @param {string} path */
@@ -29,7 +30,13 @@ export let transport = {
     fetch(withToken(path), init).catch(() => {
       throw new Error('Cannot reach the server. It may have stopped, or you may be offline. Please try again.')
     }),
-  connect: path => new WebSocket(new URL(withToken(path), document.baseURI).href.replace('http', 'ws')),
+  connect: (path, acceptsGzip) => {
+    const url = new URL(withToken(path), document.baseURI)
+    if (acceptsGzip) url.searchParams.set('gzip', '1')
+    const socket = new WebSocket(url.href.replace('http', 'ws'))
+    socket.binaryType = 'arraybuffer'
+    return socket
+  },
 }
 
 /** Replaces the transport. Call it before the first request. @param {Transport} replacement */

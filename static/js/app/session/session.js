@@ -11,6 +11,9 @@ import { LiveRun } from '../playback/live-run.js'
 /** The minimum interval between redraws while a long run is still loading, in milliseconds. */
 const REDRAW_INTERVAL_MS = 1000
 
+/** How long a backlog may take before the page says that it is loading, in milliseconds. */
+const BACKLOG_NOTICE_DELAY_MS = 1000
+
 /** The error codes with which the server rejects a request because of a limit or a quota. */
 const LIMIT_CODES = ['limit-reached', 'rate-limited']
 
@@ -38,6 +41,8 @@ export class Session {
   #initialCursor
   /** @type {number|undefined} */
   #storeUpdateTimer
+  /** @type {number|undefined} */
+  #backlogTimer
   /**
    * The version of the simulator that produced the events received so far. If it changes, the events are reloaded.
    */
@@ -104,6 +109,7 @@ export class Session {
     this.#endPreview(false)
     this.#store.set({ pendingRequests: 0 })
     clearTimeout(this.#storeUpdateTimer)
+    this.#clearBacklogNotice()
     this.live.stop()
   }
 
@@ -125,6 +131,19 @@ export class Session {
       if (before && branch !== before) this.#store.set({ cursor: Math.min(view.cursor, this.#store.length) }) // Unsaved events were replaced.
       this.#updateStoreThrottled(branch)
     }
+    this.#updateBacklogNotice()
+  }
+
+  /** Reports a backlog after a delay, so that a fast connection neither flashes the notice nor has it spoken. */
+  #updateBacklogNotice() {
+    if (!this.#store.view.branches?.hasBacklog) return this.#clearBacklogNotice()
+    this.#backlogTimer ??= window.setTimeout(() => this.#store.set({ isCatchingUp: true }), BACKLOG_NOTICE_DELAY_MS)
+  }
+
+  #clearBacklogNotice() {
+    clearTimeout(this.#backlogTimer)
+    this.#backlogTimer = undefined
+    this.#store.set({ isCatchingUp: false })
   }
 
   /** Forgets discarded what-ifs, and leaves them if they are on screen. @param {(id: number) => boolean} isGone */
