@@ -32,6 +32,14 @@ func TestUnknownHostsAndOriginsAreRejected(t *testing.T) {
 		{"[::1]:" + port, "http://[::1]:" + port, true},
 		{"raft.example.org", "https://raft.example.org", true},
 		{"raft.example.org:443", "https://raft.example.org", true},
+		{"localhost:9000", "http://localhost:9000", true}, // a forwarded port
+		{"LOCALHOST:9000", "http://localhost:9000", true},
+		{"localhost", "http://localhost", true},
+		{"127.0.0.1:9000", "http://127.0.0.1:9000", true},
+		{"[::1]:9000", "http://[::1]:9000", true},
+		{"[2001:db8::1]", "https://[2001:db8::1]", true},
+		{"10.1.2.3:8080", "", true},
+		{"10.1.2.3:8080", "https://raft.example.org", true}, // a proxy that rewrites Host
 
 		{"evil.example:" + port, "http://evil.example:" + port, false}, // DNS rebinding, in which Origin matches Host
 		{"evil.example", "", false},
@@ -40,9 +48,19 @@ func TestUnknownHostsAndOriginsAreRejected(t *testing.T) {
 		{at, "null", false},
 		{at, "file://" + at, false},
 		{at, "http://" + at + ".evil.example", false},
-		{"localhost", "", false},
+		{at, "http://10.1.2.3:" + port, false},
+		{"localhost:9000", "http://localhost:9001", false},
+		{"localhost:9000", "http://localhost", false},
+		{"localhost:9000", "http://localhost:" + port, false}, // the server's port, but on the browser's machine
+		{"localhost:9000", "http://" + at, false},
+		{"localhost:9000", "http://evil.example:9000", false},
+		{"localhost:9000", "null", false},
+		{"10.1.2.3:8080", "http://10.1.2.4:8080", false},
+		{"localhost.evil.example", "", false},
+		{"evil-localhost:9000", "", false},
+		{"127.0.0.1.evil.example", "", false},
+		{"localhost:1;sandbox", "", false}, // the host becomes part of the Content-Security-Policy
 		{"raft.example.org.evil.example", "", false},
-		{"127.0.0.1", "", false},
 		{"raft.example.org:8443", "https://raft.example.org:8443", false}, // a name configured without a port allows only ports 80 and 443
 	} {
 		header := []string{"Host", c.host}
@@ -51,7 +69,7 @@ func TestUnknownHostsAndOriginsAreRejected(t *testing.T) {
 			header = append(header, "Origin", c.origin)
 			upgrade.Set("Origin", c.origin)
 		}
-		for _, path := range []string{"/", "/healthz", "/metrics", "/api/experiments"} {
+		for _, path := range []string{"/", "/metrics", "/api/experiments"} {
 			status, text := s.Request(http.MethodGet, path, "", nil, header...)
 			if (status == http.StatusOK) != c.allowed {
 				t.Errorf("GET %s with Host %q and Origin %q: status %d, %.80s", path, c.host, c.origin, status, text)
@@ -77,7 +95,7 @@ func TestHostAndOriginRejectionsHaveDistinctStatuses(t *testing.T) {
 		name, value string
 		status      int
 	}{{"Host", "evil.example", http.StatusMisdirectedRequest}, {"Origin", "http://evil.example", http.StatusForbidden}} {
-		if status, text := s.Request(http.MethodGet, "/healthz", "", nil, c.name, c.value); status != c.status || !strings.Contains(text, `"code":"forbidden"`) {
+		if status, text := s.Request(http.MethodGet, "/", "", nil, c.name, c.value); status != c.status || !strings.Contains(text, `"code":"forbidden"`) {
 			t.Errorf("%s: status %d, %s", c.name, status, text)
 		}
 	}
@@ -85,9 +103,68 @@ func TestHostAndOriginRejectionsHaveDistinctStatuses(t *testing.T) {
 
 func TestUnknownHostIsExplainedInPlainTextToABrowser(t *testing.T) {
 	s := webtest.NewServer(t, nil)
-	status, text := s.Request(http.MethodGet, "/", "", nil, "Host", "10.1.2.3:8080", "Accept", "text/html,*/*")
-	if status != http.StatusMisdirectedRequest || !strings.HasPrefix(text, "Raftplay is running") || !strings.Contains(text, "--host 10.1.2.3:8080") {
+	status, text := s.Request(http.MethodGet, "/", "", nil, "Host", "lab.example:8080", "Accept", "text/html,*/*")
+	if status != http.StatusMisdirectedRequest || !strings.HasPrefix(text, "Raftplay is running") || !strings.Contains(text, "--host lab.example:8080") {
 		t.Errorf("status %d, %s", status, text)
+	}
+}
+
+// After DNS rebinding, a page can set X-Forwarded-Host itself, or reach a local proxy that sets it.
+func TestForwardedHostAdmitsNoHostOrOrigin(t *testing.T) {
+	s := webtest.NewServer(t, nil)
+	for want, header := range map[int][]string{
+		http.StatusMisdirectedRequest: {"Host", "evil.example", "X-Forwarded-Host", "localhost"},
+		http.StatusForbidden:          {"Origin", "http://evil.example", "X-Forwarded-Host", "evil.example"},
+	} {
+		if status, _ := s.Request(http.MethodPost, "/api/sessions", "", `{}`, header...); status != want {
+			t.Errorf("%q: status %d, want %d", header, status, want)
+		}
+	}
+}
+
+func TestOnlyHealthCheckAcceptsEveryHost(t *testing.T) {
+	s := webtest.NewServer(t, nil)
+	s.Restart(func(c *webtest.Config) { c.BasePath = "/raft" })
+	expect := func(method, path string, want int, header ...string) {
+		t.Helper()
+		if status, _ := s.Request(method, path, "", nil, header...); status != want {
+			t.Errorf("%s %s with %q: status %d, want %d", method, path, header, status, want)
+		}
+	}
+
+	for _, host := range []string{"10.1.2.3:8080", "[fd00::7]:8080", "health.platform.example", "raftplay-1:8080"} {
+		expect(http.MethodGet, "/healthz", http.StatusOK, "Host", host)
+		expect(http.MethodGet, "/raft/healthz?probe=1", http.StatusOK, "Host", host)
+		expect(http.MethodHead, "/healthz", http.StatusOK, "Host", host)
+		expect(http.MethodGet, "/healthz", http.StatusForbidden, "Host", host, "Origin", "http://evil.example")
+	}
+	for _, path := range []string{"/healthz/", "/healthz/../metrics", "/%68ealthz", "/s/healthz", "/?/healthz"} {
+		expect(http.MethodGet, path, http.StatusMisdirectedRequest, "Host", "evil.example")
+	}
+}
+
+// The commands that run a program accept neither --host nor --behind-proxy.
+func TestPrivateServerAcceptsForwardedPortAndAdvisesNoFlag(t *testing.T) {
+	s := webtest.NewServer(t, nil)
+	s.Restart(func(c *webtest.Config) { c.Token = "T" })
+	for _, c := range []struct {
+		host, token string
+		want        int
+	}{
+		{"localhost:9000", "T", http.StatusCreated},
+		{"127.0.0.1:9000", "T", http.StatusCreated},
+		{"[::1]:9000", "T", http.StatusCreated},
+		{"localhost:9000", "", http.StatusForbidden},
+		{"lab.example:9000", "T", http.StatusMisdirectedRequest},
+		{"10.1.2.3:9000", "T", http.StatusMisdirectedRequest},
+		{"0.0.0.0:9000", "T", http.StatusMisdirectedRequest},
+	} {
+		// The test also fails if the server logs an error about X-Forwarded-For.
+		status, text := s.Request(http.MethodPost, "/api/sessions?token="+c.token, "", `{}`,
+			"Host", c.host, "Origin", "http://"+c.host, "X-Forwarded-For", "192.0.2.7")
+		if status != c.want || strings.Contains(text, " --") {
+			t.Errorf("%+v: status %d, %s", c, status, text)
+		}
 	}
 }
 

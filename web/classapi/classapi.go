@@ -26,6 +26,7 @@ type Options struct {
 	Members *auth.Members
 	Sockets *socket.Server
 	Guard   *guard.Guard
+	Hosts   guard.Hosts
 	Log     *slog.Logger
 	// CreationRate limits how fast each client creates classes.
 	CreationRate *fairshare.RateLimiter

@@ -31,9 +31,10 @@ func (a *API) checkMayCreateClass(r *http.Request) error {
 		return a.checkCredential(r, a.OperatorSecret)
 	case !a.TrustOwnMachine:
 		return api.Errorf(api.Forbidden, "classes are turned off on this server until its operator sets %s", OperatorSecretVariable)
-	case !guard.IsFromOwnMachine(r):
-		return api.Errorf(api.Forbidden,
-			"a class can be created only on the computer that runs this server, unless its operator sets %s", OperatorSecretVariable)
+	case !a.Hosts.IsFromOwnMachine(r):
+		return api.Errorf(api.Forbidden, "a class can be created only on the computer that runs this server, "+
+			`at the address that the server printed, unless its operator runs "raftplay serve" with %s set`,
+			OperatorSecretVariable)
 	}
 	return nil
 }
@@ -74,7 +75,7 @@ func (a *API) RequireOperator(next http.Handler) http.Handler {
 // machine. The secret alone is not sufficient, because the operator gives it to teachers.
 func (a *API) checkIsOperator(r *http.Request) error {
 	switch {
-	case !guard.IsFromOwnMachine(r):
+	case !a.Hosts.IsFromOwnMachine(r):
 		return api.Errorf(api.Forbidden, "the server can be managed only from its own machine or container, and not through a proxy")
 	case r.Header.Get("Origin") != "": // An allowed origin is not enough, because an old --host address may now belong to another machine.
 		return api.Errorf(api.Forbidden, `web pages cannot manage the server; run "raftplay classes"`)

@@ -95,6 +95,27 @@ func TestOnlyLaptopsOwnUserCreatesClassesWithoutSecret(t *testing.T) {
 	}
 }
 
+func TestForwardedRequestHasNoOperatorRights(t *testing.T) {
+	s := webtest.NewServer(t, nil)
+	serveOnLAN(s)
+	for name, from := range map[string]origin{
+		"forwarded port":      {peer: "127.0.0.1", socket: "127.0.0.1", host: "localhost:9000"},
+		"forwarded port 80":   {peer: "127.0.0.1", socket: "127.0.0.1", host: "localhost"},
+		"forwarded IPv6 port": {peer: "::1", socket: "::1", host: "[::1]:9000"},
+		"relay from the LAN":  {peer: "127.0.0.1", socket: "127.0.0.1", host: "192.168.1.77:8080"},
+		"another pod":         {peer: "10.1.2.4", socket: "10.1.2.3", host: "10.1.2.3:8080"},
+		"sidecar":             {peer: "127.0.0.6", socket: "10.1.2.3", host: "10.1.2.3:8080"},
+		"rootless container":  {peer: "10.0.2.100", socket: "10.0.2.100", host: "10.0.2.100:8080"},
+		"X-Forwarded-Host":    {peer: "::1", socket: "::1", host: "localhost:8080", header: "X-Forwarded-Host"},
+	} {
+		creation := statusFrom(s, from, http.MethodPost, "/api/classes", "")
+		list := statusFrom(s, from, http.MethodGet, "/api/operator/classes", webtest.OperatorToken)
+		if creation != http.StatusForbidden || list != http.StatusForbidden {
+			t.Errorf("%s: got statuses %d and %d, want 403", name, creation, list)
+		}
+	}
+}
+
 func TestEveryClientNeedsSecretIfServerHasOne(t *testing.T) {
 	s := webtest.NewServer(t, nil)
 	log := serveOnLAN(s)

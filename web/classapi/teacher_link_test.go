@@ -135,8 +135,8 @@ func TestOnlyOperatorReplacesTeacherLink(t *testing.T) {
 func TestUnknownHostIsToldWhichFlagAllowsIt(t *testing.T) {
 	s := webtest.NewServer(t, nil)
 	w := httptest.NewRecorder()
-	s.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://192.168.1.77:8080/", nil))
-	if !strings.Contains(w.Body.String(), "--host 192.168.1.77:8080 ") {
+	s.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://lab.example:8080/", nil))
+	if !strings.Contains(w.Body.String(), "--host lab.example:8080 ") {
 		t.Errorf("status %d: %s", w.Code, w.Body)
 	}
 }

@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// Hosts is the allowlist of host names under which the server responds. It prevents DNS rebinding
+// Hosts is the allowlist of hosts that are known to be the server's own. It prevents DNS rebinding
 // attacks, in which another site points its own name at the server's address.
+// [Hosts.CheckOrigin] also accepts hosts that cannot be rebound.
 type Hosts struct {
 	exact   map[string]bool // allowed "name:port" pairs, and bare names for ports 80 and 443
 	anyPort map[string]bool // names that are allowed with any port

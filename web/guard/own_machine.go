@@ -20,7 +20,13 @@ import (
 // connects from this machine. The request must therefore show no sign of a proxy, and must be addressed
 // to the socket at which it arrived. A relay that copies bytes, such as an SSH tunnel, cannot be detected
 // if its client forges the Host header.
-func IsFromOwnMachine(r *http.Request) bool {
+func (h Hosts) IsFromOwnMachine(r *http.Request) bool {
+	// CheckOrigin accepts any IP address. A rootless container's port mapping connects from the container's
+	// own address, so a remote client could pass the checks below by naming that address.
+	if !h.Allows(r.Host) {
+		return false
+	}
+
 	socket, ok := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
 	if !ok || isProxied(r) {
 		return false

@@ -53,10 +53,13 @@ func warnProxyMisconfigured(behindProxy bool, log *slog.Logger, next http.Handle
 	})
 }
 
+// HealthPath is the path of the health check.
+const HealthPath = "/healthz"
+
 // OperatorPath starts the path of every route that is only for the server's operator.
 const OperatorPath = "/api/operator/"
 
 // mayBypassProxy reports whether operators may request path directly, without the proxy.
 func mayBypassProxy(path string) bool {
-	return path == "/healthz" || path == "/metrics" || strings.HasPrefix(path, OperatorPath)
+	return path == HealthPath || path == "/metrics" || strings.HasPrefix(path, OperatorPath)
 }

@@ -36,7 +36,8 @@ type Handler struct {
 	rate      *fairshare.RateLimiter
 }
 
-// New returns a Handler for the URLs that belong to hosts or start with publicURL, which may be empty.
+// New returns a Handler for the URLs that belong to hosts or to the request's host, or start with publicURL,
+// which may be empty.
 func New(hosts guard.Hosts, publicURL string) *Handler {
 	return &Handler{hosts, publicURL, fairshare.NewRateLimiter(codesPerSecond, codeBurst, guard.MaxHTTPDelay)}
 }
@@ -62,7 +63,7 @@ func (h *Handler) encode(r *http.Request) (svg string, err error) {
 			return "", err
 		}
 	}
-	if err := h.validateURL(req.Text); err != nil {
+	if err := h.validateURL(r, req.Text); err != nil {
 		return "", err
 	}
 	if owner := guard.Owner(r.Context()); h.rate.Wait(r.Context(), owner, 1) != nil {
@@ -73,7 +74,7 @@ func (h *Handler) encode(r *http.Request) (svg string, err error) {
 
 // validateURL returns an error unless text is a short enough URL on this server or under its
 // public URL. This prevents using the server to generate QR codes for other sites.
-func (h *Handler) validateURL(text string) error {
+func (h *Handler) validateURL(r *http.Request, text string) error {
 	if len(text) > maxQRBytes {
 		return httpio.BadRequest("the URL has %d bytes, but a QR code can hold at most %d: use a short link instead", len(text), maxQRBytes)
 	}
@@ -82,10 +83,23 @@ func (h *Handler) validateURL(text string) error {
 	}
 	u, err := url.Parse(text)
 	isHTTP := err == nil && (u.Scheme == "http" || u.Scheme == "https")
-	if !isHTTP || u.User != nil || !h.hosts.Allows(u.Host) {
+	if !isHTTP || u.User != nil || !h.isOnServer(r, u) {
 		return httpio.BadRequest("text must be a URL on this server or under its public URL")
 	}
 	return nil
+}
+
+// isOnServer reports whether the host of u is on the allowlist, or is the host to which the client sent r.
+func (h *Handler) isOnServer(r *http.Request, u *url.URL) bool {
+	if h.hosts.Allows(u.Host) || strings.EqualFold(u.Host, r.Host) {
+		return true
+	}
+
+	// Some proxies move the host to this header, with or without its port. A client can forge the header,
+	// but a link or an image on another site cannot.
+	first, _, _ := strings.Cut(r.Header.Get("X-Forwarded-Host"), ",")
+	forwarded := url.URL{Host: strings.TrimSpace(first)}
+	return forwarded.Hostname() != "" && strings.EqualFold(u.Hostname(), forwarded.Hostname())
 }
 
 // qrSVG renders text as a QR code in SVG. The code is black on white in every theme, because

@@ -101,3 +101,32 @@ func TestQRCodeRejectsForeignURLs(t *testing.T) {
 		t.Errorf("1001-byte URL: %.200s", text)
 	}
 }
+
+func TestQRCodeAcceptsAddressThatBrowserOpened(t *testing.T) {
+	s := webtest.NewServer(t, nil)
+	const forwarded = "X-Forwarded-Host"
+	for _, c := range []struct {
+		header, value, text string
+		want                int
+	}{
+		{"Host", "localhost:9000", "http://localhost:9000/c", http.StatusOK},
+		{"Host", "10.1.2.3:8080", "http://10.1.2.3:8080/c", http.StatusOK},
+		{forwarded, "box.example", "https://box.example/c", http.StatusOK},
+		{forwarded, "Box.example:443", "https://box.example/c", http.StatusOK},
+		{forwarded, "box.example", "https://box.example:8443/c", http.StatusOK},
+		{forwarded, "box.example , inner.example", "https://box.example/c", http.StatusOK},
+		{forwarded, "box.example", "https://raft.example.org/c", http.StatusOK},
+
+		{"Host", "localhost:9000", "http://localhost:9001/c", http.StatusBadRequest},
+		{"Host", "10.1.2.3:8080", "http://203.0.113.7:8080/c", http.StatusBadRequest},
+		{forwarded, "box.example", "https://box.example.evil.example/c", http.StatusBadRequest},
+		{forwarded, "box.example", "https://me@box.example/c", http.StatusBadRequest},
+		{forwarded, "", "https:///evil.example", http.StatusBadRequest},
+	} {
+		get, _ := s.Request(http.MethodGet, "/api/qr.svg?text="+url.QueryEscape(c.text), "", nil, c.header, c.value)
+		post, _ := s.Request(http.MethodPost, "/api/qr.svg", "", map[string]string{"text": c.text}, c.header, c.value)
+		if get != c.want || post != c.want {
+			t.Errorf("%+v: got statuses %d and %d", c, get, post)
+		}
+	}
+}
