@@ -1,7 +1,6 @@
 # Builds a minimal image that contains only the static raftplay binary, license notices and CA certificates.
 #   docker build -t raftplay .
-#   docker run --rm -p 127.0.0.1:8080:8080 --read-only -v raftplay_data:/data raftplay \
-#       serve --addr :8080 --data /data --host localhost:8080
+#   docker run --rm -p 127.0.0.1:8080:8080 --read-only -v raftplay_data:/data raftplay
 FROM golang:1.26 AS build
 WORKDIR /src
 COPY . .

@@ -20,7 +20,7 @@ x-replica: &replica
     - serve
     - --addr=:8080
     - --host=${RAFTPLAY_HOST:?set it to the public host name, such as raft.example.org}
-    # These names allow Caddy's health checks, and scraping /metrics from the Compose network.
+    # These names allow scraping /metrics from the Compose network.
     - --host=raftplay-1:8080
     - --host=raftplay-2:8080
     - --host=raftplay-3:8080
