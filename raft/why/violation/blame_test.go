@@ -3,6 +3,7 @@ package violation_test
 import (
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"raftplay/raft"
@@ -24,6 +25,36 @@ func TestPostponingAViolationDoesNotPreventIt(t *testing.T) {
 	} {
 		if e := explainRun(t, violation.RunOf(playFile(t, "testdata/"+file)))[0]; e.Cause.Event != want {
 			t.Errorf("%s: want the cause at event %d:\n%s", file, want, format(e))
+		}
+	}
+}
+
+// In each run, another double vote would also have elected a second leader, had it arrived first.
+func TestTwoLeadersAreBlamedOnAVoterThatBothCounted(t *testing.T) {
+	const (
+		race      = "timeout: N-2, timeout: N-3, "
+		votes     = "deliver: {from: N-2, to: N-1}, deliver: {from: N-3, to: N-2}, deliver: {from: N-3, to: N-1}, "
+		wins      = "deliver: {from: N-1, to: N-3}, deliver: {from: N-1, to: N-2}, drain"
+		voteAgain = "N-1 votes for N-3 in term 1, although it already voted for N-2"
+		// N-4 and N-1 both forget that they elected N-2, but N-3 wins with the votes of N-5 and N-1.
+		forget = "deliver: {from: N-2, to: N-4}, deliver: {from: N-2, to: N-1}, " +
+			"deliver: {from: N-4, to: N-2}, deliver: {from: N-1, to: N-2}, isolate: N-2, " +
+			"crash: N-4, restart: N-4, crash: N-1, restart: N-1, timeout: N-3, "
+		reelect = "deliver: {from: N-3, to: N-4}, deliver: {from: N-3, to: N-5}, deliver: {from: N-3, to: N-1}, " +
+			"deliver: {from: N-5, to: N-3}, deliver: {from: N-1, to: N-3}, drain"
+	)
+	for _, c := range []struct{ settings, steps, want string }{
+		{"rules: {votesOncePerTerm: false}", race + votes + wins, voteAgain},
+		{"rules: {votesOncePerTerm: false}\ndisk: buffered",
+			race + "flush: N-2, flush: N-3, " + votes + "flush: N-1, flush: N-1, " + wins, voteAgain},
+		{"rules: {persistsVote: false}\nnodes: 5", "timeout: N-2, " + forget + reelect, "N-1 forgets its vote for N-2"},
+		{"rules: {votesAfterFlush: false}\nnodes: 5\ndisk: buffered",
+			"timeout: N-2, flush: N-2, " + forget + "flush: N-3, " + reelect,
+			"N-1 votes for N-2 in term 1, although that vote is not yet on its disk"},
+	} {
+		s, err := lang.Parse("test.yaml", []byte("title: Two leaders\n"+c.settings+"\nsteps: ["+c.steps+"]"))
+		if e := explainRun(t, violation.RunOf(play(t, s, err)))[0]; !strings.Contains(e.Cause.Text, c.want) {
+			t.Errorf("%s: want the cause %q:\n%s", c.settings, c.want, format(e))
 		}
 	}
 }

@@ -73,8 +73,28 @@ func (a *analysis) describeVote(e *election, voter raft.NodeID) Statement {
 	return a.say(e.votedAt[voter], "%s votes for %s in term %d.", voter, e.node, e.term)
 }
 
+// findRivalElections returns the two elections of a violation of Election Safety.
+func (a *analysis) findRivalElections(v invariant.Violation) (first, second *election) {
+	return a.electionOf(v.Nodes[1], v.Related[0]), a.electionOf(v.Nodes[0], v.Event)
+}
+
+// listSharedVoterEvents returns the events that let two elections count the same voter. For each such voter, they
+// are the loss of its first vote (if it lost it), its second vote and its first vote, with the likeliest cause first.
+func (a *analysis) listSharedVoterEvents(first, second *election) (events []int) {
+	forgetsVote := func(old, s state) bool { return old.vote != raft.None && s.vote == raft.None && s.term <= old.term }
+	for _, voter := range (first.voters & second.voters).IDs() {
+		earlier := min(first.votedAt[voter], second.votedAt[voter])
+		later := max(first.votedAt[voter], second.votedAt[voter])
+		if loss := a.lastChange(voter, later, forgetsVote); loss.seq > earlier {
+			events = append(events, loss.seq)
+		}
+		events = append(events, later, earlier)
+	}
+	return events
+}
+
 func (a *analysis) analyzeElectionSafety(v invariant.Violation) diagnosis {
-	first, second := a.electionOf(v.Nodes[1], v.Related[0]), a.electionOf(v.Nodes[0], v.Event)
+	first, second := a.findRivalElections(v)
 	again := a.describeElection(second)
 	again.Text = strings.Replace(again.Text, " becomes ", " also becomes ", 1)
 	events := []Statement{a.describeElection(second), a.describeElection(first)}
