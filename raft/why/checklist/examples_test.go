@@ -180,6 +180,48 @@ var examples = []struct {
 	{"", elected + transfer + ", drop: {to: N-2}", win(2), "The TimeoutNow from N-1 to N-2 was dropped."},
 	{"", proposed + transfer + ", drop: {all: true}", win(2), "N-1 has not sent TimeoutNow. The AppendEntries from N-1 to N-2 was dropped."},
 	{"", elected + transfer + ", drop: {to: N-2}, timeout: N-1", win(2), "The transfer has ended: N-1 aborted the leadership transfer"},
+
+	// In these examples, N-2 has missed a membership change.
+	{"", missChange("leave N-2") + ", crash: N-1", leaderQuestion,
+		"N-3 is the only running voter, but a majority requires 2 of 2 nodes."},
+	{"", missChange("demote N-2") + ", pause: N-1", leaderQuestion, "N-3 is the only running voter"},
+	{"", missChange("join N-4") + ", crash: N-1, crash: N-4", leaderQuestion, "a majority requires 3 of 4 nodes."},
+	{"", missChange("leave N-2") + ", isolate: N-1", leaderQuestion, "No node can reach a majority."},
+	{"", missChange("leave N-2") + ", crash: N-1, restart: N-1, cut: {from: N-1, to: N-3}", leaderQuestion,
+		"For example, N-1 exchanges messages with no other voter"},
+	{"", elected + ", isolate: N-1, request: {node: N-1, command: leave N-2}, crash: N-1", leaderQuestion,
+		"No running node is a candidate."},
+}
+
+// missChange returns steps in which N-1 commits a membership change while N-2 is down.
+func missChange(command string) string {
+	return elected + ", crash: N-2, request: {node: N-1, command: " + command + "}, drain, restart: N-2"
+}
+
+func TestVoteIsSplitOnlyIfACandidateWouldHaveWonWithoutRivals(t *testing.T) {
+	const (
+		race   = "timeout: N-2, timeout: N-3"
+		tie    = race + ", deliver: {from: N-2, to: N-1}, deliver: {from: N-3, to: N-4}, drain"
+		halves = "partition: [[N-1, N-2], [N-3, N-4]], "
+	)
+	for _, c := range []struct {
+		settings, steps string
+		want            bool
+	}{
+		{"nodes: 4", tie, true},
+		{"nodes: 4", tie + ", crash: N-3", true},
+		{"nodes: 4", halves + tie, false},
+		{"nodes: 4", halves + tie + ", heal", false},
+		{"nodes: 4", race + ", crash: N-1, crash: N-4, drain", false},
+		{"network: {lossPercent: 100}", race + ", timeout: N-1, drain", false},
+		{"", missChange("leave N-2") + ", crash: N-1, " + race + ", drain", false},
+	} {
+		run := play(t, c.settings, c.steps)
+		answer, err := checklist.Checklist(run, run.Journal().Len(), win(2))
+		if got := flatten(answer); err != nil || strings.Contains(got, "split vote") != c.want {
+			t.Errorf("steps [%s]: got %q and error %v, want a split vote: %t", c.steps, got, err, c.want)
+		}
+	}
 }
 
 // flatten returns the sentences of an answer as one string.

@@ -163,8 +163,10 @@ func (w *world) answeredRound() bool {
 	return w.config.IsQuorum(w.counted)
 }
 
-// isSplit checks the tallies of a split vote against the nodes' votedFor, and that no node has won the term.
+// isSplit checks the tallies of a split vote against the nodes' votedFor, that no node has won the term, and that some
+// candidate would be electable without rivals, both after the last vote and now.
 func isSplit(w *world) bool {
+	var lastVote int
 	var ballots [raft.MaxNodes + 1]raft.NodeSet
 	state := trace.NewState(w.run.Config().Nodes)
 	for _, e := range w.events {
@@ -172,6 +174,9 @@ func isSplit(w *world) bool {
 		for _, n := range state.Nodes {
 			if n.CurrentTerm != w.term(0) {
 				continue
+			}
+			if n.VotedFor != raft.None && !ballots[n.VotedFor].Has(n.ID) {
+				lastVote = e.Seq
 			}
 			if ballots[n.VotedFor] = ballots[n.VotedFor].With(n.ID); n.Role == raft.Leader {
 				return false
@@ -184,7 +189,9 @@ func isSplit(w *world) bool {
 			return false
 		}
 	}
-	return len(tallies) > 1
+	then := world{State: w.run.Journal().StateAt(lastVote), run: w.run}
+	candidates := w.where(func(n *trace.NodeState) bool { return ballots[n.ID] != 0 })
+	return len(tallies) > 1 && candidates&then.electable(then.where(runs))&w.electable(w.where(runs)) != 0
 }
 
 var messageClaims = map[string]func(w *world) bool{
