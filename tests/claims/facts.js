@@ -296,7 +296,7 @@ export class Facts {
 
   /**
    * Reports whether all running voters have voted in a term, for different candidates, and nobody has a majority of all the
-   * votes that were ever cast in it.
+   * votes that were ever cast in it. Some candidate must be electable without rivals, both after the last vote and now.
    * @param {number} term
    */
   isSplitVote(term) {
@@ -314,10 +314,34 @@ export class Facts {
     if (mayShowOldVote) return false
     const hasCampaigned = (/** @type {number} */ id) => steps.some(f => f.id === id && f.after.role === CANDIDATE)
     if (!running.every(({ votedFor }) => hasCampaigned(votedFor))) return false
-    return (
-      running.every(node => node.term === term && node.votedFor) &&
-      running.some(({ votedFor }) => votedFor !== running[0].votedFor)
+    if (!running.every(node => node.term === term && node.votedFor)) return false
+    if (running.every(({ votedFor }) => votedFor === running[0].votedFor)) return false
+
+    const votes = steps.filter(
+      f => f.after.votedFor && f === steps.find(g => g.id === f.id && g.after.votedFor === f.after.votedFor),
     )
+    const lastVote = votes[votes.length - 1]
+    const lost = this.run
+      .slice(0, lastVote.event.seq)
+      .filter(f => f.event.kind === 'lose' && f.message.type === 'RequestVote' && f.message.term === term)
+      .map(f => f.message)
+    return votes.some(({ after }) => [lastVote, this].every(f => f.isElectable(after.votedFor, lost)))
+  }
+
+  /**
+   * Reports whether a node is connected to a quorum of running nodes whose logs are not ahead of its own.
+   * @param {number} id
+   * @param {{from: number, to: number}[]} lost  messages whose sender and receiver do not count as connected
+   */
+  isElectable(id, lost) {
+    const own = this.nodes[id].log
+    const voters = this.nodes
+      .filter(({ up, paused }) => up && !paused)
+      .filter(peer => !this.links[16 * id + peer.id] && !this.links[16 * peer.id + id])
+      .filter(peer => lost.every(({ from, to }) => ((1 << from) | (1 << to)) !== ((1 << id) | (1 << peer.id))))
+      .filter(({ log }) => (log.lastTerm - own.lastTerm || log.lastIndex - own.lastIndex) <= 0)
+      .reduce((set, peer) => set | (1 << peer.id), 0)
+    return includes(voters, id) && isQuorum(this.nodes[id], voters)
   }
 
   /** Whether the user fired the election timer although its timeout had demonstrably not elapsed. */

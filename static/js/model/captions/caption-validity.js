@@ -44,7 +44,7 @@ export function outdatesCaption(later, captioned, journal) {
 
 /** Reports whether the split vote that a caption mentions is over. @param {Event} later @param {Event} captioned @param {Journal} journal */
 export function endsSplitVote(later, captioned, journal) {
-  const split = later.changes && findOwnSplitVote(captioned, journal)
+  const split = (later.changes || later.links) && findOwnSplitVote(captioned, journal)
   return Boolean(split) && findSplitVote(journal, later.seq) !== split
 }
 

@@ -7,7 +7,7 @@ import { isReply } from '../text/format.js'
 /** @import { NodeState, Packet, State } from '../journal/types.js' */
 
 /** @param {NodeState} node */
-const isRunning = node => node.up && !node.paused
+export const isRunning = node => node.up && !node.paused
 
 /**
  * @param {State} state
