@@ -72,6 +72,17 @@ test('a rejected heartbeat from a stale leader does not shorten the silence befo
   assert.ok(texts.includes(`No heartbeat for ${(timeout.time ?? 0) - (heard.time ?? 0)} ms`), texts.join(', '))
 })
 
+test('no silence is marked if a vote or a restart has set the timer since the last heartbeat', async () => {
+  const start = ['timeout: N-1', 'wait: 100', 'crash: N-1', 'wait: 50']
+  for (const steps of [
+    ['timeout: N-2', 'deliver: {from: N-2, to: N-3}'],
+    ['crash: N-3', 'restart: N-3'],
+  ]) {
+    const { texts } = await draw([...start, ...steps, 'crash: N-2', 'wait: 300'], { keys: 'timers: {mode: running}' })
+    assert.doesNotMatch(texts.join(), /No heartbeat/)
+  }
+})
+
 test('a candidate’s next election says how long the failed one lasted', async () => {
   const { journal, texts } = await draw(['timeout: [N-1, N-2, N-3]', 'wait: 380'], { keys: 'timers: {mode: running}' })
   const retry = journal.events().find(event => event.kind === 'timeout' && event.time) ?? assert.fail()

@@ -76,7 +76,7 @@ function listMisnumbered({ scene, summary }) {
 function examine(played, { cursor, ...options }) {
   const { journal, violations } = played
   const prefix = cursor < journal.length ? journal.prefix(cursor) : journal
-  const summary = buildSummary(prefix, { violations, ...options })
+  const summary = buildSummary(prefix, { violations, rules: played.config?.rules, ...options })
   if (!summary) return null
   if (RUN_COUNT === 1) console.log(summary.prologue, summary.steps, summary.outcome, summary.footnote)
   const picture = { cursor, width: WIDTH, config: { clients: { count: 3 } } }

@@ -22,6 +22,7 @@ import { getCommitStatus, knownCommitIndex, limitToKnownCommits } from '../model
 import { hidesState, isUnknown } from '../model/journal/reported-state.js'
 import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
 import { entryLabels, formatEntry } from '../model/journal/entries.js'
+import { isUnflushed } from '../model/quorum/majorities.js'
 import { isHidden } from '../model/teaching/hidden.js'
 
 /** @import { CommitStatus, CommitTest } from '../model/journal/commit-history.js' */
@@ -56,10 +57,10 @@ function describeStatus(node, index, status, isPartial) {
  * @returns {LogCell}
  */
 export function buildLogCell(node, index, { isCommitted, isPartial }) {
-  const { log, unflushedWrites, diskLastIndex } = node
+  const { log } = node
   const entry = log.at(index)
   if (!entry) throw new Error(`the log has no entry at index ${index}`)
-  const unflushed = unflushedWrites > 0 && index > diskLastIndex
+  const unflushed = isUnflushed(node, index)
   const labels = entryLabels(entry)
   const appliedStatus = node.up && index <= node.lastApplied ? 'known' : 'uncommitted'
   const status = isHidden('commits') ? appliedStatus : getCommitStatus(node, index, isCommitted)

@@ -18,6 +18,7 @@ export function summarizeBranch({ branch, journal, config, violations }, cursor,
   try {
     return buildSummary(cursor < journal.length ? journal.prefix(cursor) : journal, {
       violations,
+      rules: config.rules,
       selectedMessage: selection?.kind === 'message' ? selection.id : 0,
       expectsDeviations: Boolean(findDeviatingProfile(disabled, config.rules, branch.info.changedRules)),
     })

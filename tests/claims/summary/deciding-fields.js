@@ -1,6 +1,7 @@
 // The claims of the phrases that name the field or the rule that decided a step. The rest of such a sentence has its own claim.
 
 import { stores } from '../facts.js'
+import { leads } from '../observed-run.js'
 
 /** @import { Facts } from '../facts.js' */
 /** @import { Claims } from './reader.js' */
@@ -16,6 +17,17 @@ export const DECIDING_CLAIMS = {
   ' \\(the request’s lastLogTerm is {n}\\)': ({ f: { message, before } }, term) =>
     message.lastLogTerm === term && term !== before.log.lastTerm,
   ' under leader stickiness': ({ f }) => f.handles('RequestVote') && f.rule('leaderStickiness'),
+  ' \\(the request belongs to a (leadership transfer|forced election), so leader stickiness does not apply\\)': (
+    { f, run },
+    origin,
+  ) => {
+    const wouldIgnore = f.rule('leaderStickiness') && (leads(f.before) || f.now < f.before.contactUntil)
+    if (!wouldIgnore || !f.handles('RequestVote') || !f.message.forced) return false
+    const election = run.elections.findLast(
+      ({ id, start }) => id === f.message.from && start.event.seq < f.event.seq && start.before.term < f.message.term,
+    )
+    return election?.start.handles('TimeoutNow') === (origin === 'leadership transfer')
+  },
   ' under check quorum': ({ f }) => f.event.kind === 'timeout' && f.rule('checkQuorum'),
   ', including its vote for {node}': ({ f }, id) =>
     f.event.kind === 'crash' && f.before.votedFor === id && f.after.votedFor !== id,

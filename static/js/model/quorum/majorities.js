@@ -146,3 +146,10 @@ export function hasEntry(node, index, term) {
   if (!node || index > node.log.lastIndex) return false
   return node.log.snapshotIndex > index || node.log.term(index) === term
 }
+
+/**
+ * Reports whether the entry at `index` in a node's log has yet to reach its disk.
+ * @param {NodeState} node
+ * @param {number} index
+ */
+export const isUnflushed = ({ unflushedWrites, diskLastIndex }, index) => unflushedWrites > 0 && index > diskLastIndex
