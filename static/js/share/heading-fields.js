@@ -39,5 +39,5 @@ export function renderHeadingFields(typed, onInput, onChange) {
       }),
     ),
   )
-  return h('div', { class: 'share-heading', key: 'heading' }, fields)
+  return h('div', { class: 'rp-share-heading', key: 'heading' }, fields)
 }

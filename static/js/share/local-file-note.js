@@ -8,6 +8,6 @@ export const renderLocalFileNote = () =>
   sharesLocalFile() &&
   h(
     'p',
-    { class: 'share-note warn', key: 'local-file' },
+    { class: 'rp-share-note warn', key: 'local-file' },
     'This link points to a file on your computer, so it opens only here. To open it elsewhere, replace the part before the # with the address of any Raftplay site, server or file.',
   )
