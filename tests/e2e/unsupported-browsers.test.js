@@ -6,14 +6,18 @@ import { EMBED_PAGE } from './server.js'
 
 const PATHS = ['', `${EMBED_PAGE}#k/aaaaaaaaaaaaaaaa`]
 
+/** The CSS that Chrome 119, Firefox 127 and Safari 16, respectively, do not support. */
+const MISSING_FEATURES = [':dir(', 'rgb(from', ':popover-open']
+
 /**
- * Simulates an old browser that supports neither popovers nor the syntax of the page's modules.
+ * Simulates an old browser that supports neither a CSS feature nor the syntax of the page's modules.
  * @param {import('playwright-core').Page} page
+ * @param {string} feature
  */
-async function simulateOldBrowser(page) {
+async function simulateOldBrowser(page, feature) {
   await page.route('**/*.css', async route => {
     const original = await route.fetch()
-    const sheet = (await original.text()).replaceAll(':popover-open', ':unsupported-selector')
+    const sheet = (await original.text()).replaceAll(feature, feature.replace(/\w+/, 'unsupported'))
     await route.fulfill({ response: original, body: sheet })
   })
   await page.route('**/*.js', route =>
@@ -24,8 +28,9 @@ async function simulateOldBrowser(page) {
 chromiumTest(
   'an outdated browser shows the minimum supported versions',
   async (openPage, { url }) => {
-    for (const path of PATHS) {
-      const { page } = await openPage({}, `${url}/${path}`, simulateOldBrowser)
+    for (const [i, feature] of MISSING_FEATURES.entries()) {
+      const path = PATHS[i % PATHS.length]
+      const { page } = await openPage({}, `${url}/${path}`, page => simulateOldBrowser(page, feature))
       const notice = page.getByText('Raftplay needs a newer browser: Chrome')
       await notice.waitFor()
       assert.equal(
