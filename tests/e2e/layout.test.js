@@ -83,6 +83,24 @@ chromiumTest(
   },
 )
 
+chromiumTest('a question can be answered at 400% zoom and in forced colors', async (openPage, { url }) => {
+  const viewport = { width: 320, height: 256 }
+  const app = await openPage({ viewport, forcedColors: 'active' }, `${url}/#/scenario/first-election`)
+  await app.advanceToChoices()
+  await app.page.getByRole('radio').first().press(' ')
+  const focusedOutline = await app.page
+    .locator('.answer.picked')
+    .evaluate(answer => getComputedStyle(answer).outlineStyle)
+  assert.equal(focusedOutline, 'dashed')
+  await app.primaryButton.focus()
+
+  const isLabelClipped = await app.primaryButton.evaluate(button => button.scrollWidth > button.clientWidth)
+  const outlines = await app.page
+    .locator('.answer')
+    .evaluateAll(answers => answers.slice(0, 2).map(answer => getComputedStyle(answer).outlineStyle))
+  assert.deepEqual({ isLabelClipped, outlines }, { isLabelClipped: false, outlines: ['solid', 'none'] })
+})
+
 chromiumTest('on a phone, every tab, panel, dialog and menu opens and fits on the screen', async openPage => {
   const app = await openPage(PHONE)
   await app.elect(1)
