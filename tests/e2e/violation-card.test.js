@@ -73,7 +73,12 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width
     // A phone opens on one column, and shows the card beside the other views.
     if (device === 'phone') {
       await column.waitFor()
+      await app.eventually(() => assertInView(app.button('Replay with the rule on')))
       await app.button('All steps').click()
+      await app.eventually(async () => {
+        const [diagram, main] = await Promise.all([app.diagram.boundingBox(), app.page.locator('main').boundingBox()])
+        assert.ok(diagram && main && diagram.height > main.height / 2, `the diagram is ${diagram?.height} px high`)
+      })
     }
     await card
       .getByRole('row', {
@@ -81,6 +86,7 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width
       })
       .waitFor()
     await card.getByRole('row', { name: /^N-5 .* term 2 no-op ?, not committed ?, part of a violation$/ }).waitFor()
+    if (device === 'phone') await app.button('Replay with the rule on').scrollIntoViewIfNeeded()
     await assertInView(app.button('Replay with the rule on'))
     if (device === 'laptop') await assertInView(card.locator('.violation-rule'))
     else await assertAccessible(app, 'violation card on a phone')
@@ -149,6 +155,23 @@ chromiumTest('a violation that needs two rules names both, and replays with both
   assert.equal(await card.locator('.violation-rule').count(), 2)
   await app.button('Replay with 2 changes').click()
   await card.waitFor({ state: 'detached' })
+})
+
+chromiumTest('the changed rules leave room for a long title on a laptop', async (openPage, server) => {
+  const source = `
+    title: Why did our cluster elect two leaders in the same term after the upgrade?
+    rules: {electionNeedsMajority: false, commitsOwnTermOnly: false, checkQuorum: true}
+    steps: [timeout: N-1, timeout: N-2]`
+  const sender = await openPage({}, await createSession(server, { source }))
+  await sender.skipAll()
+  const app = await openPage({ viewport: LAPTOP }, await sender.share())
+  await cardOf(app, 'Election Safety').waitFor()
+  await app.page.locator('rp-changed-rules').getByRole('button').waitFor()
+
+  const isClipped = await app.page
+    .locator('.playground-title')
+    .evaluate(title => title.scrollWidth > title.clientWidth || title.scrollHeight > title.clientHeight + 2)
+  assert.ok(!isClipped, 'the whole title should be visible')
 })
 
 chromiumTest('a laptop shows the whole root cause', async (openPage, server) => {
