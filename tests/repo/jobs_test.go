@@ -51,7 +51,7 @@ func TestOnlyCIRunSamplesCheckAll(t *testing.T) {
 		t.Fatalf("./check does not contain %s", runJobs)
 	}
 	scripts := fstest.MapFS{
-		"check":   {Mode: 0o755, Data: []byte(before + `echo "all=[${RAFTPLAY_ALL_TESTS-}]"` + after)},
+		"check":   {Mode: 0o755, Data: []byte(before + `echo "all=[${RAFTPLAY_ALL_TESTS-}]"; exit` + after)},
 		".ci/run": {Mode: 0o755, Data: []byte(readFile(t, ".ci/run"))},
 	}
 	dir := t.TempDir()
