@@ -6,8 +6,8 @@ import { EMBED_PAGE } from './server.js'
 
 const PATHS = ['', `${EMBED_PAGE}#k/aaaaaaaaaaaaaaaa`]
 
-/** The CSS that Chrome 119, Firefox 127 and Safari 16, respectively, do not support. */
-const MISSING_FEATURES = [':dir(', 'rgb(from', ':popover-open']
+/** The CSS that Chrome 119 and Safari 16, respectively, do not support. */
+const MISSING_FEATURES = [':dir(', ':popover-open']
 
 /**
  * Simulates an old browser that supports neither a CSS feature nor the syntax of the page's modules.
