@@ -6,6 +6,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"raftplay/raft/spelling"
 )
 
 // FormatReference is the reference documentation of the scenario format, in Markdown.
@@ -55,7 +57,7 @@ func ExpectedTable(name string) ([]byte, error) { return readLibraryFile(name, "
 
 func readLibraryFile(name, extension string) ([]byte, error) {
 	if !slices.Contains(List(), name) {
-		return nil, fmt.Errorf("unknown scenario %q; the library has %s", name, strings.Join(List(), ", "))
+		return nil, fmt.Errorf("unknown scenario %q%s", name, spelling.Suggest(name, List()))
 	}
 	var content []byte
 	var err error

@@ -190,7 +190,8 @@ func TestEveryBuiltinScenarioIsServed(t *testing.T) {
 		}
 		s.Start(`{"scenario":"` + entry.Name + `"}`)
 	}
-	if status, text := s.Request(http.MethodGet, "/api/scenarios/nothing", "", nil); status != http.StatusNotFound || !strings.Contains(text, "the library has") {
+	status, text := s.Request(http.MethodGet, "/api/scenarios/first-election.", "", nil)
+	if status != http.StatusNotFound || !strings.Contains(text, "(did you mean first-election?)") {
 		t.Errorf("status %d, %s", status, text)
 	}
 	s.ExpectCreateError(`{"scenario":"../secret"}`, "unknown scenario", http.StatusNotFound)

@@ -13,6 +13,7 @@ import (
 
 	"raftplay/raft/experiment"
 	"raftplay/raft/export/markdown"
+	"raftplay/raft/spelling"
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
 	"raftplay/scenarios/watch"
@@ -68,8 +69,18 @@ func (l *Library) lookup(name string) (*cachedScenario, error) {
 	if builtIn, known := l.builtIns[name]; known {
 		return builtIn, nil
 	}
-	_, err := scenarios.Source(name) // The error lists the library's scenarios.
-	return nil, api.Errorf(api.NotFound, "%v", err)
+	return nil, api.Errorf(api.NotFound, "unknown scenario %q%s", name, spelling.Suggest(name, l.listNames()))
+}
+
+// listNames returns the names of the local scenarios, followed by those of the built-in scenarios.
+func (l *Library) listNames() []string {
+	var names []string
+	if l.options.Local != nil {
+		for _, file := range l.currentFiles().files {
+			names = append(names, file.source.Name)
+		}
+	}
+	return append(names, scenarios.List()...)
 }
 
 // AddRoutes adds the library's routes to the router for /api.

@@ -38,6 +38,9 @@ func TestLocalScenariosAppearInCatalog(t *testing.T) {
 	if status != http.StatusUnprocessableEntity || !strings.Contains(text, `"file":"wrong.yaml","line":2,"column":9`) {
 		t.Errorf("invalid scenario: status %d, %s", status, text)
 	}
+	if _, text := s.Request(http.MethodGet, "/api/scenarios/own.", "", nil); !strings.Contains(text, "mean own?") {
+		t.Errorf("misspelled scenario: %.200s", text)
+	}
 	if status, text := s.Request(http.MethodGet, "/api/scenarios/own/run", "", nil); status != http.StatusOK || !strings.Contains(text, `"title":"Own"`) {
 		t.Errorf("playing the local scenario: status %d, %.200s", status, text)
 	}
