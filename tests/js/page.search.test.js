@@ -31,6 +31,12 @@ test('search matches the events that occur in a scenario', () => {
   assert.deepEqual(titlesMatching('a node crashes'), ['Log repair'])
 })
 
+test('an event that most runs have matches only if nothing else does', () => {
+  const cards = ['A client repeats a request', 'Failover', 'Log repair'].map(title => card(title, 'client-request'))
+  assert.deepEqual(searchCatalog(cards, 'client request'), [cards[0]])
+  assert.deepEqual(searchCatalog(cards.slice(1), 'client request'), cards.slice(1))
+})
+
 test('search falls back to matching words anywhere in a scenario', () => {
   assert.deepEqual(titlesMatching('vote crash'), ['Log repair'])
   assert.deepEqual(titlesMatching('win crash'), [])

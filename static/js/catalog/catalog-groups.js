@@ -196,19 +196,36 @@ export function parseQuery(query) {
 }
 
 /**
+ * Returns the text that a catalog search matches for a scenario, apart from its events.
+ * @param {ScenarioCard} card
+ */
+const searchableCardText = ({ name, title, summary, description, profile, tags = [], sections }) =>
+  [name, title, summary, description, profile, ...tags, ...sections].join(' ')
+
+/**
  * Returns the scenarios that match a search query. All query words must occur in the scenario's description or in a
- * single one of its events, so that "vote rejected" does not match a granted vote plus a rejected entry. If no
- * scenario matches that way, the words may occur anywhere in a scenario.
- * @param {ScenarioCard[]} cards @param {string} query @returns {ScenarioCard[]}
+ * single one of its events, so that "vote rejected" does not match a granted vote plus a rejected entry. An event that
+ * most runs have does not count, because it would bury the scenarios that are about it. If no scenario matches that
+ * way, the words may occur anywhere in a scenario.
+ * @param {ScenarioCard[]} cards
+ * @param {string} query
+ * @returns {ScenarioCard[]}
  */
 export function searchCatalog(cards, query) {
   const stemmed = parseQuery(query)
   /** @param {string} text */
   const matches = text => stemmed.every(word => text.toLowerCase().includes(word))
-  const texts = cards.map(({ name, title, summary, description, profile, tags = [], sections, eventNames }) => [
-    [name, title, summary, description, profile, ...tags, ...sections].join(' '),
-    ...eventNames.map(searchableEventText),
-  ])
-  const found = cards.filter((_, i) => texts[i].some(matches))
-  return found.length > 0 ? found : cards.filter((_, i) => matches(texts[i].join(' ')))
+  /** @param {string} name */
+  const isRoutine = name => cards.filter(card => card.eventNames.includes(name)).length > cards.length / 2
+
+  const allEvents = [...new Set(cards.flatMap(card => card.eventNames))]
+  const events = new Set(allEvents.filter(name => matches(searchableEventText(name)) && !isRoutine(name)))
+  const found = cards.filter(
+    card => matches(searchableCardText(card)) || card.eventNames.some(name => events.has(name)),
+  )
+  if (found.length > 0) return found
+
+  return cards.filter(card =>
+    matches([searchableCardText(card), ...card.eventNames.map(searchableEventText)].join(' ')),
+  )
 }
