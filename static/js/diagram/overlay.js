@@ -49,9 +49,10 @@ export class Overlay {
   /**
    * @param {Scene} scene
    * @param {View} view
-   * @param {{isHeld: boolean, offersDeliverAll: boolean, divergence: number, top: number, readOnly: boolean, suspended: boolean}} state
+   * @param {{isHeld: boolean, isWatching: boolean, offersDeliverAll: boolean, divergence: number, top: number,
+   *   readOnly: boolean, suspended: boolean}} state
    */
-  update(scene, view, { isHeld, offersDeliverAll, divergence, top, readOnly, suspended }) {
+  update(scene, view, { isHeld, isWatching, offersDeliverAll, divergence, top, readOnly, suspended }) {
     this.#view = view
     const { heights, cursor, metrics } = view
     const { journal } = heights.index
@@ -68,7 +69,8 @@ export class Overlay {
       : narrow
         ? 'Actions create a branch'
         : 'Earlier state. Any action here creates a branch.'
-    setText(this.#earlierStateHint, later ? past : '')
+    // The hint covers arrows, and a user who only watches or reads the run has not gone back to change it.
+    setText(this.#earlierStateHint, later && !isWatching ? past : '')
     this.#nowLine.classList.toggle('past', later > 0)
     this.#jumpToEndButton.hidden = !later
     this.followButton.hidden = !suspended
