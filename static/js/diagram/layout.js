@@ -2,7 +2,7 @@
  * Lays out the visible part of a run as a scene of shapes. The work depends on the size of that part, and not on the
  * length of the run.
  */
-import { layoutArrows } from './arrows.js'
+import { layoutArrows, layoutLinesToCut } from './arrows.js'
 import { findEventRange, nowLineY, toPixels } from './coordinates.js'
 import { layoutFolds } from './fold-layout.js'
 import { layoutLifelines } from './lifelines.js'
@@ -31,6 +31,7 @@ export function layoutDiagram(view) {
   else layoutOverview(scene, view, from, to)
   layoutArrows(scene, view, from, to)
   layoutPendingTargets(scene, view)
+  layoutLinesToCut(scene, view)
   return scene
 }
 
