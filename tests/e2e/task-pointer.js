@@ -25,7 +25,7 @@ const LABELS = {
 
 /**
  * @param {AppPage} app
- * @param {Action & {groups?: number[]}} action
+ * @param {Action} action
  * @param {{touch: boolean, clickDelivers: boolean}} input  `clickDelivers` says that the task has no other action on messages.
  */
 export async function performByPointer(app, action, { touch, clickDelivers }) {
@@ -70,7 +70,7 @@ export async function performByPointer(app, action, { touch, clickDelivers }) {
     const { groups } = action
     await dialog.waitFor()
     for (let id = 1, count = await dialog.getByRole('radio', { name: 'in group A' }).count(); id <= count; id++) {
-      const group = groups.findIndex(set => set & (1 << id))
+      const group = groups.findIndex(members => members.includes(id))
       const radio = dialog.getByLabel(`N-${id} in group ${'ABC'[group < 0 ? groups.length : group]}`)
       if (!(await radio.isChecked())) await press(radio)
     }

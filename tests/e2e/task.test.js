@@ -200,7 +200,7 @@ chromiumTest('the dialogs of a task follow its solution without giving it away',
   await dialog.locator('.warn', { hasText: 'Move a node to another group' }).waitFor()
   await assertAccessible(app, 'the partition dialog of a task')
   await app.page.keyboard.press('Escape')
-  await perform({ do: 'partition', groups: [0b10, 0b1100] })
+  await perform({ do: 'partition', groups: [[1], [2, 3]] })
   await perform({ do: 'timeout', node: 2 })
   await perform({ do: 'run' })
   await perform({ do: 'request', node: 2, command: 'set x 2' })

@@ -37,7 +37,7 @@ export function createLongRun(page, options) {
         onResponse = done
         socket.send(JSON.stringify({ ...request, id: ++requestId }))
       })
-    /** @param {Record<string, unknown>} action */
+    /** @param {import('../../static/js/model/journal/types.js').Action} action */
     const act = action => send({ do: 'act', branch: 1, at: length, fork: false, action })
     await send({ do: 'hello', version: 1, key, have: {} })
     await act({ do: 'run', policy: 'timed', until: { when: 'elapsed', ms: 1000 } })

@@ -4,7 +4,7 @@ import { h } from '../components/vdom.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { toNodeSet } from '../model/quorum/membership.js'
-import { nodeName } from '../model/text/names.js'
+import { nodeIdsInSet, nodeName } from '../model/text/names.js'
 
 class ForceConfigurationDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')
@@ -67,7 +67,7 @@ class ForceConfigurationDialog extends Dialog {
   }
 
   submit() {
-    return this.app.act({ do: 'force', nodes: this.survivors }).then(done => done !== null)
+    return this.app.act({ do: 'force', nodes: nodeIdsInSet(this.survivors) }).then(done => done !== null)
   }
 }
 

@@ -15,15 +15,14 @@ import { capitalize, toSentence } from '../model/text/format.js'
 import { percentInput } from '../settings/percent.js'
 
 /**
- * Converts group assignments to one bitmask of nodes per non-empty group. Bit i is set if the node with ID i is in
- * the group.
+ * Converts group assignments to one list of node IDs per non-empty group.
  * @param {number[]} groups  the group number (1 to 3) of each node, in node order
- * @returns {number[]}
+ * @returns {number[][]}
  */
-function toGroupBitmasks(groups) {
+function listGroupMembers(groups) {
   return [1, 2, 3]
-    .map(group => groups.reduce((set, assigned, i) => (assigned === group ? set | (1 << (i + 1)) : set), 0))
-    .filter(set => set > 0)
+    .map(group => groups.flatMap((assigned, i) => (assigned === group ? i + 1 : [])))
+    .filter(members => members.length > 0)
 }
 
 /**
@@ -174,7 +173,7 @@ class NetworkDialog extends Dialog {
 
   submit() {
     return this.app
-      .act({ do: 'partition', groups: toGroupBitmasks(this.#groups), ...(this.drop ? {} : { keep: true }) })
+      .act({ do: 'partition', groups: listGroupMembers(this.#groups), ...(this.drop ? {} : { keep: true }) })
       .then(done => done !== null)
   }
 }

@@ -15,7 +15,7 @@ import { ApiError, authorization, post } from './api.js'
  */
 /**
  * One action of a counterexample. `length` is the journal's length after the action.
- * @typedef {{action: Record<string, unknown>, length: number}} CounterexampleAction
+ * @typedef {{action: import('../model/journal/types.js').Action, length: number}} CounterexampleAction
  */
 /**
  * A trace that reaches the search goal. `goalEvent` is the event at which the goal holds. `reasons` explains why each
