@@ -2,8 +2,8 @@ package raft
 
 // MessageType identifies the type of a message. Each Raft RPC is two messages, a request and a
 // reply, because the network can lose, delay, reorder or duplicate either. [MessageKinds] describes
-// each type. The values appear in links and stored sessions, so they must never change or be
-// reused.
+// each type. The values appear in links and the names in stored sessions, so neither may ever change
+// or be reused.
 type MessageType uint8
 
 // The message types, starting with those for pre-vote (diss. §9.6), Figure 2 and clients (§8).

@@ -19,6 +19,12 @@ func TestInvalidStoredSessionFailsToLoad(t *testing.T) {
 		{`{"version":1,"behaviorVersion":"6","key":"k","viewKey":"w","config":{}}`, `{}`, "because it has an unsupported version"},
 		{`{"version":4,"key":"k","viewKey":"w","config":[]}`, `{}`, "because it has an unsupported version"},
 		{head, `{"version":4,"branch":1,"name":"x"}`, "because it has an unsupported version"},
+		{head, `{"version":3,"branch":1,"action":{"do":"partition","groups":[2,4]}}`,
+			"unsupported version (in a stored action, groups is [2,4]"},
+		{head, `{"version":3,"branch":1,"whatIf":{"actions":[{"do":"run","until":{"when":"sent","type":5}}]}}`,
+			"unsupported version (in a stored action, until.type is 5"},
+		{`{"version":3,"key":"k","viewKey":"w","run":{"actions":[{"do":"force","nodes":6}]}}`, `{}`,
+			"unsupported version (in a stored action, nodes is 6"},
 		{`{"version":3,"config":{}}`, `{}`, "keys are missing"},
 		{`{"version":3,"behaviorVersion":"7.0","key":"k","viewKey":"w"}`, `{}`,
 			"created with behavior version 7.0 and cannot be restored with version 1.0: the configuration is missing"},
@@ -44,7 +50,10 @@ func TestInvalidStoredSessionFailsToLoad(t *testing.T) {
 		}
 		if stored, changes, err := h.Store.Read("a", storage.At(0)); err != nil || string(stored) != c.head || len(changes) != 1 {
 			t.Errorf("%s: the store has %d changes, want 1 (error: %v)", c.head, len(changes), err)
+		} else if string(changes[0]) != c.change {
+			t.Errorf("the stored change %s became %s", c.change, changes[0])
 		}
+		reopen(t, h, startEmptyScenario(t, h)) // Other sessions in the store still open.
 		closeHub(h)
 	}
 }
