@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"raftplay/raft"
+	"raftplay/raft/spelling"
 	"raftplay/raft/trace"
 )
 
@@ -70,6 +71,26 @@ const (
 	// ForceConfiguration makes Action.Nodes the only voters by editing their logs, outside the protocol.
 	ForceConfiguration Verb = "force"
 )
+
+// Verbs lists every verb.
+var Verbs = []Verb{
+	Deliver, Send, Drop, Delay, Release, Duplicate, Reorder, Timeout, Campaign, Heartbeat, StepDown,
+	Request, Retry, Abandon, Crash, Restart, Wipe, Pause, Resume, Override,
+	Isolate, Rejoin, Partition, Heal, CutLink, ReconnectLink, SetTimers, SetNetwork,
+	EditNode, RunPolicy, BeginSection, Compact, Transfer, Join, Leave, Flush, Tick, ForceConfiguration,
+}
+
+// Validate returns an error that suggests alternatives if v is not one of [Verbs].
+func (v Verb) Validate() error {
+	if slices.Contains(Verbs, v) {
+		return nil
+	}
+	return unknownVerbError(v)
+}
+
+func unknownVerbError(v Verb) error {
+	return fmt.Errorf("unknown action %.40q%s", v, spelling.SuggestOrList(v, Verbs))
+}
 
 // Action is an external input to the cluster, such as a timeout, a message delivery or a crash. Do
 // determines which other fields are used, and the unused fields should be zero.

@@ -82,7 +82,7 @@ func (c *Cluster) dispatchAction(a Action) error {
 		c.recordEvent(event{kind: trace.Section, extra: &eventExtra{text: a.Title}})
 		return nil
 	}
-	return fmt.Errorf("unknown action %q", a.Do)
+	return unknownVerbError(a.Do)
 }
 
 func (c *Cluster) unknownMessageError(id trace.MessageID) error {

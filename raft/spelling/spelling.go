@@ -23,6 +23,15 @@ func Suggest(word string, names []string) string {
 	return hint
 }
 
+// SuggestOrList is like [Suggest], but the hint lists all names if none is similar to word.
+func SuggestOrList[Name ~string](word Name, names []Name) string {
+	texts := make([]string, len(names))
+	for i, name := range names {
+		texts[i] = string(name)
+	}
+	return cmp.Or(Suggest(string(word), texts), ": use one of "+strings.Join(texts, ", "))
+}
+
 // Nearest returns the three names that are most similar to word, best first. Names that contain word
 // come before all others.
 func Nearest(word string, names []string) []string {

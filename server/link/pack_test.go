@@ -290,3 +290,10 @@ func TestEmptyLinkOverrideRoundTrips(t *testing.T) {
 		t.Errorf("got %+v and error %v, want %+v", got.Actions, err, r.Actions)
 	}
 }
+
+func TestLinksAndTheSimulatorListTheSameVerbs(t *testing.T) {
+	coded, listed := slices.Sorted(slices.Values(verbCodes[1:])), slices.Sorted(slices.Values(sim.Verbs))
+	if !slices.Equal(coded, listed) {
+		t.Errorf("verbCodes has %v, but sim.Verbs has %v", coded, listed)
+	}
+}

@@ -2,8 +2,11 @@ package classapi
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"time"
 
+	"raftplay/raft/spelling"
 	"raftplay/server/api"
 	"raftplay/server/class"
 	"raftplay/web/backend"
@@ -95,7 +98,8 @@ func (p participant) decodeRequest(do string, text []byte) (req class.Request, v
 	}
 	decode, known := classRequestDecoders[do]
 	if !known {
-		return nil, nil, httpio.BadRequest("unknown class request %q: see docs/api.md for the list of requests", do)
+		names := append(slices.Sorted(maps.Keys(classRequestDecoders)), "submit")
+		return nil, nil, httpio.BadRequest("unknown class request %.40q%s", do, spelling.SuggestOrList(do, names))
 	}
 	req, err = decode(text)
 	return req, nil, err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"raftplay/raft/spelling"
 	"raftplay/server/api"
 	"raftplay/server/session"
 	"raftplay/web/backend"
@@ -139,5 +140,6 @@ func decodeRequest(do string, text []byte) (any, error) {
 	case "hello":
 		return nil, httpio.BadRequest("hello was already sent on this connection: open a new connection to send it again")
 	}
-	return nil, httpio.BadRequest("unknown request %q: expected act, task, lookahead, script, replay, discard, name or explain", do)
+	known := []string{"act", "task", "lookahead", "script", "replay", "discard", "name", "explain"}
+	return nil, httpio.BadRequest("unknown request %.40q%s", do, spelling.SuggestOrList(do, known))
 }

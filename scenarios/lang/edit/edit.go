@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"raftplay/raft/sim"
+	"raftplay/raft/spelling"
 	"raftplay/scenarios/lang"
 	"raftplay/scenarios/lang/yaml"
 )
@@ -33,6 +34,12 @@ const (
 	AddSection      Kind = "section"      // inserts an empty section titled Text after Section, or as the first section
 	SetDocument     Kind = "document"     // gives the file the content of Text, a changed [Outline.Document]
 )
+
+// kinds lists every kind of edit.
+var kinds = []Kind{
+	SetTitle, SetDescription, SetSummary, SetTakeaway, SetStage, SetSectionTitle, SetSectionText,
+	SplitSection, MergeSection, RemoveStep, AddExpect, AddSection, SetDocument,
+}
 
 // Edit is a change to a scenario file that is requested from the editor's outline view.
 type Edit struct {
@@ -124,7 +131,7 @@ func (d *textEditor) apply(e Edit) error {
 		}
 		return d.addItem(p.want, "steps", e.Step+1, yaml.NewMapping(yaml.NewField("expect", e.expectations)))
 	}
-	return fmt.Errorf("unknown edit %q", e.Do)
+	return fmt.Errorf("unknown edit %.40q%s", e.Do, spelling.SuggestOrList(e.Do, kinds))
 }
 
 // cleanLine trims text, the value of the given key, and checks that it is a single line of at most [sim.MaxTitle] bytes.

@@ -200,6 +200,7 @@ func TestInvalidEditsAreRejected(t *testing.T) {
 		why  string
 	}{
 		{topLevelSteps, edit.Edit{Do: "fly"}, `unknown edit "fly"`},
+		{topLevelSteps, edit.Edit{Do: "titel"}, "did you mean title?"},
 		{topLevelSteps, edit.Edit{Do: "remove", Step: 3}, "there is no step 3 in section 0"},
 		{topLevelSteps, edit.Edit{Do: "remove", Section: -1}, "there is no section -1 (the scenario has 1)"},
 		{topLevelSteps, edit.Edit{Do: "sectionText", Text: "x"}, "steps outside a section have no title or text"},
