@@ -20,8 +20,8 @@ import (
 var update = flag.Bool("update", false, "rewrite the golden files of server frames")
 
 // goldenConn exchanges the sample frames in testdata/frames over a connection. Files named page-*
-// are requests to send, and the others are the expected responses. docs/api.md refers to these
-// files, and the front end's tests read them.
+// are requests to send, and the others are the expected responses. The front end's tests also
+// read these files.
 type goldenConn struct {
 	t      *testing.T
 	conn   *websocket.Conn
