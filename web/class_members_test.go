@@ -95,7 +95,7 @@ func TestMembersAreNotChargedToTheirRouter(t *testing.T) {
 				t.Fatalf("%s: %v", path, err)
 			}
 			t.Cleanup(func() { conn.Close() })
-			if err := errors.Join(conn.WriteJSON(map[string]any{"do": "hello", "version": 1, "key": token}), conn.ReadJSON(&reply)); err != nil {
+			if err := errors.Join(conn.WriteJSON(map[string]any{"do": "hello", "version": api.Version, "key": token}), conn.ReadJSON(&reply)); err != nil {
 				t.Fatal(err)
 			}
 			return reply

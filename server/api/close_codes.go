@@ -4,12 +4,13 @@ package api
 type CloseReason struct {
 	Code    int // status code for the WebSocket close frame
 	Message string
+	Version int // the server's protocol version if the client speaks another, and otherwise 0
 }
 
 // WebSocket close codes, from the range reserved for applications.
 const (
 	CloseSlow       = 4001 // The client read too slowly.
-	CloseEnded      = 4002 // The session or class was deleted, or was unloaded for inactivity.
+	CloseEnded      = 4002 // The session or class was deleted or unloaded for inactivity, or the protocol versions differ.
 	CloseNotAllowed = 4003 // The client's access key is invalid.
 	CloseNotFound   = 4004 // The session or class does not exist.
 	CloseRestart    = 4005 // The server or session is restarting, and the client should reconnect.

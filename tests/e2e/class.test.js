@@ -535,3 +535,30 @@ serverTest(
   },
   { expected: /404/ },
 )
+
+serverTest('after an upgrade, a tab asks for a reload and keeps its session or class', async (openPage, server) => {
+  const { teacher } = await createClass(openPage, server.url)
+  const player = await openPage()
+  await player.waitForRole(1, 'follower', 0)
+
+  for (const { page } of [teacher, player]) {
+    let versionsBehind = 1
+    await page.routeWebSocket(/\/live\b/, socket => {
+      const upstream = socket.connectToServer()
+      socket.onMessage(message => {
+        const frame = JSON.parse(String(message))
+        if (frame.do === 'hello') frame.version -= versionsBehind
+        upstream.send(JSON.stringify(frame))
+      })
+    })
+    await page.reload()
+    const reload = page.getByRole('alert').getByRole('button', { name: 'Reload' })
+    await reload.waitFor()
+    assert.doesNotMatch(await page.locator('body').innerText(), /no longer|Reconnecting|Joining/)
+    versionsBehind = 0
+    await reload.click()
+  }
+
+  await teacher.button(/^Class code /).waitFor()
+  await player.waitForRole(1, 'follower', 0)
+})

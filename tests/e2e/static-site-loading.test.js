@@ -5,6 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after } from 'node:test'
+import { PROTOCOL_VERSION } from '../../static/js/model/schema/schema.js'
 import { buildLessonPreview } from '../../static/js/app/teaching/lesson-preview.js'
 import { listSteps } from '../../static/js/lesson/lesson-steps.js'
 import { assertAccessible } from './axe.js'
@@ -272,13 +273,16 @@ chromiumTest(
  * @returns {Promise<BranchInfo>}
  */
 const fetchFirstBranch = (app, address) =>
-  app.page.evaluate(async ([session, key]) => {
-    const socket = new WebSocket(`ws://${location.host}/api/sessions/${session}/live`)
-    socket.onopen = () => socket.send(JSON.stringify({ do: 'hello', version: 1, key }))
-    const { data } = await new Promise(resolve => (socket.onmessage = resolve))
-    socket.close()
-    return JSON.parse(data).branches[0]
-  }, address.split('/').slice(-2))
+  app.page.evaluate(
+    async ([version, session, key]) => {
+      const socket = new WebSocket(`ws://${location.host}/api/sessions/${session}/live`)
+      socket.onopen = () => socket.send(JSON.stringify({ do: 'hello', version, key }))
+      const { data } = await new Promise(resolve => (socket.onmessage = resolve))
+      socket.close()
+      return JSON.parse(data).branches[0]
+    },
+    [PROTOCOL_VERSION, ...address.split('/').slice(-2)],
+  )
 
 serverTest('at every pause, a preview matches the session that takes over', async (openPage, server) => {
   const app = await openPage({}, `${server.url}/#/learn`)

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { connect, createServer } from 'node:net'
 import { once } from 'node:events'
+import { PROTOCOL_VERSION } from '../../static/js/model/schema/schema.js'
 import { ON_SITE, startServer } from './server.js'
 import { chromiumTest, serverTest } from './harness.js'
 
@@ -38,16 +39,16 @@ serverTest('the server rejects an action that is sent with a view-only key', asy
   const link = await owner.share('Watch live')
   const [, , session, key] = new URL(link).hash.split('/')
   const reply = await owner.page.evaluate(
-    ([id, secret]) =>
+    ([id, secret, version]) =>
       new Promise(done => {
         const socket = new WebSocket(`ws://${location.host}/api/sessions/${id}/live`)
         socket.onopen = () => {
-          socket.send(JSON.stringify({ do: 'hello', version: 1, key: secret, have: {} }))
+          socket.send(JSON.stringify({ do: 'hello', version, key: secret, have: {} }))
           socket.send(JSON.stringify({ do: 'act', id: 7, branch: 1, at: 3, action: { do: 'crash', node: 1 } }))
         }
         socket.onmessage = ({ data }) => JSON.parse(data).type === 'rejected' && done(JSON.parse(data))
       }),
-    [session, key],
+    [session, key, PROTOCOL_VERSION],
   )
   assert.equal(/** @type {any} */ (reply).code, 'forbidden')
   assert.equal((await owner.position()).of, 3)

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { EventEmitter, once } from 'node:events'
 import { test } from 'node:test'
 import { gzipSync } from 'node:zlib'
+import { PROTOCOL_VERSION } from '../../static/js/model/schema/schema.js'
 import { LiveConnection } from '../../static/js/net/live.js'
 
 /** A fake WebSocket whose server side is controlled by the test. */
@@ -81,14 +82,23 @@ function connect(random = 0.5) {
   }
 }
 
-const WELCOME = { type: 'welcome', version: 1, branches: [] }
+const WELCOME = { type: 'welcome', version: PROTOCOL_VERSION, branches: [] }
 
 test('the first frame is a hello with the key and the event counts', () => {
   const { sockets, news: statuses } = connect()
   sockets[0].onopen?.()
-  assert.deepEqual(sockets[0].sent, [{ do: 'hello', version: 1, key: 'secret', have: { 1: 0 }, id: 1 }])
+  assert.deepEqual(sockets[0].sent, [{ do: 'hello', version: PROTOCOL_VERSION, key: 'secret', have: { 1: 0 }, id: 1 }])
   sockets[0].receive(WELCOME)
   assert.deepEqual(statuses, ['connecting', 'open'])
+})
+
+test('a page never reconnects to a server with another protocol version', () => {
+  const { live, sockets, waits, news: statuses } = connect()
+  sockets[0].receive({ type: 'goodbye', message: 'reload the page', version: PROTOCOL_VERSION + 1 })
+  sockets[0].drop(4002)
+  live.reconnectNow()
+  assert.deepEqual(statuses, ['connecting', 'outdated: reload the page'])
+  assert.deepEqual([sockets.length, waits.length], [1, 0])
 })
 
 test('a reply settles only the request with the same id', async () => {

@@ -20,6 +20,7 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/gorilla/websocket"
 
+	"raftplay/server/api"
 	"raftplay/server/storage/postgres/postgrestest"
 	"raftplay/tests/testenv"
 )
@@ -168,7 +169,7 @@ func (d *deployment) useSession(t *testing.T) {
 	}
 	defer conn.Close()
 	var frame struct{ Type string }
-	if err = conn.WriteJSON(map[string]any{"do": "hello", "version": 1, "key": s.Key}); err == nil {
+	if err = conn.WriteJSON(map[string]any{"do": "hello", "version": api.Version, "key": s.Key}); err == nil {
 		err = conn.ReadJSON(&frame)
 	}
 	if err != nil || frame.Type != "welcome" {

@@ -154,7 +154,7 @@ func (v *apiClient) dial(ctx context.Context, path string) (*liveConn, error) {
 
 // hello sends the hello frame and waits for the welcome frame.
 func (l *liveConn) hello(key string, have int) error {
-	if err := l.WriteJSON(map[string]any{"do": "hello", "version": 1, "key": key, "have": map[string]int{"1": have}}); err != nil {
+	if err := l.WriteJSON(map[string]any{"do": "hello", "version": api.Version, "key": key, "have": map[string]int{"1": have}}); err != nil {
 		return err
 	}
 	welcome, err := l.readUntil("welcome")

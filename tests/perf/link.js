@@ -1,5 +1,7 @@
 // Creates a share link for a long run of manual actions.
 
+import { PROTOCOL_VERSION } from '../../static/js/model/schema/schema.js'
+
 /** @import { Page } from 'playwright-core' */
 
 /**
@@ -9,7 +11,8 @@
  * @returns {Promise<{payload: string, length: number}>} the link's payload and the number of events in the run
  */
 export function createRunLink(page, actions) {
-  return page.evaluate(async actionCount => {
+  const input = { actionCount: actions, version: PROTOCOL_VERSION }
+  return page.evaluate(async ({ actionCount, version }) => {
     const body = JSON.stringify({ config: { nodes: 5 } })
     const created = await fetch('/api/sessions', {
       method: 'POST',
@@ -44,7 +47,7 @@ export function createRunLink(page, actions) {
         onResponse = done
         socket.send(JSON.stringify({ ...request, id: ++id }))
       })
-    await send({ do: 'hello', version: 1, key, have: {} })
+    await send({ do: 'hello', version, key, have: {} })
     for (let done = 0; done < actionCount;) {
       const node = 1 + roll(5)
       const chance = roll(20)
@@ -71,5 +74,5 @@ export function createRunLink(page, actions) {
       body: JSON.stringify({ branch: 1, cursor: length, short: false }),
     })
     return { payload: (await response.json()).link, length }
-  }, actions)
+  }, input)
 }

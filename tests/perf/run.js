@@ -1,5 +1,7 @@
 // Creates long runs on a live server through the WebSocket API.
 
+import { PROTOCOL_VERSION } from '../../static/js/model/schema/schema.js'
+
 /** @import { Page } from 'playwright-core' */
 
 /**
@@ -10,7 +12,8 @@
  * @returns {Promise<{address: string, session: string, key: string, length: number}>}
  */
 export function createLongRun(page, options) {
-  return page.evaluate(async ({ events, nodes, stopTimers }) => {
+  const input = { ...options, version: PROTOCOL_VERSION }
+  return page.evaluate(async ({ events, nodes, stopTimers, version }) => {
     const created = await fetch('/api/sessions', {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
@@ -39,7 +42,7 @@ export function createLongRun(page, options) {
       })
     /** @param {import('../../static/js/model/journal/types.js').Action} action */
     const act = action => send({ do: 'act', branch: 1, at: length, fork: false, action })
-    await send({ do: 'hello', version: 1, key, have: {} })
+    await send({ do: 'hello', version, key, have: {} })
     await act({ do: 'run', policy: 'timed', until: { when: 'elapsed', ms: 1000 } })
     for (let round = 0; length < events; round++) {
       const node = (round % nodes) + 1
@@ -52,5 +55,5 @@ export function createLongRun(page, options) {
     if (stopTimers) await act({ do: 'timers', running: false })
     socket.close()
     return { address: `/#/s/${session}/${key}`, session, key, length }
-  }, options)
+  }, input)
 }

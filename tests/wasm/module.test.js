@@ -7,6 +7,7 @@ import { mkdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { after, test } from 'node:test'
 import { gunzipSync } from 'node:zlib'
+import { PROTOCOL_VERSION } from '../../static/js/model/schema/schema.js'
 
 /** The limits on the downloads. A new dependency or a use of text/template can add a megabyte. */
 const MAX_GZIPPED_BYTES = { worker: 5_300_000, etcd: 1_950_000 }
@@ -116,7 +117,8 @@ test('the worker reports that IndexedDB is missing and keeps sessions in memory'
   const seen = []
   for await (const [m] of replies) {
     seen.push(m.type === 'message' ? JSON.parse(m.text).type : m.type)
-    if (m.type === 'open') send({ type: 'send', id, text: JSON.stringify({ do: 'hello', version: 1, key: keys.key }) })
+    if (m.type === 'open')
+      send({ type: 'send', id, text: JSON.stringify({ do: 'hello', version: PROTOCOL_VERSION, key: keys.key }) })
     if (seen.at(-1) === 'events') send({ type: 'close', id })
     if (m.type === 'closed') break
   }

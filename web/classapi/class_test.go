@@ -140,7 +140,7 @@ func TestClassAcceptsOnlyItsOwnKeys(t *testing.T) {
 	lynx := s.JoinClassAs(keys.Class, "Lynx")
 	for _, key := range []string{"", "x", other.Key, session.Key, keys.Class, keys.Key[:25]} {
 		p := &webtest.SessionClient{Conn: s.DialAt("/api/classes/" + keys.Class + "/live"), T: t}
-		p.Write(map[string]any{"do": "hello", "version": 1, "key": key})
+		p.Write(map[string]any{"do": "hello", "version": api.Version, "key": key})
 		if message, code := p.WaitClosed(); code != api.CloseNotAllowed || message == "" {
 			t.Errorf("key %q: closed with %d, %q", key, code, message)
 		}
@@ -157,7 +157,7 @@ func TestClassAcceptsOnlyItsOwnKeys(t *testing.T) {
 		t.Errorf("reading a class as a session got status %d, %s", status, text)
 	}
 	p := &webtest.SessionClient{Conn: s.DialAt("/api/classes/BBBBBB/live"), T: t}
-	p.Write(map[string]any{"do": "hello", "version": 1, "key": keys.Key})
+	p.Write(map[string]any{"do": "hello", "version": api.Version, "key": keys.Key})
 	if message, code := p.WaitClosed(); code != api.CloseNotFound || !strings.Contains(message, "no class has this code") {
 		t.Errorf("closed with %d, %q", code, message)
 	}

@@ -68,7 +68,7 @@ func TestMovingARowEndsAllAccessOfItsDevices(t *testing.T) {
 		}
 	}
 	reloaded := &webtest.ClassClient{Conn: s.DialAt("/api/classes/" + keys.Class + "/live"), T: t}
-	reloaded.Write(map[string]any{"do": "hello", "version": 1, "key": first})
+	reloaded.Write(map[string]any{"do": "hello", "version": api.Version, "key": first})
 	for _, m := range []*webtest.ClassClient{device, reloaded} {
 		if why, code := m.WaitClosed(); code != api.CloseNotAllowed || !strings.Contains(why, "has moved") {
 			t.Errorf("class connection: close code %d, %s", code, why)

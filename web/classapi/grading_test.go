@@ -9,6 +9,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"raftplay/raft/export"
+	"raftplay/server/api"
 	"raftplay/server/link"
 	"raftplay/web/webtest"
 )
@@ -126,7 +127,7 @@ sections:
 // text of all frames up to its response.
 func frameRecorder(s *webtest.Server, session, key string) func(request string) string {
 	conn, all := s.Dial(session), ""
-	if err := conn.WriteJSON(map[string]any{"do": "hello", "version": 1, "key": key}); err != nil {
+	if err := conn.WriteJSON(map[string]any{"do": "hello", "version": api.Version, "key": key}); err != nil {
 		s.T.Fatal(err)
 	}
 	return func(request string) string {

@@ -148,7 +148,7 @@ func tryRoute(s *webtest.Server, route, code, key string) (isRefused bool, respo
 	if route == liveRoute {
 		client := &webtest.ClassClient{Conn: s.DialAt(path), T: s.T, LastFrame: map[string]string{}}
 		defer client.Close()
-		client.Write(map[string]any{"do": "hello", "version": 1, "key": key})
+		client.Write(map[string]any{"do": "hello", "version": api.Version, "key": key})
 		kind := client.Read().Type
 		return kind == "goodbye", client.LastFrame[kind]
 	}

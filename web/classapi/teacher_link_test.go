@@ -23,7 +23,7 @@ func replaceTeacherKey(s *webtest.Server, code string) string {
 func greet(s *webtest.Server, path, key string) (f webtest.Frame) {
 	s.T.Helper()
 	conn := s.DialAt(path)
-	if err := conn.WriteJSON(map[string]any{"do": "hello", "version": 1, "key": key}); err != nil {
+	if err := conn.WriteJSON(map[string]any{"do": "hello", "version": api.Version, "key": key}); err != nil {
 		s.T.Fatal(err)
 	}
 	webtest.SetReadTimeout(conn)

@@ -39,7 +39,7 @@ func TestFrontChecksTheKeyOfEverySessionRoute(t *testing.T) {
 			}
 		}
 		p := &webtest.SessionClient{Conn: s.Dial(keys.Session), T: t}
-		p.Write(map[string]any{"do": "hello", "version": 1, "key": key})
+		p.Write(map[string]any{"do": "hello", "version": api.Version, "key": key})
 		if message, code := p.WaitClosed(); code != api.CloseNotAllowed {
 			t.Errorf("the key %q: closed with %d, %q", key, code, message)
 		}
@@ -108,7 +108,7 @@ func TestJoinIsCanceledWhenClientDisconnects(t *testing.T) {
 			return nil, nil, ctx.Err()
 		}})
 		p := &webtest.SessionClient{Conn: s.Dial(keys.Session), T: t}
-		p.Write(map[string]any{"do": "hello", "version": 1, "key": keys.Key})
+		p.Write(map[string]any{"do": "hello", "version": api.Version, "key": keys.Key})
 		p.Close()
 		if err := <-cause; err != context.Canceled {
 			t.Errorf("the join ended with %v", err)

@@ -27,7 +27,7 @@ func TestViewerLimitIsEnforced(t *testing.T) {
 	keys := s.Start(`{}`)
 	s.Open(keys.Session, keys.Key, nil)
 	p := &webtest.SessionClient{Conn: s.Dial(keys.Session), T: t}
-	p.Write(map[string]any{"do": "hello", "version": 1, "key": keys.ViewKey})
+	p.Write(map[string]any{"do": "hello", "version": api.Version, "key": keys.ViewKey})
 	if message, code := p.WaitClosed(); code != websocket.CloseTryAgainLater || !strings.Contains(message, "its limit of 1 viewers") {
 		t.Errorf("closed with %d, %q", code, message)
 	}
@@ -128,8 +128,8 @@ func TestThreeInvalidHellosCloseConnection(t *testing.T) {
 	p := &webtest.SessionClient{Conn: s.Dial(keys.Session), T: t}
 	for _, invalid := range []any{
 		map[string]any{"do": "act"},
-		map[string]any{"do": "hello", "version": 2, "key": keys.Key},
-		map[string]any{"do": "hello", "version": 1, "key": keys.Key, "have": map[string]int{"main": 1}},
+		map[string]any{"do": "hello", "version": api.Version, "key": 7},
+		map[string]any{"do": "hello", "version": api.Version, "key": keys.Key, "have": map[string]int{"main": 1}},
 	} {
 		p.Write(invalid)
 		if f := p.Read(); f.Type != "rejected" || f.Code != api.Malformed {
@@ -152,7 +152,7 @@ func TestHelloMayFollowInvalidFrame(t *testing.T) {
 	if f := p.Read(); f.Type != "rejected" || !strings.Contains(f.Message, "not binary") {
 		t.Errorf("%+v", f)
 	}
-	p.Write(map[string]any{"do": "hello", "version": 1, "key": keys.Key})
+	p.Write(map[string]any{"do": "hello", "version": api.Version, "key": keys.Key})
 	p.ReadUntil("welcome")
 }
 
@@ -174,7 +174,7 @@ func TestSlowReaderIsDisconnected(t *testing.T) {
 	}
 	defer conn.Close()
 	slow := &webtest.SessionClient{Conn: conn, T: t}
-	slow.Write(map[string]any{"do": "hello", "version": 1, "key": keys.ViewKey})
+	slow.Write(map[string]any{"do": "hello", "version": api.Version, "key": keys.ViewKey})
 	p := s.Open(keys.Session, keys.Key, nil)
 	p.WaitForViewers(2)
 	p.WaitForEvents(1, 3)

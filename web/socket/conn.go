@@ -222,6 +222,11 @@ func (c *Conn) readHello() (key string, have map[int]int, ok bool) {
 		if key, have, err = decodeHello(kind, text); err == nil {
 			return key, have, true
 		}
+		if errors.Is(err, errOtherVersion) {
+			// Pages of every version stop reconnecting after CloseEnded, whereas they retry after an unknown code.
+			c.sendGoodbye(api.CloseReason{Code: api.CloseEnded, Message: err.Error(), Version: api.Version})
+			return "", nil, false
+		}
 		if !c.send(httpio.Envelope{}.Reject(err).Frame) {
 			return "", nil, false
 		}
@@ -441,7 +446,8 @@ func (c *Conn) send(frame []byte) bool {
 func (c *Conn) sendGoodbye(e api.CloseReason) {
 	deadline := time.Now().Add(c.server.limits.WriteTimeout)
 	_ = c.transport.SetWriteDeadline(deadline)
-	if c.transport.WriteMessage(textMessage, api.Encode(api.Goodbye{Type: "goodbye", Message: e.Message})) == nil {
+	goodbye := api.Goodbye{Type: "goodbye", Message: e.Message, Version: e.Version}
+	if c.transport.WriteMessage(textMessage, api.Encode(goodbye)) == nil {
 		_ = c.transport.WriteControl(closeMessage, binary.BigEndian.AppendUint16(nil, uint16(e.Code)), deadline) // the connection closes even if this fails
 	}
 }

@@ -1,11 +1,16 @@
 package socket
 
 import (
+	"encoding/json"
+	"fmt"
 	"strconv"
 
 	"raftplay/server/api"
 	"raftplay/web/httpio"
 )
+
+// errOtherVersion reports a hello frame that does not name the server's protocol version.
+var errOtherVersion = fmt.Errorf("the simulator now uses protocol version %d: reload the page to continue", api.Version)
 
 // helloFrame is the first frame that a client sends on a connection.
 type helloFrame struct {
@@ -33,12 +38,16 @@ func decodeHello(kind int, text []byte) (key string, have map[int]int, err error
 	if e.Do != "hello" {
 		return "", nil, httpio.BadRequest("the first frame must be hello, with a key")
 	}
+
+	// The version is checked first, because the hello of another version may have other keys.
+	var head struct{ Version int }
+	if json.Unmarshal(text, &head) == nil && head.Version != api.Version {
+		return "", nil, errOtherVersion
+	}
+
 	h, err := httpio.DecodeFrame[helloFrame](text)
 	if err != nil {
 		return "", nil, err
-	}
-	if h.Version != api.Version {
-		return "", nil, httpio.BadRequest("the simulator uses protocol version %d, not %d: reload the page", api.Version, h.Version)
 	}
 	have = map[int]int{}
 	for name, length := range h.Have {

@@ -105,7 +105,7 @@ func TestStandaloneConnectionsUseTheServersFramesAndCloseCodes(t *testing.T) {
 	} {
 		ctx, cancel := context.WithTimeout(t.Context(), webtest.Timeout)
 		incoming := make(chan []byte, 2)
-		incoming <- []byte(`{"do":"hello","version":1,"key":"` + test.key + `"}`)
+		incoming <- api.Encode(map[string]any{"do": "hello", "version": api.Version, "key": test.key})
 		incoming <- []byte(`{"do":"name","id":1,"branch":1,"name":"first"}`)
 		var last string
 		code := w.Connect(ctx, &url.URL{Path: "/api/sessions/" + test.session + "/live"}, incoming, func(frame []byte) {

@@ -139,7 +139,7 @@ type ClassClient struct {
 func (s *Server) ConnectToClass(code, key string) *ClassClient {
 	s.T.Helper()
 	m := &ClassClient{Conn: s.DialAt("/api/classes/" + code + "/live"), T: s.T, Students: map[int]Student{}, LastFrame: map[string]string{}}
-	m.Write(map[string]any{"do": "hello", "version": 1, "key": key})
+	m.Write(map[string]any{"do": "hello", "version": api.Version, "key": key})
 	m.ReadUntil(func() bool { return m.Class.Type != "" })
 	return m
 }
@@ -234,7 +234,7 @@ func (s *Server) StartAsMember(token string) (keys SessionKeys) {
 // SendHello connects to a session and sends a hello frame without waiting for the response.
 func (s *Server) SendHello(id, token string) *SessionClient {
 	p := &SessionClient{Conn: s.Dial(id), T: s.T}
-	p.Write(map[string]any{"do": "hello", "version": 1, "key": token})
+	p.Write(map[string]any{"do": "hello", "version": api.Version, "key": token})
 	return p
 }
 

@@ -76,7 +76,7 @@ func (s *Server) Open(id, key string, before *SessionClient) *SessionClient {
 			have[fmt.Sprint(branch)] = len(events)
 		}
 	}
-	p.Write(map[string]any{"do": "hello", "version": 1, "key": key, "have": have, "id": 0})
+	p.Write(map[string]any{"do": "hello", "version": api.Version, "key": key, "have": have, "id": 0})
 	p.Welcome = p.ReadUntil("welcome")
 	p.viewers = p.Welcome.Viewers
 	for _, b := range p.Welcome.Branches {

@@ -75,7 +75,8 @@ class ClassBar extends ClassComponent {
   #renderFollowStatus() {
     const { teacherView, connection } = this.classroom
     if (this.state.page !== 'session') return null
-    if (connection !== 'open') return h('span', { class: 'warn', key: 'lost', role: 'status' }, 'Reconnecting…')
+    if (connection !== 'open')
+      return h('span', { class: 'warn', key: 'lost', role: 'status' }, this.classroom.offlineStatus)
     if (teacherView.following && this.state.sessionScreen === 'follower')
       return h(
         'span',

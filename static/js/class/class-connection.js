@@ -51,9 +51,15 @@ export class ClassConnection {
         this.connection = connection
         this.closeReason = reason
         if (connection === 'ended') this.onEnded()
+        if (connection === 'outdated') this.onOutdated()
         this.notify()
       },
     })
+  }
+
+  /** The status to show while the connection is not open. */
+  get offlineStatus() {
+    return this.connection === 'outdated' ? 'Reload the page' : 'Reconnecting…'
   }
 
   start() {
@@ -116,6 +122,9 @@ export class ClassConnection {
 
   /** Subclass hook that is called when the class has been deleted or this member has been removed. */
   onEnded() {}
+
+  /** Subclass hook that is called when the server turns out to speak another protocol version. */
+  onOutdated() {}
 
   /** Subclass hook that is called when a student's page is shown again, and its other connections may be dead. */
   onWake() {}

@@ -59,7 +59,7 @@ function withConnection(code, key, use) {
       },
       onChange: state => {
         if (state === 'ended') fail('forbidden')
-        if (state === 'reconnecting') fail('offline')
+        if (state === 'reconnecting' || state === 'outdated') fail('offline')
       },
     })
     close = () => live.stop()

@@ -102,7 +102,7 @@ export class GradesPage extends ClassComponent {
   /** Renders the warnings that the grades are out of date or not stored, or that devices are waiting. */
   renderWarnings() {
     const { frame, connection } = this.classroom
-    const problem = connection === 'open' ? this.#error : 'Reconnecting…'
+    const problem = connection === 'open' ? this.#error : this.classroom.offlineStatus
     return h(
       'div',
       { key: 'warnings' },

@@ -69,6 +69,7 @@ class Toasts extends Component {
   render() {
     const { toasts, page } = this.state
     return [
+      this.#renderOutdatedNotice(),
       page === 'session' && [
         this.#renderBacklogNotice(),
         this.#renderReconnectingNotice(),
@@ -109,6 +110,18 @@ class Toasts extends Component {
       { class: 'toast', key: 'lost' },
       h('p', { class: 'grow' }, toSentence(connectionError || 'the connection was lost'), ' Reconnecting…'),
       h('button', { class: 'btn', onclick: () => this.app.reconnect() }, 'Retry now'),
+    )
+  }
+
+  /** The page does not reload itself, because that would loop while a cache or a replica serves the old page. */
+  #renderOutdatedNotice() {
+    const { connection, connectionError } = this.state
+    if (connection !== 'outdated') return null
+    return h(
+      'div',
+      { class: 'toast', key: 'outdated' },
+      h('p', { class: 'grow' }, toSentence(connectionError)),
+      h('button', { class: 'btn primary', onclick: () => location.reload() }, 'Reload'),
     )
   }
 

@@ -1,12 +1,16 @@
 // WebSocket client for sessions and classes. It performs the hello handshake, matches responses to requests, and
 // reconnects with exponential backoff. All other frames are passed to the caller uninterpreted.
 
+import { PROTOCOL_VERSION } from '../model/schema/schema.js'
 import { transport } from './transport.js'
 
 /** @import { Socket } from './transport.js' */
 /** @import { DoneFrame, Frame } from './wire.js' */
 
-/** @typedef {'connecting'|'open'|'reconnecting'|'ended'} ConnectionState */
+/**
+ * With 'outdated', the server speaks another protocol version. Unlike with 'ended', the key still works after a reload.
+ * @typedef {'connecting'|'open'|'reconnecting'|'ended'|'outdated'} ConnectionState
+ */
 
 /** The WebSocket close codes after which the client must not reconnect, each with a default message. */
 const FATAL_CLOSE_CODES = new Map([
@@ -143,7 +147,9 @@ export class LiveConnection {
     const socket = this.#openSocket(url + (query?.() ?? ''), this.#acceptsGzip)
     this.#socket = socket
     socket.onopen = () =>
-      socket.send(JSON.stringify({ do: 'hello', version: 1, key, have: eventCounts(), id: ++this.#lastRequestId }))
+      socket.send(
+        JSON.stringify({ do: 'hello', version: PROTOCOL_VERSION, key, have: eventCounts(), id: ++this.#lastRequestId }),
+      )
     this.#receiveInOrder(socket)
   }
 
@@ -204,6 +210,11 @@ export class LiveConnection {
       if (frame.type === 'done') pending?.resolve(frame)
       else if (pending) pending.reject(new RequestRejectedError(frame.message, frame.code))
       else this.#closeReason = frame.message
+      return
+    }
+    if (frame.type === 'goodbye' && frame.version) {
+      this.stop()
+      this.#options.onChange('outdated', frame.message)
       return
     }
     if (frame.type === 'goodbye') this.#closeReason = frame.message

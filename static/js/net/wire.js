@@ -279,7 +279,7 @@
 /** @typedef {{type: 'viewers', count: number}} ViewersFrame */
 /** @typedef {{scenario: string, part: string, title: string, text: string}} PartText  The searchable text of a part of a lesson. */
 /** @typedef {{type: 'scenario', scenario: Scenario}} ScenarioFrame */
-/** @typedef {{type: 'goodbye', message: string}} GoodbyeFrame */
+/** @typedef {{type: 'goodbye', message: string, version?: number}} GoodbyeFrame */
 /** @typedef {{type: 'history', history: string}} HistoryFrame */
 /** @typedef {WelcomeFrame|HistoryFrame|EventsFrame|BranchFrame|DoneFrame|RejectedFrame|ViewersFrame|ScenarioFrame|GoodbyeFrame} Frame */
 

@@ -98,7 +98,7 @@ export class Session {
       onFrame: frame => this.receive(frame),
       onChange: (connection, connectionError) => {
         store.set({ connection, connectionError })
-        if (connection === 'open' || connection === 'ended') this.#endPreview(connection === 'open')
+        if (['open', 'ended', 'outdated'].includes(connection)) this.#endPreview(connection === 'open')
       },
     })
   }

@@ -286,3 +286,6 @@ export const WARNING_TITLES = {
 
 /** The warning that precedes an explanation after a manual edit. */
 export const EDIT_WARNING = "This explanation may not hold, because a node was edited manually."
+
+/** The version of the session and class protocols. */
+export const PROTOCOL_VERSION = 2
