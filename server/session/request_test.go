@@ -28,8 +28,8 @@ func TestInvalidRequestIsRejected(t *testing.T) {
 		code    api.Code
 		wantErr string
 	}{
-		{RenameBranch{Branch: 0, Name: "x"}, api.Refused, "branch 0 does not exist (the session has 1)"},
-		{RenameBranch{Branch: 2, Name: "x"}, api.Refused, "branch 2 does not exist (the session has 1)"},
+		{RenameBranch{Branch: 0, Name: "x"}, api.NotFound, "branch 0 does not exist (the session has 1)"},
+		{RenameBranch{Branch: 2, Name: "x"}, api.NotFound, "branch 2 does not exist (the session has 1)"},
 		{campaignAt(-1), api.Stale, "event -1 does not exist"},
 		{campaignAt(4), api.Stale, "event 4 does not exist"},
 		{campaignAt(2), api.Stale, "the run has advanced to event 3"},

@@ -44,7 +44,7 @@ type exportRequest struct {
 }
 
 func parseExportRequest(r *http.Request) (exportRequest, error) {
-	branch, branchErr := queryInt(r, "branch", 1)
+	branch, branchErr := queryInt(r, "branch", defaultBranch)
 	section, sectionErr := queryInt(r, "section", 0)
 	cursor, cursorErr := queryInt(r, "cursor", 0)
 	heading, headingErr := queryHeading(r)

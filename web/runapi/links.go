@@ -60,7 +60,7 @@ type linkResponse struct {
 }
 
 func (a *API) createLink(w http.ResponseWriter, r *http.Request, call backend.Call) error {
-	var req linkRequest
+	req := linkRequest{Branch: defaultBranch}
 	if err := a.readJSON(w, r, &req); err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 // runSearch runs the model checker and streams its progress and result. The search is canceled when the
 // request's context ends.
 func (a *API) runSearch(w http.ResponseWriter, r *http.Request, call backend.Call) error {
-	var req session.SearchRequest
+	req := session.SearchRequest{Branch: defaultBranch}
 	if err := a.readJSON(w, r, &req); err != nil {
 		return err
 	}

@@ -18,6 +18,9 @@ import (
 	"raftplay/web/httpio"
 )
 
+// defaultBranch is the branch that an HTTP request refers to if it names none.
+const defaultBranch = 1
+
 // sessionRequest is the body of POST /api/sessions. At most one of Scenario, Source, Config, Link
 // and Run may be set. An empty request starts the default cluster.
 type sessionRequest struct {
@@ -244,7 +247,7 @@ func (a *API) getSession(w http.ResponseWriter, r *http.Request, call backend.Ca
 }
 
 func (a *API) explainViolations(w http.ResponseWriter, r *http.Request, call backend.Call) error {
-	branch, err := queryInt(r, "branch", 1)
+	branch, err := queryInt(r, "branch", defaultBranch)
 	if err != nil {
 		return err
 	}
