@@ -109,8 +109,7 @@ func TestOpenAPIExamplesSucceed(t *testing.T) {
 	}
 }
 
-// The schemas set additionalProperties to false, so a validating client would reject any field that
-// the server sends but openapi.yaml omits.
+// A client that is generated from openapi.yaml cannot use a field that the document omits.
 func TestOpenAPIHasEveryField(t *testing.T) {
 	_, text := webtest.NewServer(t, nil).Request(http.MethodGet, "/api/openapi.yaml", "", nil)
 	type schema struct {
@@ -130,7 +129,7 @@ func TestOpenAPIHasEveryField(t *testing.T) {
 	}{
 		"Config":         {slices.Collect(maps.Keys(schemas["Config"].Properties)), sim.Settings{}},
 		"Config.timers":  {slices.Collect(maps.Keys(inner("timers"))), sim.TimerSettings{}},
-		"Config.network": {slices.Collect(maps.Keys(inner("network"))), sim.NetworkSettings{}},
+		"Config.network": {slices.Collect(maps.Keys(schemas["NetworkSettings"].Properties)), sim.NetworkSettings{}},
 		"Config.clients": {slices.Collect(maps.Keys(inner("clients"))), sim.ClientSettings{}},
 		"Config.disk":    {slices.Collect(maps.Keys(inner("disk"))), sim.DiskSettings{}},
 		"NodeOverrides":  {slices.Collect(maps.Keys(schemas["NodeOverrides"].Properties)), sim.NodeSettings{}},
@@ -143,6 +142,11 @@ func TestOpenAPIHasEveryField(t *testing.T) {
 		"Task":           {slices.Collect(maps.Keys(schemas["Task"].Properties)), api.Task{}},
 		"Limits":         {slices.Collect(maps.Keys(schemas["Limits"].Properties)), api.Limits{}},
 		"Divergence":     {slices.Collect(maps.Keys(schemas["Divergence"].Properties)), sim.Divergence{}},
+		"Action":         {slices.Collect(maps.Keys(schemas["Action"].Properties)), sim.Action{}},
+		"StopCondition":  {slices.Collect(maps.Keys(schemas["StopCondition"].Properties)), sim.StopCondition{}},
+		"NodeEdit":       {slices.Collect(maps.Keys(schemas["NodeEdit"].Properties)), raft.Edit{}},
+		"Action.timers": {slices.Collect(maps.Keys(schemas["Action"].Properties["timers"].Properties)),
+			sim.TimerDurations{}},
 	} {
 		sent := jsonFieldNames(reflect.TypeOf(c.sent))
 		slices.Sort(c.documented)

@@ -16,3 +16,10 @@ func TestGeneratedModulesAreCurrent(t *testing.T) {
 		}
 	}
 }
+
+func TestGeneratedOpenAPISchemasAreCurrent(t *testing.T) {
+	document, err := os.ReadFile("../../web/openapi.yaml")
+	if err != nil || !bytes.HasSuffix(document, generateOpenAPISchemas()) {
+		t.Errorf("web/openapi.yaml is out of date (error: %v); run go generate ./...", err)
+	}
+}
