@@ -15,6 +15,8 @@ import { setApp } from './components/component.js'
 import { registerChunk } from './components/lazy.js'
 import './chunks/embed-screen.js'
 
+/** @import { App } from './app/app.js' */
+
 registerChunk(['rp-stage', 'rp-violation'], {
   name: 'embed-details',
   label: 'this part of the run',
@@ -34,7 +36,7 @@ store.set({
   captions: parseCaptions(location.search) ?? 'short',
 })
 // The cast is safe because the components that an embed loads only call Viewer methods.
-setApp(/** @type {import('./app/app.js').App} */ (viewer))
+setApp(/** @type {App} */ (viewer))
 listenForKeys(() => listPlaybackShortcuts(viewer))
 addEventListener('hashchange', () => location.reload())
 

@@ -5,8 +5,9 @@ import { DARK_MEDIA, loadTheme } from './app/settings/prefs.js'
 
 /** Makes the style sheet and the images follow the theme that the reader has chosen in Raftplay. */
 function followTheme() {
-  for (const element of document.querySelectorAll(`[media="${DARK_MEDIA.auto}"]`))
+  for (const element of document.querySelectorAll(`[media="${DARK_MEDIA.auto}"]`)) {
     element.setAttribute('media', DARK_MEDIA[loadTheme()])
+  }
 }
 
 /** Opens the table of contents if it is beside the text. */

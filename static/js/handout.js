@@ -17,9 +17,16 @@ import './inspector/why-panel.js'
 import './recording/print.js'
 import './components/toasts.js'
 
+/** @import { App } from './app/app.js' */
+/** @import { WhyTarget } from './model/why/causes.js' */
+/** @import { PlayedRun } from './net/wire.js' */
+
 /** HandoutViewer extends Viewer with the App features that a handout needs. */
 class HandoutViewer extends Viewer {
-  /** @param {import('./model/why/causes.js').WhyTarget} target @param {string} [title] */
+  /**
+   * @param {WhyTarget} target
+   * @param {string} [title]
+   */
   explain(target, title = phraseWhyQuestion(this.store.state, target)) {
     this.showExplanation(explainCause, target, title)
   }
@@ -32,7 +39,7 @@ class HandoutViewer extends Viewer {
   }
 }
 
-/** @type {import('./net/wire.js').PlayedRun} */
+/** @type {PlayedRun} */
 const recording = JSON.parse(document.getElementById('run')?.textContent ?? '')
 const { config, scenario, cursor, title, note } = recording
 const store = new Store()
@@ -49,7 +56,7 @@ store.set({
   revision: 1,
 })
 viewer.seek(cursor)
-const app = /** @type {import('./app/app.js').App} */ (/** @type {unknown} */ (viewer))
+const app = /** @type {App} */ (/** @type {unknown} */ (viewer))
 // The player starts at the beginning, so a handout that was exported at a later event shows the whole run.
 const isAtStart = store.view.cursor === store.branch?.landmarks.start
 if (isAtStart && canUsePlayer(app)) store.set({ sessionScreen: 'player' })

@@ -1,5 +1,5 @@
-// Keeps the files of the page's version in the service worker's cache while the page is open. Only the pages of a static
-// site load this script, as a classic script whose data attribute gives the version of the deployment.
+// Keeps the files of the page's version in the service worker's cache while the page is open. Only the pages of a
+// static site load this script, as a classic script whose data attribute gives the version of the deployment.
 
 const { version } = /** @type {HTMLScriptElement} */ (document.currentScript).dataset
 const cacheName = `raftplay ${new URL('.', location.href).href} ${version}`

@@ -9,9 +9,13 @@
  * The parts of ServiceWorkerGlobalScope that this file uses, which TypeScript cannot declare together with the DOM.
  * Package site puts the assignment of `raftplayDeployment` in front of this script.
  * @typedef {object} WorkerScope
- * @property {{version: string, documents: Record<string, string>, files: Record<string, string>, optionalFile: string}} raftplayDeployment
- *   `files` maps each path to its Subresource Integrity metadata. Few visitors need `optionalFile`, so it is
- *   cached only after a page has downloaded it.
+ * @property {{
+ *   version: string,
+ *   documents: Record<string, string>,
+ *   files: Record<string, string>,
+ *   optionalFile: string,
+ * }} raftplayDeployment `files` maps each path to its Subresource Integrity metadata. Few visitors need `optionalFile`,
+ *   so it is cached only after a page has downloaded it.
  * @property {ServiceWorkerRegistration} registration
  * @property {{claim: () => Promise<void>}} clients
  * @property {() => Promise<void>} skipWaiting
@@ -30,7 +34,10 @@ const worker = /** @type {WorkerScope} */ (/** @type {unknown} */ (self))
 const { version, documents, files, optionalFile } = worker.raftplayDeployment
 const { scope } = worker.registration
 
-/** The prefix of this site's caches. The scope identifies the site, and the space keeps the prefix from matching a longer scope. */
+/**
+ * The prefix of this site's caches. The scope identifies the site, and the space keeps the prefix from
+ * matching a longer scope.
+ */
 const CACHE_PREFIX = `raftplay ${scope} `
 const CACHE_NAME = CACHE_PREFIX + version
 
@@ -64,8 +71,8 @@ worker.addEventListener('fetch', event => {
 const listCaches = async () => (await caches.keys()).filter(name => name.startsWith(CACHE_PREFIX))
 
 /**
- * Looks up a file in the caches of all versions of this site. It skips a copy with the wrong content, which a disk fault
- * or another page of the same origin can leave there. A file that only an older version lists cannot be checked.
+ * Looks up a file in the caches of all versions of this site. It skips a copy with the wrong content, which a disk
+ * fault or another page of the same origin can leave there. A file that only an older version lists cannot be checked.
  * @param {string} path
  */
 async function findCached(path) {
@@ -76,7 +83,11 @@ async function findCached(path) {
   return undefined
 }
 
-/** Reports whether the body has one of the SHA-256 hashes in `integrity`. @param {Response} response @param {string} integrity */
+/**
+ * Reports whether the body has one of the SHA-256 hashes in `integrity`.
+ * @param {Response} response
+ * @param {string} integrity
+ */
 async function hasIntegrity(response, integrity) {
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer()))
   return integrity.split(' ').includes(`sha256-${btoa(String.fromCharCode(...hash))}`)
@@ -96,8 +107,9 @@ async function fillCache() {
 }
 
 /**
- * Downloads a file and rejects any other content, which would stay in the cache for good. A host can send part of a file
- * during an upload, or its home page in place of a missing file. The browser's HTTP cache may hold such a response too.
+ * Downloads a file and rejects any other content, which would stay in the cache for good. A host can send
+ * part of a file during an upload, or its home page in place of a missing file. The browser's HTTP cache may
+ * hold such a response too.
  * @param {string} url
  * @param {string} integrity
  */
@@ -108,12 +120,17 @@ async function deleteUnusedCaches() {
   const names = await listCaches()
   if (worker.registration.installing || worker.registration.waiting) return // One of the caches is the next version's.
   for (const name of names) {
-    if (name !== CACHE_NAME)
+    if (name !== CACHE_NAME) {
       await navigator.locks.request(name, { ifAvailable: true }, lock => lock && caches.delete(name))
+    }
   }
 }
 
-/** Loads a document from the host, or from this script if the host fails. @param {Request} request @param {string} name */
+/**
+ * Loads a document from the host, or from this script if the host fails.
+ * @param {Request} request
+ * @param {string} name
+ */
 async function loadDocument(request, name) {
   /** @type {Promise<undefined>} */
   const timeout = new Promise(resolve => setTimeout(resolve, NETWORK_TIMEOUT_MS))
@@ -122,7 +139,11 @@ async function loadDocument(request, name) {
   return new Response(documents[name], { headers: { 'Content-Type': 'text/html; charset=utf-8' } })
 }
 
-/** Loads a file from a cache, or from the host if it is not cached or storage fails. @param {Request} request @param {string} path */
+/**
+ * Loads a file from a cache, or from the host if it is not cached or storage fails.
+ * @param {Request} request
+ * @param {string} path
+ */
 async function loadFile(request, path) {
   return (await findCached(path).catch(() => undefined)) ?? fetch(request)
 }

@@ -2,6 +2,8 @@
 // wasm_exec.js followed by this module. It starts the Go program and relays messages between the program and
 // net/worker-transport.js.
 
+/** @import { StartMessage } from './net/worker-transport.js' */
+
 /**
  * The globals that wasm_exec.js defines, and the interface to the Go program, which adds `receive`.
  * @typedef {object} WorkerGlobals
@@ -28,7 +30,7 @@ const readOutput = recordOutput()
 
 /**
  * Runs cmd/wasm.
- * @param {import('./net/worker-transport.js').StartMessage} start
+ * @param {StartMessage} start
  */
 function runProgram({ bytes, scenarios, noLibrary, database }) {
   globals.raftplayWorker = {
@@ -40,7 +42,10 @@ function runProgram({ bytes, scenarios, noLibrary, database }) {
   return runModule(bytes)
 }
 
-/** Runs cmd/wasm/etcd beside cmd/wasm, and answers the request for it. @param {{id: number, bytes: ArrayBuffer}} message */
+/**
+ * Runs cmd/wasm/etcd beside cmd/wasm, and answers the request for it.
+ * @param {{id: number, bytes: ArrayBuffer}} message
+ */
 const runEtcd = ({ id, bytes }) => runModule(bytes, () => globals.raftplayWorker.receive?.({ type: 'file', id }))
 
 /**

@@ -1,4 +1,5 @@
-// The dialog for sending a client command to a node, optionally holding the request or response until the user delivers it.
+// The dialog for sending a client command to a node, optionally holding the request or response
+// until the user delivers it.
 
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'

@@ -21,8 +21,9 @@ class DelayDialog extends Dialog {
 
   get disabledReason() {
     const { state } = this.app.store
-    if (!state || !listPendingMessages(state).some(({ message }) => message.id === this.args.message))
+    if (!state || !listPendingMessages(state).some(({ message }) => message.id === this.args.message)) {
       return 'This message is no longer pending'
+    }
     return this.delayMs >= 1 && this.delayMs <= 600000 ? '' : 'Enter a delay of 1 to 600,000 ms'
   }
 

@@ -9,7 +9,10 @@ import { nodeName, nodeIdsInSet } from '../model/text/names.js'
 class MembersDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')
 
-  /** The node IDs that the user selected for the new configuration. @type {number[]} */
+  /**
+   * The node IDs that the user selected for the new configuration.
+   * @type {number[]}
+   */
   selected = []
 
   connectedCallback() {

@@ -14,6 +14,9 @@ import { nodeName } from '../model/text/names.js'
 import { capitalize, toSentence } from '../model/text/format.js'
 import { percentInput } from '../settings/percent.js'
 
+/** @import { Store } from '../app/store.js' */
+/** @import { Action, State } from '../model/journal/types.js' */
+
 /**
  * Converts group assignments to one list of node IDs per non-empty group.
  * @param {number[]} groups  the group number (1 to 3) of each node, in node order
@@ -28,7 +31,7 @@ function listGroupMembers(groups) {
 /**
  * Returns the initial group number of each node. It reflects the current partition if that has two or three groups,
  * and otherwise splits the cluster in half. In a task, where choosing the split is the exercise, it suggests none.
- * @param {import('../app/store.js').Store} store
+ * @param {Store} store
  * @returns {number[]}
  */
 function initialGroups(store) {
@@ -42,7 +45,10 @@ function initialGroups(store) {
   return nodes.map((_, i) => (i < firstGroupSize ? 1 : 2))
 }
 
-/** Reports whether a dialog starts out dropping blocked messages. @param {import('../app/store.js').Store} store */
+/**
+ * Reports whether a dialog starts out dropping blocked messages.
+ * @param {Store} store
+ */
 function dropsInitially(store) {
   const task = getTaskStatus(store)?.task
   return task ? !task.holdsMessages : dropsByDefault(store.state)
@@ -67,10 +73,15 @@ const GROUP_NAMES = ['A', 'B', 'C']
 class NetworkDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'connection')
   drop = dropsInitially(this.app.store)
-  /** The group number (1 to 3) that is chosen for each node, in node order. @type {number[]} */
+  /**
+   * The group number (1 to 3) that is chosen for each node, in node order.
+   * @type {number[]}
+   */
   choices = initialGroups(this.app.store)
 
-  /** The group number of each node that exists now. A node that joined after the dialog opened is in the first group. */
+  /**
+   * The group number of each node that exists now. A node that joined after the dialog opened is in the first group.
+   */
   get #groups() {
     return this.app.store.state?.nodes.slice(1).map((_, i) => this.choices[i] ?? 1) ?? []
   }
@@ -125,7 +136,7 @@ class NetworkDialog extends Dialog {
 
   /** @param {string} faults */
   #renderHealing(faults) {
-    /** @param {import('../model/journal/types.js').Action} action */
+    /** @param {Action} action */
     const heal = action => async () => {
       if (await this.app.act(action)) this.close()
     }
@@ -142,7 +153,10 @@ class NetworkDialog extends Dialog {
     )
   }
 
-  /** @param {string} name @param {number} group */
+  /**
+   * @param {string} name
+   * @param {number} group
+   */
   #renderGroup(name, group) {
     return [
       h('span', { class: 'small muted' }, `Group ${name}`),
@@ -206,7 +220,11 @@ class LinksDialog extends Dialog {
     if (!state) return []
     const faults = describeNetwork(state)
     const blockedReason = this.app.store.disabledReason
-    /** @param {string} label @param {import('../model/journal/types.js').Action} action @param {string} [disabledReason] */
+    /**
+     * @param {string} label
+     * @param {Action} action
+     * @param {string} [disabledReason]
+     */
     const button = (label, action, disabledReason = blockedReason) =>
       h(
         'button',
@@ -269,9 +287,12 @@ class LinksDialog extends Dialog {
     return Object.keys(this.#link).length > 0 ? '' : 'enter a latency or a loss rate'
   }
 
-  /** @param {import('../model/journal/types.js').State} state */
+  /** @param {State} state */
   #renderLinkFields(state) {
-    /** @param {string} label @param {'from'|'to'} field */
+    /**
+     * @param {string} label
+     * @param {'from'|'to'} field
+     */
     const nodeField = (label, field) =>
       labeledField(
         label,
@@ -287,7 +308,10 @@ class LinksDialog extends Dialog {
           state.nodes.slice(1).map(({ id }) => h('option', { value: String(id) }, nodeName(id))),
         ),
       )
-    /** @param {string} label @param {'minLatency'|'maxLatency'} field */
+    /**
+     * @param {string} label
+     * @param {'minLatency'|'maxLatency'} field
+     */
     const latencyField = (label, field) =>
       labeledField(label, h('input', { type: 'number', min: 0, max: 60000, oninput: this.bindField(field) }))
     return h(
@@ -307,7 +331,10 @@ class LinksDialog extends Dialog {
     )
   }
 
-  /** @param {import('../model/journal/types.js').State} state @param {string} blockedReason */
+  /**
+   * @param {State} state
+   * @param {string} blockedReason
+   */
   #renderLinkMatrix(state, blockedReason) {
     const ids = state.nodes.slice(1).map(node => node.id)
     return h(
@@ -335,7 +362,7 @@ class LinksDialog extends Dialog {
               if (from === to) return h('td', { class: 'muted' }, '·')
               const linkState = linkStatus(state, from, to)
               const status = linkState === CUT ? 'cut' : linkState === HOLDING ? 'holding' : 'open'
-              /** @type {import('../model/journal/types.js').Action} */
+              /** @type {Action} */
               const action = {
                 do: linkState ? 'reconnect' : 'cut',
                 node: from,

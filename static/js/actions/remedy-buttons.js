@@ -3,10 +3,13 @@
 import { h } from '../components/vdom.js'
 import { replayButton } from './replay-button.js'
 
+/** @import { App } from '../app/app.js' */
+/** @import { ServerHint } from '../net/wire.js' */
+
 /**
  * Renders buttons that apply the remedy's actions and turn on its rule. A read-only user gets no buttons.
- * @param {import('../app/app.js').App} app
- * @param {Pick<import('../net/wire.js').ServerHint, 'fix'|'rule'>} remedy
+ * @param {App} app
+ * @param {Pick<ServerHint, 'fix'|'rule'>} remedy
  */
 export function renderRemedyButtons(app, { fix, rule }) {
   if (app.store.disabledReason) return null

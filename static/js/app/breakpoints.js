@@ -1,5 +1,7 @@
 // Tracks the responsive breakpoint of the window.
 
+/** @import { Store } from './store.js' */
+
 const [WIDE, MIDDLE] = ['(min-width: 1100px)', '(min-width: 760px)']
 
 /** Returns the breakpoint for the window's current width. */
@@ -8,7 +10,7 @@ export const measureBreakpoint = () =>
 
 /**
  * Updates the store's `breakpoint` as the window is resized.
- * @param {import('./store.js').Store} store
+ * @param {Store} store
  */
 export function watchBreakpoint(store) {
   const update = () => store.set({ breakpoint: measureBreakpoint() })

@@ -4,7 +4,10 @@
 /** @param {Element} element */
 const isShown = element => element.getClientRects().length > 0
 
-/** Focuses an element, even one that is not a control. @param {HTMLElement} element */
+/**
+ * Focuses an element, even one that is not a control.
+ * @param {HTMLElement} element
+ */
 export function moveFocusTo(element) {
   if (element.tabIndex < 0 && !element.hasAttribute('tabindex')) element.tabIndex = -1
   element.focus({ preventScroll: true })
@@ -16,9 +19,15 @@ export function moveFocusTo(element) {
  * @param {HTMLElement} screen  The element that contains the current screen.
  */
 export function watchFocus(screen) {
-  /** The element that last had the focus, followed by its ancestors. @type {HTMLElement[]} */
+  /**
+   * The element that last had the focus, followed by its ancestors.
+   * @type {HTMLElement[]}
+   */
   let path = []
-  /** The last `path` inside the screen, to which the focus returns from a dialog, menu or toast. @type {HTMLElement[]} */
+  /**
+   * The last `path` inside the screen, to which the focus returns from a dialog, menu or toast.
+   * @type {HTMLElement[]}
+   */
   let screenPath = []
   let frame = 0
   /** Whether the focused element has left the document since the last check, even if it was then inserted again. */

@@ -9,7 +9,10 @@ import { site } from '../net/site.js'
 
 const DIFFICULTIES = ['Easy', 'Medium', 'Hard', 'Expert']
 
-/** Returns the label of a challenge's difficulty level, which starts at 1. @param {number} level */
+/**
+ * Returns the label of a challenge's difficulty level, which starts at 1.
+ * @param {number} level
+ */
 export const difficultyLabel = level => DIFFICULTIES[level - 1] ?? `Difficulty ${level}`
 
 /**
@@ -40,7 +43,10 @@ const PREFERRED_ORDER = [
   'slow-minority',
 ]
 
-/** Returns the sort key of a card within its group. @param {ScenarioCard} card */
+/**
+ * Returns the sort key of a card within its group.
+ * @param {ScenarioCard} card
+ */
 function cardSortKey({ name, lessonNumber, challengeNumber, local }) {
   if (local) return 0
   const at = PREFERRED_ORDER.indexOf(name)
@@ -59,19 +65,28 @@ function cardSortKey({ name, lessonNumber, challengeNumber, local }) {
  */
 /** @typedef {{tab: CatalogTab, title: string, about: string, cards: ScenarioCard[]}} CardGroup */
 
-/** Returns a function that reports whether a card has any of the tags. @param {...string} tags */
+/**
+ * Returns a function that reports whether a card has any of the tags.
+ * @param {...string} tags
+ */
 const tagged =
   (...tags) =>
   (/** @type {ScenarioCard} */ card) =>
     tags.some(tag => card.tags?.includes(tag))
 
-/** Returns a function that reports whether a bug's first topic tag is one of `topics`. @param {...string} topics */
+/**
+ * Returns a function that reports whether a bug's first topic tag is one of `topics`.
+ * @param {...string} topics
+ */
 const bugAbout =
   (...topics) =>
   (/** @type {ScenarioCard} */ card) =>
     topics.includes(card.tags?.find(tag => tag !== 'bug') ?? '')
 
-/** The catalog's tabs, in display order. @type {CatalogTab[]} */
+/**
+ * The catalog's tabs, in display order.
+ * @type {CatalogTab[]}
+ */
 export const CATALOG_TABS = [
   {
     id: 'local',
@@ -150,7 +165,10 @@ export const CATALOG_TABS = [
   { id: 'reference', title: 'Reference', about: 'Runs that reproduce published trace tables.', doneLabel: 'viewed' },
 ]
 
-/** Returns the ID of the tab that lists a card. @param {ScenarioCard} card */
+/**
+ * Returns the ID of the tab that lists a card.
+ * @param {ScenarioCard} card
+ */
 function tabOf({ name, tags = [], lessonNumber, difficulty, local }) {
   if (local) return 'local'
   if (lessonNumber || name === FINAL_TEST) return 'lessons'
@@ -160,7 +178,11 @@ function tabOf({ name, tags = [], lessonNumber, difficulty, local }) {
   return tags.includes('reference') ? 'reference' : 'examples'
 }
 
-/** Sorts cards into the groups of all tabs, and omits empty groups. @param {ScenarioCard[]} cards @returns {CardGroup[]} */
+/**
+ * Sorts cards into the groups of all tabs, and omits empty groups.
+ * @param {ScenarioCard[]} cards
+ * @returns {CardGroup[]}
+ */
 export function groupCatalog(cards) {
   const sorted = cards.toSorted((a, b) => cardSortKey(a) - cardSortKey(b))
   return CATALOG_TABS.flatMap(tab => {
@@ -185,10 +207,16 @@ const searchableEventText = name => `${name.replaceAll('-', ' ')} ${selectWordin
 /** Matches query words that are too common to be useful, so that "a node crashes" searches only for "crashes". */
 const STOP_WORDS = /^(an?|the|is|are|was|were|nodes?|servers?|messages?)$/
 
-/** Strips common suffixes from query words, so that "crashes" also matches "crashed". @param {string[]} queryWords */
+/**
+ * Strips common suffixes from query words, so that "crashes" also matches "crashed".
+ * @param {string[]} queryWords
+ */
 const stemWords = queryWords => queryWords.map(word => word.replace(/(?<=.{4})(es|ed|ing|s)$/, ''))
 
-/** Returns the stems of a query's significant words, in lowercase. @param {string} query */
+/**
+ * Returns the stems of a query's significant words, in lowercase.
+ * @param {string} query
+ */
 export function parseQuery(query) {
   const queryWords = query.trim().toLowerCase().split(/\s+/)
   const significant = queryWords.filter(word => !STOP_WORDS.test(word))

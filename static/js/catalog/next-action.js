@@ -3,10 +3,16 @@
 import { formatRoute, navigate } from '../app/navigation/route.js'
 import { FINAL_TEST, findNextItem } from '../model/teaching/course.js'
 
-/** The labels of the buttons that open the items of which the course has only one. @type {Record<string, string>} */
+/**
+ * The labels of the buttons that open the items of which the course has only one.
+ * @type {Record<string, string>}
+ */
 const ENDING_LABELS = { summary: 'Summary', test: 'Final test' }
 
-/** Returns the URL fragment that opens a scenario or the summary. @param {{kind?: string, name: string}} item */
+/**
+ * Returns the URL fragment that opens a scenario or the summary.
+ * @param {{kind?: string, name: string}} item
+ */
 export const formatItemUrl = ({ kind, name }) =>
   kind === 'summary' ? `#/learn/${name}` : formatRoute({ page: 'scenario', name })
 

@@ -9,14 +9,18 @@ import { parseQuery } from './catalog-groups.js'
 
 const MAX_RESULTS = 8
 
-/** @param {string} text @param {string[]} words */
+/**
+ * @param {string} text
+ * @param {string[]} words
+ */
 const hasAllWords = (text, words) => words.every(word => text.toLowerCase().includes(word))
 
 /**
  * Returns the parts that contain all words of a query, each with its best sentence. The exact phrase ranks first, and
  * then a title or sentence with all of the words.
  * @internal
- * @param {PartText[]} parts @param {string} query
+ * @param {PartText[]} parts
+ * @param {string} query
  */
 export function searchParts(parts, query) {
   const words = parseQuery(query)
@@ -35,7 +39,9 @@ export function searchParts(parts, query) {
 
 /**
  * Returns the number of results for a query, and a section that shows the best of them.
- * @param {PartText[]} parts @param {ScenarioCard[]} cards @param {string} query
+ * @param {PartText[]} parts
+ * @param {ScenarioCard[]} cards
+ * @param {string} query
  */
 export function renderTextResults(parts, cards, query) {
   const phrase = query.trim().toLowerCase()

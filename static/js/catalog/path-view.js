@@ -5,10 +5,11 @@ import { h } from '../components/vdom.js'
 import { pluralize } from '../model/text/names.js'
 
 /** @import { Progress } from '../app/teaching/progress.js' */
+/** @import { IconName } from '../components/icons.js' */
 /** @import { Child } from '../components/vdom.js' */
 /** @import { Card, Unit } from './path.js' */
 
-/** @type {Record<NonNullable<Card['kind']>, {label: string, symbol: import('../components/icons.js').IconName}>} */
+/** @type {Record<NonNullable<Card['kind']>, {label: string, symbol: IconName}>} */
 const KINDS = {
   lesson: { label: 'Lesson', symbol: 'book' },
   challenge: { label: 'Challenge', symbol: 'flag' },
@@ -18,10 +19,17 @@ const KINDS = {
   test: { label: 'Test', symbol: 'grid' },
 }
 
-/** Returns the icon and the name of a card's kind, if the card is in the course. @param {Card} card */
+/**
+ * Returns the icon and the name of a card's kind, if the card is in the course.
+ * @param {Card} card
+ */
 export const renderKind = ({ kind }) => kind && [icon(KINDS[kind].symbol), KINDS[kind].label]
 
-/** Describes a unit's progress, or its contents if the student has completed none. @param {Card[]} cards @param {number} done */
+/**
+ * Describes a unit's progress, or its contents if the student has completed none.
+ * @param {Card[]} cards
+ * @param {number} done
+ */
 function describeUnit(cards, done) {
   if (done > 0) return done === cards.length ? 'Completed' : `${done} of ${cards.length} completed`
   const kinds = cards.flatMap(card => card.kind ?? [])
@@ -31,7 +39,13 @@ function describeUnit(cards, done) {
 /**
  * @param {Unit} unit
  * @param {number} number  the unit's position, starting at 1
- * @param {{progress: Progress, isCurrent: boolean, isExpanded: boolean, toggle: () => void, renderCard: (card: Card) => Child}} view
+ * @param {{
+ *   progress: Progress,
+ *   isCurrent: boolean,
+ *   isExpanded: boolean,
+ *   toggle: () => void,
+ *   renderCard: (card: Card) => Child,
+ * }} view
  */
 export function renderUnit(
   { title, summary, cards, practice },

@@ -11,12 +11,19 @@ import { COURSE } from '../model/schema/schema-course.js'
  * The card of a scenario or of the summary. Only the cards in the course have a `kind`.
  * @typedef {Pick<ScenarioCard, 'name'|'title'> & Partial<ScenarioCard & CourseItem>} Card
  */
-/** @typedef {{title: string, summary: string, cards: Card[], practice: Card[]}} Unit  Only `cards` count toward progress. */
+/**
+ * @typedef {{title: string, summary: string, cards: Card[], practice: Card[]}} Unit  Only `cards`
+ *   count toward progress.
+ */
 
 /** @type {Card} */
 const SUMMARY_CARD = { name: SUMMARY, title: 'Raft on one page', summary: 'Six rules, and what each protects.' }
 
-/** Returns the units of the course, or none if the site has no built-in scenarios. @param {ScenarioCard[]} catalog @returns {Unit[]} */
+/**
+ * Returns the units of the course, or none if the site has no built-in scenarios.
+ * @param {ScenarioCard[]} catalog
+ * @returns {Unit[]}
+ */
 export function buildPath(catalog) {
   if (catalog.every(card => card.local)) return []
   const cards = new Map([...catalog, SUMMARY_CARD].map(card => [card.name, card]))
@@ -35,7 +42,8 @@ export function buildPath(catalog) {
 }
 
 /**
- * Reports whether the student is partway through a card's questions. Scenarios without questions always open at their start.
+ * Reports whether the student is partway through a card's questions. Scenarios without questions
+ * always open at their start.
  * @param {Card} card
  * @param {Progress} progress
  */

@@ -11,7 +11,10 @@ import { TEST_REVIEWS } from './test-reviews.js'
 
 /** @typedef {{title: string, question: Question}} MissedQuestion  `title` is that of the question's part. */
 
-/** Links each missed question of the final test to the part that teaches it. A new tab keeps the results open. @param {MissedQuestion[]} missed */
+/**
+ * Links each missed question of the final test to the part that teaches it. A new tab keeps the results open.
+ * @param {MissedQuestion[]} missed
+ */
 function renderTestReviews(missed) {
   const items = missed
     .filter(({ title }) => Object.hasOwn(TEST_REVIEWS, title))

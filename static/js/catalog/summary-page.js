@@ -49,7 +49,10 @@ const BEYOND = [
 /** @param {ScenarioCard[]} cards  the catalog, which has the titles of the linked scenarios */
 export function renderSummaryPage(cards) {
   const next = getNextAction(SUMMARY)
-  /** @param {string} name @param {(card: ScenarioCard) => string} formatLabel */
+  /**
+   * @param {string} name
+   * @param {(card: ScenarioCard) => string} formatLabel
+   */
   const renderLink = (name, formatLabel) => {
     const card = cards.find(card => card.name === name)
     return card && h('a', { href: formatItemUrl(card) }, formatLabel(card))

@@ -4,7 +4,8 @@
  * @typedef {object} SummaryRule
  * @property {string} rule
  * @property {string} section  The rule's place in the Raft paper.
- * @property {string} property  The safety property in the paper's Figure 3 that the rule protects, or '' if it protects all of them.
+ * @property {string} property  The safety property in the paper's Figure 3 that the rule protects, or '' if
+ *   it protects all of them.
  * @property {string} meaning  What the property guarantees.
  * @property {string[]} lessons  The names of the lessons that teach the rule.
  * @property {string} bug  The name of a scenario that breaks the rule, and so violates the property.

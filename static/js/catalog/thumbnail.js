@@ -26,13 +26,21 @@ export function renderThumbnail(thumbnail) {
   return h('svg', { class: 'thumbnail', viewBox, 'aria-hidden': 'true' }, draw(thumbnail))
 }
 
-/** Returns a node's role for styling, which treats a pre-candidate as a candidate. @param {ThumbnailNode} node */
+/**
+ * Returns a node's role for styling, which treats a pre-candidate as a candidate.
+ * @param {ThumbnailNode} node
+ */
 const roleOf = ({ role, down }) => (down ? 'down' : ROLES[role].name.replace('pre-', ''))
 
 /** @param {number} term */
 const termStyle = term => ({ '--term': `var(--term-${termColor(term)})` })
 
-/** @param {string} d @param {Point} at @param {number} scale @param {string} [className] */
+/**
+ * @param {string} d
+ * @param {Point} at
+ * @param {number} scale
+ * @param {string} [className]
+ */
 const drawSymbol = (d, { x, y }, scale, className = 'symbol') =>
   h('path', { class: className, d, transform: `translate(${x} ${y}) scale(${scale})` })
 
@@ -53,7 +61,12 @@ function drawNode(node, at, scale, radius) {
   )
 }
 
-/** @param {ThumbnailArrow} arrow @param {Point} from @param {Point} to @param {number} gap  the space at each end */
+/**
+ * @param {ThumbnailArrow} arrow
+ * @param {Point} from
+ * @param {Point} to
+ * @param {number} gap  the space at each end
+ */
 function drawArrow({ type, lost }, from, to, gap) {
   const { family, reply } = MESSAGES[type]
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
@@ -68,7 +81,10 @@ function drawArrow({ type, lost }, from, to, gap) {
   )
 }
 
-/** Draws the nodes on a circle, with those that are cut off from the majority above a line. @param {Thumbnail} thumbnail */
+/**
+ * Draws the nodes on a circle, with those that are cut off from the majority above a line.
+ * @param {Thumbnail} thumbnail
+ */
 function drawRing({ nodes, arrows = [] }) {
   const cutOff = nodes.filter(node => node.cutOff)
   const isSplit = cutOff.length > 0 && cutOff.length < nodes.length

@@ -1,4 +1,5 @@
-// The lazily loaded chunk for classes: creating and joining a class, the teacher's view, the dashboard and the gradebook.
+// The lazily loaded chunk for classes: creating and joining a class, the teacher's view, the
+// dashboard and the gradebook.
 
 import './first-screen.js'
 import './homework.js'

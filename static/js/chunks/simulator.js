@@ -5,9 +5,11 @@ import { fetchSiteFile } from '../net/site.js'
 import { setTransport } from '../net/transport.js'
 import { WorkerTransport } from '../net/worker-transport.js'
 
+/** @import { StaticSite } from '../net/site.js' */
+
 /**
  * Routes the page's requests to the worker, which starts when a request needs it.
- * @param {import('../net/site.js').StaticSite} files
+ * @param {StaticSite} files
  * @param {{savesRuns: boolean}} options
  */
 export function setUpSimulator(files, options) {

@@ -9,12 +9,17 @@ import { buildLessonPreview } from '../app/teaching/lesson-preview.js'
 import { keepOfflineCopy } from '../net/offline-copy.js'
 import { setUpSimulator } from './simulator.js'
 
+/** @import { App } from '../app/app.js' */
+/** @import { Store } from '../app/store.js' */
+/** @import { StaticSite } from '../net/site.js' */
+/** @import { Waiter } from '../screens/simulator-notice.js' */
+
 export { preserveEntryAcrossReload, syncAddressBar } from '../app/navigation/address-bar.js'
 
 /**
  * Routes the page's requests to the worker, and loads the worker in the background after the first paint.
- * @param {import('../app/app.js').App} app
- * @param {import('../net/site.js').StaticSite} files
+ * @param {App} app
+ * @param {StaticSite} files
  */
 export function setUpStaticSite(app, files) {
   // Browsers often block storage in a frame, where a visitor does not expect the page to keep anything.
@@ -41,15 +46,18 @@ export function setUpStaticSite(app, files) {
   app.store.subscribe(() => notice.setWaiter(findWaiter(app.store)))
   if (!files.singleFile) keepOfflineCopy(transport)
   addEventListener('online', () => void transport.start())
-  if (document.hidden)
-    void transport.start() // A tab in the background does not paint.
-  else requestAnimationFrame(() => setTimeout(() => void transport.start()))
+  if (document.hidden) {
+    void transport.start()
+  } // A tab in the background does not paint.
+  else {
+    requestAnimationFrame(() => setTimeout(() => void transport.start()))
+  }
 }
 
 /**
  * Returns what is waiting for the worker in a preview. A lesson that plays from its recording needs nothing yet.
- * @param {import('../app/store.js').Store} store
- * @returns {import('../screens/simulator-notice.js').Waiter}
+ * @param {Store} store
+ * @returns {Waiter}
  */
 function findWaiter({ view }) {
   const isBlocked = view.preview === 'blocked'

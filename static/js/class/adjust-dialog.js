@@ -92,7 +92,11 @@ class AdjustDialog extends ClassDialog {
     ]
   }
 
-  /** @param {AdjustDialog['choice']} value @param {string} label @param {string} description */
+  /**
+   * @param {AdjustDialog['choice']} value
+   * @param {string} label
+   * @param {string} description
+   */
   #renderChoice(value, label, description) {
     const checked = value === this.choice
     return h(

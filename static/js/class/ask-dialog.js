@@ -13,6 +13,9 @@ import { ClassDialog } from './class-dialogs.js'
 import { questionFromMessage } from './class-questions.js'
 import { PuzzleQuestionForm } from './puzzle-question-form.js'
 
+/** @import { EditedChoice } from '../components/choice-fields.js' */
+/** @import { QuestionAnchor } from '../net/classes.js' */
+
 const CHOICE_RULES = {
   maxChoices: 6,
   allowsPoll: true,
@@ -31,9 +34,9 @@ class AskDialog extends ClassDialog {
   #topic = ''
   #puzzleForm = new PuzzleQuestionForm(() => this.refresh())
   prompt = ''
-  /** @type {import('../components/choice-fields.js').EditedChoice[]} */
+  /** @type {EditedChoice[]} */
   #choices = createBlankChoices()
-  /** @type {import('../net/classes.js').QuestionAnchor|undefined} */
+  /** @type {QuestionAnchor|undefined} */
   #questionAnchor
 
   get heading() {

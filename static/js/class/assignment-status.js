@@ -3,12 +3,14 @@
 
 import { PASS_MARK } from '../model/teaching/course.js'
 
-/** @import { Assignment, CurrentStudent } from '../net/classes.js' */
+/** @import { ScenarioProgress } from '../app/teaching/progress.js' */
+/** @import { Assignment, CurrentStudent, Submission } from '../net/classes.js' */
 
 /**
  * @typedef {object} AssignmentStatus
  * @property {('open'|'pending'|'recorded')[]} exercises  The state of each exercise. It is empty if there is no lesson.
- * @property {'none'|'open'|'attempted'|'solved'} challenge  What the class has recorded, or 'none' if there is no challenge.
+ * @property {'none'|'open'|'attempted'|'solved'} challenge  What the class has recorded, or 'none' if
+ *   there is no challenge.
  * @property {number} stars  The stars of the best recorded solution.
  * @property {boolean} hasPendingSolution  Whether a better solution to the challenge is waiting to be sent.
  * @property {boolean} isPending  Whether any work is waiting to be sent.
@@ -17,7 +19,7 @@ import { PASS_MARK } from '../model/teaching/course.js'
 /**
  * @param {Assignment} assignment
  * @param {Pick<CurrentStudent, 'lessons'|'submissions'>|undefined} student
- * @param {import('../app/teaching/progress.js').ScenarioProgress} [work]  The student's saved progress in the assignment.
+ * @param {ScenarioProgress} [work]  The student's saved progress in the assignment.
  * @returns {AssignmentStatus}
  */
 export function computeStatus({ name, exercises, challenge }, student, work = {}) {
@@ -39,19 +41,28 @@ export function computeStatus({ name, exercises, challenge }, student, work = {}
   }
 }
 
-/** Reports whether a solution with `stars` beats the class's record. @param {import('../net/classes.js').Submission} [best] */
+/**
+ * Reports whether a solution with `stars` beats the class's record.
+ * @param {Submission} [best]
+ */
 const improvesOn = (best, stars = 0) => !best?.solved || stars > (best.stars ?? 0)
 
 /** @param {AssignmentStatus} status */
 const isChallengeUnsolved = ({ challenge }) => challenge === 'open' || challenge === 'attempted'
 
-/** Reports whether the student has nothing left to do, although some work may not be sent yet. @param {AssignmentStatus} status */
+/**
+ * Reports whether the student has nothing left to do, although some work may not be sent yet.
+ * @param {AssignmentStatus} status
+ */
 export function isFinished(status) {
   if (status.exercises.includes('open')) return false
   return status.hasPendingSolution || !isChallengeUnsolved(status)
 }
 
-/** Lists the parts that the student still has to do, as short phrases. @param {AssignmentStatus} status */
+/**
+ * Lists the parts that the student still has to do, as short phrases.
+ * @param {AssignmentStatus} status
+ */
 export function listRemainingWork(status) {
   return [
     ...(status.exercises.includes('open') ? ['lesson not complete'] : []),
@@ -69,8 +80,9 @@ export function describeStatus(status, { isOnline, isLate, isTest }) {
   const { exercises, challenge, stars, isPending } = status
   if (isPending && !isOnline) return { text: 'Saved on this device. It will be sent when you are back online.' }
   if (exercises.includes('open')) {
-    if (isTest)
+    if (isTest) {
       return { text: `The test is submitted when you finish it with at least ${PASS_MARK} correct first answers.` }
+    }
     const recorded = exercises.filter(state => state === 'recorded').length
     const note = challenge === 'solved' ? 'The challenge is solved.' : 'Wrong answers count too.'
     return { text: `Questions and tasks recorded: ${recorded} of ${exercises.length}. ${note}` }

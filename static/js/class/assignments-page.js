@@ -14,12 +14,17 @@ import { DraftAssignment } from './draft-assignment.js'
 import { countFinished } from './gradebook-model.js'
 import { GradesPage } from './grades-page.js'
 
+/** @import { Child, VNode } from '../components/vdom.js' */
 /** @import { Assignment } from '../net/classes.js' */
+/** @import { ScenarioCard } from '../net/wire.js' */
 
-/** @param {import('../net/wire.js').ScenarioCard|undefined} card */
+/** @param {ScenarioCard|undefined} card */
 const countExercises = card => (card?.questions ?? 0) + (card?.tasks ?? 0)
 
-/** @param {number} exercises @param {unknown} hasChallenge */
+/**
+ * @param {number} exercises
+ * @param {unknown} hasChallenge
+ */
 const describeWork = (exercises, hasChallenge) =>
   [exercises && 'lesson', hasChallenge && 'challenge'].filter(Boolean).join(' and ')
 
@@ -57,7 +62,10 @@ class AssignmentsPage extends GradesPage {
     ]
   }
 
-  /** Opens the stored text of a lesson in the editor, as a draft that can update the lesson. @param {string} name */
+  /**
+   * Opens the stored text of a lesson in the editor, as a draft that can update the lesson.
+   * @param {string} name
+   */
   async #editLesson(name) {
     const { code, keys } = this.classroom
     try {
@@ -76,7 +84,7 @@ class AssignmentsPage extends GradesPage {
     const { name, title, exercises, challenge, deadline } = assignment
     const due = Date.parse(deadline ?? '') < Date.now() ? 'Was due' : 'Due'
     const { finished = 0, late = 0 } = book ? countFinished(book, name) : {}
-    /** @type {(label: string, suffix: string, onclick: () => unknown) => import('../components/vdom.js').VNode} */
+    /** @type {(label: string, suffix: string, onclick: () => unknown) => VNode} */
     const button = (label, suffix, onclick) =>
       h('button', { class: 'btn', 'aria-label': `${label} ${suffix}`, onclick }, label)
     return h(
@@ -126,7 +134,7 @@ defineComponent('rp-unassign-dialog', UnassignDialog)
 
 /** AssignDialog assigns a draft or an item of the catalog, or changes the deadline of `args.assignment`. */
 export class AssignDialog extends ClassDialog {
-  /** @type {import('../net/wire.js').ScenarioCard[]} */
+  /** @type {ScenarioCard[]} */
   #cards = []
   #drafts = listDrafts()
   own = new DraftAssignment(this)
@@ -142,7 +150,10 @@ export class AssignDialog extends ClassDialog {
     if (!this.args.assignment) this.loadChoices()
   }
 
-  /** Fills in the deadline's fields, or clears the date. @param {string} [deadline] */
+  /**
+   * Fills in the deadline's fields, or clears the date.
+   * @param {string} [deadline]
+   */
   showDeadline(deadline) {
     Object.assign(this, splitDeadline(deadline))
   }
@@ -221,7 +232,7 @@ export class AssignDialog extends ClassDialog {
     this.own.selectDraft(this.#drafts.find((_, i) => name === DRAFT_PREFIX + i))
   }
 
-  /** @returns {import('../components/vdom.js').Child[]} */
+  /** @returns {Child[]} */
   renderChoice() {
     const card = this.#cards.find(({ name }) => name === this.name)
     const isAssigned = (/** @type {string} */ name) =>

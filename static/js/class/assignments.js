@@ -5,8 +5,9 @@ import { isFinished } from './assignment-status.js'
 import { getLifetime } from './gradebook-model.js'
 import { memberships } from './class-membership.js'
 
-/** @import { Assignment } from '../net/classes.js' */
 /** @import { Step } from '../app/teaching/scenario-kind.js' */
+/** @import { Assignment } from '../net/classes.js' */
+/** @import { Classroom } from './classroom.js' */
 
 export class Assignments {
   #classroom
@@ -17,7 +18,7 @@ export class Assignments {
   #expiryTimer = 0
   #onChange = () => this.#showContactResult()
 
-  /** @param {import('./classroom.js').Classroom} classroom */
+  /** @param {Classroom} classroom */
   constructor(classroom) {
     this.#classroom = classroom
     this.membership = memberships.get(classroom.code, classroom.keys.key)
@@ -60,7 +61,10 @@ export class Assignments {
     return this.membership.getStatus(assignment, this.#classroom.frame)
   }
 
-  /** Reports whether the student has no part of an assignment left to do. @param {Assignment} assignment */
+  /**
+   * Reports whether the student has no part of an assignment left to do.
+   * @param {Assignment} assignment
+   */
   isFinished(assignment) {
     return isFinished(this.getStatus(assignment))
   }
@@ -70,13 +74,19 @@ export class Assignments {
     return Boolean(this.current && this.getStatus(this.current).exercises.includes('open'))
   }
 
-  /** Returns the first unfinished assignment after the one named `after`, wrapping around. @param {string} [after] */
+  /**
+   * Returns the first unfinished assignment after the one named `after`, wrapping around.
+   * @param {string} [after]
+   */
   findNext(after = '') {
     const start = this.all.findIndex(({ name }) => name === after) + 1
     return [...this.all.slice(start), ...this.all.slice(0, start)].find(a => a.name !== after && this.isOwed(a))
   }
 
-  /** Reports whether an assignment is neither finished nor excused. @param {Assignment} assignment */
+  /**
+   * Reports whether an assignment is neither finished nor excused.
+   * @param {Assignment} assignment
+   */
   isOwed(assignment) {
     const { score } = this.scores.find(({ column }) => column.name === assignment.name) ?? {}
     return score?.status !== 'excused' && !this.isFinished(assignment)
@@ -94,7 +104,10 @@ export class Assignments {
     return steps.flatMap((step, i) => (step.key ? [i + 1] : []))[open - 1] ?? 0
   }
 
-  /** Reports for each exercise whether the class has recorded it or its submission is pending. Returns undefined if no assigned lesson is open. */
+  /**
+   * Reports for each exercise whether the class has recorded it or its submission is pending. Returns undefined if no
+   * assigned lesson is open.
+   */
   checkExercises() {
     if (!this.current?.exercises) return undefined
     return this.getStatus(this.current).exercises.map(state => state !== 'open')

@@ -3,7 +3,10 @@
 
 import { h } from '../components/vdom.js'
 
-/** The badge shapes, as SVG paths in a 16 × 16 box. @type {[name: string, path: string][]} */
+/**
+ * The badge shapes, as SVG paths in a 16 × 16 box.
+ * @type {[name: string, path: string][]}
+ */
 const SHAPES = [
   ['circle', 'M8 3a5 5 0 1 1 0 10A5 5 0 0 1 8 3z'],
   ['square', 'M3.5 3.5h9v9h-9z'],

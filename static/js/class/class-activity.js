@@ -45,17 +45,26 @@ class ClassActivity extends ClassComponent {
     removeEventListener('keydown', this, true)
   }
 
-  /** Handles a press of the teacher's presentation remote, or of a key. @param {Event} event */
+  /**
+   * Handles a press of the teacher's presentation remote, or of a key.
+   * @param {Event} event
+   */
   handleEvent(event) {
     const { frame, questionFlow } = this.classroom
     const isTeacher = frame?.role === 'teacher'
     if (!(event instanceof KeyboardEvent)) {
       if (isTeacher && questionFlow.advance()) event.preventDefault()
-    } else if (!isTeacher) this.#answerByLetter(event)
-    else if (event.repeat && frame.question && ADVANCE_KEYS.test(event.key)) event.stopPropagation()
+    } else if (!isTeacher) {
+      this.#answerByLetter(event)
+    } else if (event.repeat && frame.question && ADVANCE_KEYS.test(event.key)) {
+      event.stopPropagation()
+    }
   }
 
-  /** Answers the open question with the choice whose letter was pressed. @param {KeyboardEvent} event */
+  /**
+   * Answers the open question with the choice whose letter was pressed.
+   * @param {KeyboardEvent} event
+   */
   #answerByLetter(event) {
     const { classroom } = this
     const { question } = classroom.frame ?? {}
@@ -79,8 +88,9 @@ class ClassActivity extends ClassComponent {
     if (frame.role !== 'teacher' && !classroom.projector) return this.#renderStudentQuestion()
     if (viewedStudent) return [renderPrivateViewNotice(classroom)]
     const results = frame.question && !frame.question.puzzle && renderQuestionResults(classroom, frame.question)
-    if (!classroom.projector && !this.state.presenting)
+    if (!classroom.projector && !this.state.presenting) {
       return [renderPresentedRunNotice(classroom), renderLessonControls(classroom), results]
+    }
     // Hide the question until the run has loaded, because the presentation remote does not work before then.
     const isLoaded = this.state.page === 'session' && this.app.store.branch
     return results && isLoaded ? [h('div', { 'aria-live': 'polite', tabindex: 0 }, results)] : []

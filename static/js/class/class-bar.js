@@ -13,6 +13,8 @@ import { formatClassCode } from './class-code.js'
 import { ClassComponent, currentClassroom } from './class-component.js'
 import { renderLinkReminder } from './teacher-link.js'
 
+/** @import { CurrentStudent } from '../net/classes.js' */
+
 const TABS = { live: 'Live', assignments: 'Assignments', gradebook: 'Gradebook' }
 
 class ClassBar extends ClassComponent {
@@ -28,13 +30,14 @@ class ClassBar extends ClassComponent {
     const { frame, isTeacher, projector, code, connection } = this.classroom
     const title = h('p', { class: 'run-title', key: 'title' }, frame?.title)
     const logo = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel="icon"]')).href
-    if (projector)
+    if (projector) {
       return [
         h('h1', { class: 'grow' }, frame?.title),
         h('span', { class: 'muted' }, `Join at ${withoutScheme(pageUrl('c'))}`),
         h('strong', { class: 'class-code', translate: 'no' }, formatClassCode(code)),
         h('span', { class: 'chip' }, `${frame?.online ?? 0} online`),
       ]
+    }
     const brand = h(
       'h1',
       { class: 'brand', key: 'brand' },
@@ -43,12 +46,13 @@ class ClassBar extends ClassComponent {
     )
     const hasNoAccess = connection === 'ended' || frame?.self?.ownRequest
     if (hasNoAccess) return [brand, title]
-    if (isTeacher)
+    if (isTeacher) {
       return [
         h('div', { class: 'class-bar-start' }, brand, h('span', { class: 'separator' }), title),
         renderTabList('Class', TABS, this.classroom.tab, tab => this.classroom.selectTab(tab)),
         h('div', { class: 'class-bar-end' }, this.#renderTeacherControls()),
       ]
+    }
     return [
       frame?.self ? this.#renderIdentity(frame.self) : brand,
       title,
@@ -60,7 +64,7 @@ class ClassBar extends ClassComponent {
     ]
   }
 
-  /** @param {import('../net/classes.js').CurrentStudent} me */
+  /** @param {CurrentStudent} me */
   #renderIdentity(me) {
     return h(
       'h1',
@@ -75,9 +79,10 @@ class ClassBar extends ClassComponent {
   #renderFollowStatus() {
     const { teacherView, connection } = this.classroom
     if (this.state.page !== 'session') return null
-    if (connection !== 'open')
+    if (connection !== 'open') {
       return h('span', { class: 'warn', key: 'lost', role: 'status' }, this.classroom.offlineStatus)
-    if (teacherView.following && this.state.sessionScreen === 'follower')
+    }
+    if (teacherView.following && this.state.sessionScreen === 'follower') {
       return h(
         'span',
         { class: 'class-status', key: 'live' },
@@ -85,6 +90,7 @@ class ClassBar extends ClassComponent {
           ? `Watching ${teacherView.state.owner}’s run`
           : h('span', null, 'Following', h('span', { class: 'class-status-detail' }, ' the teacher')),
       )
+    }
     return h(
       'button',
       { class: 'btn', key: 'back', onclick: () => this.classroom.followTeacher() },

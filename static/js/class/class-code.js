@@ -14,7 +14,10 @@ export function parseClassCode(text) {
   return code.length === 6 && [...code].every(letter => CODE_ALPHABET.includes(letter)) ? code : ''
 }
 
-/** Formats a class code as two groups of three letters, such as "KQM RWF". @param {string} code */
+/**
+ * Formats a class code as two groups of three letters, such as "KQM RWF".
+ * @param {string} code
+ */
 export const formatClassCode = code => `${code.slice(0, 3)} ${code.slice(3)}`
 
 const NATO_ALPHABET =
@@ -22,7 +25,10 @@ const NATO_ALPHABET =
     ' ',
   )
 
-/** Spells a class code in the NATO phonetic alphabet, so that the teacher can read it aloud. @param {string} code */
+/**
+ * Spells a class code in the NATO phonetic alphabet, so that the teacher can read it aloud.
+ * @param {string} code
+ */
 export const spellPhonetically = code =>
   [...code].map(letter => NATO_ALPHABET.find(word => word.startsWith(letter))).join(' ')
 
@@ -47,7 +53,8 @@ export function getAddressScope(hostname) {
 /**
  * Parses the URL fragment of a class page. The `to` field selects the creation form ('new'), the code form ('code'),
  * the join form ('join'), the class itself ('class') or the projector view.
- * @param {string} hash @returns {{to: 'new'|'code'|'join'|'class'|'projector', code: string, key: string}}
+ * @param {string} hash
+ * @returns {{to: 'new'|'code'|'join'|'class'|'projector', code: string, key: string}}
  */
 export function parseClassRoute(hash) {
   const [address, query = ''] = hash.split('?')

@@ -7,7 +7,10 @@ import { Component } from '../components/component.js'
 /** @type {Classroom|null} */
 let activeClassroom = null
 
-/** Sets the class that this page is in, or null after leaving it. @param {Classroom|null} classroom */
+/**
+ * Sets the class that this page is in, or null after leaving it.
+ * @param {Classroom|null} classroom
+ */
 export function setCurrentClassroom(classroom) {
   activeClassroom = classroom
 }
@@ -22,7 +25,10 @@ export class ClassComponent extends Component {
   /** @type {() => void} */
   #unsubscribe = () => {}
 
-  /** The current class. Throws if the page is not in a class. @returns {Classroom} */
+  /**
+   * The current class. Throws if the page is not in a class.
+   * @returns {Classroom}
+   */
   get classroom() {
     if (!activeClassroom) throw new Error('the page is not in a class')
     return activeClassroom

@@ -3,7 +3,8 @@
 import { LiveConnection, RequestRejectedError } from '../net/live.js'
 import { updateStudents } from './student-status.js'
 
-/** @import { ClassFrame, StudentsFrame, TeacherViewFrame } from '../net/classes.js' */
+/** @import { ClassDoneFrame, ClassFrame, Student, StudentsFrame, TeacherViewFrame } from '../net/classes.js' */
+/** @import { ConnectionState } from '../net/live.js' */
 
 export class ClassConnection {
   /**
@@ -13,12 +14,12 @@ export class ClassConnection {
   frame = null
   /**
    * The students in the class, keyed by ID. Only teachers receive this list.
-   * @type {ReadonlyMap<number, import('../net/classes.js').Student>}
+   * @type {ReadonlyMap<number, Student>}
    */
   students = new Map()
   /** Changes whenever the teacher's gradebook does. */
   gradesRevision = 0
-  /** @type {import('../net/live.js').ConnectionState} */
+  /** @type {ConnectionState} */
   connection = 'connecting'
   /** The server's explanation of why the connection is not open. */
   closeReason = ''
@@ -30,14 +31,20 @@ export class ClassConnection {
   #socket
   #showWarning
   #reconnect = () => this.#socket.reconnectNow()
-  /** A locked phone loses its connections without any event, so a student's page replaces them when it is shown again. */
+  /**
+   * A locked phone loses its connections without any event, so a student's page replaces them when it is shown again.
+   */
   #catchUp = () => {
     if (document.hidden || this.frame?.role === 'teacher') return
     this.#reconnect()
     this.onWake()
   }
 
-  /** @param {string} code @param {string} key @param {(text: string) => void} warn */
+  /**
+   * @param {string} code
+   * @param {string} key
+   * @param {(text: string) => void} warn
+   */
   constructor(code, key, warn) {
     this.code = code
     this.#showWarning = warn
@@ -105,14 +112,16 @@ export class ClassConnection {
    * @param {{type: 'welcome'}|ClassFrame|TeacherViewFrame|StudentsFrame} frame
    */
   handleFrame(frame) {
-    if (frame.type === 'welcome')
-      this.students = new Map() // The server resends the full list after a reconnect.
+    if (frame.type === 'welcome') {
+      this.students = new Map()
+    } // The server resends the full list after a reconnect.
     else if (frame.type === 'class') {
       const first = !this.frame
       this.frame = frame
       this.onClassState(frame, first)
-    } else if (frame.type === 'teacher-view') this.onTeacherView(frame)
-    else if (frame.type === 'students') {
+    } else if (frame.type === 'teacher-view') {
+      this.onTeacherView(frame)
+    } else if (frame.type === 'students') {
       this.students = updateStudents(this.students, frame)
       this.gradesRevision = frame.gradesRevision ?? 0
       this.#serverClock = { serverTime: frame.now, receivedAt: performance.now() }
@@ -136,7 +145,10 @@ export class ClassConnection {
    */
   onClassState(_frame, _first) {}
 
-  /** Subclass hook that is called when the teacher's view changes. @param {TeacherViewFrame} _frame */
+  /**
+   * Subclass hook that is called when the teacher's view changes.
+   * @param {TeacherViewFrame} _frame
+   */
   onTeacherView(_frame) {}
 
   /**
@@ -150,14 +162,15 @@ export class ClassConnection {
   /**
    * Sends a request to the class. If the server rejects it, shows the reason as a warning and returns null.
    * @param {Record<string, unknown>} frame  a request frame of the class protocol
-   * @returns {Promise<import('../net/classes.js').ClassDoneFrame|null>}
+   * @returns {Promise<ClassDoneFrame|null>}
    */
   async request(frame) {
     try {
       return await this.send(frame)
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error
-      if (this.connection !== 'ended') this.#showWarning(error.message) // If the connection has ended, skip the warning, because the page already shows the reason.
+      // If the connection has ended, skip the warning, because the page already shows the reason.
+      if (this.connection !== 'ended') this.#showWarning(error.message)
       return null
     }
   }

@@ -16,7 +16,7 @@ import { studentButton } from './student-button.js'
 import { clusterThumbnail } from './cluster-thumbnail.js'
 import { pluralWord } from '../model/text/names.js'
 
-/** @import { StudentGroup as Group } from './student-status.js' */
+/** @import { StudentGroup as Group, StudentStatus } from './student-status.js' */
 
 const SORT_ORDERS = { needs: 'by priority', name: 'by name' }
 /** The interval, in milliseconds, at which the dashboard redraws to update idle times. */
@@ -29,7 +29,7 @@ const MAX_NAMES_PER_GROUP = 60
 /**
  * Returns the screen reader announcement for waiting students and raised hands. It omits names and counts, so that it
  * is not repeated for every student.
- * @param {Record<import('./student-status.js').StudentStatus, number>} counts
+ * @param {Record<StudentStatus, number>} counts
  */
 const attentionAnnouncement = ({ hand, waiting }) =>
   [waiting > 0 && 'A student is waiting to join.', hand > 0 && 'A student has raised a hand.'].filter(Boolean).join(' ')
@@ -202,7 +202,10 @@ class ClassDashboard extends ClassComponent {
     )
   }
 
-  /** Renders a single expandable tile for a group of students who are in the same state. @param {Group} group */
+  /**
+   * Renders a single expandable tile for a group of students who are in the same state.
+   * @param {Group} group
+   */
   #renderGroupTile({ key, status, students }) {
     const [first] = students
     const open = key === this.#expandedGroup

@@ -10,9 +10,11 @@ import { spellPhonetically } from './class-code.js'
 import { currentClassroom } from './class-component.js'
 import { renderInvitation } from './invitation.js'
 
+/** @import { Classroom } from './classroom.js' */
+
 /** ClassDialog is the base class for dialogs that operate on the current class. */
 export class ClassDialog extends Dialog {
-  classroom = /** @type {import('./classroom.js').Classroom} */ (currentClassroom())
+  classroom = /** @type {Classroom} */ (currentClassroom())
 }
 
 class ClassCodeDialog extends ClassDialog {
@@ -64,8 +66,8 @@ class PreviewDialog extends ClassDialog {
 defineComponent('rp-class-preview-dialog', PreviewDialog)
 
 /**
- * NameDialog edits the name and student ID of the student `args.who`. If no student is given, a teacher uses it to rename the class,
- * and a student uses it to change their own name.
+ * NameDialog edits the name and student ID of the student `args.who`. If no student is given, a teacher uses it to
+ * rename the class, and a student uses it to change their own name.
  */
 class NameDialog extends ClassDialog {
   name = ''
@@ -105,7 +107,10 @@ class NameDialog extends ClassDialog {
     ]
   }
 
-  /** Returns the other student who has the given school ID, if there is one. @param {string} schoolId */
+  /**
+   * Returns the other student who has the given school ID, if there is one.
+   * @param {string} schoolId
+   */
   #findOtherHolder(schoolId) {
     const sought = schoolId.replace(/\s/g, '').toLowerCase()
     const students = [...this.classroom.students.values()]
@@ -121,8 +126,9 @@ class NameDialog extends ClassDialog {
       return true
     }
     const changesId = this.#student && schoolId !== (this.#student.schoolId ?? '')
-    if (changesId && !(await classroom.request({ do: 'set-school-id', studentId: this.args.who, schoolId })))
+    if (changesId && !(await classroom.request({ do: 'set-school-id', studentId: this.args.who, schoolId }))) {
       return false
+    }
     if (name === this.#student?.name) return true
     const frame = this.#student
       ? { do: 'rename', studentId: this.args.who, name }

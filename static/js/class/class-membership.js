@@ -10,25 +10,35 @@ import { fetchGradebook } from '../net/classes.js'
 import { LiveConnection, RequestRejectedError } from '../net/live.js'
 import { computeStatus, isFinished } from './assignment-status.js'
 
-/** @import { Assignment, ClassDoneFrame, ClassFrame } from '../net/classes.js' */
+/** @import { ClassKeys } from '../app/teaching/class-keys.js' */
+/** @import { Assignment, ClassDoneFrame, ClassFrame, Gradebook } from '../net/classes.js' */
 
-/** @typedef {{frame: ClassFrame|null, send: (request: Record<string, unknown>) => Promise<ClassDoneFrame>}} Connection */
 /**
- * The result of the latest contact. With 'waiting', the teacher has yet to admit this device. With 'unclaimed', the student
- * has yet to say whether the saved progress is theirs. With 'refused', the class is gone or rejects the key.
+ * @typedef {{frame: ClassFrame|null, send: (request: Record<string, unknown>) => Promise<ClassDoneFrame>}} Connection
+ */
+/**
+ * The result of the latest contact. With 'waiting', the teacher has yet to admit this device. With 'unclaimed', the
+ * student has yet to say whether the saved progress is theirs. With 'refused', the class is gone or rejects the key.
  * @typedef {'checking'|'current'|'unreachable'|'waiting'|'unclaimed'|'refused'} MembershipState
  */
 
 /** The time, in milliseconds, after which a contact has failed, so that a dead connection cannot block later ones. */
 const CONTACT_TIMEOUT_MS = 30_000
 
-/** Reports whether a failed request may succeed later. @param {unknown} error */
+/**
+ * Reports whether a failed request may succeed later.
+ * @param {unknown} error
+ */
 function isTemporary(error) {
   if (!(error instanceof RequestRejectedError)) return isTransientError(error)
   return ['offline', 'rate-limited', 'internal', 'limit-reached'].includes(error.code)
 }
 
-/** @template T @param {Promise<T>} contact @returns {Promise<T>} */
+/**
+ * @template T
+ * @param {Promise<T>} contact
+ * @returns {Promise<T>}
+ */
 function withTimeout(contact) {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error('The class does not respond.')), CONTACT_TIMEOUT_MS)
@@ -39,7 +49,10 @@ function withTimeout(contact) {
 /**
  * Connects to a class for the duration of `use`. A lasting connection would show the student as present in a lecture.
  * @template T
- * @param {string} code @param {string} key @param {(connection: Connection) => Promise<T>} use @returns {Promise<T>}
+ * @param {string} code
+ * @param {string} key
+ * @param {(connection: Connection) => Promise<T>} use
+ * @returns {Promise<T>}
  */
 function withConnection(code, key, use) {
   let close = () => {}
@@ -70,7 +83,8 @@ function withConnection(code, key, use) {
 
 /**
  * Returns the class as the holder of `key` sees it, or null if the class refuses the key.
- * @param {string} code @param {string} key
+ * @param {string} code
+ * @param {string} key
  */
 async function fetchClassFrame(code, key) {
   try {
@@ -81,13 +95,17 @@ async function fetchClassFrame(code, key) {
   }
 }
 
-/** Normalizes a student ID as the server does before it compares two. @param {string} id */
+/**
+ * Normalizes a student ID as the server does before it compares two.
+ * @param {string} id
+ */
 const normalizeSchoolId = id => id.replace(/\s/g, '').normalize('NFKC').toLowerCase()
 
 /**
  * Asks the class whether `key` belongs to the student who is signed in. The result is 'unknown' if either key is a
  * teacher's, or if the class cannot tell.
- * @param {string} code @param {string} key
+ * @param {string} code
+ * @param {string} key
  * @returns {Promise<'same-student'|'other-student'|'unknown'|'refused'>}
  * @throws {Error} If the class cannot be reached.
  */
@@ -108,18 +126,31 @@ export async function identifyKeyHolder(code, key) {
 export class Membership {
   /** @type {MembershipState} */
   state = 'checking'
-  /** The gradebook with only this student's row, once it has loaded. @type {import('../net/classes.js').Gradebook|null} */
+  /**
+   * The gradebook with only this student's row, once it has loaded.
+   * @type {Gradebook|null}
+   */
   grades = null
-  /** The page's lasting connection, while the page has entered the class. @type {Connection|null} */
+  /**
+   * The page's lasting connection, while the page has entered the class.
+   * @type {Connection|null}
+   */
   connection = null
-  /** The class's reason for rejecting the saved work at the latest contact, by assignment. @type {Map<string, string>} */
+  /**
+   * The class's reason for rejecting the saved work at the latest contact, by assignment.
+   * @type {Map<string, string>}
+   */
   rejections = new Map()
   /** Settles when the latest call of `reconcile` has finished. */
   #latestContact = Promise.resolve()
   #key
   #onChange
 
-  /** @param {string} code @param {string} key @param {() => void} onChange */
+  /**
+   * @param {string} code
+   * @param {string} key
+   * @param {() => void} onChange
+   */
   constructor(code, key, onChange) {
     this.code = code
     this.#key = key
@@ -143,7 +174,10 @@ export class Membership {
     return !this.keys?.ownsProgress && countWork() > 0
   }
 
-  /** Returns the saved work on an assignment, if it is this student's. @param {string} name */
+  /**
+   * Returns the saved work on an assignment, if it is this student's.
+   * @param {string} name
+   */
   findWork(name) {
     return this.keys?.ownsProgress ? readProgress().progress[name] : undefined
   }
@@ -154,7 +188,10 @@ export class Membership {
     return this.reconcile()
   }
 
-  /** Sends the assigned work that the class lacks, and fetches the scores. The result is in `state`. @returns {Promise<void>} */
+  /**
+   * Sends the assigned work that the class lacks, and fetches the scores. The result is in `state`.
+   * @returns {Promise<void>}
+   */
   reconcile() {
     // The server counts a rejected key as a guess, so the page does not try it again.
     if (this.state === 'refused' && !this.connection) return this.#latestContact
@@ -176,12 +213,16 @@ export class Membership {
 
   /** @returns {Promise<MembershipState>} */
   async #contact() {
-    if (!this.keys) return 'unreachable' // The class has not refused the key, and the student may sign in with it again.
+    // The class has not refused the key, and the student may sign in with it again.
+    if (!this.keys) return 'unreachable'
     if (this.connection) return withTimeout(this.#exchange(this.connection))
     return withConnection(this.code, this.#key, connection => this.#exchange(connection))
   }
 
-  /** @param {Connection} connection @returns {Promise<MembershipState>} */
+  /**
+   * @param {Connection} connection
+   * @returns {Promise<MembershipState>}
+   */
   async #exchange(connection) {
     const { self, assignments = [] } = connection.frame ?? {}
     if (!self) return 'unreachable'
@@ -191,11 +232,12 @@ export class Membership {
     if (self.waiting) return this.keys?.ownsProgress ? 'waiting' : 'unclaimed'
     const rejections = new Map()
     let isIncomplete = false
-    for (const assignment of assignments)
+    for (const assignment of assignments) {
       await this.#sendWork(connection, assignment).catch(error => {
         if (isTemporary(error)) isIncomplete = true
         else rejections.set(assignment.name, toSentence(errorMessage(error)))
       })
+    }
     this.rejections = rejections
     const unfinished = assignments.filter(assignment => !isFinished(this.getStatus(assignment, connection.frame)))
     this.#save({ unfinished: unfinished.map(({ name }) => name) })
@@ -204,13 +246,20 @@ export class Membership {
     return this.keys?.ownsProgress ? 'current' : 'unclaimed'
   }
 
-  /** Combines the class's record with the saved work that the class has not rejected. @param {Assignment} assignment @param {ClassFrame|null} frame */
+  /**
+   * Combines the class's record with the saved work that the class has not rejected.
+   * @param {Assignment} assignment
+   * @param {ClassFrame|null} frame
+   */
   getStatus(assignment, frame) {
     const work = this.rejections.has(assignment.name) ? undefined : this.findWork(assignment.name)
     return computeStatus(assignment, frame?.self, work)
   }
 
-  /** @param {Connection} connection @param {Assignment} assignment */
+  /**
+   * @param {Connection} connection
+   * @param {Assignment} assignment
+   */
   async #sendWork(connection, assignment) {
     const { name } = assignment
     const work = this.findWork(name)
@@ -224,8 +273,9 @@ export class Membership {
       const link = await loadSolutionLink(name, solution)
       const verdict = await connection.send({ do: 'submit', challenge: name, link })
       const isConfirmed = verdict.solved && (verdict.stars ?? 0) >= stars
-      if (!isConfirmed)
+      if (!isConfirmed) {
         throw new RequestRejectedError('The challenge has changed since you solved it, so solve it again.', 'stale')
+      }
       updateSolution(name, solution, { wasRejected: undefined })
     } catch (error) {
       if (isTemporary(error)) throw error
@@ -237,7 +287,7 @@ export class Membership {
     }
   }
 
-  /** @param {Partial<import('../app/teaching/class-keys.js').ClassKeys>} changes */
+  /** @param {Partial<ClassKeys>} changes */
   #save(changes) {
     const { keys } = this
     // Saving reorders the classes, and can overwrite what another tab saves at the same moment.
@@ -246,12 +296,21 @@ export class Membership {
   }
 }
 
-/** One page's view of the student's classes. A 'change' event follows each change of their state. @internal */
+/**
+ * One page's view of the student's classes. A 'change' event follows each change of their state.
+ * @internal
+ */
 export class Memberships extends EventTarget {
-  /** The memberships by the student's key. @type {Map<string, Membership>} */
+  /**
+   * The memberships by the student's key.
+   * @type {Map<string, Membership>}
+   */
   #byKey = new Map()
 
-  /** @param {string} code @param {string} key */
+  /**
+   * @param {string} code
+   * @param {string} key
+   */
   get(code, key) {
     const membership = this.#byKey.get(key) ?? new Membership(code, key, () => this.#notify())
     this.#byKey.set(key, membership)

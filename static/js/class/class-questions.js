@@ -4,14 +4,35 @@ import { nodeName } from '../model/text/names.js'
 import { isClient } from '../model/journal/types.js'
 import { isReply, messageDisplayName } from '../model/text/format.js'
 
+/** @import { OpenQuestion } from '../app/teaching/questions.js' */
 /** @import { Message } from '../model/schema/schema.js' */
-/** @import { ClassQuestion } from '../net/classes.js' */
+/** @import { ClassQuestion, QuestionAnchor } from '../net/classes.js' */
 
 /**
- * @typedef {{prompt: string, puzzle?: string, choices?: {text: string, correct?: boolean, explanation?: string}[], node?: number, message?: number, explanation?: string, incorrect?: Record<string, string>, incorrectDefault?: string, at?: import('../net/classes.js').QuestionAnchor, lesson?: {section: number, step: number}}} QuestionRequest
+ * @typedef {{
+ *   prompt: string,
+ *   puzzle?: string,
+ *   choices?: {text: string, correct?: boolean, explanation?: string}[],
+ *   node?: number,
+ *   message?: number,
+ *   explanation?: string,
+ *   incorrect?: Record<string, string>,
+ *   incorrectDefault?: string,
+ *   at?: QuestionAnchor,
+ *   lesson?: {section: number, step: number},
+ * }} QuestionRequest
  */
 /**
- * @typedef {{answer: number, label: string, text: string, count: number, share: number, correct: boolean, explanation: string}} AnswerRow  One possible answer and its tally. `label` is a choice letter or a node name, and `share` is the count relative to the most popular answer, from 0 to 1.
+ * @typedef {{
+ *   answer: number,
+ *   label: string,
+ *   text: string,
+ *   count: number,
+ *   share: number,
+ *   correct: boolean,
+ *   explanation: string,
+ * }} AnswerRow  One possible answer and its tally. `label` is a choice letter or a node name, and `share` is the count
+ *   relative to the most popular answer, from 0 to 1.
  */
 
 const CHOICE_LETTERS = 'ABCDEFGH'
@@ -28,7 +49,7 @@ function guessSubjectNode(text) {
 
 /**
  * Converts a lesson's question to a request that asks it of the whole class.
- * @param {Omit<import('../app/teaching/questions.js').OpenQuestion, 'seq'>} open
+ * @param {Omit<OpenQuestion, 'seq'>} open
  * @returns {QuestionRequest}
  */
 export function questionFromLesson({ key, question, message }) {
@@ -54,12 +75,13 @@ export function questionFromMessage(message) {
   const { from, to, id } = message
   const [sender, receiver] = [nodeName(from), nodeName(to)]
   const intro = `${sender} sends ${receiver} a ${messageDisplayName(message)}.`.replace(/ a ([aeiou])/i, ' an $1')
-  if (isReply(message) || isClient(to))
+  if (isReply(message) || isClient(to)) {
     return {
       prompt: `${intro} What does ${receiver} do next?`,
       choices: ['It changes its state', 'Nothing'].map(text => ({ text })),
       at: { message: id },
     }
+  }
   return {
     prompt: `${intro} How will ${receiver} respond?`,
     choices: ['Yes', 'No', 'No response'].map(text => ({ text })),
@@ -106,10 +128,11 @@ export function buildAnswerRows(question, nodes, messages) {
     }
   }
   if (answerKind === 'node') return nodes.map(id => row(id, nodeName(id), ''))
-  if (answerKind === 'message')
+  if (answerKind === 'message') {
     return messages.map(message =>
       row(message.id, '', `${messageDisplayName(message)} from ${nodeName(message.from)} to ${nodeName(message.to)}`),
     )
+  }
   return choices.map(({ text, explanation: why }, i) => row(i, CHOICE_LETTERS[i], text, why))
 }
 

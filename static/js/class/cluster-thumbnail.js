@@ -5,7 +5,8 @@ import { ROLE_ICONS } from '../diagram/node-header.js'
 import { termColorVar } from '../diagram/shape-styles.js'
 import { h } from '../components/vdom.js'
 
-/** @import { ClusterSummary } from '../net/classes.js' */
+/** @import { VNode } from '../components/vdom.js' */
+/** @import { ClusterSummary, ClusterSummaryNode } from '../net/classes.js' */
 
 const [WIDTH, HEIGHT] = [116, 78]
 const NODE_RADIUS = 10
@@ -24,7 +25,7 @@ function ringPositions(count) {
 
 /**
  * Caches thumbnails by cluster summary, because many tiles show the same state.
- * @type {Map<string, import('../components/vdom.js').VNode>}
+ * @type {Map<string, VNode>}
  */
 const thumbnailCache = new Map()
 const MAX_CACHED_THUMBNAILS = 500
@@ -62,20 +63,22 @@ function drawThumbnail({ nodes, partitions = [] }) {
   )
 }
 
-/** @param {import('../net/classes.js').ClusterSummaryNode} node */
+/** @param {ClusterSummaryNode} node */
 function drawNode({ role, term, running }) {
   const color = `var(${termColorVar(term)})`
-  if (!running)
+  if (!running) {
     return [
       h('circle', { class: 'thumbnail-down', r: NODE_RADIUS }),
       h('path', { class: 'thumbnail-down', d: 'M-4-4 4 4M4-4-4 4' }),
     ]
+  }
   const shape = role === 'leader' ? 'leader' : role.includes('candidate') ? 'candidate' : ''
-  if (!shape)
+  if (!shape) {
     return [
       h('circle', { r: NODE_RADIUS, style: { fill: color } }),
       h('text', { class: 'thumbnail-term', 'text-anchor': 'middle', dy: '.36em' }, term),
     ]
+  }
   return [
     h('circle', {
       class: `thumbnail-${shape}`,

@@ -12,10 +12,16 @@ export function formatMoment(time, options) {
   return `${date.toLocaleDateString('en-US', { month: 'short', day: 'numeric', year })} at ${clock}`
 }
 
-/** Formats a deadline with its time zone, as in "Oct 14 at 11:59 PM PDT". @param {string} time */
+/**
+ * Formats a deadline with its time zone, as in "Oct 14 at 11:59 PM PDT".
+ * @param {string} time
+ */
 export const formatDeadline = time => formatMoment(time, { timeZoneName: 'short' })
 
-/** Returns the values of the date and time fields for a deadline. Without one, the date is empty. @param {string} [deadline] */
+/**
+ * Returns the values of the date and time fields for a deadline. Without one, the date is empty.
+ * @param {string} [deadline]
+ */
 export function splitDeadline(deadline) {
   if (!deadline) return { date: '', time: '23:59' }
   const due = new Date(deadline)
@@ -26,6 +32,8 @@ export function splitDeadline(deadline) {
 /**
  * Returns the deadline for the values of a date field and a time field, or null if one is empty. The deadline includes
  * the whole of its last minute.
- * @param {string} date @param {string} time @returns {string|null}
+ * @param {string} date
+ * @param {string} time
+ * @returns {string|null}
  */
 export const joinDeadline = (date, time) => new Date(`${date}T${time}:59`).toJSON()

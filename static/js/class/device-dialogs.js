@@ -11,6 +11,7 @@ import { listDeviceRequests } from './device-requests.js'
 import { renderPersonalLink } from './personal-link.js'
 
 /** @import { Student } from '../net/classes.js' */
+/** @import { DeviceRequest } from './device-requests.js' */
 
 /** @param {Student} student */
 const describeStudent = ({ name, schoolId }) => (schoolId ? `${name} (${schoolId})` : name)
@@ -69,7 +70,7 @@ class DeviceRequestsDialog extends ClassDialog {
     ]
   }
 
-  /** @param {import('./device-requests.js').DeviceRequest} request */
+  /** @param {DeviceRequest} request */
   #renderRequest(request) {
     const { device, code, name, student, conflict } = request
     const move = () => {

@@ -11,10 +11,17 @@ import { listDeviceRequests } from './device-requests.js'
 /** @import { Classroom } from './classroom.js' */
 /** @import { PendingDevice } from '../net/classes.js' */
 
-/** Renders the code that identifies a pending device on every screen. @param {string} code */
+/**
+ * Renders the code that identifies a pending device on every screen.
+ * @param {string} code
+ */
 export const renderDeviceCode = code => h('strong', { class: 'device-code', translate: 'no' }, code)
 
-/** Renders the buttons that decide a request. @param {Classroom} classroom @param {PendingDevice} request */
+/**
+ * Renders the buttons that decide a request.
+ * @param {Classroom} classroom
+ * @param {PendingDevice} request
+ */
 export const renderDecisionButtons = (classroom, { device, code }) =>
   Object.entries({ 'approve-device': 'Approve', 'reject-device': 'Reject' }).map(([action, label]) =>
     h(
@@ -25,27 +32,37 @@ export const renderDecisionButtons = (classroom, { device, code }) =>
     ),
   )
 
-/** Returns the heading and the advice for a device that waits. @param {PendingDevice} request */
+/**
+ * Returns the heading and the advice for a device that waits.
+ * @param {PendingDevice} request
+ */
 function describeOwnRequest({ rejected, mismatch, unclaimed }) {
-  if (mismatch)
+  if (mismatch) {
     return [
       'The ID and the name do not match',
       'Check your student ID, and enter your first and last name as your school has them. If both are right, show this code to your teacher.',
     ]
-  if (rejected)
+  }
+  if (rejected) {
     return [
       'The other device rejected this request',
       'If the student ID is yours, someone else may be using it. Show this code to your teacher, who can move the ID to this device.',
     ]
-  if (unclaimed)
+  }
+  if (unclaimed) {
     return ['Waiting for approval', 'Your teacher needs to approve this device, and may ask for this code.']
+  }
   return [
     'Approve this device',
     'Another device has joined with this student ID. If it is yours, open the class there and approve this code. If it is not yours, or the class no longer opens there, show this code to your teacher.',
   ]
 }
 
-/** Renders the waiting screen of a pending device. @param {Classroom} classroom @param {PendingDevice} request */
+/**
+ * Renders the waiting screen of a pending device.
+ * @param {Classroom} classroom
+ * @param {PendingDevice} request
+ */
 export function renderOwnRequest(classroom, request) {
   const [heading, advice] = describeOwnRequest(request)
   const cancel = async () => {
@@ -66,7 +83,10 @@ export function renderOwnRequest(classroom, request) {
   ]
 }
 
-/** Renders the screen of a pending device whose request has ended. @param {string} classCode */
+/**
+ * Renders the screen of a pending device whose request has ended.
+ * @param {string} classCode
+ */
 export const renderEndedRequest = classCode => [
   h('h2', null, 'This device was not approved'),
   h(
@@ -77,7 +97,10 @@ export const renderEndedRequest = classCode => [
   h('a', { class: 'btn', href: `#/c/${classCode}`, onclick: () => deleteClassKeys(classCode) }, 'Try again'),
 ]
 
-/** Renders the teacher's notice of pending devices, if there are any. @param {Classroom} classroom */
+/**
+ * Renders the teacher's notice of pending devices, if there are any.
+ * @param {Classroom} classroom
+ */
 export function renderPendingDevicesNotice({ students }) {
   const count = listDeviceRequests(students.values()).length
   return (

@@ -7,7 +7,10 @@
  * @typedef {PendingDevice & {student: Student, conflict: string}} DeviceRequest
  */
 
-/** @param {Student} student @param {PendingDevice} device */
+/**
+ * @param {Student} student
+ * @param {PendingDevice} device
+ */
 function describeConflict({ online }, { rejected, mismatch, contested, rowHasMismatch }) {
   if (mismatch) return 'The name does not match the roster, so the ID may be mistyped.'
   if (rejected) return 'A device that is signed in with this ID rejected the request.'

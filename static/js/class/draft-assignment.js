@@ -8,6 +8,9 @@ import { toSentence } from '../model/text/format.js'
 import { errorMessage } from '../net/api.js'
 import { assignLesson, fetchLessons } from '../net/classes.js'
 
+/** @import { VNode } from '../components/vdom.js' */
+/** @import { StoredLesson } from '../net/classes.js' */
+
 /** @typedef {{text: string, title: string, lessons?: string[]}} TitledDraft */
 
 /** The value of the “Assign as” option that adds a new lesson. No stored lesson has this name. */
@@ -16,7 +19,10 @@ const NEW_LESSON = 'new'
 export class DraftAssignment {
   #dialog
   #code = ''
-  /** The lessons that the class stores, or null until they have loaded. @type {import('../net/classes.js').StoredLesson[]|null} */
+  /**
+   * The lessons that the class stores, or null until they have loaded.
+   * @type {StoredLesson[]|null}
+   */
   lessons = null
   /** @type {TitledDraft|undefined} */
   draft
@@ -33,7 +39,10 @@ export class DraftAssignment {
     return loadClassKeys(this.#code)?.key ?? ''
   }
 
-  /** Loads the lessons of the class that receives the draft. @param {string} code */
+  /**
+   * Loads the lessons of the class that receives the draft.
+   * @param {string} code
+   */
   async selectClass(code) {
     this.#code = code
     this.#selectTarget(NEW_LESSON) // This clears a deadline that came from the previous class.
@@ -50,8 +59,9 @@ export class DraftAssignment {
   }
 
   /**
-   * Selects the draft to assign. By default, the draft replaces the stored lesson with the same title. If the draft was
-   * assigned under another title, there is no default, because the teacher may have renamed it or reused it for a new lesson.
+   * Selects the draft to assign. By default, the draft replaces the stored lesson with the same title. If the
+   * draft was assigned under another title, there is no default, because the teacher may have renamed it or
+   * reused it for a new lesson.
    * @param {TitledDraft|undefined} draft
    */
   selectDraft(draft) {
@@ -103,7 +113,7 @@ export class DraftAssignment {
   render() {
     if (!this.draft) return []
     const lessons = this.lessons ?? []
-    /** @type {(value: string, label: string) => import('../components/vdom.js').VNode} */
+    /** @type {(value: string, label: string) => VNode} */
     const option = (value, label) => h('option', { key: value, value, '.selected': value === this.#target }, label)
     return [
       lessons.length > 0 &&
@@ -127,7 +137,10 @@ export class DraftAssignment {
     ]
   }
 
-  /** Stores and assigns the draft, and returns whether the server accepted it. @param {string|null} deadline */
+  /**
+   * Stores and assigns the draft, and returns whether the server accepted it.
+   * @param {string|null} deadline
+   */
   async submit(deadline) {
     const { text = '', lessons = [] } = this.draft ?? {}
     this.#showError('') // A screen reader announces a repeated error only if the text changes in between.

@@ -4,29 +4,46 @@ import { pluralize } from '../model/text/names.js'
 import { formatDeadline, formatMoment } from './deadline.js'
 
 /** @import { Gradebook, GradebookColumn, GradebookRow, Score } from '../net/classes.js' */
-/** @typedef {{by: string, descending: boolean}} SortOrder  `by` is 'name', 'schoolId', 'points', 'percent' or a column's ID. */
+/**
+ * @typedef {{by: string, descending: boolean}} SortOrder  `by` is 'name', 'schoolId', 'points',
+ *   'percent' or a column's ID.
+ */
 
 const { compare } = new Intl.Collator('en', { numeric: true })
 
-/** Removes case and accents, so that "jose" finds "José". @param {string} text */
+/**
+ * Removes case and accents, so that "jose" finds "José".
+ * @param {string} text
+ */
 const normalize = text => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
 
-/** Reports whether a score is part of the student's total. @param {Score|null} [score] */
+/**
+ * Reports whether a score is part of the student's total.
+ * @param {Score|null} [score]
+ */
 export function isCounted(score) {
   if (!score) return false
   return score.status !== 'pending' && score.status !== 'excused'
 }
 
-/** Returns the points of a score, or null if they do not count. @param {Score|null} score */
+/**
+ * Returns the points of a score, or null if they do not count.
+ * @param {Score|null} score
+ */
 const getCountedPoints = score => (score && isCounted(score) ? score.points : null)
 
-/** Returns a student's share of the points possible, or null if nothing counts yet. @param {GradebookRow} row */
+/**
+ * Returns a student's share of the points possible, or null if nothing counts yet.
+ * @param {GradebookRow} row
+ */
 export const getShare = ({ points, maxPoints }) => (maxPoints ? points / maxPoints : null)
 
 /**
  * Returns the rows whose name or ID contains every word of `query`. A score that does not count sorts below 0
  * points, and ties are sorted by name.
- * @param {Gradebook} book @param {string} query @param {SortOrder} order
+ * @param {Gradebook} book
+ * @param {string} query
+ * @param {SortOrder} order
  */
 export function listRows({ columns, rows }, query, { by, descending }) {
   const words = normalize(query).split(/[\s,]+/)
@@ -44,8 +61,8 @@ export function listRows({ columns, rows }, query, { by, descending }) {
 }
 
 /**
- * Returns the averages of the scores that count in each column, of the totals and of the students' shares. An average of
- * no values is null.
+ * Returns the averages of the scores that count in each column, of the totals and of the students' shares. An
+ * average of no values is null.
  * @param {Gradebook} book
  */
 export function computeAverages({ columns, rows }) {
@@ -62,7 +79,8 @@ export const formatPercent = share => (share === null ? '–' : `${Math.round(10
 
 /**
  * Counts the students who have finished the assignment `name`. `late` counts those of them who have late work in it.
- * @param {Gradebook} book @param {string} name
+ * @param {Gradebook} book
+ * @param {string} name
  */
 export function countFinished({ columns, rows }, name) {
   const at = columns.findIndex(column => column.name === name)
@@ -70,17 +88,26 @@ export function countFinished({ columns, rows }, name) {
   return { finished: finished.length, late: finished.filter(score => score?.late).length }
 }
 
-/** Removes the code and bold markers from inline Markdown. @param {string} text */
+/**
+ * Removes the code and bold markers from inline Markdown.
+ * @param {string} text
+ */
 export const stripMarkup = text => text.replace(/`|\*\*/g, '')
 
-/** Returns the teacher's adjustment of a score, as the fields of an "adjust" request. @param {Score|null} score */
+/**
+ * Returns the teacher's adjustment of a score, as the fields of an "adjust" request.
+ * @param {Score|null} score
+ */
 export const getAdjustment = score => ({
   points: score?.status === 'overridden' ? score.points : undefined,
   excused: score?.status === 'excused',
   extension: score?.extension,
 })
 
-/** Returns the words that mark a score in the table and in a student's own list. @param {Score|null} [score] */
+/**
+ * Returns the words that mark a score in the table and in a student's own list.
+ * @param {Score|null} [score]
+ */
 export function listLabels(score) {
   if (!score) return []
   const { status, late, extension } = score
@@ -90,10 +117,17 @@ export function listLabels(score) {
   return late ? ['late', ...labels] : labels
 }
 
-/** @param {number} points @param {number} maxPoints */
+/**
+ * @param {number} points
+ * @param {number} maxPoints
+ */
 export const formatPoints = (points, maxPoints) => `${points} of ${pluralize(maxPoints, 'point')}`
 
-/** Summarizes a score in a few words, which start in lowercase. @param {GradebookColumn} column @param {Score|null} [score] */
+/**
+ * Summarizes a score in a few words, which start in lowercase.
+ * @param {GradebookColumn} column
+ * @param {Score|null} [score]
+ */
 export function summarizeScore({ maxPoints }, score) {
   if (score?.status === 'excused') return 'excused'
   return score && isCounted(score) ? formatPoints(score.points, maxPoints) : 'not graded yet'
@@ -101,7 +135,9 @@ export function summarizeScore({ maxPoints }, score) {
 
 /**
  * Describes a score to the student whom it belongs to.
- * @param {GradebookColumn} column @param {Score|null|undefined} score @param {boolean} isStarted
+ * @param {GradebookColumn} column
+ * @param {Score|null|undefined} score
+ * @param {boolean} isStarted
  */
 export function describeOwnScore({ kind, maxPoints }, score, isStarted) {
   const points = formatPoints(score?.points ?? 0, maxPoints)
@@ -118,11 +154,16 @@ export function describeOwnScore({ kind, maxPoints }, score, isStarted) {
   }
 }
 
-/** Returns the sentences that explain a score, apart from its answers. @param {GradebookColumn} column @param {Score|null} score */
+/**
+ * Returns the sentences that explain a score, apart from its answers.
+ * @param {GradebookColumn} column
+ * @param {Score|null} score
+ */
 export function describeScore(column, score) {
   const lines = [describeStatus(column, score)]
-  if (column.kind === 'lecture')
+  if (column.kind === 'lecture') {
     lines.push(column.participation ? 'Each answer earns 1 point.' : 'Each correct answer earns 1 point.')
+  }
   if (column.lesson) lines.push(describeLesson(score?.lesson))
   if (column.challenge) lines.push(...describeChallenge(score?.submission))
   if (column.deadline) lines.push(`Due ${formatDeadline(column.deadline)}.`)
@@ -131,7 +172,10 @@ export function describeScore(column, score) {
   return lines.filter(Boolean)
 }
 
-/** @param {GradebookColumn} column @param {Score|null} score */
+/**
+ * @param {GradebookColumn} column
+ * @param {Score|null} score
+ */
 function describeStatus({ kind, deadline, maxPoints }, score) {
   if (maxPoints === 0) return 'Nothing in this column is worth a point yet.'
   switch (score ? score.status : 'pending') {
@@ -168,5 +212,8 @@ function describeChallenge(submission) {
 /** The longest time, in seconds, for which a gradebook is used. A timer cannot wait for a distant deadline. */
 const MAX_VALID_SECONDS = 24 * 60 * 60
 
-/** Returns the milliseconds after which a gradebook must be fetched again, because a deadline has passed. @param {Gradebook} book */
+/**
+ * Returns the milliseconds after which a gradebook must be fetched again, because a deadline has passed.
+ * @param {Gradebook} book
+ */
 export const getLifetime = ({ validFor }) => 1000 * Math.min(validFor || Infinity, MAX_VALID_SECONDS)

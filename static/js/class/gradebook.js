@@ -17,15 +17,22 @@ import './score-details.js'
 
 /** @import { Child, VNode } from '../components/vdom.js' */
 /** @import { Gradebook, GradebookColumn, GradebookRow, Score } from '../net/classes.js' */
+/** @import { ScoreDetails } from './score-details.js' */
 
-/** The heading of each kind of column, and the column's least width in ems. @type {Record<string, [string, number]>} */
+/**
+ * The heading of each kind of column, and the column's least width in ems.
+ * @type {Record<string, [string, number]>}
+ */
 const GROUPS = {
   lecture: ['Lectures', 6.4],
   assignment: ['Assignments', 8.4],
 }
 /** The least number of rows that are rendered above and below the visible ones. Page Up and Page Down move this far. */
 const PAGE_ROWS = 10
-/** The rows and columns by which each key moves the focus. @type {Record<string, [number, number]>} */
+/**
+ * The rows and columns by which each key moves the focus.
+ * @type {Record<string, [number, number]>}
+ */
 const MOVES = {
   ArrowUp: [-1, 0],
   ArrowDown: [1, 0],
@@ -56,14 +63,20 @@ function renderScore(score) {
 /** @param {number} points */
 const renderPoints = points => h('small', null, pluralize(points, 'pt'))
 
-/** Renders the line below a column's title. @param {GradebookColumn} column */
+/**
+ * Renders the line below a column's title.
+ * @param {GradebookColumn} column
+ */
 function renderSubtitle({ excluded, questions, maxPoints }) {
   if (excluded) return h('small', null, 'excluded')
   const hasOpenQuestion = questions?.some(({ open }) => open)
   return hasOpenQuestion ? h('small', null, `${pluralize(maxPoints, 'pt')}, 1 open`) : renderPoints(maxPoints)
 }
 
-/** Returns the width of each column of scores in ems, which leaves room for the labels. @param {Gradebook} book */
+/**
+ * Returns the width of each column of scores in ems, which leaves room for the labels.
+ * @param {Gradebook} book
+ */
 const measureColumns = ({ columns, rows }) =>
   columns.map(({ kind }, i) => {
     const labels = Math.max(0, ...rows.map(row => listLabels(row.scores[i]).length))
@@ -74,11 +87,14 @@ class GradebookPage extends GradesPage {
   tab = 'gradebook'
   #query = ''
   #order = { by: 'name', descending: false }
-  /** The rendered table and the values that it depends on. @type {{inputs: unknown[], table?: VNode}} */
+  /**
+   * The rendered table and the values that it depends on.
+   * @type {{inputs: unknown[], table?: VNode}}
+   */
   #last = { inputs: [] }
 
   get #details() {
-    return /** @type {import('./score-details.js').ScoreDetails|null} */ (this.querySelector('rp-score-details'))
+    return /** @type {ScoreDetails|null} */ (this.querySelector('rp-score-details'))
   }
 
   refresh() {
@@ -136,12 +152,18 @@ class GradebookPage extends GradesPage {
     const page = Math.floor((this.querySelector('.gradebook-scroll')?.scrollTop ?? 0) / rowHeight / PAGE_ROWS)
     const count = Math.ceil(innerHeight / rowHeight) + 3 * PAGE_ROWS
     const inputs = [book, hasIds, this.#query, this.#order, page, count]
-    if (inputs.some((input, i) => input !== this.#last.inputs[i]))
+    if (inputs.some((input, i) => input !== this.#last.inputs[i])) {
       this.#last = { inputs, table: this.#renderTable(book, hasIds, (page - 1) * PAGE_ROWS, count) }
+    }
     return this.#last.table
   }
 
-  /** @param {Gradebook} book @param {boolean} hasIds @param {number} from  the first row to render @param {number} count */
+  /**
+   * @param {Gradebook} book
+   * @param {boolean} hasIds
+   * @param {number} from  the first row to render
+   * @param {number} count
+   */
   #renderTable(book, hasIds, from, count) {
     const rows = listRows(book, this.#query, this.#order)
     const first = clamp(from, 0, Math.max(0, rows.length - count))
@@ -253,7 +275,12 @@ class GradebookPage extends GradesPage {
     )
   }
 
-  /** @param {string} by @param {string} className @param {string} title @param {Child} [subtitle] */
+  /**
+   * @param {string} by
+   * @param {string} className
+   * @param {string} title
+   * @param {Child} [subtitle]
+   */
   #renderHeader(by, className, title, subtitle) {
     const { descending } = this.#order
     const sort = by === this.#order.by && (descending ? 'descending' : 'ascending')
@@ -272,7 +299,10 @@ class GradebookPage extends GradesPage {
     )
   }
 
-  /** Makes `cell` the table's tab stop, and focuses it. @param {HTMLElement} cell */
+  /**
+   * Makes `cell` the table's tab stop, and focuses it.
+   * @param {HTMLElement} cell
+   */
   #focusCell(cell) {
     const previous = this.querySelector('table [tabindex="0"]')
     cell.tabIndex = 0
@@ -284,19 +314,25 @@ class GradebookPage extends GradesPage {
   #handleKey(event) {
     const cell = /** @type {HTMLTableCellElement} */ (event.target)
     const { rows } = /** @type {HTMLTableElement} */ (event.currentTarget)
-    if (event.key === 'Enter' || event.key === ' ') this.#activate(cell)
-    else if (MOVES[event.key] && !event.altKey) {
+    if (event.key === 'Enter' || event.key === ' ') {
+      this.#activate(cell)
+    } else if (MOVES[event.key] && !event.altKey) {
       const [down, right] = MOVES[event.key]
       const { cells } = rows[clamp((cell.closest('tr')?.rowIndex ?? 0) + down, 1, rows.length - 1)]
       const next = cells[clamp(cell.cellIndex + right, 0, cells.length - 1)]
       this.#focusCell(next)
       next.scrollIntoView({ block: 'nearest', inline: 'nearest' })
       this.refresh()
-    } else return
+    } else {
+      return
+    }
     event.preventDefault()
   }
 
-  /** Sorts by a header, or opens the details of a score, or the menu of a student or an average. @param {HTMLElement|null} cell */
+  /**
+   * Sorts by a header, or opens the details of a score, or the menu of a student or an average.
+   * @param {HTMLElement|null} cell
+   */
   #activate(cell) {
     if (!cell || cell.matches('thead > :first-child > *')) return
     this.#focusCell(cell)
@@ -307,9 +343,11 @@ class GradebookPage extends GradesPage {
     if (sort) {
       this.#order = { by: sort, descending: sort === this.#order.by && !this.#order.descending }
       this.refresh()
-    } else if (student && column) this.#details?.open(cell, student.studentId, column.id)
-    else if (student && cell.matches('.name, .id')) openStudentActionsMenu(classroom, student, cell)
-    else if (column && cell.closest('tfoot')) {
+    } else if (student && column) {
+      this.#details?.open(cell, student.studentId, column.id)
+    } else if (student && cell.matches('.name, .id')) {
+      openStudentActionsMenu(classroom, student, cell)
+    } else if (column && cell.closest('tfoot')) {
       const counted = Boolean(column.excluded)
       const item = {
         label: counted ? 'Include this column' : 'Exclude this column',

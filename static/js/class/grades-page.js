@@ -13,6 +13,7 @@ import { renderPendingDevicesNotice } from './device-notices.js'
 import { getLifetime } from './gradebook-model.js'
 
 /** @import { Gradebook } from '../net/classes.js' */
+/** @import { Classroom } from './classroom.js' */
 
 /** The pause after fetching the gradebook, in milliseconds per student. It limits the traffic of a large class. */
 const PAUSE_PER_ROW_MS = 10
@@ -29,7 +30,11 @@ export const renderMemoryWarning = () =>
     '.',
   )
 
-/** Downloads the gradebook, and returns whether that succeeded. @param {import('./classroom.js').Classroom} classroom @param {boolean} withDetails */
+/**
+ * Downloads the gradebook, and returns whether that succeeded.
+ * @param {Classroom} classroom
+ * @param {boolean} withDetails
+ */
 async function downloadGradebook({ app, code, keys, frame }, withDetails) {
   try {
     const table = await fetchGradebookCSV(code, keys.key, withDetails ? 'gradebook-details' : 'gradebook')
@@ -41,22 +46,33 @@ async function downloadGradebook({ app, code, keys, frame }, withDetails) {
   }
 }
 
-/** Downloads the file for Canvas and Moodle, or the one with details. @param {import('./classroom.js').Classroom} classroom */
+/**
+ * Downloads the file for Canvas and Moodle, or the one with details.
+ * @param {Classroom} classroom
+ */
 export function exportGradebook(classroom, withDetails = false) {
   void confirmOmissions(classroom, () => downloadGradebook(classroom, withDetails), withDetails)
 }
 
-/** Renders the button that downloads the gradebook. @param {import('./classroom.js').Classroom} classroom */
+/**
+ * Renders the button that downloads the gradebook.
+ * @param {Classroom} classroom
+ */
 export const renderExportButton = (classroom, className = 'btn') =>
   h('button', { class: className, onclick: () => exportGradebook(classroom) }, icon('download'), 'Export CSV')
 
-/** GradesPage is the base class of a tab that shows the gradebook, which it fetches again whenever the grades change. */
+/**
+ * GradesPage is the base class of a tab that shows the gradebook, which it fetches again whenever the grades change.
+ */
 export class GradesPage extends ClassComponent {
   /** The name of the tab. */
   tab = ''
   /** @type {Gradebook|null} */
   book = null
-  /** The revision of the grades that was last requested, or null if the gradebook must be fetched in any case. @type {unknown} */
+  /**
+   * The revision of the grades that was last requested, or null if the gradebook must be fetched in any case.
+   * @type {unknown}
+   */
   #revision = null
   #isFetching = false
   #error = ''

@@ -38,7 +38,10 @@ export function renderInvitation(code) {
   )
 }
 
-/** Renders the QR code and its address as a tile of the dashboard, for students who join later. @param {string} code */
+/**
+ * Renders the QR code and its address as a tile of the dashboard, for students who join later.
+ * @param {string} code
+ */
 export function renderInvitationTile(code) {
   const url = pageUrl(`c/${code}`)
   const isReachable = getAddressScope(location.hostname) !== 'machine'

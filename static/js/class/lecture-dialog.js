@@ -1,4 +1,5 @@
-// The dialog in which the teacher chooses how a lecture is graded, excludes its questions and changes their correct answers.
+// The dialog in which the teacher chooses how a lecture is graded, excludes its questions and
+// changes their correct answers.
 
 import { defineComponent } from '../components/component.js'
 import { labeledField } from '../components/labeled-field.js'
@@ -49,7 +50,11 @@ class LectureDialog extends ClassDialog {
     ]
   }
 
-  /** @param {boolean} participation @param {string} label @param {string} description */
+  /**
+   * @param {boolean} participation
+   * @param {string} label
+   * @param {string} description
+   */
   #renderRule(participation, label, description) {
     const checked = participation === Boolean(this.#column.participation)
     const onchange = () =>

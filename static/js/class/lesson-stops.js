@@ -3,14 +3,20 @@
 import { isAskedInClass } from '../app/teaching/questions.js'
 import { findScriptBranch, findSectionBranch, listScriptBranches } from '../app/teaching/script-branches.js'
 
+/** @import { App } from '../app/app.js' */
 /** @import { Store } from '../app/store.js' */
+/** @import { ScenarioStep } from '../net/wire.js' */
 
 /**
  * A question or a task. `key` is "section.step", and `event` is Infinity until the script has reached the step.
- * @typedef {import('../net/wire.js').ScenarioStep & {key: string, branch: number, event: number}} Stop
+ * @typedef {ScenarioStep & {key: string, branch: number, event: number}} Stop
  */
 
-/** Returns the lesson's questions and tasks, in order. @param {Store} store @returns {Stop[]} */
+/**
+ * Returns the lesson's questions and tasks, in order.
+ * @param {Store} store
+ * @returns {Stop[]}
+ */
 export function listStops({ view }) {
   const { scenario } = view
   if (!scenario || !view.branches?.info(findScriptBranch(view))?.script) return []
@@ -39,8 +45,9 @@ export function listStops({ view }) {
 export function listUpcomingStops(store) {
   const { branches, branch } = store.view
   let { cursor } = store.view
-  for (let info = branches?.info(branch); info?.parent; info = branches?.info(info.parent))
+  for (let info = branches?.info(branch); info?.parent; info = branches?.info(info.parent)) {
     cursor = Math.min(cursor, info.forkPoint)
+  }
   const current = findScriptBranch(store.view)
   return listStops(store).filter(stop => {
     const distance = stop.branch - current || stop.event - cursor
@@ -48,14 +55,18 @@ export function listUpcomingStops(store) {
   })
 }
 
-/** Reports whether playback is paused at the stop's event. @param {Store} store @param {Stop} stop */
+/**
+ * Reports whether playback is paused at the stop's event.
+ * @param {Store} store
+ * @param {Stop} stop
+ */
 export const isAtStop = ({ view }, { branch, event }) =>
   !view.playing && view.branch === branch && view.cursor === event
 
 /**
  * Moves to a stop, or to the end of the lesson if `key` is ''. The server plays no further than that, because students
  * receive a question's answer as soon as the script passes it.
- * @param {import('../app/app.js').App} app
+ * @param {App} app
  * @param {string} key
  * @returns {Promise<boolean>} False if a request failed or another run was opened.
  */
@@ -69,8 +80,9 @@ export async function skipToStop(app, key) {
   // Wait for playback's pending requests. One of them may reach the stop, and a further request would then go past it.
   while (view.pendingRequests > 0) await waitForChange(store)
   store.set({ followEnd: false })
-  while (view.session === session && findEvent() === Infinity && !view.branches?.info(branch)?.script?.done)
+  while (view.session === session && findEvent() === Infinity && !view.branches?.info(branch)?.script?.done) {
     if (!(await app.request({ do: 'script', branch, to: 'end', stopAtQuestions: true }))) return false
+  }
   if (view.session !== session) return false
   const event = Math.min(findEvent(), view.branches?.info(branch)?.script?.events ?? Infinity)
   app.comparison.close()

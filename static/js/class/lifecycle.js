@@ -35,14 +35,18 @@ let unsubscribeStore = () => {}
  */
 export function enterClass(app, code, projector) {
   const existing = currentClassroom()
-  if (existing?.code === code && existing.projector === projector && existing.keys.key === loadClassKeys(code)?.key)
+  if (existing?.code === code && existing.projector === projector && existing.keys.key === loadClassKeys(code)?.key) {
     return existing
+  }
   leaveClass(app)
   const classroom = new Classroom(app, code, { projector })
   setCurrentClassroom(classroom)
-  if (classroom.keys.leads)
-    app.store.set({ viewMode: 'cluster' }) // Show only the cluster, to leave room for the dashboard.
-  else void loadComponent('rp-player') // A student's screens use the player's style sheet.
+  if (classroom.keys.leads) {
+    app.store.set({ viewMode: 'cluster' })
+  } // Show only the cluster, to leave room for the dashboard.
+  else {
+    void loadComponent('rp-player')
+  } // A student's screens use the player's style sheet.
   mountedComponents = Object.entries(CLASS_COMPONENTS).map(([name, attributes]) => {
     const part = document.createElement(name)
     part.className = name.replace('rp-', '')
@@ -73,12 +77,18 @@ function leaveIfSignedOut() {
   if (currentClassroom()?.isSignedOut) location.hash = '#/'
 }
 
-/** Keeps the shortcuts from changing the presented run while another tab hides it. @param {KeyboardEvent} event */
+/**
+ * Keeps the shortcuts from changing the presented run while another tab hides it.
+ * @param {KeyboardEvent} event
+ */
 function blockShortcuts(event) {
   if (currentClassroom()?.tab !== 'live') event.stopPropagation()
 }
 
-/** Disconnects from the current class, if there is one, and removes its components. @param {App} app */
+/**
+ * Disconnects from the current class, if there is one, and removes its components.
+ * @param {App} app
+ */
 export function leaveClass(app) {
   const classroom = currentClassroom()
   if (!classroom) return
@@ -93,7 +103,8 @@ export function leaveClass(app) {
   document.body.removeEventListener('keydown', blockShortcuts)
   if (classroom.projector) setPresenting(app, false)
   app.store.set({ breakpoint: measureBreakpoint() })
-  app.store.set({ viewMode: 'both' }) // Restore the default view, which was overridden while the user followed the teacher.
+  // Restore the default view, which was overridden while the user followed the teacher.
+  app.store.set({ viewMode: 'both' })
 }
 
 /**

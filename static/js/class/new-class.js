@@ -16,9 +16,10 @@ import { toSentence } from '../model/text/format.js'
 import { currentClassroom } from './class-component.js'
 import { renderMemoryWarning } from './grades-page.js'
 
-/** @import { ScenarioCard } from '../net/wire.js' */
+/** @import { AdmissionPolicy } from '../net/classes.js' */
+/** @import { ScenarioCard, SessionRequest } from '../net/wire.js' */
 
-/** @type {Record<import('../net/classes.js').AdmissionPolicy, [label: string, about: string]>} */
+/** @type {Record<AdmissionPolicy, [label: string, about: string]>} */
 export const JOIN_POLICIES = {
   open: ['Open', 'Anyone with the code can join.'],
   approval: ['By approval', 'Students with the code wait until you admit them.'],
@@ -29,8 +30,8 @@ export const JOIN_POLICIES = {
 const DRAFT_PREFIX = 'draft:'
 
 /**
- * Returns the options of the run selector: a new five-node cluster, the class's own lessons, the editor's drafts, and the
- * scenarios grouped as in the catalog.
+ * Returns the options of the run selector: a new five-node cluster, the class's own lessons, the editor's drafts, and
+ * the scenarios grouped as in the catalog.
  * @param {ScenarioCard[]} cards
  */
 const renderRunOptions = cards => [
@@ -51,7 +52,7 @@ const renderRunOptions = cards => [
 /**
  * Returns the session request for the named scenario or draft, or for a five-node cluster if the name is empty.
  * @param {string} scenario
- * @returns {import('../net/wire.js').SessionRequest}
+ * @returns {SessionRequest}
  */
 function buildSessionRequest(scenario) {
   if (scenario.startsWith(DRAFT_PREFIX)) return { source: scenario.slice(DRAFT_PREFIX.length) }
@@ -183,7 +184,7 @@ class NewClassForm extends Component {
     const chosen = String(form.get('scenario') ?? '')
     const begins = chosen === SHARED_RUN_OPTION ? { link: getSharedRunFromUrl() } : buildSessionRequest(chosen)
     const { scenario } = begins
-    const joinPolicy = /** @type {import('../net/classes.js').AdmissionPolicy} */ (form.get('joinPolicy'))
+    const joinPolicy = /** @type {AdmissionPolicy} */ (form.get('joinPolicy'))
     try {
       const requireSchoolId = form.has('schoolId')
       const secret = String(form.get('secret') ?? '').trim()
@@ -210,7 +211,10 @@ class NewClassForm extends Component {
 }
 defineComponent('rp-new-class', NewClassForm)
 
-/** RunSelector lets the teacher choose a run and present it to the class, or in presentation mode if the page is not in a class. */
+/**
+ * RunSelector lets the teacher choose a run and present it to the class, or in presentation mode if
+ * the page is not in a class.
+ */
 class RunSelector extends Component {
   /** @type {ScenarioCard[]} */
   #cards = []

@@ -6,7 +6,11 @@ import { Component, defineComponent } from '../components/component.js'
 import { h } from '../components/vdom.js'
 import { post } from '../net/api.js'
 
-/** Renders a personal link as a QR code and as text to copy. @param {string} code @param {string} key */
+/**
+ * Renders a personal link as a QR code and as text to copy.
+ * @param {string} code
+ * @param {string} key
+ */
 export const renderPersonalLink = (code, key) =>
   h('rp-personal-link', { key, class: 'personal-link', url: pageUrl(`#/class/${code}/${key}`) })
 

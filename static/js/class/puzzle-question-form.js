@@ -8,6 +8,8 @@ import { PUZZLE_PRESETS } from '../model/schema/schema-puzzle.js'
 import { errorMessage } from '../net/api.js'
 import { QUIZ_TOPICS, fetchPuzzleQuestion } from '../net/puzzles.js'
 
+/** @import { QuestionRequest } from './class-questions.js' */
+
 export class PuzzleQuestionForm {
   /** A puzzle's text form or a link to it. */
   #text = PUZZLE_PRESETS[0].text
@@ -69,7 +71,7 @@ export class PuzzleQuestionForm {
 
   /**
    * Asks the server to build the question. If that fails, the result is null and the form shows why.
-   * @returns {Promise<import('./class-questions.js').QuestionRequest|null>}
+   * @returns {Promise<QuestionRequest|null>}
    */
   async buildQuestion() {
     try {

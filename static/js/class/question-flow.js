@@ -27,7 +27,10 @@ export class QuestionFlow {
     return this.#isMoving || (this.#doublePressTimer !== 0 && !question?.answered)
   }
 
-  /** The command that asks the next question, or that skips to the end after the last one. It is null if neither applies. */
+  /**
+   * The command that asks the next question, or that skips to the end after the last one. It is
+   * null if neither applies.
+   */
   get nextCommand() {
     const { app, frame, viewedStudent } = this.#classroom
     const { store } = app
@@ -84,11 +87,15 @@ export class QuestionFlow {
   /** Reveals the answer to the current question, or hides it again. */
   toggleAnswer() {
     const question = this.#classroom.frame?.question
-    if (question && !this.isBusy)
+    if (question && !this.isBusy) {
       void this.#classroom.request({ do: 'reveal', question: question.id, revealed: !question.revealed })
+    }
   }
 
-  /** Ends the current question. If it was about the run and its answer was revealed, the run plays on, unless another question is due. */
+  /**
+   * Ends the current question. If it was about the run and its answer was revealed, the run plays on, unless
+   * another question is due.
+   */
   async finish() {
     const { app, frame } = this.#classroom
     const { revealed, puzzle, lesson } = frame?.question ?? {}

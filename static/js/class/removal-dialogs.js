@@ -8,7 +8,11 @@ import { h } from '../components/vdom.js'
 import { ClassDialog } from './class-dialogs.js'
 import { renderExportButton } from './grades-page.js'
 
-/** Renders a warning that grades will be lost, with a way to save them. @param {ClassDialog} dialog @param {string} text */
+/**
+ * Renders a warning that grades will be lost, with a way to save them.
+ * @param {ClassDialog} dialog
+ * @param {string} text
+ */
 const renderGradesWarning = ({ classroom }, text) => [
   h('p', null, h('strong', null, text), ' This cannot be undone, so export the gradebook first if you need it.'),
   h('p', null, renderExportButton(classroom)),

@@ -24,7 +24,10 @@ class RosterDialog extends ClassDialog {
   text = ''
   /** The file or the pasted text that was sent last. */
   #file = new Blob()
-  /** The preview, or null while the teacher is entering the roster. @type {RosterChanges|null} */
+  /**
+   * The preview, or null while the teacher is entering the roster.
+   * @type {RosterChanges|null}
+   */
   #changes = null
   #error = ''
   /** Counts the previews that were requested, so that a slow response cannot replace a newer one. */
@@ -137,7 +140,10 @@ class RosterDialog extends ClassDialog {
     this.querySelector('textarea')?.focus()
   }
 
-  /** @param {Blob} file @param {string} idColumn  a heading, or '' to let the server choose */
+  /**
+   * @param {Blob} file
+   * @param {string} idColumn  a heading, or '' to let the server choose
+   */
   async #preview(file, idColumn = '') {
     const { code, keys } = this.classroom
     const number = ++this.#previews

@@ -13,9 +13,13 @@ import {
   listOmittedStudents,
 } from './roster-model.js'
 
+/** @import { Gradebook } from '../net/classes.js' */
 /** @import { Classroom } from './classroom.js' */
 
-/** Renders the label before a row's ID, if it has one. @param {Parameters<typeof describeRosterStatus>[0]} row */
+/**
+ * Renders the label before a row's ID, if it has one.
+ * @param {Parameters<typeof describeRosterStatus>[0]} row
+ */
 export function renderRosterStatus(row) {
   const status = describeRosterStatus(row)
   return status && [h('span', { class: `score-label ${row.exportProblem ? '' : 'unclaimed'}` }, status), ' ']
@@ -24,7 +28,10 @@ export function renderRosterStatus(row) {
 export const renderRosterButton = () =>
   h('button', { class: 'btn', onclick: () => openDialog('rp-roster-dialog') }, 'Roster…')
 
-/** @param {Classroom} classroom @param {import('../net/classes.js').Gradebook} book */
+/**
+ * @param {Classroom} classroom
+ * @param {Gradebook} book
+ */
 export function renderOmissionNotice({ frame }, book) {
   const { length } = listOmittedStudents(book)
   return (
@@ -42,7 +49,8 @@ export function renderOmissionNotice({ frame }, book) {
  * Calls `download`, but asks first if the file would leave out students. It also warns about an open question
  * and about excused scores that are blank.
  * It fetches the gradebook again, because the one on the screen can be several seconds old.
- * @param {Classroom} classroom @param {() => Promise<boolean>} download Returns whether it succeeded.
+ * @param {Classroom} classroom
+ * @param {() => Promise<boolean>} download Returns whether it succeeded.
  * @param {boolean} withDetails  Whether the file is the detailed one, which marks every excused score.
  */
 export async function confirmOmissions({ app, code, keys }, download, withDetails) {

@@ -18,7 +18,10 @@ import { pluralize } from '../model/text/names.js'
 /** @import { Gradebook, GradebookColumn, GradebookRow, Score } from '../net/classes.js' */
 
 export class ScoreDetails extends Component {
-  /** The gradebook that the table shows. @type {Gradebook|null} */
+  /**
+   * The gradebook that the table shows.
+   * @type {Gradebook|null}
+   */
   #book = null
   /** @type {{cell: HTMLElement, studentId: number, columnId: string}|null} */
   #selected = null
@@ -47,7 +50,12 @@ export class ScoreDetails extends Component {
     super.connectedCallback()
   }
 
-  /** Shows a student's score next to its cell. @param {HTMLElement} cell @param {number} studentId @param {string} columnId */
+  /**
+   * Shows a student's score next to its cell.
+   * @param {HTMLElement} cell
+   * @param {number} studentId
+   * @param {string} columnId
+   */
   open(cell, studentId, columnId) {
     this.togglePopover(false)
     this.#selected = { cell, studentId, columnId }
@@ -90,7 +98,11 @@ export class ScoreDetails extends Component {
     return this.#content
   }
 
-  /** @param {Gradebook} book  the gradebook of one student @param {string} columnId @returns {Child[]} */
+  /**
+   * @param {Gradebook} book  the gradebook of one student
+   * @param {string} columnId
+   * @returns {Child[]}
+   */
   #renderDetails({ columns, rows: [row] }, columnId) {
     const at = columns.findIndex(({ id }) => id === columnId)
     if (!row || at < 0) return [h('p', { id: 'score-title' }, 'This score no longer exists.')]
@@ -123,7 +135,11 @@ export class ScoreDetails extends Component {
     ]
   }
 
-  /** @param {GradebookRow} row @param {GradebookColumn} column @param {Score|null} score */
+  /**
+   * @param {GradebookRow} row
+   * @param {GradebookColumn} column
+   * @param {Score|null} score
+   */
   #renderUndoButtons({ studentId }, column, score) {
     const { points, excused, extension } = getAdjustment(score)
     /** @type {(label: string, kept: object) => Child} */
@@ -138,7 +154,11 @@ export class ScoreDetails extends Component {
     ]
   }
 
-  /** Renders a button that returns the focus to the score's cell before it acts. @param {string} label @param {() => unknown} run */
+  /**
+   * Renders a button that returns the focus to the score's cell before it acts.
+   * @param {string} label
+   * @param {() => unknown} run
+   */
   #renderAction(label, run) {
     const onclick = () => {
       this.togglePopover(false)
@@ -150,7 +170,10 @@ export class ScoreDetails extends Component {
 }
 defineComponent('rp-score-details', ScoreDetails)
 
-/** Returns the address of a run that was submitted for the named assignment. @param {string} payload */
+/**
+ * Returns the address of a run that was submitted for the named assignment.
+ * @param {string} payload
+ */
 const getRunHref = (payload, name = '') =>
   isStoredLesson(name) ? `#/class/${currentClassroom()?.code}?run=${payload}` : formatRoute({ page: 'link', payload })
 

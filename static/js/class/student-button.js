@@ -4,9 +4,11 @@ import { h } from '../components/vdom.js'
 import { renderBadge } from './badge.js'
 import { openStudentActionsMenu } from './class-menus.js'
 
+/** @import { Student } from '../net/classes.js' */
+
 /**
  * @param {Parameters<typeof openStudentActionsMenu>[0]} classroom
- * @param {import('../net/classes.js').Student} student
+ * @param {Student} student
  */
 export const studentButton = (classroom, student) =>
   h(

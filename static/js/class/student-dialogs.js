@@ -9,9 +9,11 @@ import { formatPoints, stripMarkup } from './gradebook-model.js'
 import { renderPersonalLink } from './personal-link.js'
 import { renderAssignments, renderOwnScore } from './student-controls.js'
 
+/** @import { Assignments } from './assignments.js' */
+
 /**
  * Renders the score for a lecture, with the points for each answer, or for a former assignment.
- * @param {import('./assignments.js').Assignments['scores'][0]} item
+ * @param {Assignments['scores'][0]} item
  */
 function renderOtherScore(item) {
   const { column, score } = item
@@ -117,10 +119,12 @@ class LeaveClassDialog extends ClassDialog {
 
   get #explanation() {
     const { mustStay, onRoster, name, schoolId } = this.classroom.frame?.self ?? {}
-    if (onRoster && mustStay)
+    if (onRoster && mustStay) {
       return 'You can no longer give back this ID, because it has work or was given back too often. If it is not yours, tell your teacher.'
-    if (onRoster)
+    }
+    if (onRoster) {
       return `You are signed in as ${name} (${schoolId}). Giving back this ID signs out all of its devices. It stays on the roster, so its owner can join with it.`
+    }
     return mustStay
       ? 'You have a graded answer or an adjusted score, so only your teacher can remove you. That deletes your scores.'
       : 'Your name, student ID, answers and scores will be deleted, including those in your teacher’s gradebook. This cannot be undone.'

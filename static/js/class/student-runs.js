@@ -45,7 +45,9 @@ export function describeRun({ title = 'Untitled run', begun, left }) {
  * Restores the student's last position in a run after the run has loaded, then calls `onRestored`. It selects the
  * most recently changed branch. It seeks to the saved cursor only if that branch has gained no events since the
  * cursor was saved.
- * @param {App} app @param {RunKey} run @param {() => void} onRestored
+ * @param {App} app
+ * @param {RunKey} run
+ * @param {() => void} onRestored
  */
 export function restorePosition(app, { session, left }, onRestored) {
   const unsubscribe = app.store.subscribe(() => {

@@ -1,6 +1,6 @@
 // Classifies the students in a class by status, and sorts and groups them for the teacher's dashboard.
 
-/** @import { Student } from '../net/classes.js' */
+/** @import { Student, StudentsFrame } from '../net/classes.js' */
 
 /**
  * @typedef {'waiting'|'hand'|'idle'|'working'|'done'|'following'|'offline'} StudentStatus  A student's status on
@@ -19,7 +19,7 @@ export const MAX_INDIVIDUAL_TILES = 24
  * Returns a copy of the students with an update from the server applied. Changed students are replaced, and
  * students who left are removed.
  * @param {ReadonlyMap<number, Student>} students
- * @param {import('../net/classes.js').StudentsFrame} frame
+ * @param {StudentsFrame} frame
  */
 export function updateStudents(students, { students: changed, removed = [] }) {
   const all = new Map(students)
@@ -28,10 +28,17 @@ export function updateStudents(students, { students: changed, removed = [] }) {
   return all
 }
 
-/** Returns the number of assigned challenges that the student has solved. @param {Student} person */
+/**
+ * Returns the number of assigned challenges that the student has solved.
+ * @param {Student} person
+ */
 const countSolvedChallenges = ({ submissions = [] }) => submissions.filter(submission => submission.solved).length
 
-/** @param {Student} student @param {number} now  the server's time in seconds @returns {StudentStatus} */
+/**
+ * @param {Student} student
+ * @param {number} now  the server's time in seconds
+ * @returns {StudentStatus}
+ */
 function getStudentStatus(student, now) {
   const { waiting, online, handRaised, location: where, lastAction = now } = student
   if (waiting) return 'waiting'
@@ -68,7 +75,11 @@ export function describeStatus(student, now) {
   }
 }
 
-/** Counts the students with each status. @param {Iterable<Student>} students @param {number} now */
+/**
+ * Counts the students with each status.
+ * @param {Iterable<Student>} students
+ * @param {number} now
+ */
 export function countByStatus(students, now) {
   const counts = /** @type {Record<StudentStatus, number>} */ (
     Object.fromEntries(STATUS_ORDER.map(status => [status, 0]))
@@ -81,7 +92,9 @@ export function countByStatus(students, now) {
  * Groups the students into dashboard tiles, sorted by urgency or by name. In a large class, students in the same
  * state share a tile. Students who are waiting or have a hand raised get their own tiles unless there are many of
  * them.
- * @param {Iterable<Student>} students @param {{order: 'needs'|'name', now: number}} how @returns {StudentGroup[]}
+ * @param {Iterable<Student>} students
+ * @param {{order: 'needs'|'name', now: number}} how
+ * @returns {StudentGroup[]}
  */
 export function groupStudents(students, { order, now }) {
   const all = [...students].sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
@@ -130,5 +143,8 @@ const GROUP_LABELS = {
   offline: 'offline',
 }
 
-/** Returns the label shown next to the size of a group, such as "idle" in "12 idle". @param {StudentStatus} status */
+/**
+ * Returns the label shown next to the size of a group, such as "idle" in "12 idle".
+ * @param {StudentStatus} status
+ */
 export const groupLabel = status => GROUP_LABELS[status]

@@ -13,11 +13,15 @@ import { isAtStop, listStops, listUpcomingStops } from './lesson-stops.js'
 /** @import { ClassQuestion } from '../net/classes.js' */
 /** @import { Classroom } from './classroom.js' */
 
-/** Renders the live results of the current question. @param {Classroom} classroom @param {ClassQuestion} question */
+/**
+ * Renders the live results of the current question.
+ * @param {Classroom} classroom
+ * @param {ClassQuestion} question
+ */
 export function renderQuestionResults({ app, frame, projector }, question) {
   const { id, answered, revealed } = question
-  // The server always sends teachers the counts and the correct answer, which the class must not see yet.
-  // Any of the teacher's windows may be projected, so until the reveal none marks the answer. Only the dashboard shows the counts.
+  // The server always sends teachers the counts and the correct answer, which the class must not see yet. Any of the
+  // teacher's windows may be projected, so until the reveal none marks the answer. Only the dashboard shows the counts.
   const counts = projector || app.store.view.presenting ? undefined : question.counts
   return h(
     'div',
@@ -50,7 +54,10 @@ export function renderPresentedRunNotice(classroom) {
   )
 }
 
-/** Renders the buttons that ask and end questions, and the text of the lesson's current section. @param {Classroom} classroom */
+/**
+ * Renders the buttons that ask and end questions, and the text of the lesson's current section.
+ * @param {Classroom} classroom
+ */
 export function renderLessonControls(classroom) {
   const { questionFlow, frame, app } = classroom
   const { page, scenario } = app.store.view
@@ -74,7 +81,12 @@ export function renderLessonControls(classroom) {
 function renderLessonButtons({ questionFlow: flow, frame }, next, nextLesson) {
   const asked = frame?.question
   const isOpen = asked && !asked.revealed
-  /** @param {string} key @param {string} label @param {() => unknown} run @param {unknown} [isPrimary] */
+  /**
+   * @param {string} key
+   * @param {string} label
+   * @param {() => unknown} run
+   * @param {unknown} [isPrimary]
+   */
   const button = (key, label, run, isPrimary) =>
     h(
       'button',
@@ -98,7 +110,11 @@ function renderLessonButtons({ questionFlow: flow, frame }, next, nextLesson) {
   )
 }
 
-/** Renders the current section's text, with its question or task. @param {Classroom} classroom @param {boolean} isFinished */
+/**
+ * Renders the current section's text, with its question or task.
+ * @param {Classroom} classroom
+ * @param {boolean} isFinished
+ */
 function renderLessonNotes(classroom, isFinished) {
   const { store } = classroom.app
   const { scenario, cursor } = store.view
@@ -115,12 +131,18 @@ function renderLessonNotes(classroom, isFinished) {
   )
 }
 
-/** Renders the question or task at the cursor, and the links that ask it again or go to the next task. @param {Classroom} classroom */
+/**
+ * Renders the question or task at the cursor, and the links that ask it again or go to the next task.
+ * @param {Classroom} classroom
+ */
 function renderStopNotes({ questionFlow: flow, frame, app: { store } }) {
   const { scenario } = store.view
   const stop = frame?.question ? null : listStops(store).findLast(candidate => isAtStop(store, candidate))
   const [upcoming] = listUpcomingStops(store)
-  /** @param {string} label @param {string} key */
+  /**
+   * @param {string} label
+   * @param {string} key
+   */
   const link = (label, key) => h('button', { class: 'link', key, onclick: () => void flow.moveTo(key) }, label)
   return [
     stop && h('p', null, h('strong', null, renderInline(stop.question?.prompt ?? stop.task?.goal ?? '', scenario))),
@@ -130,10 +152,18 @@ function renderStopNotes({ questionFlow: flow, frame, app: { store } }) {
   ]
 }
 
-/** Renders the notice shown while the teacher views a student's run privately. @param {Classroom} classroom */
+/**
+ * Renders the notice shown while the teacher views a student's run privately.
+ * @param {Classroom} classroom
+ */
 export function renderPrivateViewNotice(classroom) {
-  const { name, session } = classroom.students.get(classroom.viewedStudent) ?? { name: 'A student' } // The student may have been removed.
-  /** @param {string} label @param {() => unknown} run @param {string} [className] */
+  // The student may have been removed.
+  const { name, session } = classroom.students.get(classroom.viewedStudent) ?? { name: 'A student' }
+  /**
+   * @param {string} label
+   * @param {() => unknown} run
+   * @param {string} [className]
+   */
   const button = (label, run, className = '') =>
     h('button', { class: `btn ${className}`, onclick: () => void run() }, label)
   return h(

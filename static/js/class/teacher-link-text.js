@@ -25,7 +25,10 @@ export const listLinkAdvice = ({ code, retention }) => [
   ],
 ]
 
-/** Returns the text of the downloaded file and the printout. @param {LinkDetails} details */
+/**
+ * Returns the text of the downloaded file and the printout.
+ * @param {LinkDetails} details
+ */
 export function formatLinkFile(details) {
   const paragraphs = [
     `Raftplay teacher link for “${details.title}” (class code ${formatClassCode(details.code)})`,

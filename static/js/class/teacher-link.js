@@ -15,9 +15,11 @@ import { parsePastedLink } from './class-code.js'
 import { ClassDialog } from './class-dialogs.js'
 import { formatLinkFile, listLinkAdvice } from './teacher-link-text.js'
 
+/** @import { ClassFrame } from '../net/classes.js' */
+
 /**
  * Renders the button that stays in the class bar until the teacher link is saved.
- * @param {import('../net/classes.js').ClassFrame} frame
+ * @param {ClassFrame} frame
  * @param {boolean} isNarrow
  */
 export function renderLinkReminder(frame, isNarrow) {
@@ -34,7 +36,9 @@ export function renderLinkReminder(frame, isNarrow) {
   )
 }
 
-/** TeacherLinkDialog asks for a confirmation, because a page cannot tell whether a download or a printout was canceled. */
+/**
+ * TeacherLinkDialog asks for a confirmation, because a page cannot tell whether a download or a printout was canceled.
+ */
 class TeacherLinkDialog extends ClassDialog {
   #hasTakenLink = false
   #copyStatus = ''
@@ -97,7 +101,10 @@ class TeacherLinkDialog extends ClassDialog {
     ]
   }
 
-  /** Runs `take`, which gives the teacher a copy of the link, and allows the confirmation. @param {() => unknown} take */
+  /**
+   * Runs `take`, which gives the teacher a copy of the link, and allows the confirmation.
+   * @param {() => unknown} take
+   */
   async #takeLink(take) {
     await take()
     this.#hasTakenLink = true
@@ -122,7 +129,10 @@ class TeacherLinkDialog extends ClassDialog {
 }
 defineComponent('rp-teacher-link-dialog', TeacherLinkDialog)
 
-/** Renders a collapsed form for a teacher whose browser has no valid key. @param {string} summary */
+/**
+ * Renders a collapsed form for a teacher whose browser has no valid key.
+ * @param {string} summary
+ */
 export const renderTeacherSignIn = summary =>
   h(
     'details',
@@ -170,7 +180,10 @@ class TeacherLinkForm extends Component {
 }
 defineComponent('rp-teacher-link-form', TeacherLinkForm)
 
-/** Reports whether this browser has a teacher's key for the class that the server rejects. @param {string} code */
+/**
+ * Reports whether this browser has a teacher's key for the class that the server rejects.
+ * @param {string} code
+ */
 export async function hasRejectedTeacherKey(code) {
   const keys = loadClassKeys(code)
   if (!keys?.leads) return false

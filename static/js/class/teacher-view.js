@@ -4,17 +4,26 @@
 import { currentSection, getSectionStatuses } from '../app/teaching/scenario-progress.js'
 
 /** @import { App } from '../app/app.js' */
+/** @import { RunKey } from '../app/teaching/class-keys.js' */
 /** @import { TeacherViewFrame } from '../net/classes.js' */
 
 /**
- * @typedef {{app: App, isTeacher: () => boolean, keyOf: (session: string) => string|undefined, send: (stage: Omit<TeacherViewFrame, 'type'>) => Promise<unknown>, onChange: () => void}} TeacherViewOptions  The
- *   callbacks that a TeacherView needs. `keyOf` returns the write key that this browser has stored for a session,
- *   if any.
+ * @typedef {{
+ *   app: App,
+ *   isTeacher: () => boolean,
+ *   keyOf: (session: string) => string|undefined,
+ *   send: (stage: Omit<TeacherViewFrame, 'type'>) => Promise<unknown>,
+ *   onChange: () => void,
+ * }} TeacherViewOptions  The callbacks that a TeacherView needs. `keyOf` returns the write key that this browser has
+ *   stored for a session, if any.
  */
 
 export class TeacherView {
   #options
-  /** The latest known state of the teacher's view. @type {TeacherViewFrame|null} */
+  /**
+   * The latest known state of the teacher's view.
+   * @type {TeacherViewFrame|null}
+   */
   state = null
   /** Whether this page is showing the presented run, as opposed to a student's own run. */
   active = false
@@ -26,7 +35,9 @@ export class TeacherView {
    * attributed to the user.
    */
   #reachedTeacherCursor = false
-  /** Whether the teacher's cursor is past the events that this page has. The class and the run use separate connections. */
+  /**
+   * Whether the teacher's cursor is past the events that this page has. The class and the run use separate connections.
+   */
   #isMissingEvents = false
   #broadcastInFlight = false
   /** Whether playback is running or a user action is awaiting the server's response. */
@@ -59,7 +70,10 @@ export class TeacherView {
     return Boolean(this.state?.session)
   }
 
-  /** Applies an update of the teacher's view from the server. @param {TeacherViewFrame} stage */
+  /**
+   * Applies an update of the teacher's view from the server.
+   * @param {TeacherViewFrame} stage
+   */
   update(stage) {
     if (this.#broadcastInFlight || isSameView(stage, this.state)) return
     const sessionChanged = stage.session !== this.state?.session
@@ -69,8 +83,11 @@ export class TeacherView {
     if (positionLost) {
       this.#needsBroadcast = true // The server restarted and lost the position, so the teacher's page resends it.
       this.#onStoreChange()
-    } else if (sessionChanged) this.enter()
-    else if (this.following || this.#options.isTeacher()) this.follow()
+    } else if (sessionChanged) {
+      this.enter()
+    } else if (this.following || this.#options.isTeacher()) {
+      this.follow()
+    }
   }
 
   /** Opens the presented run and follows the teacher. If no run is being presented, shows the waiting page. */
@@ -89,7 +106,10 @@ export class TeacherView {
     this.follow()
   }
 
-  /** Switches to the teacher's view as soon as the given session is being presented. @param {string} [session] */
+  /**
+   * Switches to the teacher's view as soon as the given session is being presented.
+   * @param {string} [session]
+   */
   enterWhenPresented(session) {
     this.active = true
     if (this.state?.session === session) this.enter()
@@ -150,13 +170,16 @@ export class TeacherView {
     } else if (userSeeked && this.#reachedTeacherCursor && this.following) {
       this.following = this.#isAtTeacherPosition()
       if (!this.following) onChange()
-    } else if (this.following && !this.#isAtTeacherPosition()) this.#seekToTeacher()
+    } else if (this.following && !this.#isAtTeacherPosition()) {
+      this.#seekToTeacher()
+    }
   }
 
   #trackActing() {
     const { pendingRequests, playing } = this.#options.app.store.view
     if (pendingRequests > 0 || playing) this.#isActing = true
-    // The flag is cleared asynchronously, because the cursor moves to an action's result only after the response has been handled.
+    // The flag is cleared asynchronously, because the cursor moves to an action's result only after the
+    // response has been handled.
     else if (this.#isActing) setTimeout(() => (this.#isActing = false))
   }
 
@@ -191,12 +214,13 @@ export class TeacherView {
     this.#broadcastInFlight = true
     await this.#options.send({ session, viewKey, branch, at, viewName: viewMode })
     this.#broadcastInFlight = false
-    if (this.#needsBroadcast) void this.#broadcastPosition() // The position changed again while the update was in flight.
+    // The position changed again while the update was in flight.
+    if (this.#needsBroadcast) void this.#broadcastPosition()
   }
 
   /**
    * Presents a run that the teacher owns, by default at the position where it was last presented.
-   * @param {import('../app/teaching/class-keys.js').RunKey} run
+   * @param {RunKey} run
    * @param {{branch?: number, at?: number}} [position]
    */
   async present({ session, key, viewKey }, position = this.#lastPositions.get(session)) {
@@ -210,7 +234,10 @@ export class TeacherView {
   }
 }
 
-/** @param {TeacherViewFrame} view @param {TeacherViewFrame|null} other */
+/**
+ * @param {TeacherViewFrame} view
+ * @param {TeacherViewFrame|null} other
+ */
 function isSameView(view, other) {
   return (
     other !== null &&

@@ -6,6 +6,7 @@ import { RenderQueue } from './render-queue.js'
 import { planMessageAnimations } from './moves.js'
 import { pillTransform } from './pill-buttons.js'
 
+/** @import { Curve } from './curves.js' */
 /** @import { CursorChange, MessageAnimation } from './moves.js' */
 /** @import { NodeButtons } from './node-buttons.js' */
 /** @import { PillButtons, PillView } from './pill-buttons.js' */
@@ -23,7 +24,10 @@ export class MessageAnimator {
   #running = []
   #renderQueue = new RenderQueue()
 
-  /** @param {PillButtons} pills @param {NodeButtons} nodes */
+  /**
+   * @param {PillButtons} pills
+   * @param {NodeButtons} nodes
+   */
   constructor(pills, nodes) {
     this.pills = pills
     this.nodes = nodes
@@ -62,9 +66,11 @@ export class MessageAnimator {
     for (const move of moves) {
       const view = viewsById.get(move.id)
       if (!view) continue
-      if (move.kind === 'shifts') this.#animateShift(view, move)
-      else if (move.kind === 'leaves' || move.kind === 'returns') this.#animateEntry(view, move)
-      else {
+      if (move.kind === 'shifts') {
+        this.#animateShift(view, move)
+      } else if (move.kind === 'leaves' || move.kind === 'returns') {
+        this.#animateEntry(view, move)
+      } else {
         const { finished } = this.#animateExit(view, move)
         if (move.kind === 'arrives') arrivals.push(finished)
       }
@@ -92,20 +98,27 @@ export class MessageAnimator {
           ? followCurve(pill, pill.behind[0]).reverse()
           : followCurve(pill, pill.ahead[0])
     const frames = [...path.map(frame => ({ ...frame, opacity: 1 })), { ...path[path.length - 1], opacity: 0 }]
-    if (to && kind === 'arrives')
+    if (to && kind === 'arrives') {
       this.#startAnimation(to, [{ scale: 1 }, { scale: 1.08 }, { scale: 1 }], FLASH_MS, CONTACT_FRACTION * duration)
+    }
     const animation = this.#startAnimation(ghost, frames, duration)
     animation.onfinish = () => ghost.remove()
     return animation
   }
 
-  /** @param {PillView} view  A message that was already displayed and has changed position. @param {MessageAnimation} move */
+  /**
+   * @param {PillView} view  A message that was already displayed and has changed position.
+   * @param {MessageAnimation} move
+   */
   #animateShift({ button }, { offset: [dx, dy] = [0, 0], duration }) {
     const { transform } = button.style
     this.#startAnimation(button, [{ transform: `translate(${dx}px, ${dy}px) ${transform}` }, { transform }], duration)
   }
 
-  /** @param {PillView} view  The message that has just been added to the view. @param {MessageAnimation} move */
+  /**
+   * @param {PillView} view  The message that has just been added to the view.
+   * @param {MessageAnimation} move
+   */
   #animateEntry({ pill, button, path }, { kind, delay, duration }) {
     const [start, ...rest] =
       kind === 'leaves' ? followCurve(pill, pill.behind[0]) : followCurve(pill, pill.ahead[0]).reverse()
@@ -118,7 +131,12 @@ export class MessageAnimator {
     this.#startAnimation(path, [{ opacity: 0 }, { opacity: 1 }], duration, delay)
   }
 
-  /** @param {Element} element @param {Keyframe[]} frames @param {number} duration @param {number} [delay] */
+  /**
+   * @param {Element} element
+   * @param {Keyframe[]} frames
+   * @param {number} duration
+   * @param {number} [delay]
+   */
   #startAnimation(element, frames, duration, delay = 0) {
     const animation = element.animate(frames, { duration, delay, easing: EASE, fill: 'backwards' })
     this.#running.push(animation)
@@ -128,7 +146,7 @@ export class MessageAnimator {
 
 /**
  * @param {PillView['pill']} pill
- * @param {import('./curves.js').Curve} curve
+ * @param {Curve} curve
  * @returns {Keyframe[]} the keyframes that move the pill along the curve
  */
 const followCurve = ({ label }, curve) =>

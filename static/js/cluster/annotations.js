@@ -17,7 +17,9 @@ import { nonVoterStatus } from '../model/text/member-status.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { State } from '../model/journal/types.js' */
+/** @import { ClusterScene } from './cluster-scene.js' */
 /** @import { Point } from './curves.js' */
+/** @import { NodeValue } from './node-values.js' */
 /** @import { Box } from './occupancy.js' */
 /** @import { NodePosition } from './ring-layout.js' */
 
@@ -35,7 +37,9 @@ function namesOfDistantPeers(groups, id) {
 }
 
 /**
- * @param {Journal} journal @param {State} state @param {{groups: number[], inMinority: boolean[]}} sides
+ * @param {Journal} journal
+ * @param {State} state
+ * @param {{groups: number[], inMinority: boolean[]}} sides
  * @param {Set<number>} candidates  The IDs of the nodes whose votes are being tallied.
  * @returns {NodeRemark[][]} the remarks for each node, indexed by node ID, most important first
  */
@@ -62,7 +66,7 @@ export function buildRemarks(journal, state, { groups, inMinority }, candidates)
   })
 }
 
-/** @typedef {Pick<import('./cluster-scene.js').ClusterScene, 'ring'|'barriers'|'occupied'|'measure'>} Surroundings */
+/** @typedef {Pick<ClusterScene, 'ring'|'barriers'|'occupied'|'measure'>} Surroundings */
 
 /** The distance between the lines of an annotation, as a multiple of its font size. */
 export const ANNOTATION_LINE_SPACING = 1.2
@@ -75,7 +79,10 @@ const MIN_WIDTH_FOR_INSIDE = 300
 
 /**
  * Lists the positions for a label that touches a node, starting on the outside of the ring, where few messages travel.
- * @param {NodePosition} node @param {number} width @param {number} height @param {Surroundings['ring']} ring
+ * @param {NodePosition} node
+ * @param {number} width
+ * @param {number} height
+ * @param {Surroundings['ring']} ring
  * @returns {{outside: Box[], inside: Box[]}}
  */
 function listSpots(node, width, height, ring) {
@@ -98,9 +105,11 @@ function listSpots(node, width, height, ring) {
 }
 
 /**
- * Reports whether a node's label can go in a box, which must be free, on the node's side of any partition, and closer to
- * that node than to any other.
- * @param {Box} box @param {NodePosition} node @param {Surroundings} surroundings
+ * Reports whether a node's label can go in a box, which must be free, on the node's side of any partition, and closer
+ * to that node than to any other.
+ * @param {Box} box
+ * @param {NodePosition} node
+ * @param {Surroundings} surroundings
  */
 function canPlace(box, node, { ring, barriers, occupied }) {
   const { x, y, width, height } = box
@@ -119,7 +128,10 @@ function canPlace(box, node, { ring, barriers, occupied }) {
 /**
  * Reserves a box beside a node.
  * @param {'outside'|'inside'} area  The side of the ring.
- * @param {number} width @param {number} height @param {NodePosition} node @param {Surroundings} surroundings
+ * @param {number} width
+ * @param {number} height
+ * @param {NodePosition} node
+ * @param {Surroundings} surroundings
  * @returns {Box|undefined} the box, unless there is no space
  */
 export function placeBox(area, width, height, node, surroundings) {
@@ -130,7 +142,9 @@ export function placeBox(area, width, height, node, surroundings) {
 
 /**
  * Places the value of a node's state machine beside the node, abbreviated as far as necessary.
- * @param {import('./node-values.js').NodeValue} value @param {NodePosition} node @param {Surroundings} surroundings
+ * @param {NodeValue} value
+ * @param {NodePosition} node
+ * @param {Surroundings} surroundings
  * @returns {Annotation[]} one annotation, or none if there is no space
  */
 export function placeValue({ labels, isUnset }, node, surroundings) {
@@ -141,18 +155,21 @@ export function placeValue({ labels, isUnset }, node, surroundings) {
     const width = Math.max(...lines.map(line => measure(line, font, 600))) + (isUnset ? 0 : font)
     return { width, height: (lines.length * ANNOTATION_LINE_SPACING + 0.4) * font }
   })
-  for (const area of /** @type {const} */ (['outside', 'inside']))
+  for (const area of /** @type {const} */ (['outside', 'inside'])) {
     for (const [i, { width, height }] of sizes.entries()) {
       if (width > MAX_VALUE_WIDTH * ring.scale && i < labels.length - 1) continue
       const box = placeBox(area, width, height, node, surroundings)
       if (box) return [{ ...box, text: labels[i], tone: isUnset ? 'muted' : 'text', font }]
     }
+  }
   return []
 }
 
 /**
  * Places up to two remarks beside a node or client.
- * @param {NodeRemark[]} remarks @param {NodePosition} node @param {Surroundings} surroundings
+ * @param {NodeRemark[]} remarks
+ * @param {NodePosition} node
+ * @param {Surroundings} surroundings
  * @param {Point[]} line  Points along the lines that the text avoids if it can.
  * @returns {Annotation[]} one annotation, or none if there is no space
  */

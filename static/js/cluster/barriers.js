@@ -2,8 +2,8 @@
  * Computes how network faults appear in the cluster view: a dashed line around each minority group, and a marker on
  * each individually cut link.
  *
- * @typedef {{nodes: number[], line: Point[], area: Point[]}} Barrier  The boundary of a partition around `nodes`. `line`
- *   is a polyline whose ends lie outside the view, and `area` is the polygon on the side of `nodes`.
+ * @typedef {{nodes: number[], line: Point[], area: Point[]}} Barrier  The boundary of a partition around `nodes`.
+ *   `line` is a polyline whose ends lie outside the view, and `area` is the polygon on the side of `nodes`.
  * @typedef {{from: number, to: number, holds: boolean}} CutLink  A cut link that needs its own marker because it
  *   does not cross a partition boundary.
  */
@@ -35,7 +35,8 @@ function findConnectedGroups(state) {
 
 /**
  * @param {State} state
- * @returns {{groups: number[], inMinority: boolean[], cuts: CutLink[]}} each node's group, whether each node is in a minority, and the individually cut links
+ * @returns {{groups: number[], inMinority: boolean[], cuts: CutLink[]}} each node's group, whether each node is in a
+ *   minority, and the individually cut links
  */
 export function analyzePartition(state) {
   if (!state.links.some(Boolean)) return { groups: state.nodes.map(() => 1), inMinority: [], cuts: [] }
@@ -53,14 +54,21 @@ export function analyzePartition(state) {
   return { groups, inMinority, cuts }
 }
 
-/** @param {State} state @returns {number[][]} the IDs of the nodes on each side of a partition, or a single group */
+/**
+ * @param {State} state
+ * @returns {number[][]} the IDs of the nodes on each side of a partition, or a single group
+ */
 export function listPartitionSides(state) {
   const { groups } = analyzePartition(state)
   const ids = state.nodes.slice(1).map(node => node.id)
   return [...new Set(groups.slice(1))].map(group => ids.filter(id => groups[id] === group))
 }
 
-/** @param {Ring} ring @param {{groups: number[], inMinority: boolean[]}} sides @returns {Barrier[]} */
+/**
+ * @param {Ring} ring
+ * @param {{groups: number[], inMinority: boolean[]}} sides
+ * @returns {Barrier[]}
+ */
 export function layoutBarriers(ring, { groups, inMinority }) {
   const count = ring.nodes.length
   if (count < 2 || !inMinority.some(Boolean)) return []
@@ -73,8 +81,9 @@ export function layoutBarriers(ring, { groups, inMinority }) {
   const enclosed = starts.filter(id => inMinority[id]).sort((a, b) => ring.nodes[a - 1].y - ring.nodes[b - 1].y)
   for (const first of enclosed) {
     const nodeIds = [first]
-    while (groups[(nodeIds[nodeIds.length - 1] % count) + 1] === groups[first] && nodeIds.length < count)
+    while (groups[(nodeIds[nodeIds.length - 1] % count) + 1] === groups[first] && nodeIds.length < count) {
       nodeIds.push((nodeIds[nodeIds.length - 1] % count) + 1)
+    }
     // With only two groups, a single barrier separates them.
     if (starts.length === 2 && barriers.length) break
     barriers.push(buildBarrier(ring, nodeIds, starts.length === 2))
@@ -95,7 +104,11 @@ function buildBarrier({ x, y, radius, nodeRadius, startAngle, nodes, width, heig
   const halfSpan = nodeIds.length * halfStep
   const middle = startAngle + (2 * nodeIds[0] - 3) * halfStep + halfSpan
   const far = 2 * (width + height)
-  /** @param {number} outward @param {number} across @returns {Point} a point relative to the axis through the group */
+  /**
+   * @param {number} outward
+   * @param {number} across
+   * @returns {Point} a point relative to the axis through the group
+   */
   const at = (outward, across) => [
     x + outward * Math.cos(middle) - across * Math.sin(middle),
     y + outward * Math.sin(middle) + across * Math.cos(middle),

@@ -8,27 +8,27 @@
  * @property {NodePosition[]} clients  The clients that are sending a request, waiting, or receiving a response.
  *   A single node always has its clients beside it.
  * @property {Curve[]} waits  A line from each waiting client to the node that has its request.
- * @property {import('./barriers.js').Barrier[]} barriers
- * @property {import('./barriers.js').CutLink[]} cuts
+ * @property {Barrier[]} barriers
+ * @property {CutLink[]} cuts
  * @property {{curve: Curve, family: string}[]} drops  The paths of the messages that have just been dropped.
- * @property {import('./curves.js').Point[]} linePoints  Points along `waits` and `drops`, which pills try not to cover.
- * @property {import('./annotations.js').NodeRemark[][]} remarks
- * @property {import('./annotations.js').Annotation[]} annotations
- * @property {(import('./node-values.js').NodeValue | null)[]} values
- * @property {import('./ring-tallies.js').RingTally[]} tallies
- * @property {import('./ring-tallies.js').PlacedTally[]} placedTallies  The parts of the tallies that fit.
- * @property {import('./quorums.js').Quorums} quorums
- * @property {import('./quorum-layout.js').QuorumLayout} quorumLayout
- * @property {import('./occupancy.js').Box} overflowBox  The corner for the button that lists the unplaced messages.
+ * @property {Point[]} linePoints  Points along `waits` and `drops`, which pills try not to cover.
+ * @property {NodeRemark[][]} remarks
+ * @property {Annotation[]} annotations
+ * @property {(NodeValue | null)[]} values
+ * @property {RingTally[]} tallies
+ * @property {PlacedTally[]} placedTallies  The parts of the tallies that fit.
+ * @property {Quorums} quorums
+ * @property {QuorumLayout} quorumLayout
+ * @property {Box} overflowBox  The corner for the button that lists the unplaced messages.
  * @property {boolean} hasTimerLegend
  * @property {boolean} hasLinkHint
- * @property {(import('../model/history/election-timers.js').NodeTimer | null)[]} timers
- * @property {[number, number] | null} timePosition  The position of the time display, or null if timers are stopped or it
- *   does not fit.
+ * @property {(NodeTimer | null)[]} timers
+ * @property {[number, number] | null} timePosition  The position of the time display, or null if timers are
+ *   stopped or it does not fit.
  * @property {string[]} memberStatuses  Each node's non-voter status, indexed by node ID, or '' for a voter.
- * @property {import('./flights.js').Flight[]} flights
+ * @property {Flight[]} flights
  * @property {OccupancyMap} occupied  The areas that messages must avoid.
- * @property {import('../model/why/violation-marks.js').ViolationMarks} violated
+ * @property {ViolationMarks} violated
  * @property {TextMeasurer} measure
  */
 import { messageFamily } from '../model/text/format.js'
@@ -50,11 +50,21 @@ import { findViolationMarks } from '../model/why/violation-marks.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
 /** @import { TextMeasurer } from '../diagram/metrics.js' */
+/** @import { NodeTimer } from '../model/history/election-timers.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
-/** @import { State } from '../model/journal/types.js' */
-/** @import { Curve } from './curves.js' */
-/** @import { OccupancyMap } from './occupancy.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
+/** @import { Message } from '../model/schema/schema.js' */
+/** @import { ViolationMarks } from '../model/why/violation-marks.js' */
+/** @import { Annotation, NodeRemark } from './annotations.js' */
+/** @import { Barrier, CutLink } from './barriers.js' */
+/** @import { Curve, Point } from './curves.js' */
+/** @import { Flight } from './flights.js' */
+/** @import { NodeValue } from './node-values.js' */
+/** @import { Box, OccupancyMap } from './occupancy.js' */
+/** @import { QuorumLayout } from './quorum-layout.js' */
+/** @import { Quorums } from './quorums.js' */
 /** @import { NodePosition, Ring } from './ring-layout.js' */
+/** @import { PlacedTally, RingTally } from './ring-tallies.js' */
 
 /** The number of recent events that are searched for a client's open request. */
 const REQUEST_SEARCH_EVENTS = 1000
@@ -174,7 +184,8 @@ export function layoutCluster(model, ring, measure) {
 
 /**
  * Places an annotation beyond a node's quorum outlines, so that their lines do not cross it, or else next to the node.
- * @param {NodePosition} node @param {ClusterScene['quorumLayout']} quorumLayout
+ * @param {NodePosition} node
+ * @param {ClusterScene['quorumLayout']} quorumLayout
  * @param {(node: NodePosition) => ClusterScene['annotations']} place
  */
 function placeBeside(node, { outlines }, place) {
@@ -185,8 +196,10 @@ function placeBeside(node, { outlines }, place) {
 
 /**
  * Returns the lower right corner of the view or, if a quorum's label or tag covers it, a free corner.
- * @param {Ring} ring @param {ClusterScene['quorumLayout']} quorumLayout @param {OccupancyMap} occupied
- * @returns {import('./occupancy.js').Box}
+ * @param {Ring} ring
+ * @param {ClusterScene['quorumLayout']} quorumLayout
+ * @param {OccupancyMap} occupied
+ * @returns {Box}
  */
 function findOverflowBox({ width, height, scale }, { labels, tags }, occupied) {
   const [dx, dy] = [22 * scale, 14 * scale]
@@ -201,7 +214,8 @@ function findOverflowBox({ width, height, scale }, { labels, tags }, occupied) {
 
 /**
  * Reports whether a remark would only crowd the quorum outlines, because the node's icon or an outline says the same.
- * @param {import('./annotations.js').NodeRemark} remark @param {import('../model/journal/types.js').NodeState} node
+ * @param {NodeRemark} remark
+ * @param {NodeState} node
  * @param {ClusterScene['quorums']} quorums
  */
 function isRedundant({ text }, { id, votedFor }, { groups }) {
@@ -211,7 +225,8 @@ function isRedundant({ text }, { id, votedFor }, { groups }) {
 }
 
 /**
- * @param {Ring} ring @param {import('../model/schema/schema.js').Message} message
+ * @param {Ring} ring
+ * @param {Message} message
  * @returns {Curve[]} the most direct path of the message, or none unless it connects two places in the view
  */
 function findPath(ring, message) {
@@ -221,8 +236,9 @@ function findPath(ring, message) {
 
 /**
  * Reports whether a barrier or a line through `points` passes through `box`.
- * @param {import('./occupancy.js').Box} box @param {ClusterScene['barriers']} barriers
- * @param {import('./curves.js').Point[]} points
+ * @param {Box} box
+ * @param {ClusterScene['barriers']} barriers
+ * @param {Point[]} points
  */
 function isCrossed(box, barriers, points) {
   const [left, right] = [box.x - box.width / 2, box.x + box.width / 2]
@@ -234,8 +250,9 @@ function isCrossed(box, barriers, points) {
 }
 
 /**
- * @param {Journal} journal @param {number} cursor
- * @returns {import('../model/schema/schema.js').Message[]} the messages dropped since a node last acted, at most one per link
+ * @param {Journal} journal
+ * @param {number} cursor
+ * @returns {Message[]} the messages dropped since a node last acted, at most one per link
  */
 function findDroppedMessages(journal, cursor) {
   const byLink = new Map()
@@ -249,7 +266,9 @@ function findDroppedMessages(journal, cursor) {
 }
 
 /**
- * @param {Journal} journal @param {number} cursor @param {number} client
+ * @param {Journal} journal
+ * @param {number} cursor
+ * @param {number} client
  * @returns {number} the node to which the client sent its latest request, or 0 if the client is no longer waiting
  */
 function findAwaitedNode(journal, cursor, client) {

@@ -1,9 +1,9 @@
 /**
  * Arranges log comparisons in the page's log table, where each one has a lane above its receiver's row.
  *
- * @typedef {'every-row'|'last-row'|'pair'|''} LaneLayout  With 'every-row', each log has a lane, which may be empty. With
- *   'last-row', one lane and a copy of its receiver's log follow the logs. With 'pair', the table has only the sender, the
- *   lane and the receiver. With '', it has no lanes.
+ * @typedef {'every-row'|'last-row'|'pair'|''} LaneLayout  With 'every-row', each log has a lane, which may be empty.
+ *   With 'last-row', one lane and a copy of its receiver's log follow the logs. With 'pair', the table has only the
+ *   sender, the lane and the receiver. With '', it has no lanes.
  * @typedef {{layout: LaneLayout, comparisons: LogComparison[]}} Lanes
  */
 import { measureText, svg } from '../diagram/elements.js'
@@ -21,6 +21,7 @@ import {
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
 /** @import { LogComparison } from '../model/messages/log-comparison.js' */
+/** @import { LogTable } from './log-layout.js' */
 /** @import { TableLine } from './log-table.js' */
 
 /** The height of a node's facts, of the index row and of the legend, in em. They match logs.css. */
@@ -31,12 +32,13 @@ const PREFERRED_WIDTH = 38
 const [MAX_ZOOM, MAX_GAP] = [1.17, 1.6]
 
 /**
- * Chooses the layout for a section that shows comparisons. It does not depend on the run's state, so the rows stay in place.
+ * Chooses the layout for a section that shows comparisons. It does not depend on the run's state,
+ * so the rows stay in place.
  * @param {number} nodes
  * @param {boolean} hasFacts
  * @param {{width: number, height: number}} room  The available space, in em.
- * @returns {{layout: LaneLayout, zoom: number, gap: number}} `zoom` is the factor by which to enlarge the font, and `gap`
- *   is the space to leave between a row and the next lane, in em
+ * @returns {{layout: LaneLayout, zoom: number, gap: number}} `zoom` is the factor by which to enlarge the font, and
+ *   `gap` is the space to leave between a row and the next lane, in em
  */
 export function fitLanes(nodes, hasFacts, { width, height }) {
   const nodeHeight = (LANE_HEIGHT + RECEIVER_ROW_HEIGHT) / COMPARISON_FONT_SIZE + (hasFacts ? FACTS_HEIGHT : 0)
@@ -66,7 +68,8 @@ export function chooseLanes({ journal, cursor, focusedMessage = 0, explanation, 
     prefersPending: isAsking,
     highlights,
   })
-  // Another receiver could answer the question in the opposite way. The frames that lead to the question narrate any node.
+  // Another receiver could answer the question in the opposite way. The frames that lead to the
+  // question narrate any node.
   const showsOnlySubjects = isAsking && highlights.length > 0 && cursor === journal.length
   const ranked = new Set([
     ...comparisons.filter(({ message }) => message.id === focusedMessage),
@@ -78,15 +81,16 @@ export function chooseLanes({ journal, cursor, focusedMessage = 0, explanation, 
 
 /**
  * @param {LogComparison | undefined} comparison
- * @param {import('./log-layout.js').LogTable} table
+ * @param {LogTable} table
  * @param {{width: number, em: number}} size  The width of the table and the verdicts, and the font size, in pixels.
  * @returns {TableLine}
  */
 function buildLane(comparison, { columns, widths, headerWidth, rows }, { width, em }) {
   const span = columns.length + 1
   const line = { id: 0, isLog: false, isLane: true }
-  if (!comparison)
+  if (!comparison) {
     return { ...line, cells: [{ key: `lane ${span}`, span, class: '', name: 'No message', createChildren: () => [] }] }
+  }
   const scale = em / COMPARISON_FONT_SIZE
   const edges = widths.reduce((all, columnWidth, i) => [...all, all[i] + columnWidth / scale], [headerWidth / scale])
   const hasProgress = rows.some(({ id, marks }) => id === comparison.message.to && marks)
@@ -102,7 +106,7 @@ function buildLane(comparison, { columns, widths, headerWidth, rows }, { width, 
  * Adds the lanes to the lines of a log table.
  * @param {TableLine[]} lines
  * @param {Lanes} lanes
- * @param {import('./log-layout.js').LogTable} table
+ * @param {LogTable} table
  * @param {{width: number, em: number}} size
  * @returns {TableLine[]}
  */

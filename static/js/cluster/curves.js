@@ -7,7 +7,12 @@
 
 /** @import { Disc } from './occupancy.js' */
 
-/** @param {Point} a @param {Point} b @param {number} t @returns {Point} the point at fraction `t` from `a` to `b` */
+/**
+ * @param {Point} a
+ * @param {Point} b
+ * @param {number} t
+ * @returns {Point} the point at fraction `t` from `a` to `b`
+ */
 const interpolate = ([ax, ay], [bx, by], t) => [ax + (bx - ax) * t, ay + (by - ay) * t]
 
 /**
@@ -21,17 +26,29 @@ const interpolate = ([ax, ay], [bx, by], t) => [ax + (bx - ax) * t, ay + (by - a
  */
 const blossom = ([a, b, c], s, t) => interpolate(interpolate(a, b, s), interpolate(b, c, s), t)
 
-/** @param {Curve} curve @param {number} t  The curve parameter, from 0 to 1. */
+/**
+ * @param {Curve} curve
+ * @param {number} t  The curve parameter, from 0 to 1.
+ */
 export const pointOnCurve = (curve, t) => blossom(curve, t, t)
 
-/** @param {Curve} curve @param {number} from @param {number} to @returns {Curve} the part between two parameters */
+/**
+ * @param {Curve} curve
+ * @param {number} from
+ * @param {number} to
+ * @returns {Curve} the part between two parameters
+ */
 export const sliceCurve = (curve, from, to) => [
   blossom(curve, from, from),
   blossom(curve, from, to),
   blossom(curve, to, to),
 ]
 
-/** @param {Curve} curve @param {number} count @returns {Point[]} `count` + 1 points, including both ends */
+/**
+ * @param {Curve} curve
+ * @param {number} count
+ * @returns {Point[]} `count` + 1 points, including both ends
+ */
 export const sampleCurve = (curve, count) => Array.from({ length: count + 1 }, (_, i) => pointOnCurve(curve, i / count))
 
 /**
@@ -54,7 +71,9 @@ export function connectDiscs(a, b, bend = 0) {
 }
 
 /**
- * @param {Disc} a @param {Disc} b @param {Disc[]} discs
+ * @param {Disc} a
+ * @param {Disc} b
+ * @param {Disc[]} discs
  * @returns {Curve} the straightest curve from `a` to `b` that avoids the other discs, or else a straight line
  */
 export function connectAroundDiscs(a, b, discs) {
@@ -68,7 +87,10 @@ export function connectAroundDiscs(a, b, discs) {
 
 /**
  * Finds by bisection the parameter at which a curve leaves a disc.
- * @param {Curve} curve @param {Disc} disc @param {number} inside @param {number} outside
+ * @param {Curve} curve
+ * @param {Disc} disc
+ * @param {number} inside
+ * @param {number} outside
  */
 function findExit(curve, disc, inside, outside) {
   for (let i = 0; i < 10; i++) {
@@ -80,18 +102,31 @@ function findExit(curve, disc, inside, outside) {
   return inside
 }
 
-/** @param {Curve} curve @returns {Point} the unit vector in which the curve points at its end */
+/**
+ * @param {Curve} curve
+ * @returns {Point} the unit vector in which the curve points at its end
+ */
 export function endDirection([, [cx, cy], [x, y]]) {
   const length = Math.hypot(x - cx, y - cy) || 1
   return [(x - cx) / length, (y - cy) / length]
 }
 
-/** @param {Point[]} points @param {Disc[]} discs @returns {boolean} whether any of the points lies in any of the discs */
+/**
+ * @param {Point[]} points
+ * @param {Disc[]} discs
+ * @returns {boolean} whether any of the points lies in any of the discs
+ */
 export const entersDisc = (points, discs) =>
   discs.some(disc => points.some(([x, y]) => (x - disc.x) ** 2 + (y - disc.y) ** 2 < disc.radius ** 2))
 
-/** @param {Point[]} points @returns {string} the points as SVG path coordinates */
+/**
+ * @param {Point[]} points
+ * @returns {string} the points as SVG path coordinates
+ */
 export const formatPoints = points => points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join(' ')
 
-/** @param {Curve} curve @returns {string} the curve as SVG path data */
+/**
+ * @param {Curve} curve
+ * @returns {string} the curve as SVG path data
+ */
 export const curvePath = ([start, ...rest]) => `M${formatPoints([start])}Q${formatPoints(rest)}`

@@ -13,12 +13,19 @@ import { LINE_HEIGHT, clientBox, linkHintBox, timerLegendBox } from './ring-layo
 import { drawRingTally } from './ring-tallies.js'
 
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
+/** @import { Annotation } from './annotations.js' */
 /** @import { ClusterScene } from './cluster-scene.js' */
+/** @import { Point } from './curves.js' */
 
 const NO_FILL = { fill: 'none' }
 const LABEL_STYLE = { 'text-anchor': 'middle', 'font-weight': 500 }
 
-/** @template T @param {ElementFactory<T>} make @param {ClusterScene} scene @returns {T[]} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene} scene
+ * @returns {T[]}
+ */
 export function drawBackdrop(make, scene) {
   const { ring, clients, waits, barriers, cuts, drops, annotations, placedTallies, hasTimerLegend, hasLinkHint } = scene
   const { scale } = ring
@@ -68,8 +75,11 @@ export function drawBackdrop(make, scene) {
 
 /**
  * Clears the partition's line and tint around a client, which belongs to neither side.
- * @template T @param {ElementFactory<T>} make @param {ClusterScene['clients'][number]} client
- * @param {ClusterScene['ring']} ring @returns {T}
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene['clients'][number]} client
+ * @param {ClusterScene['ring']} ring
+ * @returns {T}
  */
 function drawClientPlate(make, client, ring) {
   const box = clientBox(client, ring)
@@ -80,7 +90,12 @@ function drawClientPlate(make, client, ring) {
   })
 }
 
-/** @template T @param {ElementFactory<T>} make @param {ClusterScene} scene @returns {T[]} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene} scene
+ * @returns {T[]}
+ */
 function drawViolationHalos(make, { ring, clients, violated }) {
   const style = { class: 'violation-halo', fill: '--warn-soft', stroke: '--warn', 'stroke-width': 2.5 * ring.scale }
   return [...ring.nodes, ...clients]
@@ -91,7 +106,12 @@ function drawViolationHalos(make, { ring, clients, violated }) {
     })
 }
 
-/** @template T @param {ElementFactory<T>} make @param {ClusterScene['ring']} ring @returns {T} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene['ring']} ring
+ * @returns {T}
+ */
 function drawLinkHint(make, ring) {
   const { x, y, width } = linkHintBox(ring)
   return drawText(make, 'Click a link to cut it.', x + width / 2, y, 11.5 * ring.scale, {
@@ -102,7 +122,10 @@ function drawLinkHint(make, ring) {
 
 /**
  * Draws a remark as plain text, and a state machine's value on a gray background.
- * @template T @param {ElementFactory<T>} make @param {import('./annotations.js').Annotation} annotation @returns {T[]}
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Annotation} annotation
+ * @returns {T[]}
  */
 export function drawAnnotation(make, annotation) {
   const { text, x, y, font, tone } = annotation
@@ -117,7 +140,12 @@ export function drawAnnotation(make, annotation) {
   return isValue ? [make('rect', { ...rect, rx: Math.round(0.5 * font), fill: '--surface' }), ...lines] : lines
 }
 
-/** @template T @param {ElementFactory<T>} make @param {ClusterScene['ring']} ring @returns {T[]} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene['ring']} ring
+ * @returns {T[]}
+ */
 function drawTimerLegend(make, ring) {
   const { x, y, width } = timerLegendBox(ring)
   const { scale } = ring
@@ -134,7 +162,7 @@ function drawTimerLegend(make, ring) {
  * Draws the boundary of a partition as a dashed line.
  * @template T
  * @param {ElementFactory<T>} make
- * @param {import('./curves.js').Point[]} line
+ * @param {Point[]} line
  * @param {number} scale
  * @returns {T}
  */
@@ -149,7 +177,10 @@ export const drawBarrier = (make, line, scale) =>
 /**
  * Draws a dropped message as a faint line that ends in a cross.
  * @template T
- * @param {ElementFactory<T>} make @param {ClusterScene['drops'][number]} drop @param {number} scale @returns {T}
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene['drops'][number]} drop
+ * @param {number} scale
+ * @returns {T}
  */
 function drawDroppedMessage(make, { curve, family }, scale) {
   const transform = `translate(${formatPoints([curve[2]])}) scale(${scale})`

@@ -1,14 +1,14 @@
 /**
- * Draws a log comparison over the log table, for both the page and exported images. The message lies in a lane above its
- * receiver's row, and the verdict is beside the row. Lengths are in pixels at a font size of COMPARISON_FONT_SIZE, from
- * the lane's upper left corner.
+ * Draws a log comparison over the log table, for both the page and exported images. The message lies in a lane above
+ * its receiver's row, and the verdict is beside the row. Lengths are in pixels at a font size of COMPARISON_FONT_SIZE,
+ * from the lane's upper left corner.
  *
  * @typedef {object} ComparisonFrame
- * @property {import('./log-columns.js').Column[]} columns
+ * @property {Column[]} columns
  * @property {number[]} edges  The left edge of each column, followed by the right edge of the last one.
  * @property {number} width  The width of the table and the verdict together.
  * @property {boolean} hasProgress  Whether the marks for matchIndex and nextIndex lie below the receiver's row.
- * @property {import('../diagram/metrics.js').TextMeasurer} measure
+ * @property {TextMeasurer} measure
  *
  * @typedef {{left: number, right: number}} Span
  */
@@ -23,8 +23,14 @@ import { asksForVote } from '../model/messages/log-comparison.js'
 import { OUTCOME_ICONS } from '../model/messages/message-notation.js'
 import { nodeName, termName } from '../model/text/names.js'
 
+/** @import { TextMeasurer } from '../diagram/metrics.js' */
 /** @import { LogComparison, Verdict } from '../model/messages/log-comparison.js' */
-/** @template T @typedef {import('../diagram/draw-shapes.js').ElementFactory<T>} ElementFactory */
+/** @import { Column } from './log-columns.js' */
+/** @import { LogPosition } from './log-events.js' */
+/**
+ * @template T
+ * @typedef {import('../diagram/draw-shapes.js').ElementFactory<T>} ElementFactory
+ */
 
 export const COMPARISON_FONT_SIZE = 12
 export const LANE_HEIGHT = 63
@@ -44,16 +50,27 @@ const CENTERED = { 'text-anchor': 'middle' }
 const LINK_STYLE = { fill: 'none', stroke: '--highlight', 'stroke-width': 2.4 }
 const OUTCOME_COLORS = { success: '--success', rejected: '--warn', '': '--muted' }
 
-/** @param {number} width  The frame's width. @returns {number} the width to leave for the verdict, or 0 if it goes below the row */
+/**
+ * @param {number} width  The frame's width.
+ * @returns {number} the width to leave for the verdict, or 0 if it goes below the row
+ */
 export const measureVerdictColumn = width => (width < MIN_WIDTH_FOR_VERDICT ? 0 : VERDICT_WIDTH)
 
-/** @param {LogComparison[]} comparisons @returns {import('./log-events.js').LogPosition[]} the cells that the lines lead to */
+/**
+ * @param {LogComparison[]} comparisons
+ * @returns {LogPosition[]} the cells that the lines lead to
+ */
 export const listComparedCells = comparisons =>
   comparisons.flatMap(({ message, receiverSide }) =>
     receiverSide ? [{ node: message.to, index: receiverSide.index }] : [],
   )
 
-/** @param {ComparisonFrame} frame @param {number} from @param {number} [to] @returns {Span | null} the columns of those indexes */
+/**
+ * @param {ComparisonFrame} frame
+ * @param {number} from
+ * @param {number} [to]
+ * @returns {Span | null} the columns of those indexes
+ */
 function findSpan({ columns, edges }, from, to = from) {
   const first = columns.findIndex(column => column.to >= from)
   const last = columns.findLastIndex(column => column.from <= to)
@@ -66,7 +83,13 @@ const findBracketY = ({ hasProgress }) => ROW_BOTTOM + (hasProgress ? 12 : 5)
 /** @param {Span} span */
 const middleOf = ({ left, right }) => roundToTenth((left + right) / 2)
 
-/** @param {Span} span @param {number} middle @param {number} height @param {number} rx @returns {Record<string, number>} a rectangle's attributes */
+/**
+ * @param {Span} span
+ * @param {number} middle
+ * @param {number} height
+ * @param {number} rx
+ * @returns {Record<string, number>} a rectangle's attributes
+ */
 const toRect = ({ left, right }, middle, height, rx) => ({
   x: roundToTenth(left),
   y: middle - height / 2,
@@ -77,24 +100,35 @@ const toRect = ({ left, right }, middle, height, rx) => ({
 
 /** @typedef {Span & {term: number, labels: string[], isNamed: boolean}} MessageCell */
 
-/** @param {LogComparison} comparison @param {ComparisonFrame} frame @returns {MessageCell[]} the cells from left to right */
+/**
+ * @param {LogComparison} comparison
+ * @param {ComparisonFrame} frame
+ * @returns {MessageCell[]} the cells from left to right
+ */
 function layoutMessageCells({ message, referencedEntry }, frame) {
   if (!referencedEntry) return []
   const { index, term } = referencedEntry
   /** @type {MessageCell[]} */
   const cells = []
-  /** @param {Span | null} span @param {number} term @param {string[]} labels @param {boolean} isNamed */
+  /**
+   * @param {Span | null} span
+   * @param {number} term
+   * @param {string[]} labels
+   * @param {boolean} isNamed
+   */
   const add = (span, term, labels, isNamed) => span && cells.push({ ...span, term, labels, isNamed })
-  if (message.type === 'InstallSnapshot')
+  if (message.type === 'InstallSnapshot') {
     add(findSpan(frame, 1, index), term, [`snapshot through ${index}`, 'snapshot'], true)
-  else if (index > 0)
+  } else if (index > 0) {
     add(
       findSpan(frame, index),
       term,
       message.type === 'AppendEntries' ? ['previous', 'prev'] : ['last entry', 'last'],
       true,
     )
-  else if (asksForVote(message)) add(findSpan(frame, 1), 0, ['empty log', 'empty', '–'], true)
+  } else if (asksForVote(message)) {
+    add(findSpan(frame, 1), 0, ['empty log', 'empty', '–'], true)
+  }
   for (const { from, to, hidden } of frame.columns) {
     const entry = from > index ? message.entries?.[from - index - 1] : undefined
     if (!entry) continue
@@ -104,7 +138,13 @@ function layoutMessageCells({ message, referencedEntry }, frame) {
   return cells
 }
 
-/** @template T @param {ElementFactory<T>} make @param {MessageCell} cell @param {ComparisonFrame} frame @returns {T[]} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {MessageCell} cell
+ * @param {ComparisonFrame} frame
+ * @returns {T[]}
+ */
 function drawMessageCell(make, cell, { measure }) {
   const box = { left: cell.left + 1.5, right: cell.right - 1.5 }
   const term = cell.term && !isHidden('terms') ? termName(cell.term) : ''
@@ -116,12 +156,13 @@ function drawMessageCell(make, cell, { measure }) {
     make('rect', { ...toRect(box, BAR_MIDDLE, BAR_HEIGHT - 2 * BAR_PADDING, 5), ...outline, fill: '--panel' }),
   ]
   const termStyle = { fill: termColorVar(cell.term), 'font-weight': 700 }
-  if (term && label)
+  if (term && label) {
     return [
       ...shapes,
       drawText(make, term, box.left + 5, BAR_MIDDLE, 13, termStyle),
       drawText(make, label, box.right - 4, BAR_MIDDLE, SMALL_FONT_SIZE, { fill: '--text', 'text-anchor': 'end' }),
     ]
+  }
   if (term) return [...shapes, drawText(make, term, middleOf(box), BAR_MIDDLE, 13, { ...termStyle, ...CENTERED })]
   return [...shapes, drawText(make, label, middleOf(box), BAR_MIDDLE, SMALL_FONT_SIZE, { fill: '--text', ...CENTERED })]
 }
@@ -129,7 +170,10 @@ function drawMessageCell(make, cell, { measure }) {
 /**
  * Draws the bar behind a message's cells. The message's name goes before the cells, or else after them, or else above.
  * @template T
- * @param {ElementFactory<T>} make @param {LogComparison['message']} message @param {MessageCell[]} cells @param {ComparisonFrame} frame
+ * @param {ElementFactory<T>} make
+ * @param {LogComparison['message']} message
+ * @param {MessageCell[]} cells
+ * @param {ComparisonFrame} frame
  * @returns {T[]}
  */
 function drawBar(make, message, cells, { edges, width, measure }) {
@@ -156,7 +200,10 @@ function drawBar(make, message, cells, { edges, width, measure }) {
 /**
  * Draws the line from the entry that a message names to the receiver's cell, with the result on a badge.
  * @template T
- * @param {ElementFactory<T>} make @param {LogComparison} comparison @param {ComparisonFrame} frame @returns {T[]}
+ * @param {ElementFactory<T>} make
+ * @param {LogComparison} comparison
+ * @param {ComparisonFrame} frame
+ * @returns {T[]}
  */
 function drawLink(make, { referencedEntry, receiverSide, verdict }, frame) {
   // A request with nothing to compare has no line, but it is still marked as undecided.
@@ -187,7 +234,13 @@ function drawLink(make, { referencedEntry, receiverSide, verdict }, frame) {
   ]
 }
 
-/** @template T @param {ElementFactory<T>} make @param {LogComparison} comparison @param {ComparisonFrame} frame @returns {T[]} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {LogComparison} comparison
+ * @param {ComparisonFrame} frame
+ * @returns {T[]}
+ */
 function drawBracket(make, { message, match }, frame) {
   const span = match && findSpan(frame, match.from, match.to)
   if (!span) return []
@@ -206,7 +259,13 @@ function drawBracket(make, { message, match }, frame) {
   ]
 }
 
-/** @template T @param {ElementFactory<T>} make @param {Verdict} verdict @param {ComparisonFrame} frame @returns {T[]} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Verdict} verdict
+ * @param {ComparisonFrame} frame
+ * @returns {T[]}
+ */
 function drawVerdict(make, { outcome, word, details }, frame) {
   const { edges, width, measure } = frame
   const isBeside = measureVerdictColumn(width) > 0
@@ -229,7 +288,13 @@ function drawVerdict(make, { outcome, word, details }, frame) {
   ]
 }
 
-/** @template T @param {ElementFactory<T>} make @param {LogComparison} comparison @param {ComparisonFrame} frame @returns {T[]} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {LogComparison} comparison
+ * @param {ComparisonFrame} frame
+ * @returns {T[]}
+ */
 export function drawComparison(make, comparison, frame) {
   const cells = layoutMessageCells(comparison, frame)
   return [

@@ -26,8 +26,9 @@ const NO_FILL = { fill: 'none' }
  * @returns {Style}
  */
 export function nodeOutlineStyle(node, memberStatus, unit) {
-  if (memberStatus && node.up)
+  if (memberStatus && node.up) {
     return { stroke: '--border-strong', 'stroke-width': 1.6 * unit, 'stroke-dasharray': '5 4' }
+  }
   switch (displayRole(node)) {
     case 'leader':
       return { stroke: termColorVar(node.term), 'stroke-width': 3.8 * unit }
@@ -42,8 +43,11 @@ export function nodeOutlineStyle(node, memberStatus, unit) {
 
 /**
  * @template T
- * @param {ElementFactory<T>} make @param {NodeState} node @param {Pick<Ring, 'nodeRadius'|'scale'>} ring
- * @param {{memberStatus: string, timer: NodeTimer | null, now: number}} status @returns {T[]}
+ * @param {ElementFactory<T>} make
+ * @param {NodeState} node
+ * @param {Pick<Ring, 'nodeRadius'|'scale'>} ring
+ * @param {{memberStatus: string, timer: NodeTimer | null, now: number}} status
+ * @returns {T[]}
  */
 export function drawNode(make, node, { nodeRadius, scale }, { memberStatus, timer, now }) {
   const unit = Math.max(0.85 * scale, nodeRadius / 38)
@@ -87,7 +91,12 @@ export function drawNode(make, node, { nodeRadius, scale }, { memberStatus, time
 
 /**
  * @template T
- * @param {ElementFactory<T>} make @param {Pick<NodeState, 'term'>} n @param {keyof typeof ROLE_ICONS} icon @param {number} y @param {number} size @returns {T}
+ * @param {ElementFactory<T>} make
+ * @param {Pick<NodeState, 'term'>} n
+ * @param {keyof typeof ROLE_ICONS} icon
+ * @param {number} y
+ * @param {number} size
+ * @returns {T}
  */
 export function drawRoleIcon(make, n, icon, y, size) {
   /** @type {Partial<Record<typeof icon, Style>>} */
@@ -128,7 +137,11 @@ export function drawBadge(make, d, nodeRadius, side, scale, color) {
  * Draws a timer as a ring around a node. The full ring is the longest election timeout,
  * and the colored arc is the time remaining.
  * @template T
- * @param {ElementFactory<T>} make @param {NodeTimer | null} timer @param {number} nodeRadius @param {number} now @returns {T[]}
+ * @param {ElementFactory<T>} make
+ * @param {NodeTimer | null} timer
+ * @param {number} nodeRadius
+ * @param {number} now
+ * @returns {T[]}
  */
 export function drawTimerRing(make, timer, nodeRadius, now) {
   if (!timer) return []
@@ -150,7 +163,12 @@ export function drawTimerRing(make, timer, nodeRadius, now) {
   ]
 }
 
-/** @template T @param {ElementFactory<T>} make @param {number} nodeRadius @returns {T[]} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {number} nodeRadius
+ * @returns {T[]}
+ */
 export const drawClient = (make, nodeRadius) => [
   make('circle', {
     r: nodeRadius,

@@ -12,6 +12,8 @@ import { CHIP_HEIGHT, OUTCOME_ICON_WIDTH, PAUSE_ICON_WIDTH } from './pill-labels
 import { ARROWHEAD_LENGTH } from './pill-layout.js'
 
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
+/** @import { Style } from '../diagram/shape-styles.js' */
+/** @import { Point } from './curves.js' */
 /** @import { Pill } from './pill-layout.js' */
 
 const CENTERED = { 'text-anchor': 'middle' }
@@ -23,7 +25,9 @@ const pillColor = ({ label, flight }) =>
 /**
  * Draws a message's label, centered on the origin.
  * @template T
- * @param {ElementFactory<T>} make @param {Pick<Pill, 'label'|'flight'>} pill @returns {T[]}
+ * @param {ElementFactory<T>} make
+ * @param {Pick<Pill, 'label'|'flight'>} pill
+ * @returns {T[]}
  */
 export function drawPill(make, { label, flight }) {
   const { message } = flight.messages[0]
@@ -33,14 +37,22 @@ export function drawPill(make, { label, flight }) {
   const unit = label.font / 12.5
   const left = -label.width / 2
   /**
-   * @param {number} x @param {number} middle @param {number} width @param {number} height @param {number} radius
-   * @param {import('../diagram/shape-styles.js').Style} style
+   * @param {number} x
+   * @param {number} middle
+   * @param {number} width
+   * @param {number} height
+   * @param {number} radius
+   * @param {Style} style
    */
   const box = (x, middle, width, height, radius, style) => {
     const rect = roundRect(left + x, middle - height / 2, width, height)
     return make('rect', { ...rect, rx: Math.round(radius), ...style })
   }
-  /** @param {string} d @param {number} x @param {number} width */
+  /**
+   * @param {string} d
+   * @param {number} x
+   * @param {number} width
+   */
   const icon = (d, x, width) => {
     const transform = `translate(${roundToTenth(left + x)} ${roundToTenth(label.wordY)}) scale(${unit.toFixed(2)})`
     return make('path', { d, transform, fill: 'none', stroke: color, 'stroke-width': width })
@@ -58,8 +70,9 @@ export function drawPill(make, { label, flight }) {
   ]
   // The icons have their own space to the left of the word, which shrinks with the font.
   const outcomeWidth = label.hasIcon ? OUTCOME_ICON_WIDTH * unit : 0
-  if (label.outcome && label.hasIcon)
+  if (label.outcome && label.hasIcon) {
     parts.push(icon(OUTCOME_ICONS[label.outcome], label.word ? label.wordX - 0.62 * outcomeWidth : -left, 1.6))
+  }
   const chipFont = 11 * label.scale
   for (const { text, term, x, width } of label.entries) {
     const stroke = termColorVar(term)
@@ -75,8 +88,9 @@ export function drawPill(make, { label, flight }) {
   if (!label.word) return parts
   const text = { fill: isSolid ? '--panel' : color, 'font-weight': 600 }
   parts.push(drawText(make, label.word, left + label.wordX, label.wordY, label.font, text))
-  if (isHeld(flight))
+  if (isHeld(flight)) {
     parts.push(icon('M0 -4.5v9m4 0v-9', label.wordX - outcomeWidth - (PAUSE_ICON_WIDTH - 1) * unit, 2))
+  }
   if (label.term < 0) return parts
   const chip = termStyle(label.term)
   const termFont = Math.max(11, roundToTenth(0.96 * label.font))
@@ -95,13 +109,18 @@ export function drawPill(make, { label, flight }) {
 
 /**
  * Returns the SVG path data of a pill's arrows: the solid part behind it, the dotted part ahead, and the arrowheads.
- * @param {Pill} pill @param {number} scale @returns {string[]}
+ * @param {Pill} pill
+ * @param {number} scale
+ * @returns {string[]}
  */
 export function arrowPaths({ behind, ahead }, scale) {
   const length = ARROWHEAD_LENGTH * scale
   const heads = ahead.map(curve => {
     const [[x, y], [dx, dy]] = [curve[2], endDirection(curve)]
-    /** @param {number} side @returns {import('./curves.js').Point} */
+    /**
+     * @param {number} side
+     * @returns {Point}
+     */
     const corner = side => [x - length * (dx + side * dy), y - length * (dy - side * dx)]
     return `M${formatPoints([[x, y], corner(0.5), corner(-0.5)])}z`
   })
@@ -113,7 +132,10 @@ export function arrowPaths({ behind, ahead }, scale) {
 /**
  * Draws a pill's arrows as one element for each result of arrowPaths.
  * @template T
- * @param {ElementFactory<T>} make @param {Pill} pill @param {number} scale @returns {T[]}
+ * @param {ElementFactory<T>} make
+ * @param {Pill} pill
+ * @param {number} scale
+ * @returns {T[]}
  */
 export function drawArrows(make, pill, scale) {
   const color = pillColor(pill)

@@ -4,7 +4,12 @@
 
 /**
  * Draws a line from `left` that ends in a dot at `right`.
- * @template T @param {ElementFactory<T>} make @param {number} left @param {number} right @param {number} y @returns {T[]}
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {number} left
+ * @param {number} right
+ * @param {number} y
+ * @returns {T[]}
  */
 export function drawMatchLine(make, left, right, y) {
   const [start, cx, cy] = [left, Math.max(left, right), y].map(Math.round)
@@ -14,6 +19,12 @@ export function drawMatchLine(make, left, right, y) {
   ]
 }
 
-/** Draws a triangle whose tip is at (x, y). @template T @param {ElementFactory<T>} make @param {number} x @param {number} y */
+/**
+ * Draws a triangle whose tip is at (x, y).
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {number} x
+ * @param {number} y
+ */
 export const drawNextTriangle = (make, x, y) =>
   make('path', { d: `M${Math.round(x)} ${Math.round(y)}l5 6.5h-10z`, fill: '--text' })

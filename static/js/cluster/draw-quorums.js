@@ -14,7 +14,11 @@ import { formatPoints } from './curves.js'
 
 const CENTERED = { 'text-anchor': 'middle' }
 
-/** Returns the path at `radius` around a convex polygon whose corners are in clockwise order. @param {Point[]} corners @param {number} radius */
+/**
+ * Returns the path at `radius` around a convex polygon whose corners are in clockwise order.
+ * @param {Point[]} corners
+ * @param {number} radius
+ */
 function formatOutlinePath(corners, radius) {
   const arc = `A${roundToTenth(radius)} ${roundToTenth(radius)} 0 0 1 `
   if (corners.length === 1) {
@@ -31,7 +35,12 @@ function formatOutlinePath(corners, radius) {
   return `M${edges.map(([start, end]) => `${start}L${end}${arc}`).join('')}${edges[0][0]}z`
 }
 
-/** @param {QuorumGroup['verdict']} verdict @param {string} color @param {number} scale @returns {Style} */
+/**
+ * @param {QuorumGroup['verdict']} verdict
+ * @param {string} color
+ * @param {number} scale
+ * @returns {Style}
+ */
 export function outlineStyle(verdict, color, scale) {
   const style = { fill: color, 'fill-opacity': 0.11, stroke: color, 'stroke-width': roundToTenth(2 * scale) }
   if (verdict === 'majority') return style
@@ -39,7 +48,13 @@ export function outlineStyle(verdict, color, scale) {
   return { ...style, 'fill-opacity': 0.07, 'stroke-dasharray': `${roundToTenth(7 * scale)} ${roundToTenth(5 * scale)}` }
 }
 
-/** Draws the outlines and the halos of the nodes in both groups. @template T @param {ElementFactory<T>} make @param {ClusterScene} scene @returns {T[]} */
+/**
+ * Draws the outlines and the halos of the nodes in both groups.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene} scene
+ * @returns {T[]}
+ */
 export function drawQuorumOutlines(make, { quorums, quorumLayout, ring }) {
   const outlines = quorumLayout.outlines.map(({ group, shapes, radius }) =>
     make('path', {
@@ -56,15 +71,28 @@ export function drawQuorumOutlines(make, { quorums, quorumLayout, ring }) {
   return [...outlines, ...halos]
 }
 
-/** @template T @param {ElementFactory<T>} make @param {Box} box @param {number} rx @param {Style} style @returns {T} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Box} box
+ * @param {number} rx
+ * @param {Style} style
+ * @returns {T}
+ */
 export function drawBox(make, { x, y, width, height }, rx, style) {
   const rect = roundRect(x - width / 2, y - height / 2, width, height, roundToTenth)
   return make('rect', { ...rect, rx: roundToTenth(rx), ...style })
 }
 
 /**
- * Draws a line to the near side of a box. A line to its center could pass behind a node, and seem to point at that node.
- * @template T @param {ElementFactory<T>} make @param {Box} box @param {Point} anchor @param {string} stroke @returns {T}
+ * Draws a line to the near side of a box. A line to its center could pass behind a node, and
+ * seem to point at that node.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Box} box
+ * @param {Point} anchor
+ * @param {string} stroke
+ * @returns {T}
  */
 function drawPointer(make, { x, y, width, height }, anchor, stroke) {
   const reach = Math.max(width - height, 0) / 2 // The line stays clear of the rounded corners.
@@ -72,7 +100,11 @@ function drawPointer(make, { x, y, width, height }, anchor, stroke) {
   return make('path', { d: `M${formatPoints([anchor, [endX, y]])}`, fill: 'none', stroke, 'stroke-width': 2 })
 }
 
-/** @param {Dot} dot @param {string} color @returns {Style} */
+/**
+ * @param {Dot} dot
+ * @param {string} color
+ * @returns {Style}
+ */
 function dotStyle(dot, color) {
   const outline = { stroke: color, 'stroke-width': 1.6 }
   return {
@@ -83,7 +115,12 @@ function dotStyle(dot, color) {
   }[dot]
 }
 
-/** @template T @param {ElementFactory<T>} make @param {QuorumLabel} label @returns {T} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {QuorumLabel} label
+ * @returns {T}
+ */
 function drawLabel(make, label) {
   const { x, y, width, group, title, status, anchor } = label
   const { font, padding, lineHeight, dotSpacing } = label.metrics
@@ -105,7 +142,13 @@ function drawLabel(make, label) {
   )
 }
 
-/** Draws "In both" in yellow, or "No node in both" in red. @template T @param {ElementFactory<T>} make @param {QuorumTag} tag @returns {T} */
+/**
+ * Draws "In both" in yellow, or "No node in both" in red.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {QuorumTag} tag
+ * @returns {T}
+ */
 function drawTag(make, tag) {
   const { x, y, height, text, font, anchor } = tag
   const [background, fill] = anchor ? ['--highlight', '--on-highlight'] : ['--warn', '--panel']
@@ -118,13 +161,24 @@ function drawTag(make, tag) {
   )
 }
 
-/** @template T @param {ElementFactory<T>} make @param {ClusterScene} scene @returns {T[]} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene} scene
+ * @returns {T[]}
+ */
 export const drawQuorumLabels = (make, { quorumLayout: { labels, tags } }) => [
   ...labels.map(label => drawLabel(make, label)),
   ...tags.map(tag => drawTag(make, tag)),
 ]
 
-/** Draws the chips, which lie on top of their nodes. @template T @param {ElementFactory<T>} make @param {ClusterScene} scene @returns {T[]} */
+/**
+ * Draws the chips, which lie on top of their nodes.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene} scene
+ * @returns {T[]}
+ */
 export const drawQuorumChips = (make, { quorumLayout: { chips } }) =>
   chips.map(chip =>
     make(

@@ -21,7 +21,11 @@ const VOTER_ICONS = {
   no: 'M-3.2 -3.2l6.4 6.4m0 -6.4l-6.4 6.4',
 }
 
-/** @param {VoterResponse} state @param {string} color @returns {Style} */
+/**
+ * @param {VoterResponse} state
+ * @param {string} color
+ * @returns {Style}
+ */
 function voterIndicatorStyle(state, color) {
   switch (state) {
     case 'yes':

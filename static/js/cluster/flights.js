@@ -4,8 +4,8 @@
  *
  * @typedef {object} Flight
  * @property {PendingMessage[]} messages  The identical messages in this group, in delivery order.
- * @property {'inTransit'|'atReceiver'|'atPartition'|'inOutbox'} location  Where the messages are: in transit, waiting at the receiver,
- *   held by a partition or in the sender's outbox.
+ * @property {'inTransit'|'atReceiver'|'atPartition'|'inOutbox'} location  Where the messages are: in transit, waiting
+ *   at the receiver, held by a partition or in the sender's outbox.
  * @property {number} sent  The virtual time at which the first message was sent, in milliseconds.
  * @property {number} due
  * @property {MessageLabel[]} labels  Alternative labels, from longest to shortest.
@@ -49,8 +49,9 @@ export function groupPendingMessages(journal, state) {
       message.type,
     ].join()
     const stack = flights.get(key)
-    if (stack) stack.messages.push(pending)
-    else {
+    if (stack) {
+      stack.messages.push(pending)
+    } else {
       const seq = journal.message(message.id).sentSeq
       const sent = seq ? (journal.event(seq).time ?? 0) : 0
       flights.set(key, { messages: [pending], location, sent, due, labels, key: `${message.id}`, isBundle: false })
@@ -59,7 +60,10 @@ export function groupPendingMessages(journal, state) {
   return [...flights.values()].sort((a, b) => a.due - b.due || a.messages[0].message.id - b.messages[0].message.id)
 }
 
-/** @param {Flight} flight @returns {boolean} whether the messages were delayed or are held by a partition */
+/**
+ * @param {Flight} flight
+ * @returns {boolean} whether the messages were delayed or are held by a partition
+ */
 export const isHeld = ({ messages }) => messages[0].hold !== FREE
 
 /**

@@ -3,13 +3,15 @@
  * names, and the page also shows the descriptions.
  *
  * @typedef {'cross' | 'pause' | 'deviation'} Mark  The diagram's marks that have no text.
- * @typedef {'vote' | 'entry' | 'commit' | 'value' | 'reject' | 'warn' | 'edit'} Tag  The styles of the diagram's tags that
- *   need an explanation.
+ * @typedef {'vote' | 'entry' | 'commit' | 'value' | 'reject' | 'warn' | 'edit'} Tag  The styles of the diagram's tags
+ *   that need an explanation.
  * @typedef {keyof typeof import('../diagram/node-header.js').ROLE_ICONS} Role
- * @typedef {Role | `mark ${Mark}` | `tag ${Tag}` | `vote ${VoterResponse}` | `request ${Arrow['family']}` | `arrowhead ${Arrow['family']}` | 'reply' | 'copy' |
- *   'held' | 'handle' | 'term' | 'timer' | 'timer bar' | 'value' | 'entries' | 'success' | 'rejected' |
- *   'client' | 'overrides' | 'disk' | 'highlight' | 'majority' | 'quorum' | 'minority' | 'in both' | 'partition' | 'cut' | 'band' | 'fold' | 'tick' | 'lifeline' | 'delayed' | 'violation' |
- *   'committed' | 'unaware' | 'uncommitted' | 'match' | 'next' | 'snapshot' | 'unflushed' | 'changed' | 'decided' | 'gone'} LegendSymbol
+ * @typedef {Role | `mark ${Mark}` | `tag ${Tag}` | `vote ${VoterResponse}` | `request ${Arrow['family']}` |
+ *   `arrowhead ${Arrow['family']}` | 'reply' | 'copy' | 'held' | 'handle' | 'term' | 'timer' | 'timer bar' |
+ *   'value' | 'entries' | 'success' | 'rejected' | 'client' | 'overrides' | 'disk' | 'highlight' | 'majority' |
+ *   'quorum' | 'minority' | 'in both' | 'partition' | 'cut' | 'band' | 'fold' | 'tick' | 'lifeline' | 'delayed' |
+ *   'violation' | 'committed' | 'unaware' | 'uncommitted' | 'match' | 'next' | 'snapshot' | 'unflushed' | 'changed' |
+ *   'decided' | 'gone'} LegendSymbol
  */
 
 /** @import { Arrow } from '../diagram/scene.js' */

@@ -13,7 +13,10 @@ import { connectDiscs, curvePath, sliceCurve } from './curves.js'
  * @typedef {{from: number, to: number, isCut: boolean, path: string}} LinkHalf
  */
 
-/** @param {Pick<ClusterScene, 'ring'|'state'>} scene @returns {LinkHalf[]} both directions of every link, if the ring shows links */
+/**
+ * @param {Pick<ClusterScene, 'ring'|'state'>} scene
+ * @returns {LinkHalf[]} both directions of every link, if the ring shows links
+ */
 export function listLinkHalves({ ring, state }) {
   if (!ring.isPlayground) return []
   return ring.nodes.flatMap(a =>
@@ -28,7 +31,13 @@ export function listLinkHalves({ ring, state }) {
   )
 }
 
-/** Draws the links that are up. @template T @param {ElementFactory<T>} make @param {Pick<ClusterScene, 'ring'|'state'>} scene @returns {T} */
+/**
+ * Draws the links that are up.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Pick<ClusterScene, 'ring'|'state'>} scene
+ * @returns {T}
+ */
 export function drawLinks(make, scene) {
   const paths = listLinkHalves(scene).flatMap(({ isCut, path }) => (isCut ? [] : [path]))
   return make('path', { d: paths.join(''), fill: 'none', stroke: '--border', 'stroke-width': 1.4 * scene.ring.scale })
@@ -36,7 +45,10 @@ export function drawLinks(make, scene) {
 
 /**
  * Draws the invisible, wide line that takes the clicks on one direction of a link.
- * @template T @param {ElementFactory<T>} make @param {LinkHalf} half @returns {T}
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {LinkHalf} half
+ * @returns {T}
  */
 export function drawLinkTarget(make, { from, to, isCut, path }) {
   const title = `${isCut ? 'Restore' : 'Cut'} the link from ${nodeName(from)} to ${nodeName(to)}`

@@ -26,10 +26,12 @@ import { isUnflushed } from '../model/quorum/majorities.js'
 import { isHidden } from '../model/teaching/hidden.js'
 
 /** @import { CommitStatus, CommitTest } from '../model/journal/commit-history.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Log } from '../model/journal/log.js' */
 /** @import { NodeState } from '../model/journal/types.js' */
 
 /**
- * @param {import('../model/journal/journal.js').Journal} journal
+ * @param {Journal} journal
  * @param {number} seq
  * @param {boolean} [conceals]  Whether to leave out the commits that no node knows of, which could answer a question.
  * @returns {CommitView}
@@ -40,12 +42,18 @@ export function buildCommitView(journal, seq, conceals = false) {
   return { isCommitted, isPartial: hidesState(journal, seq) }
 }
 
-/** @param {NodeState} node @param {number} index @param {CommitStatus} status @param {boolean} isPartial */
+/**
+ * @param {NodeState} node
+ * @param {number} index
+ * @param {CommitStatus} status
+ * @param {boolean} isPartial
+ */
 function describeStatus(node, index, status, isPartial) {
   if (isHidden('commits')) return status === 'known' ? 'applied' : 'not applied'
   if (status === 'known') return 'committed'
-  if (status === 'unaware')
+  if (status === 'unaware') {
     return node.up && isUnknown(node, 'commit') ? 'committed, not applied' : 'committed, node unaware'
+  }
   if (isPartial) return 'not known to be committed'
   return index <= knownCommitIndex(node) ? 'not committed, although the node treats it as committed' : 'not committed'
 }
@@ -85,7 +93,7 @@ export const describeLogCell = ({ index, term, fullText, statusText, unflushed }
 
 /**
  * Formats the index and term of a log's snapshot, such as "snapshot 5/t2". Scenario files use the same notation.
- * @param {import('../model/journal/log.js').Log} log
+ * @param {Log} log
  * @returns {string[]} alternative labels, from longest to shortest
  */
 export const snapshotLabels = ({ snapshotIndex, snapshotTerm }) => {

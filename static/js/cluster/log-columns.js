@@ -19,7 +19,8 @@ export const HIDDEN_COLUMN_RATIO = 0.65
 const SCANNED_INDEXES = 100
 
 /**
- * @param {Log[]} logs @param {number} index
+ * @param {Log[]} logs
+ * @param {number} index
  * @returns {boolean} whether two of the logs have different entries at the index
  */
 export function hasConflict(logs, index) {
@@ -30,7 +31,9 @@ export function hasConflict(logs, index) {
 /**
  * Finds where two logs diverge by binary search, which is valid because entries with the same index and term have
  * identical prefixes (Log Matching, §5.3).
- * @param {Log} a @param {Log} b @returns {number} the first index at which the logs differ
+ * @param {Log} a
+ * @param {Log} b
+ * @returns {number} the first index at which the logs differ
  */
 export function findFirstDifference(a, b) {
   const last = Math.min(a.lastIndex, b.lastIndex)
@@ -47,7 +50,8 @@ export function findFirstDifference(a, b) {
 /**
  * Returns the candidate indexes for columns, most important first: conflicts, then entries that some logs lack, and
  * finally the entries on which all logs agree.
- * @param {Log[]} logs @param {number} last  The last index of any log.
+ * @param {Log[]} logs
+ * @param {number} last  The last index of any log.
  * @param {number[]} pinned  The indexes that the current event concerns.
  * @param {number} limit  The most columns that can be shown.
  */
@@ -85,7 +89,10 @@ export function selectColumns(logs, maxColumns, { startIndex = 0, members = logs
   // One column stands for all indexes that exist only in snapshots.
   const compacted = Math.min(last, ...logs.filter(log => log.lastIndex > 0).map(log => log.snapshotIndex))
   const first = Math.max(1, compacted)
-  /** @param {number[]} indexes  The indexes to show, in ascending order. @returns {Column[]} */
+  /**
+   * @param {number[]} indexes  The indexes to show, in ascending order.
+   * @returns {Column[]}
+   */
   const buildColumns = indexes =>
     [...indexes, last + 1].flatMap((index, i) => {
       const previous = indexes[i - 1] ?? 0
@@ -95,7 +102,10 @@ export function selectColumns(logs, maxColumns, { startIndex = 0, members = logs
         ...(index <= last ? [{ from, to: index }] : []),
       ]
     })
-  /** @param {number} from @param {number} length */
+  /**
+   * @param {number} from
+   * @param {number} length
+   */
   const range = (from, length) => Array.from({ length }, (_, i) => from + i)
   if (last - first + 1 <= maxColumns) return buildColumns(range(first, last - first + 1))
   if (startIndex > 0) {

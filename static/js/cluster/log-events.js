@@ -16,7 +16,8 @@ import { changedValue } from '../model/journal/state.js'
 
 /**
  * Maps a note (a node's recorded reason for a decision) to the arguments that hold the relevant log indexes. The
- * first number selects the index in the node's own log, and the second selects the index in the sender's log. @internal
+ * first number selects the index in the node's own log, and the second selects the index in the sender's log.
+ * @internal
  * @type {Record<string, [own: number, sender?: number]>}
  */
 export const DECISIVE_INDEX_ARGS = {
@@ -42,8 +43,9 @@ export function findDecisiveEntries(event, journal) {
   const sender = event.messageId ? journal.message(event.messageId).message.from : 0
   return (event.notes ?? [])
     .flatMap(([name, ...numbers]) => {
-      if (MAJORITY_COMMIT_NOTES.includes(name))
+      if (MAJORITY_COMMIT_NOTES.includes(name)) {
         return findReplicatedPositions(journal, event.seq, node, Number(numbers[0]))
+      }
       const [nodeArg, senderArg] = DECISIVE_INDEX_ARGS[name] ?? []
       return [
         { node, index: nodeArg === undefined ? 0 : Number(numbers[nodeArg]) },
@@ -56,7 +58,9 @@ export function findDecisiveEntries(event, journal) {
 /**
  * Returns the log positions to highlight in the answer to a "Why?" question. These are the entries that `events`
  * stored and the entries that determined their outcomes.
- * @param {Iterable<number>} events @param {Journal} journal @returns {(LogPosition & {seq: number})[]} the positions,
+ * @param {Iterable<number>} events
+ * @param {Journal} journal
+ * @returns {(LogPosition & {seq: number})[]} the positions,
  *   each with the sequence number of its event
  */
 export function findExplanationEntries(events, journal) {

@@ -1,8 +1,9 @@
 /**
  * Defines <rp-logs>, a table of every node's log at the cursor, aligned by index. It takes the same `model` as
- * <rp-diagram> and emits rp-select and rp-open-menu, as well as rp-explain when the user asks about a cell,
- * even an empty one. If `groups` is set, the rows are grouped by the sides of a partition. It emits rp-logs-render
- * after its rows have changed, and rp-point-entry when the pointer or the focus reaches or leaves an entry. It shows log comparisons if `reservedLanes` is set, or if the model has a `focusedMessage`.
+ * <rp-diagram> and emits rp-select and rp-open-menu, as well as rp-explain when the user asks about a cell, even an
+ * empty one. If `groups` is set, the rows are grouped by the sides of a partition. It emits rp-logs-render after its
+ * rows have changed, and rp-point-entry when the pointer or the focus reaches or leaves an entry. It shows log
+ * comparisons if `reservedLanes` is set, or if the model has a `focusedMessage`.
  */
 import { createFrameScheduler, emit, html, measureText } from '../diagram/elements.js'
 import { nonVoterStatus } from '../model/text/member-status.js'
@@ -18,6 +19,10 @@ import { listNodeFacts, showsFacts } from './node-facts.js'
 import { findQuorums } from './quorums.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
+/** @import { State } from '../model/journal/types.js' */
+/** @import { LaneLayout, Lanes } from './comparison-lanes.js' */
+/** @import { Column } from './log-columns.js' */
+/** @import { GridCell, LogTable } from './log-layout.js' */
 
 export class LogGrid extends HTMLElement {
   /** @type {DiagramModel | null} */
@@ -26,15 +31,24 @@ export class LogGrid extends HTMLElement {
   /** The first index that the user asked to see, or 0 to show the most important columns. */
   #startIndex = 0
   #size = { width: 0, em: 0 }
-  /** @type {import('./log-layout.js').LogTable | null} */
+  /** @type {LogTable | null} */
   #layout = null
-  /** The inputs of the latest draw, which let the grid skip animation frames. @type {unknown[]} */
+  /**
+   * The inputs of the latest draw, which let the grid skip animation frames.
+   * @type {unknown[]}
+   */
   #drawInputs = []
-  /** The node IDs on each side of a partition, from top to bottom. It is read when `model` is set. @type {number[][]} */
+  /**
+   * The node IDs on each side of a partition, from top to bottom. It is read when `model` is set.
+   * @type {number[][]}
+   */
   groups = []
   /** The ID of the only node to show, or 0 to show all nodes. It is read when `model` is set. */
   onlyNode = 0
-  /** The lanes for which the view has reserved space. It is read when `model` is set. @type {import('./comparison-lanes.js').LaneLayout} */
+  /**
+   * The lanes for which the view has reserved space. It is read when `model` is set.
+   * @type {LaneLayout}
+   */
   reservedLanes = ''
   #heading = html('b', { class: 'log-heading', 'aria-hidden': 'true' }, 'Logs')
   #key = html('p', { class: 'log-legend' })
@@ -59,8 +73,9 @@ export class LogGrid extends HTMLElement {
       this.append(this.#heading, this.#key, this.#body)
       watchTableKeys(this.#table)
       this.#table.addEventListener('click', event => this.#onActivate(event))
-      for (const name of ['pointerover', 'focusin'])
+      for (const name of ['pointerover', 'focusin']) {
         this.#table.addEventListener(name, event => this.#pointAt(event.target))
+      }
       this.#table.addEventListener('pointerleave', () => this.#pointAt(this.#table.querySelector(':focus')))
       this.#table.addEventListener('focusout', () => this.#pointAt(null))
       this.#table.addEventListener('contextmenu', event => this.#onActivate(event))
@@ -136,8 +151,9 @@ export class LogGrid extends HTMLElement {
     const facts = listNodeFacts(nodes, model, { journal, state, config, progress }).map(list =>
       list.length > 0 || reservesFacts ? list : null,
     )
-    if (!this.dataset.lanes && lanes.layout === 'pair')
+    if (!this.dataset.lanes && lanes.layout === 'pair') {
       this.style.setProperty('--logs-height', `${this.offsetHeight}px`)
+    }
     this.dataset.lanes = lanes.layout
     const { shared } = findQuorums(model)
     const context = { nodes, memberStatuses, selected, groupStarts, facts, shared, hasLanes: lanes.layout !== '' }
@@ -148,9 +164,10 @@ export class LogGrid extends HTMLElement {
   }
 
   /**
-   * Returns the nodes in the order of their rows. A partition groups the rows by side, unless they show a log comparison.
-   * @param {import('../model/journal/types.js').State} state
-   * @param {import('./comparison-lanes.js').Lanes} lanes
+   * Returns the nodes in the order of their rows. A partition groups the rows by side, unless
+   * they show a log comparison.
+   * @param {State} state
+   * @param {Lanes} lanes
    */
   #listShownNodes({ nodes }, { layout, comparisons }) {
     if (this.onlyNode) return [nodes[this.onlyNode]]
@@ -169,7 +186,10 @@ export class LogGrid extends HTMLElement {
     emit(this, 'rp-point-entry', { entry: row && gridCell ? { node: row.id, index: gridCell.to } : null })
   }
 
-  /** Handles a click, a context menu request or the Enter key on a cell. @param {Event} event */
+  /**
+   * Handles a click, a context menu request or the Enter key on a cell.
+   * @param {Event} event
+   */
   #onActivate(event) {
     const cell = event.target instanceof Element && event.target.closest('th, td')
     if (!(cell instanceof HTMLTableCellElement) || !this.#layout || !this.#model) return
@@ -187,7 +207,7 @@ export class LogGrid extends HTMLElement {
 
   /**
    * Pages the table to a hidden range of entries. Paging past the end of the logs returns to the default columns.
-   * @param {import('./log-columns.js').Column} hidden
+   * @param {Column} hidden
    */
   #revealColumns({ from, to }) {
     const shown = this.#layout?.columns.filter(column => !column.hidden) ?? []
@@ -203,7 +223,7 @@ export class LogGrid extends HTMLElement {
 /**
  * @param {HTMLElement} cell
  * @param {number} id  The ID of the node whose row was activated.
- * @param {import('./log-layout.js').GridCell} [gridCell]  The activated log cell. If omitted, the node's actions are shown.
+ * @param {GridCell} [gridCell]  The activated log cell. If omitted, the node's actions are shown.
  */
 function emitCellEvent(cell, id, gridCell) {
   if (!gridCell) {

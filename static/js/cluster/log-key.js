@@ -1,12 +1,13 @@
 /**
  * Lists the fills and marks that a picture of the logs uses, so that its key explains those and no others.
  *
- * @typedef {'known'|'applied'|'unaware'|'uncommitted'|'snapshot'|'unflushed'|'match'|'next'|'removed'|'violated'|'decisive'|'changed'} KeySymbol
+ * @typedef {'known' | 'applied' | 'unaware' | 'uncommitted' | 'snapshot' | 'unflushed' | 'match' | 'next' | 'removed' |
+ *   'violated' | 'decisive' | 'changed'} KeySymbol
  * @typedef {{symbol: KeySymbol, text: string}} KeyItem
  * @typedef {Pick<GridCell, 'kind'> & Partial<GridCell>} KeyedCell
  *
  * @typedef {object} KeyContext
- * @property {import('../model/journal/types.js').NodeState[]} nodes
+ * @property {NodeState[]} nodes
  * @property {boolean} isPartial  Whether dashed entries may be committed.
  * @property {boolean} [hasProgress]  Whether the picture marks matchIndex and nextIndex.
  * @property {boolean} [isShort]  Whether the key must fit in one short line.
@@ -16,9 +17,14 @@ import { isUnknown } from '../model/journal/reported-state.js'
 import { capitalize } from '../model/text/format.js'
 import { isHidden } from '../model/teaching/hidden.js'
 
-/** @import { GridCell } from './log-layout.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
+/** @import { GridCell, LogTable } from './log-layout.js' */
 
-/** @param {KeyedCell[]} cells  The cells on screen. @param {KeyContext} context @returns {KeyItem[]} */
+/**
+ * @param {KeyedCell[]} cells  The cells on screen.
+ * @param {KeyContext} context
+ * @returns {KeyItem[]}
+ */
 export function listLogKey(
   cells,
   { nodes, isPartial, hasProgress = false, isShort = false, outlineText = 'Deciding entry' },
@@ -47,7 +53,10 @@ export function listLogKey(
   return candidates.filter(([isDrawn]) => isDrawn).map(([, symbol, text]) => ({ symbol, text }))
 }
 
-/** @param {import('./log-layout.js').LogTable} table @param {Omit<KeyContext, 'hasProgress'>} context */
+/**
+ * @param {LogTable} table
+ * @param {Omit<KeyContext, 'hasProgress'>} context
+ */
 export const listTableKey = ({ rows }, context) =>
   listLogKey(
     rows.flatMap(({ cells }) => cells),

@@ -11,7 +11,7 @@
  * @property {number} term  The term of the entry or snapshot, or 0 if the cell has none.
  * @property {string} text  The text displayed beside the term.
  * @property {string} name  The cell's label for screen readers.
- * @property {import('../model/journal/commit-history.js').CommitStatus} status
+ * @property {CommitStatus} status
  * @property {boolean} unflushed  Whether the entry has not been flushed to disk yet.
  * @property {EntryChange} change
  * @property {boolean} decided  Whether the entry at this index, or its absence, determined the outcome of the
@@ -21,13 +21,13 @@
  * @typedef {object} LogView
  * @property {NodeState[]} nodes  The nodes, in the order of their rows.
  * @property {number} from  The first index that the user asked to see, or 0 to show the most important columns.
- * @property {import('./log-cell.js').CommitView} commits
- * @property {import('./log-progress.js').Progress[]} [progress]
+ * @property {CommitView} commits
+ * @property {Progress[]} [progress]
  * @property {LogChange | null} [change]
  * @property {LogPosition[]} [decisive]
- * @property {import('../model/why/violation-marks.js').ViolationMarks} [violated]
+ * @property {ViolationMarks} [violated]
  *
- * @typedef {import('./log-progress.js').Progress & {matchX: number, nextX: number}} ProgressMarks  Where the line for
+ * @typedef {Progress & {matchX: number, nextX: number}} ProgressMarks  Where the line for
  *   matchIndex ends and the triangle for nextIndex points, in pixels from the left edge of the first column.
  *
  * @typedef {object} LogTable
@@ -43,7 +43,7 @@
  * @typedef {object} AvailableSpace
  * @property {number} width  The available width, in pixels.
  * @property {number} em  The font size, in pixels.
- * @property {import('../diagram/metrics.js').TextMeasurer} measure
+ * @property {TextMeasurer} measure
  * @property {string[]} memberStatuses  Each node's non-voter status, or '' for a voter.
  */
 
@@ -54,12 +54,19 @@ import { describeLogCell, buildLogCell, snapshotLabels } from './log-cell.js'
 import { HIDDEN_COLUMN_RATIO, hasConflict, selectColumns } from './log-columns.js'
 import { isHidden, unlessHidden } from '../model/teaching/hidden.js'
 
+/** @import { TextMeasurer } from '../diagram/metrics.js' */
+/** @import { CommitStatus } from '../model/journal/commit-history.js' */
 /** @import { NodeState } from '../model/journal/types.js' */
-/** @import { EntryChange } from './log-cell.js' */
+/** @import { ViolationMarks } from '../model/why/violation-marks.js' */
+/** @import { CommitView, EntryChange } from './log-cell.js' */
 /** @import { Column } from './log-columns.js' */
 /** @import { LogChange, LogPosition } from './log-events.js' */
+/** @import { Progress } from './log-progress.js' */
 
-/** Returns the suffix that a change adds to a cell's screen reader label. @param {EntryChange} change */
+/**
+ * Returns the suffix that a change adds to a cell's screen reader label.
+ * @param {EntryChange} change
+ */
 function describeChange(change) {
   if (change === 'committed') return unlessHidden('commits', ', newly committed')
   return change === 'new' ? ', new' : ''
@@ -90,7 +97,12 @@ function layoutRowCells(node, columns, widths, view, fit) {
 /** The labels of a cell whose missing entry violates an invariant, from longest to shortest. */
 const MISSING_LABELS = ['missing', '×']
 
-/** @param {GridCell} cell @param {number} node @param {LogView} view @param {(labels: string[]) => string} fit */
+/**
+ * @param {GridCell} cell
+ * @param {number} node
+ * @param {LogView} view
+ * @param {(labels: string[]) => string} fit
+ */
 function markViolation(cell, node, { violated }, fit) {
   cell.isViolated = Boolean(violated?.cells.some(mark => mark.node === node && covers(cell, mark.index)))
   if (!cell.isViolated) return
@@ -98,15 +110,21 @@ function markViolation(cell, node, { violated }, fit) {
   if (cell.kind === 'empty') Object.assign(cell, { text: fit(MISSING_LABELS), term: 0, change: '' })
 }
 
-/** @param {Column} column @param {number} index */
+/**
+ * @param {Column} column
+ * @param {number} index
+ */
 const covers = ({ from, to }, index) => from <= index && index <= to
 
 /** @param {number[]} numbers */
 const sum = numbers => numbers.reduce((a, b) => a + b, 0)
 
 /**
- * @param {NodeState} node @param {Column} column @param {LogView} view
- * @param {(labels: string[], term: number) => string} fit @returns {GridCell}
+ * @param {NodeState} node
+ * @param {Column} column
+ * @param {LogView} view
+ * @param {(labels: string[], term: number) => string} fit
+ * @returns {GridCell}
  */
 function layoutCell(node, { from, to, hidden }, { commits, change, decisive = [] }, fit) {
   const { log } = node
@@ -126,15 +144,17 @@ function layoutCell(node, { from, to, hidden }, { commits, change, decisive = []
     decided: decisive.some(position => position.node === node.id && position.index >= from && position.index <= to),
     isViolated: false,
   }
-  if (to <= log.snapshotIndex)
+  if (to <= log.snapshotIndex) {
     return { ...cell, kind: 'snapshot', term: log.snapshotTerm, name: `${name}, ${snapshotLabels(log)[0]}` }
-  if (hidden && from <= log.lastIndex)
+  }
+  if (hidden && from <= log.lastIndex) {
     return {
       ...cell,
       kind: 'hidden',
       text: '…',
       name: `${name}, entries ${from} to ${Math.min(to, log.lastIndex)}, not shown`,
     }
+  }
   const changed = change?.node === node.id ? change : null
   if (from > log.lastIndex) {
     const removed = !hidden && changed?.before.at(from)
@@ -156,23 +176,33 @@ function layoutCell(node, { from, to, hidden }, { commits, change, decisive = []
 }
 
 /**
- * @param {LogChange} change  The change to this node's log. @param {number} index
- * @param {boolean} isKnown  Whether the node now knows that the entry is committed. @returns {EntryChange}
+ * @param {LogChange} change  The change to this node's log.
+ * @param {number} index
+ * @param {boolean} isKnown  Whether the node now knows that the entry is committed.
+ * @returns {EntryChange}
  */
 const classifyChange = ({ added, oldCommit, newCommit }, index, isKnown) =>
   index >= added ? 'new' : isKnown && index > oldCommit && index <= newCommit ? 'committed' : ''
 
 /**
- * @param {import('./log-progress.js').Progress} progress @param {Column[]} columns @param {number[]} widths
+ * @param {Progress} progress
+ * @param {Column[]} columns
+ * @param {number[]} widths
  * @returns {ProgressMarks}
  */
 function placeProgressMarks(progress, columns, widths) {
-  /** Returns the x coordinate of a position in the log, where entry i extends from i - 1 to i. @param {number} at */
+  /**
+   * Returns the x coordinate of a position in the log, where entry i extends from i - 1 to i.
+   * @param {number} at
+   */
   const toX = at => sum(columns.map(({ from, to }, i) => widths[i] * clamp((at - from + 1) / (to - from + 1), 0, 1)))
   return { ...progress, matchX: toX(progress.match), nextX: toX(progress.next - 0.5) }
 }
 
-/** The abbreviation of each non-voter status. @type {Record<string, string>} */
+/**
+ * The abbreviation of each non-voter status.
+ * @type {Record<string, string>}
+ */
 const STATUS_LABELS = {
   'catching up': 'new',
   'new node': 'new',
@@ -227,7 +257,10 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
   const nextWidth = progress.some(({ next }) => next > last) ? measure(indexName(last + 1), em) + 0.5 * em : 0
   const endWidth = violatedIndexes.includes(last + 1) ? missingWidth : nextWidth
   const available = width - headerWidth - endWidth
-  /** @param {number} term @returns {number} the width of a cell without its text */
+  /**
+   * @param {number} term
+   * @returns {number} the width of a cell without its text
+   */
   const cellFrame = term => CELL_PADDING * em + (term && measureBold(termName(term)) + TERM_GAP * em)
   const narrow = Math.max(
     cellFrame(Math.max(1, ...logs.map(log => log.lastTerm))),
@@ -236,7 +269,10 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
   const pinned = [...violatedIndexes, ...decisive.map(({ index }) => index), ...progress.map(({ next }) => next)]
   const columns = selectColumns(logs, available / narrow, { startIndex: view.from, members, pinned })
 
-  /** @param {Column} column @param {0|-1} label  Selects the longest or the shortest label. */
+  /**
+   * @param {Column} column
+   * @param {0|-1} label  Selects the longest or the shortest label.
+   */
   const textWidth = ({ from, to, hidden }, label) => {
     if (hidden) return HIDDEN_COLUMN_RATIO * narrow
     if (from < to) return Math.max(narrow, measure(indexName(from, to), em) + em)
@@ -251,12 +287,16 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
   // If only some columns can show their commands, prefer those with conflicts and then the latest ones.
   const conflicts = columns.map(({ to }) => Number(violatedIndexes.includes(to) || hasConflict(members, to)))
   const order = [...columns.keys()].sort((a, b) => conflicts[b] - conflicts[a] || b - a)
-  for (const label of /** @type {const} */ ([-1, 0]))
+  for (const label of /** @type {const} */ ([-1, 0])) {
     for (const i of order) {
       const wanted = Math.max(widths[i], textWidth(columns[i], label))
       if (sum(widths) - widths[i] + wanted <= available) widths[i] = wanted
     }
-  /** @param {number} i @returns {number} how much narrower column `i` is than the preferred width */
+  }
+  /**
+   * @param {number} i
+   * @returns {number} how much narrower column `i` is than the preferred width
+   */
   const shortfall = i => (columns[i].hidden ? 0 : Math.max(0, COLUMN_WIDTH * em - widths[i]))
   const growth = Math.min(1, Math.max(0, available - sum(widths)) / (sum(order.map(shortfall)) || 1))
   for (const i of order) widths[i] += growth * shortfall(i)
@@ -271,7 +311,11 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
     widths.push(endWidth)
   }
 
-  /** @param {string[]} labels @param {number} term @param {number} cellWidth */
+  /**
+   * @param {string[]} labels
+   * @param {number} term
+   * @param {number} cellWidth
+   */
   const fit = (labels, term, cellWidth) => {
     const left = cellWidth - cellFrame(term) + 0.01
     // A truncated label is useful only if several characters remain.
@@ -292,7 +336,8 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
 
 /**
  * Reports whether the outline of a violated cell continues into another row, so that the two cells share it.
- * @param {GridCell} cell @param {LogTable['rows'][number]|undefined} row  The row above or below the cell.
+ * @param {GridCell} cell
+ * @param {LogTable['rows'][number]|undefined} row  The row above or below the cell.
  */
 export const sharesOutline = ({ from, to }, row) =>
   Boolean(row?.cells.some(other => other.isViolated && other.from === from && other.to === to))

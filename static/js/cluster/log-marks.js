@@ -8,11 +8,17 @@ import { listProgress } from './log-progress.js'
 /** @import { DiagramModel } from '../diagram/diagram.js' */
 /** @import { LogPosition } from './log-events.js' */
 
-/** Returns the commits that the logs may show without answering an open question. @param {DiagramModel} model */
+/**
+ * Returns the commits that the logs may show without answering an open question.
+ * @param {DiagramModel} model
+ */
 export const getShownCommits = ({ journal, cursor, conceals, narratesCommits }) =>
   buildCommitView(journal, cursor, conceals && !narratesCommits)
 
-/** Says what the yellow outline means if a scenario has chosen the entries. @param {DiagramModel} model */
+/**
+ * Says what the yellow outline means if a scenario has chosen the entries.
+ * @param {DiagramModel} model
+ */
 export const describeOutline = ({ highlights }) => (highlights?.some(({ index }) => index) ? 'Highlighted' : undefined)
 
 /**
@@ -28,7 +34,10 @@ export function listShownProgress(model, hasOtherSubject) {
   return focusOnNodes(followers, model.highlights ?? [], ({ node }) => node)
 }
 
-/** The entries that each answer to "Why?" highlights. @type {WeakMap<Set<number>, (LogPosition & {seq: number})[]>} */
+/**
+ * The entries that each answer to "Why?" highlights.
+ * @type {WeakMap<Set<number>, (LogPosition & {seq: number})[]>}
+ */
 const explanationEntries = new WeakMap()
 
 /**

@@ -7,6 +7,7 @@ import { isInferred, isUnknown } from '../model/journal/reported-state.js'
 import { LEADER } from '../model/journal/types.js'
 import { findFirstDifference } from './log-columns.js'
 
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { NodeState, State } from '../model/journal/types.js' */
 
 /**
@@ -43,7 +44,7 @@ function isRepairing(state) {
 }
 
 /**
- * @param {import('../model/journal/journal.js').Journal} journal
+ * @param {Journal} journal
  * @param {number} seq
  * @param {boolean} [always]  Whether to return the progress even if no log is being repaired.
  * @returns {Progress[]} the progress of each follower after event `seq`, during a repair and at the event that ends it

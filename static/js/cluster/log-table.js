@@ -1,11 +1,16 @@
 /**
  * Renders the log table into the DOM, updating only the cells whose content has changed.
  *
- * @typedef {{key: string, span?: number, class: string, name?: string, createChildren: () => (Node | string)[]}} CellSpec
- *   Describes a table cell. `key` changes whenever the content does, and `name` is an optional label for screen
- *   readers.
- * @typedef {{id: number, isLog: boolean, isLane?: boolean, cells: CellSpec[]}} TableLine  A row of the table. `id` is its
- *   node, or 0. A lane holds a log comparison.
+ * @typedef {{
+ *   key: string,
+ *   span?: number,
+ *   class: string,
+ *   name?: string,
+ *   createChildren: () => (Node | string)[],
+ * }} CellSpec Describes a table cell. `key` changes whenever the content does, and `name` is an optional
+ *   label for screen readers.
+ * @typedef {{id: number, isLog: boolean, isLane?: boolean, cells: CellSpec[]}} TableLine  A row of the table. `id` is
+ *   its node, or 0. A lane holds a log comparison.
  */
 
 import { isUnknown } from '../model/journal/reported-state.js'
@@ -20,15 +25,24 @@ import { isHidden } from '../model/teaching/hidden.js'
 import { hasModifier } from '../model/input/modifier-keys.js'
 
 /** @import { NodeState } from '../model/journal/types.js' */
-/** @import { Fact } from './node-facts.js' */
 /** @import { Column } from './log-columns.js' */
+/** @import { KeyItem, KeySymbol } from './log-key.js' */
 /** @import { GridCell, LogTable, ProgressMarks } from './log-layout.js' */
+/** @import { Fact } from './node-facts.js' */
 
 /**
- * @param {HTMLTableElement} element @param {LogTable} table
- * @param {{nodes: NodeState[], memberStatuses: string[], selected: number, groupStarts: number[], facts: (Fact[]|null)[], shared: number[], hasLanes: boolean}} context
- *   `groupStarts` has the ID of the first node below each partition line. A node with `facts` has a second row for them.
- *   `shared` has the IDs of the nodes in both quorum outlines.
+ * @param {HTMLTableElement} element
+ * @param {LogTable} table
+ * @param {{
+ *   nodes: NodeState[],
+ *   memberStatuses: string[],
+ *   selected: number,
+ *   groupStarts: number[],
+ *   facts: (Fact[]|null)[],
+ *   shared: number[],
+ *   hasLanes: boolean,
+ * }} context `groupStarts` has the ID of the first node below each partition line. A node with `facts` has a second row
+ *   for them. `shared` has the IDs of the nodes in both quorum outlines.
  * @param {(lines: TableLine[]) => TableLine[]} addLanes  Inserts the lanes of any log comparisons.
  */
 export function renderLogTable(
@@ -42,7 +56,10 @@ export function renderLogTable(
   const widths = [table.headerWidth, ...table.widths]
   /** @type {TableLine[]} */
   let lines = [{ id: 0, isLog: false, cells: [index, ...columns.map(buildColumnHeader)] }]
-  /** Reports whether a lane, a row of facts or a partition line lies below row `i`. @param {number} i */
+  /**
+   * Reports whether a lane, a row of facts or a partition line lies below row `i`.
+   * @param {number} i
+   */
   const hasGapBelow = i => hasLanes || facts[i] || groupStarts.includes(rows[i + 1]?.id)
   rows.forEach(({ id, cells, marks, isViolated }, i) => {
     const header = buildRowHeader(nodes[i], memberStatuses[i], statusLabels[i], marks)
@@ -65,8 +82,9 @@ export function renderLogTable(
   })
   while (element.rows.length > lines.length) element.deleteRow(-1)
   widths.forEach((width, i) => (element.rows[0].cells[i].style.width = `${width}px`))
-  for (const i of columns.keys())
+  for (const i of columns.keys()) {
     element.rows[0].cells[i + 1].classList.toggle('log-tinted', table.violatedColumns.includes(i))
+  }
   element.style.width = `${widths.reduce((a, b) => a + b)}px`
   element.style.setProperty('--header-width', `${table.headerWidth}px`)
   element.classList.toggle('log-narrow', isNarrow)
@@ -75,7 +93,8 @@ export function renderLogTable(
 
 /**
  * Renders the key to the fills and marks in the log table.
- * @param {HTMLElement} element @param {import('./log-key.js').KeyItem[]} items
+ * @param {HTMLElement} element
+ * @param {KeyItem[]} items
  */
 export function renderLogKey(element, items) {
   const key = items.map(({ text }) => text).join()
@@ -86,7 +105,10 @@ export function renderLogKey(element, items) {
   )
 }
 
-/** Returns a symbol that the style sheet does not draw by itself, or ''. @param {import('./log-key.js').KeySymbol} symbol */
+/**
+ * Returns a symbol that the style sheet does not draw by itself, or ''.
+ * @param {KeySymbol} symbol
+ */
 function renderKeySymbol(symbol) {
   if (symbol === 'match' || symbol === 'next') return html('i', { class: `log-${symbol}` })
   return symbol === 'unflushed' ? `${UNFLUSHED_SYMBOL} ` : ''
@@ -122,7 +144,10 @@ function renderRow(row, cells) {
   })
 }
 
-/** @param {Column} column @returns {CellSpec} */
+/**
+ * @param {Column} column
+ * @returns {CellSpec}
+ */
 function buildColumnHeader({ from, to, hidden }) {
   const range = indexName(from, to)
   if (!hidden) return { key: range, class: '', createChildren: () => [range] }
@@ -156,10 +181,19 @@ function buildRowHeader(node, memberStatus, statusLabel, marks) {
   }
 }
 
-/** @param {number} id @param {Fact[]} facts @param {number} span @param {boolean} isNarrow @returns {CellSpec} */
+/**
+ * @param {number} id
+ * @param {Fact[]} facts
+ * @param {number} span
+ * @param {boolean} isNarrow
+ * @returns {CellSpec}
+ */
 function buildFactsCell(id, facts, span, isNarrow) {
   const name = `${nodeName(id)}: ${facts.map(({ text }) => text).join('; ')}`
-  /** The word joiner keeps a line from ending in "N-". @param {string} text */
+  /**
+   * The word joiner keeps a line from ending in "N-".
+   * @param {string} text
+   */
   const format = text => (isNarrow ? abbreviateFact(text) : text).replaceAll('N-', 'N-\u2060')
   const createChildren = () => [
     html(
@@ -171,7 +205,10 @@ function buildFactsCell(id, facts, span, isNarrow) {
   return { key: [name, span, isNarrow].join(), span, class: 'log-facts', name, createChildren }
 }
 
-/** Renders the line and the triangle, which lie in the gap below a row and take no space. @param {ProgressMarks} marks */
+/**
+ * Renders the line and the triangle, which lie in the gap below a row and take no space.
+ * @param {ProgressMarks} marks
+ */
 function renderProgressMarks({ matchX, nextX }) {
   const element = html('span', { class: 'log-progress' })
   element.style.setProperty('--match-x', `${matchX}px`)
@@ -180,7 +217,11 @@ function renderProgressMarks({ matchX, nextX }) {
   return element
 }
 
-/** Marks a row header as part of a violation. @param {CellSpec} header @returns {CellSpec} */
+/**
+ * Marks a row header as part of a violation.
+ * @param {CellSpec} header
+ * @returns {CellSpec}
+ */
 const outlineName = header => ({
   ...header,
   key: `${header.key} violated`,
@@ -189,7 +230,8 @@ const outlineName = header => ({
 })
 
 /**
- * @param {GridCell} cell @param {LogTable} table
+ * @param {GridCell} cell
+ * @param {LogTable} table
  * @param {LogTable['rows'][number]} [above]  The row that touches the cell's row from above, if there is one.
  * @param {LogTable['rows'][number]} [below]
  */
@@ -199,7 +241,11 @@ function listViolationClasses(cell, { columns, violatedColumns }, above, below) 
   return [isTinted && 'tinted', ...(cell.isViolated ? outline : [])]
 }
 
-/** @param {GridCell} cell @param {(string|false)[]} extraClasses @returns {CellSpec} */
+/**
+ * @param {GridCell} cell
+ * @param {(string|false)[]} extraClasses
+ * @returns {CellSpec}
+ */
 function buildEntryCell(cell, extraClasses) {
   const gone = cell.change === 'gone'
   const className = [
@@ -244,8 +290,9 @@ export function watchTableKeys(table) {
     else next?.focus()
   })
   table.addEventListener('focusin', ({ target }) => {
-    for (const cell of table.querySelectorAll('th, td'))
-      /** @type {HTMLElement} */ (cell).tabIndex = cell === target ? 0 : -1
+    for (const cell of table.querySelectorAll('th, td')) {
+      ;/** @type {HTMLElement} */ (cell).tabIndex = cell === target ? 0 : -1
+    }
   })
 }
 
@@ -256,10 +303,14 @@ export function watchTableKeys(table) {
  */
 const columnOf = cell => {
   let column = 0
-  for (let before = cell.previousElementSibling; before; before = before.previousElementSibling)
+  for (let before = cell.previousElementSibling; before; before = before.previousElementSibling) {
     column += /** @type {HTMLTableCellElement} */ (before).colSpan
+  }
   return column
 }
 
-/** @param {HTMLTableRowElement} row @param {number} column */
+/**
+ * @param {HTMLTableRowElement} row
+ * @param {number} column
+ */
 const cellAt = (row, column) => [...row.cells].findLast(cell => columnOf(cell) <= column)

@@ -4,9 +4,9 @@
  * instead, and timed playback animates only arrivals.
  *
  * @typedef {Pick<Pill, 'flight'|'x'|'y'>} PlacedFlight  A message or stack of messages with its position.
- * @typedef {{journal: Journal, from: number, to: number, timeIsRunning: boolean, waveMs?: number}} CursorChange  A move of the
- *   cursor from event `from` to event `to`. `timeIsRunning` is true during timed playback. With `waveMs`, any number of
- *   messages arrive and their replies leave within that many milliseconds.
+ * @typedef {{journal: Journal, from: number, to: number, timeIsRunning: boolean, waveMs?: number}} CursorChange  A move
+ *   of the cursor from event `from` to event `to`. `timeIsRunning` is true during timed playback. With `waveMs`, any
+ *   number of messages arrive and their replies leave within that many milliseconds.
  *
  * @typedef {object} MessageAnimation
  * @property {number} id  The message ID.
@@ -38,7 +38,10 @@ const DROP_MS = 200
  */
 const INCIDENTAL_EVENTS = new Set(['send', 'hold-at-link', 'lose', 'clock', 'section', 'start'])
 
-/** @param {CursorChange} step @returns {boolean} whether the cursor change spans at most one significant event */
+/**
+ * @param {CursorChange} step
+ * @returns {boolean} whether the cursor change spans at most one significant event
+ */
 function isSingleStep({ journal, from, to }) {
   const between = journal.events(Math.min(from, to), Math.max(from, to))
   return between.length < 64 && between.filter(event => !INCIDENTAL_EVENTS.has(event.kind)).length <= 1
@@ -75,12 +78,13 @@ export function planMessageAnimations(step, before, after) {
   const others = after.flatMap(({ flight, x, y }) => {
     const { id, from, to } = flight.messages[0].message
     const old = oldPositions.get(id)
-    if (!old)
+    if (!old) {
       return [
         backward
           ? createMessageAnimation(id, 'returns', to, 0, REVERSE_MS)
           : createMessageAnimation(id, 'leaves', from, arrivalTime, flightMs),
       ]
+    }
     const offset = /** @type {[number, number]} */ ([old.x - x, old.y - y])
     return Math.hypot(...offset) > 1 ? [{ ...createMessageAnimation(id, 'shifts', 0, 0, REVERSE_MS), offset }] : []
   })

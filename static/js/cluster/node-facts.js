@@ -2,7 +2,7 @@
  * Describes the parts of each node's state that a scenario's `show` key adds below the node's log.
  *
  * @typedef {{text: string, tone?: 'good'|'warn'}} Fact
- * @typedef {{journal: Journal, state: State, config: DiagramModel['config'], progress: import('./log-progress.js').Progress[]}} FactContext
+ * @typedef {{journal: Journal, state: State, config: DiagramModel['config'], progress: Progress[]}} FactContext
  */
 import { computeTimers, remainingTime } from '../model/history/election-timers.js'
 import { formatTime } from '../model/text/format.js'
@@ -20,11 +20,15 @@ import { LEADER } from '../model/journal/types.js'
 /** @import { DiagramModel } from '../diagram/diagram.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { NodeState, State } from '../model/journal/types.js' */
+/** @import { Progress } from './log-progress.js' */
 
 /** The maximum number of keys or requests in a fact, and the maximum length of each in characters. */
 const [MAX_ITEMS, MAX_ITEM_LENGTH] = [3, 24]
 
-/** @param {string[]} items @returns {string} the last few items */
+/**
+ * @param {string[]} items
+ * @returns {string} the last few items
+ */
 const formatItems = items =>
   [...(items.length > MAX_ITEMS ? ['…'] : []), ...items.slice(-MAX_ITEMS)]
     .map(item => truncate(item, MAX_ITEM_LENGTH))
@@ -33,17 +37,26 @@ const formatItems = items =>
 /** @param {number} set */
 const formatSet = set => nodeIdsInSet(set).map(nodeName).join(' ')
 
-/** @param {number} term @returns {string[]} */
+/**
+ * @param {number} term
+ * @returns {string[]}
+ */
 const formatTerm = term => (isHidden('terms') ? [] : [`term ${term}`])
 
 /** @param {number} vote */
 const formatVote = vote => (vote ? `voted for ${nodeName(vote)}` : 'no vote')
 
-/** @param {number} first @param {number} last */
+/**
+ * @param {number} first
+ * @param {number} last
+ */
 const formatEntries = (first, last) =>
   last < first ? 'no entries' : `${first < last ? 'entries' : 'entry'} ${formatIndexRange(first, last)}`
 
-/** The facts of each item of `show`. A crashed node has only what is on its disk. @type {Record<string, (n: NodeState, context: FactContext) => Fact[]>} */
+/**
+ * The facts of each item of `show`. A crashed node has only what is on its disk.
+ * @type {Record<string, (n: NodeState, context: FactContext) => Fact[]>}
+ */
 const FACTS = {
   commitIndex: node => (node.up ? [{ text: `commit index ${node.commitIndex}` }] : []),
   timers(node, { journal, state, config }) {
@@ -98,7 +111,10 @@ const FACTS = {
   },
 }
 
-/** Shortens the text of a fact for a narrow table. @param {string} text */
+/**
+ * Shortens the text of a fact for a narrow table.
+ * @param {string} text
+ */
 export const abbreviateFact = text =>
   text
     .replace(/N-\d+( N-\d+)+/g, names => names.replaceAll('N-', '').replaceAll(' ', ','))
@@ -109,7 +125,9 @@ export const abbreviateFact = text =>
 /**
  * Returns the node's state when it took or installed its current snapshot, because the journal does not record a
  * snapshot's contents. The result is undefined if the node had already applied later entries at that time.
- * @param {Journal} journal @param {number} seq @param {NodeState} node  The node's state after event `seq`.
+ * @param {Journal} journal
+ * @param {number} seq
+ * @param {NodeState} node  The node's state after event `seq`.
  * @returns {NodeState | undefined}
  */
 function findSnapshotState(journal, seq, { id, log }) {
@@ -122,13 +140,19 @@ function findSnapshotState(journal, seq, { id, log }) {
   return undefined
 }
 
-/** Reports whether a scenario's `show` key asks for any facts. @param {string[]} show */
+/**
+ * Reports whether a scenario's `show` key asks for any facts.
+ * @param {string[]} show
+ */
 export const showsFacts = show => show.some(item => item in FACTS)
 
 /**
  * Returns the facts that `show` asks for, about the nodes that the highlights select.
- * @param {NodeState[]} nodes @param {Pick<DiagramModel, 'show'|'highlights'>} display @param {FactContext} context
- * @returns {Fact[][]} the facts of each node. Another implementation has none, because its state may be unknown or guessed.
+ * @param {NodeState[]} nodes
+ * @param {Pick<DiagramModel, 'show'|'highlights'>} display
+ * @param {FactContext} context
+ * @returns {Fact[][]} the facts of each node. Another implementation has none, because its state may
+ *   be unknown or guessed.
  */
 export function listNodeFacts(nodes, { show = [], highlights = [] }, context) {
   const known = nodes.filter(node => !node.foreign)

@@ -46,7 +46,11 @@ export function formatNodeValues(nodes, lessonKey = '') {
     const values = new Map(stateMachine)
     const keys = lessonKey ? usedKeys : usedKeys.filter(key => values.has(key))
     if (!up || !keys.length) return null
-    /** @param {number} count  The number of keys. @param {number} length  The longest key or value. @param {string} equals */
+    /**
+     * @param {number} count  The number of keys.
+     * @param {number} length  The longest key or value.
+     * @param {string} equals
+     */
     const format = (count, length, equals) => {
       const pairs = keys
         .slice(0, count)

@@ -5,11 +5,21 @@
  * @typedef {{x: number, y: number, radius: number}} Disc
  */
 
-/** @param {Box} a @param {Box} b @param {number} margin @returns {boolean} whether the boxes are less than `margin` apart */
+/**
+ * @param {Box} a
+ * @param {Box} b
+ * @param {number} margin
+ * @returns {boolean} whether the boxes are less than `margin` apart
+ */
 export const boxesOverlap = (a, b, margin) =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + margin && Math.abs(a.y - b.y) < (a.height + b.height) / 2 + margin
 
-/** @param {Box} box @param {number} x @param {number} y @returns {number} the distance to the point, or 0 if the box covers it */
+/**
+ * @param {Box} box
+ * @param {number} x
+ * @param {number} y
+ * @returns {number} the distance to the point, or 0 if the box covers it
+ */
 export const distanceFromBox = (box, x, y) =>
   Math.sqrt(
     Math.max(0, Math.abs(x - box.x) - box.width / 2) ** 2 + Math.max(0, Math.abs(y - box.y) - box.height / 2) ** 2,

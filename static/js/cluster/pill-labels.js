@@ -6,7 +6,7 @@
  *   left edge, and the y offsets from its center.
  * @property {string} word  The message's name, or '' if the label has only entries or is a dot.
  * @property {number} term  The term number to show in a chip, or -1 to show no chip.
- * @property {import('../model/messages/message-notation.js').Outcome} outcome
+ * @property {Outcome} outcome
  * @property {boolean} hasIcon  Whether the outcome has an icon. Otherwise only the word and the label's style show it.
  * @property {{text: string, term: number, x: number, width: number}[]} entries  The chips of the entries.
  * @property {number} wordX
@@ -23,6 +23,8 @@ import { entryChips, messageOutcome, termToShow } from '../model/messages/messag
 import { isHeld } from './flights.js'
 
 /** @import { TextMeasurer } from '../diagram/metrics.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
+/** @import { Outcome } from '../model/messages/message-notation.js' */
 /** @import { Flight } from './flights.js' */
 
 /** The widths of the pause icon and the outcome icon, and the height of a chip, in pixels at scale 1. */
@@ -33,7 +35,9 @@ export const CHIP_HEIGHT = 17
 const [DOT_SIZE, OUTCOME_DOT_SIZE] = [12, 16]
 
 /**
- * @param {Flight} flight @param {number} scale @param {TextMeasurer} measure
+ * @param {Flight} flight
+ * @param {number} scale
+ * @param {TextMeasurer} measure
  * @param {number} limit  The maximum number of chips.
  * @returns {PillLabel} a label that shows only entries. It is empty unless all of the messages carry the same entries.
  */
@@ -49,7 +53,11 @@ function buildEntriesLabel(flight, scale, measure, limit) {
   return { ...buildDot(flight, scale), entries, width, height: (CHIP_HEIGHT + 6) * scale }
 }
 
-/** @param {Flight} flight @param {number} scale @returns {PillLabel} */
+/**
+ * @param {Flight} flight
+ * @param {number} scale
+ * @returns {PillLabel}
+ */
 function buildDot({ messages }, scale) {
   const outcome = messageOutcome(messages[0].message)
   const size = (outcome ? OUTCOME_DOT_SIZE : DOT_SIZE) * scale
@@ -71,7 +79,9 @@ function buildDot({ messages }, scale) {
 /**
  * Returns the possible labels for a compact ring. The last one is always a dot. A label with the message's entries
  * precedes it if the message's path is long enough for that label to move along it.
- * @param {Flight} flight @param {number} scale @param {TextMeasurer} measure
+ * @param {Flight} flight
+ * @param {number} scale
+ * @param {TextMeasurer} measure
  * @param {number} length  The length of the message's path, in pixels.
  * @returns {PillLabel[]}
  */
@@ -81,14 +91,23 @@ export function buildCompactLabels(flight, scale, measure, length) {
 }
 
 /**
- * @param {Flight} flight @param {number} scale @param {TextMeasurer} measure
- * @param {import('../model/journal/types.js').NodeState[]} nodes  The nodes. A label omits a term that its receiver has.
- * @returns {PillLabel[]} the possible labels for the messages, from largest to smallest. Only the first two have a term.
+ * @param {Flight} flight
+ * @param {number} scale
+ * @param {TextMeasurer} measure
+ * @param {NodeState[]} nodes  The nodes. A label omits a term that its receiver has.
+ * @returns {PillLabel[]} the possible labels for the messages, from largest to smallest. Only the
+ *   first two have a term.
  */
 export function buildPillLabels(flight, scale, measure, nodes) {
   const { labels, messages } = flight
   const [full, merged] = [3, 1].map(limit => buildEntriesLabel(flight, scale, measure, limit))
-  /** @param {string} name @param {number} term @param {number} size @param {number} padding @returns {PillLabel} */
+  /**
+   * @param {string} name
+   * @param {number} term
+   * @param {number} size
+   * @param {number} padding
+   * @returns {PillLabel}
+   */
   const build = (name, term, size, padding, hasIcon = full.hasIcon) => {
     const word = messages.length > 1 ? `${name} ×${messages.length}` : name
     const font = size * scale

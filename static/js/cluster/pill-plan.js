@@ -8,17 +8,30 @@ import { advancePills, slidePill } from './pill-layout.js'
 
 /** The number of steps in the plan of a whole flight. With fewer, a pill that has waited could not catch up. */
 const STEPS_PER_FLIGHT = 24
-/** How far a plan reaches past the first arrival, as a fraction of a flight. The other pills move on while the page draws that event. */
+/**
+ * How far a plan reaches past the first arrival, as a fraction of a flight. The other pills move on while
+ * the page draws that event.
+ */
 const OVERRUN = 0.5
 
 export class PillPlan {
-  /** The simulated time of each step. @type {number[]} */
+  /**
+   * The simulated time of each step.
+   * @type {number[]}
+   */
   times
-  /** The pills at each of those times. @type {Pill[][]} */
+  /**
+   * The pills at each of those times.
+   * @type {Pill[][]}
+   */
   #steps
   #scene
 
-  /** @param {Pill[]} pills  The pills at the time `now`. @param {ClusterScene} scene @param {number} now */
+  /**
+   * @param {Pill[]} pills  The pills at the time `now`.
+   * @param {ClusterScene} scene
+   * @param {number} now
+   */
   constructor(pills, scene, now) {
     this.times = [now]
     this.#steps = [pills]
@@ -34,7 +47,11 @@ export class PillPlan {
     }
   }
 
-  /** Returns the pills at a simulated time, in their original order. @param {number} now @returns {Pill[]} */
+  /**
+   * Returns the pills at a simulated time, in their original order.
+   * @param {number} now
+   * @returns {Pill[]}
+   */
   at(now) {
     const { times } = this
     const index = times.findLastIndex((time, i) => i === 0 || time <= now)

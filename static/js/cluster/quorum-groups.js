@@ -10,7 +10,8 @@
  * @property {[full: string, short: string]} titles
  * @property {[full: string, short: string]} statuses
  * @property {number} [candidate]  The node whose votes the group counts.
- * @property {{text: string, nodes: number[]}} [chip]  The mark on each member that counts, if the members are a set of voters.
+ * @property {{text: string, nodes: number[]}} [chip]  The mark on each member that counts, if the
+ *   members are a set of voters.
  */
 import { unlessHidden } from '../model/teaching/hidden.js'
 import { tallyQuorums } from '../model/quorum/majorities.js'
@@ -22,19 +23,26 @@ import { nodeIdsInSet, nodeName, nodeNames, pluralize } from '../model/text/name
 /** The most nodes that a label names. */
 const MAX_NAMES = 2
 
-/** @param {number} set @returns {string} the names of the nodes, or their number if there are many */
+/**
+ * @param {number} set
+ * @returns {string} the names of the nodes, or their number if there are many
+ */
 const formatNodes = set => (countNodes(set) > MAX_NAMES ? `${countNodes(set)} nodes` : nodeNames(nodeIdsInSet(set)))
 
 /**
  * Counts the support within one set of voters.
- * @param {Pick<Support, 'nodes'|'unconfirmed'>} support @param {number} voters
+ * @param {Pick<Support, 'nodes'|'unconfirmed'>} support
+ * @param {number} voters
  * @param {boolean} conceals  Whether to leave out the size of a majority.
  */
 function countSupport({ nodes, unconfirmed }, voters, conceals) {
   const configuration = { voters, oldVoters: 0 }
   const [{ count, needed }] = tallyQuorums(configuration, nodes)
   const [{ count: confirmed }] = tallyQuorums(configuration, nodes & ~unconfirmed)
-  /** @param {number} position @returns {Dot} */
+  /**
+   * @param {number} position
+   * @returns {Dot}
+   */
   const dotAt = position => {
     if (position < confirmed) return 'yes'
     if (position < count) return 'unconfirmed'
@@ -48,7 +56,8 @@ function countSupport({ nodes, unconfirmed }, voters, conceals) {
 
 /**
  * Says whether the support is a majority, and if it is, why it has not decided anything yet.
- * @param {Support} support @param {ReturnType<typeof countSupport>} tally
+ * @param {Support} support
+ * @param {ReturnType<typeof countSupport>} tally
  * @param {string} [scope]  Text such as " of the old voters".
  * @returns {QuorumGroup['statuses']}
  */
@@ -63,7 +72,10 @@ function formatVerdict({ election }, { count, needed, confirmed }, scope = '') {
   return [`a majority${scope}, ${pluralize(delayed, 'vote')} not received`, `${delayed} not received`]
 }
 
-/** @param {Support} support @returns {QuorumGroup['titles']} */
+/**
+ * @param {Support} support
+ * @returns {QuorumGroup['titles']}
+ */
 function formatTitles({ election, entry }) {
   if (election) {
     const title = `Voted for ${nodeName(election.candidate)}`
@@ -79,7 +91,8 @@ function formatTitles({ election, entry }) {
 
 /**
  * Returns the group of the nodes that support a decision, whose configuration must not be joint.
- * @param {Support} support @param {boolean} conceals
+ * @param {Support} support
+ * @param {boolean} conceals
  * @param {string} [votersName]  Text such as "the old voters", if another set of voters is also in use.
  * @returns {QuorumGroup}
  */
@@ -94,7 +107,7 @@ export function buildSupportGroup(support, conceals, votersName) {
     titles: formatTitles(support),
     candidate: support.election?.candidate,
   }
-  if (conceals)
+  if (conceals) {
     return {
       ...group,
       statuses: [
@@ -102,6 +115,7 @@ export function buildSupportGroup(support, conceals, votersName) {
         `${count} of ${dots.length}`,
       ],
     }
+  }
   const [full, short] = formatVerdict(support, tally, votersName && ` of ${votersName}`)
   const outsiders = support.nodes & ~voters
   return { ...group, statuses: [outsiders ? `${full}, without ${formatNodes(outsiders)}` : full, short] }
@@ -109,7 +123,10 @@ export function buildSupportGroup(support, conceals, votersName) {
 
 /**
  * Returns the group of a set of voters, in which a chip marks the members that support a decision.
- * @param {string} title @param {number} voters @param {Support} support @param {boolean} conceals
+ * @param {string} title
+ * @param {number} voters
+ * @param {Support} support
+ * @param {boolean} conceals
  * @returns {QuorumGroup}
  */
 export function buildVoterGroup(title, voters, support, conceals) {
@@ -133,7 +150,9 @@ export function buildVoterGroup(title, voters, support, conceals) {
 
 /**
  * Returns the group of a set of voters in which nothing is being counted.
- * @param {string} title @param {number} voters @param {number} users  The nodes whose configuration has that set.
+ * @param {string} title
+ * @param {number} voters
+ * @param {number} users  The nodes whose configuration has that set.
  * @returns {QuorumGroup} a group without dots, because empty ones would read as a count of zero
  */
 export function buildIdleGroup(title, voters, users) {

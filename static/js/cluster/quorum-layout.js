@@ -3,15 +3,18 @@
  *
  * @typedef {Quorums['groups'][number]} Group
  *
- * @typedef {object} Outline  Each shape is the area within `radius` of a convex polygon, which may be a line or a point.
+ * @typedef {object} Outline  Each shape is the area within `radius` of a convex polygon, which
+ *   may be a line or a point.
  * @property {Group} group
- * @property {Point[][]} shapes  One polygon through the members' centers in clockwise order, or one point for each member.
+ * @property {Point[][]} shapes  One polygon through the members' centers in clockwise order, or one
+ *   point for each member.
  * @property {number} radius
  *
  * @typedef {{font: number, padding: number, lineHeight: number, dotSpacing: number}} LabelMetrics
  * @typedef {Box & {group: Group, title: string, status: string, metrics: LabelMetrics, anchor: Point}} QuorumLabel
  *   `anchor` is the nearest point of the outline.
- * @typedef {Box & {text: string, font: number, anchor?: Point}} QuorumTag  An anchor is on the edge of a node in both groups.
+ * @typedef {Box & {text: string, font: number, anchor?: Point}} QuorumTag  An anchor is on the edge of
+ *   a node in both groups.
  *
  * @typedef {object} QuorumLayout
  * @property {Outline[]} outlines
@@ -39,7 +42,10 @@ const MIN_NODES_FOR_HALOS = 7
 /** The number of positions along each side of the view that are tried for a label. */
 const GRID_SIZE = 32
 
-/** The forms of a label, from largest to smallest. `wording` is an index into a group's titles and statuses. See COSTS for `cost`. */
+/**
+ * The forms of a label, from largest to smallest. `wording` is an index into a group's titles and
+ * statuses. See COSTS for `cost`.
+ */
 const LABEL_FORMS = [
   { wording: 0, hasStatus: true, font: 13, padding: 10, lineHeight: 19, dotSpacing: 14, cost: 0 },
   { wording: 0, hasStatus: true, font: 11.5, padding: 6, lineHeight: 15.5, dotSpacing: 11, cost: 25 },
@@ -52,7 +58,8 @@ const COSTS = { insideRing: 260, coversLine: 50, idleClient: 60, nearerToOther: 
 
 /**
  * Lays out the outlines, and reserves the areas of their labels in `surroundings.occupied`.
- * @param {Quorums} quorums @param {QuorumSurroundings} surroundings
+ * @param {Quorums} quorums
+ * @param {QuorumSurroundings} surroundings
  * @returns {QuorumLayout}
  */
 export function layoutQuorums(quorums, surroundings) {
@@ -68,23 +75,38 @@ export function layoutQuorums(quorums, surroundings) {
   }
 }
 
-/** Math.hypot is several times slower, and a layout measures thousands of distances. @param {Point} a @param {Point} b */
+/**
+ * Math.hypot is several times slower, and a layout measures thousands of distances.
+ * @param {Point} a
+ * @param {Point} b
+ */
 const distance = (a, b) => Math.sqrt((a[0] - b[0]) ** 2 + (a[1] - b[1]) ** 2)
 
-/** @param {Box} box @param {Point} point @returns {Point} the point of the box that is nearest to `point` */
+/**
+ * @param {Box} box
+ * @param {Point} point
+ * @returns {Point} the point of the box that is nearest to `point`
+ */
 const clampToBox = ({ x, y, width, height }, point) => [
   clamp(point[0], x - width / 2, x + width / 2),
   clamp(point[1], y - height / 2, y + height / 2),
 ]
 
-/** @param {Box} box @param {Point} point */
+/**
+ * @param {Box} box
+ * @param {Point} point
+ */
 const distanceToBox = (box, point) => distanceFromBox(box, point[0], point[1])
 
-/** @param {Point[][]} shapes @param {Point} point @returns {Point} the point on the polygons' edges that is nearest to `point` */
+/**
+ * @param {Point[][]} shapes
+ * @param {Point} point
+ * @returns {Point} the point on the polygons' edges that is nearest to `point`
+ */
 function findNearestPoint(shapes, point) {
   let nearest = shapes[0][0]
   let shortest = Infinity
-  for (const corners of shapes)
+  for (const corners of shapes) {
     for (let i = 0; i < corners.length; i++) {
       const candidate = findNearestOnSegment(corners[i], corners[(i + 1) % corners.length], point)
       const length = distance(candidate, point)
@@ -92,10 +114,16 @@ function findNearestPoint(shapes, point) {
       nearest = candidate
       shortest = length
     }
+  }
   return nearest
 }
 
-/** @param {Point} a @param {Point} b @param {Point} point @returns {Point} */
+/**
+ * @param {Point} a
+ * @param {Point} b
+ * @param {Point} point
+ * @returns {Point}
+ */
 function findNearestOnSegment(a, b, point) {
   const dx = b[0] - a[0]
   const dy = b[1] - a[1]
@@ -103,7 +131,12 @@ function findNearestOnSegment(a, b, point) {
   return [a[0] + fraction * dx, a[1] + fraction * dy]
 }
 
-/** @param {Point} from @param {Point} to @param {number} length @returns {Point} the point at `length` from `from` toward `to` */
+/**
+ * @param {Point} from
+ * @param {Point} to
+ * @param {number} length
+ * @returns {Point} the point at `length` from `from` toward `to`
+ */
 function moveToward(from, to, length) {
   const share = length / (distance(from, to) || 1)
   return [from[0] + share * (to[0] - from[0]), from[1] + share * (to[1] - from[1])]
@@ -112,10 +145,15 @@ function moveToward(from, to, length) {
 /**
  * Returns one outline around each group. If one of them would cut into a node that is not a member, every member gets
  * its own halo instead.
- * @param {Group[]} groups @param {Ring} ring @returns {Outline[]}
+ * @param {Group[]} groups
+ * @param {Ring} ring
+ * @returns {Outline[]}
  */
 function buildOutlines(groups, ring) {
-  /** @param {number} id @returns {Point} */
+  /**
+   * @param {number} id
+   * @returns {Point}
+   */
   const center = id => [ring.nodes[id - 1].x, ring.nodes[id - 1].y]
   const gaps = outlineGaps(ring)
   // The nodes lie on a circle in ID order, so the members are the corners of a convex polygon.
@@ -139,7 +177,11 @@ function buildOutlines(groups, ring) {
   }))
 }
 
-/** Places a chip on the upper, outer edge of each node that counts. @param {Group[]} groups @param {Surroundings} surroundings */
+/**
+ * Places a chip on the upper, outer edge of each node that counts.
+ * @param {Group[]} groups
+ * @param {Surroundings} surroundings
+ */
 function placeChips(groups, { ring, occupied, measure }) {
   const font = Math.max(11, 11.5 * ring.scale)
   return ring.nodes.flatMap(node => {
@@ -156,23 +198,35 @@ function placeChips(groups, { ring, occupied, measure }) {
 
 /**
  * Lists the free positions of a box, cheapest first.
- * @param {number} width @param {number} height @param {Surroundings} surroundings @param {(box: Box) => number} getCost
+ * @param {number} width
+ * @param {number} height
+ * @param {Surroundings} surroundings
+ * @param {(box: Box) => number} getCost
  * @returns {{box: Box, cost: number}[]}
  */
 function listFreeSpots(width, height, { ring, occupied }, getCost) {
-  /** @param {number} size @param {number} total @param {number} step */
+  /**
+   * @param {number} size
+   * @param {number} total
+   * @param {number} step
+   */
   const position = (size, total, step) => size / 2 + 1.5 + ((total - size - 3) * step) / GRID_SIZE
   const paddedWidth = width + 2 * sideMargin(ring)
   const spots = []
-  for (let column = 0; column <= GRID_SIZE; column++)
+  for (let column = 0; column <= GRID_SIZE; column++) {
     for (let row = 0; row <= GRID_SIZE; row++) {
       const box = { x: position(paddedWidth, ring.width, column), y: position(height, ring.height, row), width, height }
       if (occupied.isFree(box, 1)) spots.push({ box, cost: getCost(box) })
     }
+  }
   return spots.sort((a, b) => a.cost - b.cost)
 }
 
-/** Returns the cost of what a box covers: the inside of the ring, where messages travel, a line, or a client's place. @param {Box} box @param {QuorumSurroundings} surroundings */
+/**
+ * Returns the cost of what a box covers: the inside of the ring, where messages travel, a line, or a client's place.
+ * @param {Box} box
+ * @param {QuorumSurroundings} surroundings
+ */
 function measureObstruction(box, { ring, barriers, linePoints }) {
   const { x, y, width, height } = box
   const [left, right, top, bottom] = [x - width / 2, x + width / 2, y - height / 2, y + height / 2]
@@ -189,7 +243,9 @@ function measureObstruction(box, { ring, barriers, linePoints }) {
 /**
  * Returns the points of an outline at which its label looks best: outside the ring, between two neighboring members if
  * there are any, and otherwise beside a member.
- * @param {Outline} outline @param {Ring} ring @returns {Point[]}
+ * @param {Outline} outline
+ * @param {Ring} ring
+ * @returns {Point[]}
  */
 function listPreferredPoints({ group: { members }, radius }, { nodes, x, y }) {
   const next = (/** @type {number} */ id) => (id % nodes.length) + 1
@@ -200,7 +256,12 @@ function listPreferredPoints({ group: { members }, radius }, { nodes, x, y }) {
   })
 }
 
-/** @param {Box} box @param {Outline} outline @returns {{anchor: Point, gap: number}} the outline's nearest point, and its distance, which is negative if the box covers it */
+/**
+ * @param {Box} box
+ * @param {Outline} outline
+ * @returns {{anchor: Point, gap: number}} the outline's nearest point, and its distance, which is
+ *   negative if the box covers it
+ */
 function measureGap(box, { shapes, radius }) {
   const nearest = findNearestPoint(shapes, clampToBox(box, findNearestPoint(shapes, [box.x, box.y])))
   return { anchor: moveToward(nearest, clampToBox(box, nearest), radius), gap: distanceToBox(box, nearest) - radius }
@@ -208,7 +269,9 @@ function measureGap(box, { shapes, radius }) {
 
 /**
  * Lists the possible labels of an outline in one form, cheapest first.
- * @param {Outline} outline @param {Outline | undefined} other @param {typeof LABEL_FORMS[number]} form
+ * @param {Outline} outline
+ * @param {Outline | undefined} other
+ * @param {typeof LABEL_FORMS[number]} form
  * @param {QuorumSurroundings} surroundings
  */
 function listLabelSpots(outline, other, form, surroundings) {
@@ -248,7 +311,11 @@ function chooseSpots([first, second]) {
   return best
 }
 
-/** Places the labels together, because the best place for one can leave no room for the other. @param {Outline[]} outlines @param {QuorumSurroundings} surroundings */
+/**
+ * Places the labels together, because the best place for one can leave no room for the other.
+ * @param {Outline[]} outlines
+ * @param {QuorumSurroundings} surroundings
+ */
 function placeLabels(outlines, surroundings) {
   let best = { labels: /** @type {QuorumLabel[]} */ ([]), cost: Infinity }
   for (const form of LABEL_FORMS) {
@@ -267,7 +334,12 @@ function placeLabels(outlines, surroundings) {
   return best.labels
 }
 
-/** @param {string} text @param {Surroundings} surroundings @param {(box: Box) => number} getCost @returns {QuorumTag[]} one tag, or none if there is no space */
+/**
+ * @param {string} text
+ * @param {Surroundings} surroundings
+ * @param {(box: Box) => number} getCost
+ * @returns {QuorumTag[]} one tag, or none if there is no space
+ */
 function placeTag(text, surroundings, getCost) {
   const { ring, occupied, measure } = surroundings
   const font = Math.max(11, Math.min(12.5 * ring.scale, 0.36 * ring.nodeRadius))
@@ -283,7 +355,11 @@ function placeDisjointTag(surroundings) {
   return placeTag('No node in both', surroundings, ({ x, y }) => distance([x, y], [ring.x, ring.y]))
 }
 
-/** Places the tag beside one of the nodes in both groups, and nearer to it than to any other node. @param {number[]} shared @param {QuorumSurroundings} surroundings */
+/**
+ * Places the tag beside one of the nodes in both groups, and nearer to it than to any other node.
+ * @param {number[]} shared
+ * @param {QuorumSurroundings} surroundings
+ */
 function placeSharedTag(shared, surroundings) {
   if (shared.length === 0) return []
   const { ring } = surroundings

@@ -1,5 +1,6 @@
 /**
- * Chooses the groups of nodes that the ring outlines. "What the player draws" in scenarios/README.md describes the cases.
+ * Chooses the groups of nodes that the ring outlines. "What the player draws" in
+ * scenarios/README.md describes the cases.
  *
  * @typedef {object} Quorums
  * @property {(QuorumGroup & {color: string})[]} groups  At most two groups. The first has the inner outline.
@@ -62,7 +63,8 @@ export function findQuorums({ journal, cursor, show = [], highlights = [], conce
 
 /**
  * Chooses the decisions to outline while all running nodes use the same voters.
- * @param {Journal} journal @param {State} state
+ * @param {Journal} journal
+ * @param {State} state
  * @param {Support | undefined} copies  The copies of the highlighted entry.
  * @param {number[]} marked  The highlighted nodes.
  * @returns {[blue: Support | undefined, purple: Support | undefined]}
@@ -83,8 +85,11 @@ function chooseDecisions(journal, state, copies, marked) {
 }
 
 /**
- * Returns the nodes that store the selected entry, and the voters of the selected node if it is a candidate or a leader.
- * @param {Journal} journal @param {State} state @param {NonNullable<DiagramModel['quorumSelection']>} selection
+ * Returns the nodes that store the selected entry, and the voters of the selected node if it is
+ * a candidate or a leader.
+ * @param {Journal} journal
+ * @param {State} state
+ * @param {NonNullable<DiagramModel['quorumSelection']>} selection
  * @returns {GroupPair}
  */
 function findSelectedGroups(journal, state, { node: id, entry }) {
@@ -95,8 +100,11 @@ function findSelectedGroups(journal, state, { node: id, entry }) {
 }
 
 /**
- * Returns a group for each of two decisions. If one uses a joint configuration, it returns its old and new voters instead.
- * @param {Support | undefined} blue @param {Support | undefined} purple @param {boolean} conceals
+ * Returns a group for each of two decisions. If one uses a joint configuration, it returns its
+ * old and new voters instead.
+ * @param {Support | undefined} blue
+ * @param {Support | undefined} purple
+ * @param {boolean} conceals
  * @returns {GroupPair}
  */
 function buildPair(blue, purple, conceals) {
@@ -111,8 +119,10 @@ function buildPair(blue, purple, conceals) {
 
 /**
  * Returns the groups for two sets of voters that running nodes use, or undefined if they all use the same set.
- * @param {Journal} journal @param {State} state
- * @param {Support | undefined} highlighted  The copies of the highlighted entry, which are counted if the leader has one.
+ * @param {Journal} journal
+ * @param {State} state
+ * @param {Support | undefined} highlighted  The copies of the highlighted entry, which are counted
+ *   if the leader has one.
  * @param {boolean} conceals
  * @returns {GroupPair | undefined}
  */
@@ -125,11 +135,15 @@ function findVoterGroups(journal, state, highlighted, conceals) {
   const counted = leadsWithHighlighted ? highlighted : support
   // A count would give away that a leader outside its own configuration does not count itself.
   const hidesCount = conceals && !getVoterSets(main).some(voters => voters & (1 << main.id))
-  /** @param {string} name @param {number} voters */
+  /**
+   * @param {string} name
+   * @param {number} voters
+   */
   const buildGroup = (name, voters) => {
     const title = capitalize(name.replace(/^the /, ''))
-    if (counted && !hidesCount && getVoterSets(main).includes(voters))
+    if (counted && !hidesCount && getVoterSets(main).includes(voters)) {
       return buildVoterGroup(title, voters, counted, conceals)
+    }
     const usedBy = toNodeSet(users.filter(node => getVoterSets(node).includes(voters)))
     return buildIdleGroup(title, voters, usedBy)
   }
@@ -155,7 +169,8 @@ function findVoterGroups(journal, state, highlighted, conceals) {
 /**
  * Lists the running nodes whose configuration matters, starting with the candidates and leaders of the highest term. A
  * follower's does not matter if it is not a voter in it, or if it is still catching up on the cluster's history.
- * @param {State} state @returns {NodeState[]}
+ * @param {State} state
+ * @returns {NodeState[]}
  */
 function listConfigurationUsers({ nodes }) {
   const catchingUp = nodes.reduce((set, { joining }) => set | joining, 0)
@@ -167,7 +182,8 @@ function listConfigurationUsers({ nodes }) {
 /**
  * Returns a node that uses other voters than `main` does. It prefers a candidate or a leader, and then the node whose
  * voters differ the most, because their majorities are the least likely to overlap with those of `main`.
- * @param {NodeState} main @param {NodeState[]} users
+ * @param {NodeState} main
+ * @param {NodeState[]} users
  * @returns {NodeState | undefined}
  */
 function findDissenter(main, users) {
@@ -179,7 +195,8 @@ function findDissenter(main, users) {
 
 /**
  * Names the voters of two nodes "old" and "new" if one node's configuration comes before the other's in the same log.
- * @param {NodeState} a @param {NodeState} b
+ * @param {NodeState} a
+ * @param {NodeState} b
  * @returns {{node: NodeState, name: string}[]} the old voters first
  */
 function nameConfigurations(a, b) {
@@ -194,17 +211,28 @@ function nameConfigurations(a, b) {
   ]
 }
 
-/** @param {NodeState} node @returns {number} the index of the last configuration entry, or else that of the snapshot */
+/**
+ * @param {NodeState} node
+ * @returns {number} the index of the last configuration entry, or else that of the snapshot
+ */
 const findConfigurationIndex = ({ log }) =>
   log.firstIndex + log.slice().findLastIndex(entry => entry.kind === 'members')
 
-/** Reports whether a node's configuration is joint and comes from the supported entry. @param {NodeState} node @param {Support} support */
+/**
+ * Reports whether a node's configuration is joint and comes from the supported entry.
+ * @param {NodeState} node
+ * @param {Support} support
+ */
 function usesJointEntry(node, { entry, nodes }) {
   const storesEntry = (nodes & (1 << node.id)) !== 0
   return storesEntry && node.oldVoters !== 0 && findConfigurationIndex(node) === entry?.index
 }
 
-/** @param {GroupPair} pair @param {boolean} conceals @returns {Quorums} */
+/**
+ * @param {GroupPair} pair
+ * @param {boolean} conceals
+ * @returns {Quorums}
+ */
 function compareGroups(pair, conceals) {
   const groups = pair.flatMap((group, i) => (group?.members.length ? { ...group, color: COLORS[i] } : []))
   if (groups.length < 2 || conceals) return { groups, shared: [], areDisjoint: false }
@@ -214,7 +242,10 @@ function compareGroups(pair, conceals) {
   return { groups, shared, areDisjoint: areMajorities && shared.length === 0 }
 }
 
-/** @param {Quorums} quorums @returns {string} the content of the outlines for screen readers, or '' if there are none */
+/**
+ * @param {Quorums} quorums
+ * @returns {string} the content of the outlines for screen readers, or '' if there are none
+ */
 export function describeQuorums({ groups, shared, areDisjoint }) {
   const sentences = groups.map(({ titles, members, statuses, chip }) => {
     const marked = chip?.nodes.length ? ` (${nodeNames(chip.nodes)})` : ''

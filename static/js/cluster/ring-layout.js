@@ -1,8 +1,8 @@
 /**
  * Positions the nodes at equal distances around a circle, with the clients beside it. All lengths are in pixels.
  *
- * @typedef {{id: number, x: number, y: number, radius: number}} NodePosition  The position of a node or client. For a node, the
- *   radius includes the timer ring.
+ * @typedef {{id: number, x: number, y: number, radius: number}} NodePosition  The position of a node or client. For a
+ *   node, the radius includes the timer ring.
  *
  * @typedef {object} RingOptions
  * @property {number} width
@@ -11,7 +11,8 @@
  * @property {number} [clients]  The number of clients.
  * @property {number} [scale]  The UI scale factor.
  * @property {boolean} [compact]  Whether messages are drawn as dots, which need no margin around the ring.
- * @property {boolean} [isPlayground]  Whether the ring shows its links and the vote tallies, as it does in the playground.
+ * @property {boolean} [isPlayground]  Whether the ring shows its links and the vote tallies, as it
+ *   does in the playground.
  * @property {boolean} [hasCornerButtons]  Whether buttons cover the corners of the view.
  * @property {boolean} [hasQuorums]  Whether to leave room for the quorum outlines and their labels.
  * @property {number[]} [topNodes]  The IDs of nodes to center at the top of the ring, if they are adjacent.
@@ -44,12 +45,15 @@ const [MIN_NODE_RADIUS, MAX_NODE_RADIUS] = [27, 46]
 /** The height of a line of annotation text, at scale 1. */
 export const LINE_HEIGHT = 16
 
-/** @param {number} nodeRadius @returns {number} the radius of a node including its timer ring */
+/**
+ * @param {number} nodeRadius
+ * @returns {number} the radius of a node including its timer ring
+ */
 export const outerRadius = nodeRadius => 1.16 * nodeRadius
 
 /**
- * Returns the distances from the nodes to the inner and the outer quorum outline. They are 13 and 21 pixels on a laptop,
- * and 6 and 9 on a phone, where a ring of five nodes then need not shrink.
+ * Returns the distances from the nodes to the inner and the outer quorum outline. They are 13 and 21 pixels on a
+ * laptop, and 6 and 9 on a phone, where a ring of five nodes then need not shrink.
  * @param {Pick<Ring, 'nodeRadius'>} ring
  */
 export const outlineGaps = ({ nodeRadius }) => [
@@ -65,7 +69,10 @@ const MIN_OUTLINED_DIAMETER = 208
 /** How much the ring shrinks at a time until it is clear of the buttons in the corners, in pixels. */
 const SHRINK_STEP = 8
 
-/** @param {RingOptions} options @returns {Ring} */
+/**
+ * @param {RingOptions} options
+ * @returns {Ring}
+ */
 export function layoutRing(options) {
   const { width, height, clients = 1, scale = 1 } = options
   const corners = options.hasCornerButtons ? listCornerBoxes(width, height, scale) : []
@@ -73,15 +80,18 @@ export function layoutRing(options) {
   const touchesCorner = ring => corners.some(box => !new OccupancyMap(ring, ring.nodes).isFree(box, 0))
   let ring = placeNodes(options, corners, MAX_DIAMETER * scale)
   let diameter = 2 * (ring.radius + ring.nodeRadius) - SHRINK_STEP
-  for (; diameter >= MIN_DIAMETER * ring.scale && touchesCorner(ring); diameter -= SHRINK_STEP)
+  for (; diameter >= MIN_DIAMETER * ring.scale && touchesCorner(ring); diameter -= SHRINK_STEP) {
     ring = placeNodes(options, corners, diameter)
+  }
   if (options.hasQuorums) ring = makeRoomForQuorums(ring, options)
   return { ...ring, clients: placeClients(ring, clients) }
 }
 
 /**
  * Shrinks a ring until the quorum outlines and their labels fit, and moves it so that the spare height is below it.
- * @param {Ring} ring @param {RingOptions} options @returns {Ring}
+ * @param {Ring} ring
+ * @param {RingOptions} options
+ * @returns {Ring}
  */
 function makeRoomForQuorums(ring, options) {
   const { width, height, scale, nodes } = ring
@@ -102,12 +112,20 @@ function makeRoomForQuorums(ring, options) {
 }
 
 /**
- * Returns the areas of the playground's buttons: Send, Partition, "Add node", and the button that enlarges the view with
- * the hint about links or the "Edit network" button beside it.
- * @param {number} width @param {number} height @param {number} scale @returns {Box[]}
+ * Returns the areas of the playground's buttons: Send, Partition, "Add node", and the button that enlarges the view
+ * with the hint about links or the "Edit network" button beside it.
+ * @param {number} width
+ * @param {number} height
+ * @param {number} scale
+ * @returns {Box[]}
  */
 function listCornerBoxes(width, height, scale) {
-  /** @param {-1|1} side @param {-1|1} edge @param {number} boxWidth @param {number} boxHeight */
+  /**
+   * @param {-1|1} side
+   * @param {-1|1} edge
+   * @param {number} boxWidth
+   * @param {number} boxHeight
+   */
   const corner = (side, edge, boxWidth, boxHeight) => ({
     x: width / 2 + side * (width / 2 - (boxWidth * scale) / 2 - 2),
     y: height / 2 + edge * (height / 2 - (boxHeight * scale) / 2 - 2),
@@ -119,7 +137,8 @@ function listCornerBoxes(width, height, scale) {
 
 /**
  * Returns a ring without clients.
- * @param {RingOptions} options @param {Box[]} corners
+ * @param {RingOptions} options
+ * @param {Box[]} corners
  * @param {number} maxDiameter  The largest size of the ring, including its nodes.
  * @returns {Ring}
  */
@@ -140,7 +159,10 @@ function placeNodes(options, corners, maxDiameter) {
   const radius = diameter / 2 - nodeRadius
   const startAngle = findStartAngle(count, topNodes)
   const angles = Array.from({ length: count }, (_, i) => startAngle + (2 * Math.PI * i) / count)
-  /** @param {-1|1} side @returns {number} how far the ring extends above or below its center */
+  /**
+   * @param {-1|1} side
+   * @returns {number} how far the ring extends above or below its center
+   */
   const extent = side => Math.max(radius, ...angles.map(angle => side * radius * Math.sin(angle) + nodeRadius))
   const slack = height - extent(-1) - extent(1)
   const topBias = compact ? 0 : clamp(0.26 * slack, 0, 24 * scale)
@@ -173,7 +195,8 @@ function placeNodes(options, corners, maxDiameter) {
  * Returns the angle of N-1 at which `topNodes` are centered at the top, so that a horizontal line can separate them
  * from the other nodes. If they are not adjacent, N-1 is at the top, or on the left in a cluster of two. A single
  * node is on the right, across from its clients.
- * @param {number} count @param {number[]} topNodes
+ * @param {number} count
+ * @param {number[]} topNodes
  */
 function findStartAngle(count, topNodes) {
   const members = topNodes.filter(id => id <= count)
@@ -184,7 +207,8 @@ function findStartAngle(count, topNodes) {
 
 /**
  * Returns the area that a client and the name above it occupy.
- * @param {Omit<NodePosition, 'id'>} client @param {Pick<Ring, 'scale'|'compact'>} ring
+ * @param {Omit<NodePosition, 'id'>} client
+ * @param {Pick<Ring, 'scale'|'compact'>} ring
  * @returns {Box}
  */
 export function clientBox({ x, y, radius }, { scale, compact }) {
@@ -198,9 +222,10 @@ export function clientBox({ x, y, radius }, { scale, compact }) {
 }
 
 /**
- * Returns the area for the election timer's legend. It is at the ring's upper left, or above the button in the view's lower
- * left corner if there is one.
- * @param {Ring} ring @returns {Box}
+ * Returns the area for the election timer's legend. It is at the ring's upper left, or above the button in the view's
+ * lower left corner if there is one.
+ * @param {Ring} ring
+ * @returns {Box}
  */
 export function timerLegendBox({ x, y, radius, nodeRadius, scale, height, corners }) {
   const size = { width: 96 * scale, height: LINE_HEIGHT * scale }
@@ -212,7 +237,10 @@ export function timerLegendBox({ x, y, radius, nodeRadius, scale, height, corner
   }
 }
 
-/** @param {Ring} ring @returns {Box} the area for the hint about cutting links, in the view's lower right corner */
+/**
+ * @param {Ring} ring
+ * @returns {Box} the area for the hint about cutting links, in the view's lower right corner
+ */
 export const linkHintBox = ({ width, height, scale, corners }) => ({
   x: width - (corners.length > 0 ? 100 : 72) * scale,
   y: height - (corners.length > 0 ? 20 : 10) * scale,
@@ -221,13 +249,16 @@ export const linkHintBox = ({ width, height, scale, corners }) => ({
 })
 
 /**
- * Returns the gap that labels leave at the left and right of the view, where the text panel and the logs begin. A narrow
- * view has no room for one.
+ * Returns the gap that labels leave at the left and right of the view, where the text panel and the logs begin. A
+ * narrow view has no room for one.
  * @param {Ring} ring
  */
 export const sideMargin = ({ width, scale, compact }) => (compact || width < 400 * scale ? 0 : 12 * scale)
 
-/** @param {Ring} ring @returns {OccupancyMap} a map of the areas that the nodes and the buttons occupy */
+/**
+ * @param {Ring} ring
+ * @returns {OccupancyMap} a map of the areas that the nodes and the buttons occupy
+ */
 export function mapOccupancy(ring) {
   const occupied = new OccupancyMap(ring, ring.nodes)
   for (const box of ring.corners) occupied.add(box)
@@ -257,7 +288,7 @@ function placeClients(ring, count) {
   const step = Math.max(width, height) / 60
   /** @type {{x: number, y: number, radius: number, cost: number}[]} */
   const spots = []
-  for (let x = step; x < width; x += step)
+  for (let x = step; x < width; x += step) {
     for (let y = step; y < height; y += step) {
       const isInside = Math.hypot(x - ring.x, y - ring.y) < radius + nodeRadius
       spots.push({
@@ -267,6 +298,7 @@ function placeClients(ring, count) {
         cost: Math.hypot(x - idealX, y - idealY) + (isInside ? width + height : 0),
       })
     }
+  }
   spots.sort((a, b) => a.cost - b.cost)
   const occupied = mapOccupancy(ring)
   const labels = nodes.map(({ x, y, radius: size }) => {
@@ -288,7 +320,8 @@ function placeClients(ring, count) {
 }
 
 /**
- * @param {Pick<Ring, 'nodes'|'clients'>} ring @param {number} id  The ID of a node or client.
+ * @param {Pick<Ring, 'nodes'|'clients'>} ring
+ * @param {number} id  The ID of a node or client.
  * @returns {NodePosition | undefined}
  */
 export const findPosition = ({ nodes, clients }, id) => nodes[id - 1] ?? clients.find(client => client.id === id)

@@ -6,7 +6,7 @@
  * @property {string} text  A phrase such as "2 of 5 votes" or "Won with 3 of 5".
  * @property {VoterResponse[][]} rows  The voters' responses. There are two rows during joint consensus.
  *
- * @typedef {RingTally & import('./occupancy.js').Box} PlacedTally
+ * @typedef {RingTally & Box} PlacedTally
  */
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { findWin } from '../model/history/election-history.js'
@@ -20,6 +20,8 @@ import { candidateTallies } from './tallies.js'
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { NodeState, State } from '../model/journal/types.js' */
+/** @import { Surroundings } from './annotations.js' */
+/** @import { Box } from './occupancy.js' */
 /** @import { VoterResponse } from './tallies.js' */
 
 /** The size of a tally's text, and the distance between its circles, in pixels at scale 1. */
@@ -28,21 +30,29 @@ const [FONT_SIZE, PIP_SPACING] = [11.5, 15]
 /**
  * Returns the votes with which a leader won its term. There are no rows if it did not win that term, which can follow
  * from a manual edit or a disabled rule.
- * @param {Journal} journal @param {State} state @param {NodeState} node @returns {VoterResponse[][]}
+ * @param {Journal} journal
+ * @param {State} state
+ * @param {NodeState} node
+ * @returns {VoterResponse[][]}
  */
 function listWinningVotes(journal, state, node) {
   const won = findWin(journal, state.seq, node)
   return won ? electionTallies(journal, won).map(({ voters }) => voters.map(({ status }) => status)) : []
 }
 
-/** @param {VoterResponse[][]} rows @returns {string} text such as "3 of 5", or "2 of 3 and 3 of 4" during joint consensus */
+/**
+ * @param {VoterResponse[][]} rows
+ * @returns {string} text such as "3 of 5", or "2 of 3 and 3 of 4" during joint consensus
+ */
 const formatCounts = rows =>
   rows.map(row => `${row.filter(vote => vote === 'yes').length} of ${row.length}`).join(' and ')
 
 /**
  * Returns the tallies of the nodes that are collecting votes, or have won them and not yet committed an entry. Another
  * implementation has none, because it does not report which votes it has counted.
- * @param {Journal} journal @param {State} state @returns {RingTally[]}
+ * @param {Journal} journal
+ * @param {State} state
+ * @returns {RingTally[]}
  */
 export function listRingTallies(journal, state) {
   return state.nodes
@@ -63,12 +73,13 @@ export function listRingTallies(journal, state) {
 /**
  * Places a tally beside its node. It gives up its text or its circles before it moves inside the ring, where
  * messages cross it.
- * @param {RingTally} tally @param {import('./annotations.js').Surroundings} surroundings
+ * @param {RingTally} tally
+ * @param {Surroundings} surroundings
  * @returns {PlacedTally[]} one tally, or none if there is no space
  */
 export function placeTally(tally, surroundings) {
   const { ring, measure } = surroundings
-  for (const area of /** @type {const} */ (['outside', 'inside']))
+  for (const area of /** @type {const} */ (['outside', 'inside'])) {
     for (const shown of [tally, { ...tally, text: '' }, { ...tally, rows: [] }]) {
       const { rows, text } = shown
       const pipWidths = rows.map(row => row.length * PIP_SPACING * ring.scale)
@@ -77,10 +88,17 @@ export function placeTally(tally, surroundings) {
       const box = placeBox(area, width, height, ring.nodes[tally.node - 1], surroundings)
       if (box) return [{ ...shown, ...box }]
     }
+  }
   return []
 }
 
-/** @template T @param {ElementFactory<T>} make @param {PlacedTally} tally @param {number} scale @returns {T} */
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {PlacedTally} tally
+ * @param {number} scale
+ * @returns {T}
+ */
 export function drawRingTally(make, { rows, text, x, y, width, height }, scale) {
   const left = x - width / 2
   /** @param {number} line */

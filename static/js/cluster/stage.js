@@ -1,8 +1,8 @@
 /**
  * Defines <rp-stage>, which shows the ring and the logs, side by side or stacked according to its shape. It takes the
- * same `model` as <rp-diagram> and fills its parent, which must give it a height. If the model has `conceals`, it hides what
- * would give away the answer to a question: whether a quorum outline is a majority, the leader's view of the logs, and
- * the commits that no node knows of, unless a lesson has narrated them.
+ * same `model` as <rp-diagram> and fills its parent, which must give it a height. If the model has `conceals`, it hides
+ * what would give away the answer to a question: whether a quorum outline is a majority, the leader's view of the logs,
+ * and the commits that no node knows of, unless a lesson has narrated them.
  */
 import { html } from '../diagram/elements.js'
 import { listPartitionSides } from './barriers.js'
@@ -13,6 +13,7 @@ import { LogGrid } from './log-grid.js'
 import { showsFacts } from './node-facts.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
+/** @import { ClusterScene } from './cluster-scene.js' */
 
 /** The values of `data-density` to try in order. Each one drops more detail than the one before. */
 const DENSITIES = ['full', 'no-heading', 'dense', 'no-key']
@@ -22,7 +23,10 @@ export class Stage extends HTMLElement {
   #logs = new LogGrid()
   #dividers = html('div', { class: 'stage-dividers' })
   #side = html('div', { class: 'stage-side' }, this.#dividers, this.#logs)
-  /** The y coordinate at which a horizontal partition line leaves the ring, or null if there is no such line. @type {number | null} */
+  /**
+   * The y coordinate at which a horizontal partition line leaves the ring, or null if there is no such line.
+   * @type {number | null}
+   */
   #lineY = null
   /** Whether the side above the horizontal partition line is tinted. */
   #tintsTop = true
@@ -58,7 +62,7 @@ export class Stage extends HTMLElement {
 
   /**
    * Updates the logs together with the ring's nodes, so that an entry appears only when its message has arrived.
-   * @param {{scene: import('./cluster-scene.js').ClusterScene, model: DiagramModel}} rendered
+   * @param {{scene: ClusterScene, model: DiagramModel}} rendered
    */
   #followRing({ scene: { state, ring, barriers }, model }) {
     const [barrier] = barriers
@@ -87,7 +91,11 @@ export class Stage extends HTMLElement {
     this.#logs.model = { ...shown, show, focusedMessage }
   }
 
-  /** Fits the lanes for log comparisons to the side column, if the model asks for them. @param {DiagramModel} model @param {number} nodes */
+  /**
+   * Fits the lanes for log comparisons to the side column, if the model asks for them.
+   * @param {DiagramModel} model
+   * @param {number} nodes
+   */
   #reserveLanes({ show = [] }, nodes) {
     this.#logs.reservedLanes = ''
     if (!show.includes('logComparison')) return
@@ -115,7 +123,10 @@ export class Stage extends HTMLElement {
     const side = this.#side
     const rows = [...this.#logs.querySelectorAll('.log-divided')]
     const fits = () => side.scrollHeight <= side.clientHeight
-    /** @param {Element} row @returns {number} the middle of the gap above the row, relative to the side column */
+    /**
+     * @param {Element} row
+     * @returns {number} the middle of the gap above the row, relative to the side column
+     */
     const gapY = row => {
       const padding = parseFloat(getComputedStyle(row.children[0]).paddingTop)
       return row.getBoundingClientRect().top + padding / 2 - side.getBoundingClientRect().top + side.scrollTop

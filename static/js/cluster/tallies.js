@@ -2,8 +2,8 @@
  * Computes tallies, which show a candidate's progress toward a majority of votes or a leader's progress
  * in replicating its last entry.
  *
- * @typedef {'yes'|'yesInFlight'|'pending'|'noInFlight'|'no'} VoterResponse  The state of one voter. 'pending' means that it has not
- *   replied yet.
+ * @typedef {'yes'|'yesInFlight'|'pending'|'noInFlight'|'no'} VoterResponse  The state of one voter. 'pending' means
+ *   that it has not replied yet.
  *
  * @typedef {object} Tally
  * @property {number} node
@@ -27,8 +27,9 @@ import { listMomentsEndingIn } from '../model/key-moments/key-moments.js'
 import { isHidden } from '../model/teaching/hidden.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
-/** @import { QuorumTally } from '../model/quorum/majorities.js' */
 /** @import { Event, NodeState, State } from '../model/journal/types.js' */
+/** @import { QuorumTally } from '../model/quorum/majorities.js' */
+/** @import { Message } from '../model/schema/schema.js' */
 
 /** @type {VoterResponse[]} */
 const RESPONSE_ORDER = ['yes', 'yesInFlight', 'pending', 'noInFlight', 'no']
@@ -46,15 +47,21 @@ export function computeTallies(journal, state) {
     .flatMap(node => (node.role === LEADER ? leaderTallies(journal, state, node) : candidateTallies(state, node)))
 }
 
-/** @param {State} state @param {NodeState} node @returns {Tally[]} */
+/**
+ * @param {State} state
+ * @param {NodeState} node
+ * @returns {Tally[]}
+ */
 export function candidateTallies(state, node) {
   if (node.foreign) return [] // Another implementation does not report which votes it has counted.
   const [type, subject] = node.role === PRE_CANDIDATE ? ['PreVoteReply', 'pre-votes'] : ['RequestVoteReply', 'votes']
   /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
-  for (const message of pendingReplies(state, node, type))
-    if (!message.ok || isCurrentReply(message, node))
+  for (const message of pendingReplies(state, node, type)) {
+    if (!message.ok || isCurrentReply(message, node)) {
       inFlight.set(message.from, message.ok ? 'yesInFlight' : 'noInFlight')
+    }
+  }
   return tallyQuorums(node, node.granted, node.rejected).map(quorum =>
     buildTally(node, 'vote', subject, quorum, inFlight),
   )
@@ -62,7 +69,7 @@ export function candidateTallies(state, node) {
 
 /**
  * Reports whether a reply applies to the candidate's current election.
- * @param {import('../model/schema/schema.js').Message} message
+ * @param {Message} message
  * @param {NodeState} node
  */
 const isCurrentReply = (message, node) => node.role !== CANDIDATE || message.term === node.term
@@ -83,13 +90,15 @@ function leaderTallies(journal, state, node) {
   if (!node.foreign && stored.every(({ count }) => count < 2)) {
     const elected = findRecentWin(journal, state, node)
     if (elected) {
-      for (const message of pendingReplies(state, node, 'RequestVoteReply'))
+      for (const message of pendingReplies(state, node, 'RequestVoteReply')) {
         if (message.term === node.term) inFlight.set(message.from, message.ok ? 'yesInFlight' : 'noInFlight')
+      }
       return electionTallies(journal, elected).map(quorum => buildTally(node, 'vote', 'votes', quorum, inFlight))
     }
   }
-  for (const message of pendingReplies(state, node, 'AppendEntriesReply'))
+  for (const message of pendingReplies(state, node, 'AppendEntriesReply')) {
     if (message.ok && (message.matchIndex ?? 0) >= lastIndex) inFlight.set(message.from, 'yesInFlight')
+  }
   const hasRival = state.nodes.some(other => other !== node && other.up && other.role === LEADER)
   return stored.map(quorum => ({
     ...buildTally(node, 'append', `entry ${lastIndex}`, quorum, inFlight),
@@ -155,11 +164,17 @@ function buildTally(node, family, subject, { group, needed, count, voters }, inF
   }
 }
 
-/** @param {Tally} tally @returns {string} text such as "2 of 5, needs 3" */
+/**
+ * @param {Tally} tally
+ * @returns {string} text such as "2 of 5, needs 3"
+ */
 const formatTallyCount = ({ family, count, needed, pips }) =>
   `${family === 'append' ? 'on ' : ''}${count} of ${pips.length}${count < needed ? `, needs ${needed}` : ', a majority'}`
 
-/** @param {Tally} tally @returns {string} text such as "Entry 2 is on 2 of 5 nodes" or "N-1 has 3 of 5 votes" */
+/**
+ * @param {Tally} tally
+ * @returns {string} text such as "Entry 2 is on 2 of 5 nodes" or "N-1 has 3 of 5 votes"
+ */
 export function formatTallyTitle({ node, family, subject, count, pips, holders = [], hasRival }) {
   const [noun, group] = subject.split(', ')
   const fraction = `${count} of ${pips.length}`
@@ -180,7 +195,10 @@ const RESPONSE_LABELS = {
   no: 'no',
 }
 
-/** @param {Tally} tally @returns {string} a description of the tally for screen readers */
+/**
+ * @param {Tally} tally
+ * @returns {string} a description of the tally for screen readers
+ */
 export function describeTally(tally) {
   const groups = RESPONSE_ORDER.map(state => [state, tally.pips.filter(pip => pip.state === state).map(pip => pip.id)])
   const parts = groups.flatMap(([state, ids]) =>

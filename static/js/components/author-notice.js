@@ -5,10 +5,12 @@ import { hasProse } from '../app/teaching/scenario-kind.js'
 import { AUTHOR_NOTICE } from '../app/store.js'
 import { h } from './vdom.js'
 
+/** @import { Store } from '../app/store.js' */
+
 /**
  * Renders the notice, or returns null if the scenario has no prose, it is in the catalog, or the notice was dismissed.
  * The caller must watch `scenario`, `localScenarios` and `dismissedNotices`.
- * @param {import('../app/store.js').Store} store
+ * @param {Store} store
  */
 export function renderAuthorNotice(store) {
   const { dismissedNotices, page, scenario } = store.view

@@ -24,7 +24,9 @@ const isCorrect = choice => 'correct' in choice
 
 /**
  * Renders the fields that edit `choices` in place.
- * @param {FormFields} fields @param {EditedChoice[]} choices @param {ChoiceRules} rules
+ * @param {FormFields} fields
+ * @param {EditedChoice[]} choices
+ * @param {ChoiceRules} rules
  */
 export function renderChoiceFields(fields, choices, rules) {
   const isPoll = !choices.some(isCorrect)
@@ -46,7 +48,12 @@ export function renderChoiceFields(fields, choices, rules) {
   )
 }
 
-/** @param {FormFields} fields @param {EditedChoice[]} choices @param {number} index @param {ChoiceRules} rules */
+/**
+ * @param {FormFields} fields
+ * @param {EditedChoice[]} choices
+ * @param {number} index
+ * @param {ChoiceRules} rules
+ */
 function renderChoice(fields, choices, index, rules) {
   const choice = choices[index]
   const number = index + 1
@@ -73,7 +80,8 @@ function renderChoice(fields, choices, index, rules) {
 
 /**
  * Marks the choice at `index` as correct, and all other choices as incorrect.
- * @param {EditedChoice[]} choices @param {number|null} index  The index is null for a poll.
+ * @param {EditedChoice[]} choices
+ * @param {number|null} index  The index is null for a poll.
  */
 function markCorrect(choices, index) {
   choices.forEach(({ correct, incorrect, ...rest }, i) => {

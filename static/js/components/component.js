@@ -34,7 +34,10 @@ export function defineComponent(name, component) {
   else deferredComponents.push([name, component])
 }
 
-/** Returns the app, or throws if `setApp` has not been called. @returns {App} */
+/**
+ * Returns the app, or throws if `setApp` has not been called.
+ * @returns {App}
+ */
 export function getApp() {
   if (!currentApp) throw new Error('getApp was called before setApp')
   return currentApp
@@ -50,7 +53,10 @@ export function stateKeys(...keys) {
 }
 
 export class Component extends HTMLElement {
-  /** The store keys whose changes make this component render again. @type {(keyof View)[]} */
+  /**
+   * The store keys whose changes make this component render again.
+   * @type {(keyof View)[]}
+   */
   static watchedKeys = []
 
   /** @type {() => void} */
@@ -103,13 +109,17 @@ export class Component extends HTMLElement {
 
   /**
    * Lets a subclass handle a change of the store more cheaply than by rendering.
-   * @param {Set<keyof View>} _changed @returns {boolean} whether it has handled the change
+   * @param {Set<keyof View>} _changed
+   * @returns {boolean} whether it has handled the change
    */
   updateInPlace(_changed) {
     return false
   }
 
-  /** Returns the component's children as virtual DOM nodes. Subclasses override it. @returns {Child[]} */
+  /**
+   * Returns the component's children as virtual DOM nodes. Subclasses override it.
+   * @returns {Child[]}
+   */
   render() {
     return []
   }

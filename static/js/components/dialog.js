@@ -18,7 +18,10 @@ let dialogCount = 0
 
 /** A modal dialog. `openDialog` adds it to the document, and it removes itself when it closes. */
 export class Dialog extends Component {
-  /** The arguments that were passed to `openDialog`. @type {Record<string, any>} */
+  /**
+   * The arguments that were passed to `openDialog`.
+   * @type {Record<string, any>}
+   */
   args = {}
   /** @type {Element|null} */
   #opener = document.activeElement
@@ -48,12 +51,18 @@ export class Dialog extends Component {
     return ''
   }
 
-  /** Returns the content of the dialog. @returns {Child[]} */
+  /**
+   * Returns the content of the dialog.
+   * @returns {Child[]}
+   */
   renderBody() {
     return []
   }
 
-  /** Performs the dialog's action and returns whether the dialog should close. @returns {boolean|Promise<boolean>} */
+  /**
+   * Performs the dialog's action and returns whether the dialog should close.
+   * @returns {boolean|Promise<boolean>}
+   */
   submit() {
     return true
   }
@@ -119,7 +128,8 @@ export class Dialog extends Component {
         'dialog',
         { class: `dialog ${this.sizeCssClass}`, 'aria-labelledby': this.#titleId },
         h(
-          this.submitLabel ? 'form' : 'div', // A dialog without a submit button uses a div, so that its body can contain forms.
+          // A dialog without a submit button uses a div, so that its body can contain forms.
+          this.submitLabel ? 'form' : 'div',
           {
             class: 'dialog-frame',
             onsubmit: this.submitLabel ? (/** @type {SubmitEvent} */ event) => this.#handleSubmit(event) : null,

@@ -4,9 +4,11 @@ import { hasNote } from '../model/journal/notes.js'
 import { h } from './vdom.js'
 import { EDIT_WARNING } from '../model/schema/schema.js'
 
+/** @import { Journal } from '../model/journal/journal.js' */
+
 /**
  * Renders the warning if a node was edited manually in event `seq` or earlier. It mirrors IsEdited in raft/why/edit.go.
- * @param {import('../model/journal/journal.js').Journal} journal
+ * @param {Journal} journal
  * @param {number} seq  the last event that the explanation depends on
  */
 export function renderEditWarning(journal, seq) {

@@ -20,13 +20,17 @@ const GUIDES = {
 
 /** @typedef {keyof typeof GUIDES} Guide */
 
-/** The address of the page that has the guides. A single file has none of its own, so it uses the site or server that it names, if any. */
+/**
+ * The address of the page that has the guides. A single file has none of its own, so it uses the site or
+ * server that it names, if any.
+ */
 const base = site.static?.singleFile ? (site.publicURL ?? site.serverURL) : './'
 
 /**
  * Renders a link to a guide, or only its text if there are no guides. The guide opens in a new tab, so that the reader
  * can follow it beside the page.
- * @param {Guide} guide @param {string} text
+ * @param {Guide} guide
+ * @param {string} text
  */
 export const renderGuideLink = (guide, text) =>
   base ? h('a', { href: `${base}docs/${GUIDES[guide]}`, target: '_blank', rel: 'noopener' }, text) : text

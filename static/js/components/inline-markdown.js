@@ -3,13 +3,13 @@
 import { noWrapNames } from './nowrap.js'
 import { h } from './vdom.js'
 
-/** @import { MarkdownNode } from '../net/wire.js' */
+/** @import { MarkdownNode, MarkdownTrees } from '../net/wire.js' */
 /** @import { Child } from './vdom.js' */
 
 /**
  * An object with Markdown text, such as a scenario, catalog card or class question. Its `markdown` field maps each
  * of its texts to the parsed syntax tree.
- * @typedef {{markdown?: import('../net/wire.js').MarkdownTrees}|null|undefined} MarkdownSource
+ * @typedef {{markdown?: MarkdownTrees}|null|undefined} MarkdownSource
  */
 /**
  * Renders a run of plain text, for example by linking its glossary terms.
@@ -24,14 +24,18 @@ const SAFE_URL = /^(https?:\/\/|mailto:)/i
 
 /**
  * Renders a text for use inside a heading, button or paragraph. Blocks are joined into one line.
- * @param {string} text @param {MarkdownSource} owner @returns {Child[]}
+ * @param {string} text
+ * @param {MarkdownSource} owner
+ * @returns {Child[]}
  */
 export const renderInline = (text, owner) => renderInlineNodes(flattenBlocks(findSyntaxTree(text, owner)), noWrapNames)
 
 /**
  * Returns the parsed Markdown blocks of a text. If the server sent no syntax tree, the text is a single paragraph
  * without markup.
- * @param {string} text @param {MarkdownSource} owner @returns {MarkdownNode[]}
+ * @param {string} text
+ * @param {MarkdownSource} owner
+ * @returns {MarkdownNode[]}
  */
 export function findSyntaxTree(text, owner) {
   const trees = owner?.markdown ?? {}
@@ -41,7 +45,8 @@ export function findSyntaxTree(text, owner) {
 }
 
 /**
- * Returns the inline nodes of all blocks, with a space between blocks, and punctuation between a table's rows and cells.
+ * Returns the inline nodes of all blocks, with a space between blocks, and punctuation between
+ * a table's rows and cells.
  * @param {MarkdownNode[]} blocks
  * @returns {MarkdownNode[]}
  */
@@ -54,7 +59,11 @@ function flattenBlocks(blocks) {
   })
 }
 
-/** @param {MarkdownNode[]} nodes @param {TextRenderer} renderText @returns {Child[]} */
+/**
+ * @param {MarkdownNode[]} nodes
+ * @param {TextRenderer} renderText
+ * @returns {Child[]}
+ */
 export function renderInlineNodes(nodes, renderText) {
   return nodes.flatMap(({ kind, text = '', url = '', children = [] }) => {
     switch (kind) {
@@ -68,7 +77,8 @@ export function renderInlineNodes(nodes, renderText) {
         // A glossary term is a button, which must not be nested in a link.
         const label = renderInlineNodes(children, noWrapNames)
         if (!SAFE_URL.test(url) || !URL.canParse(url)) return label
-        // The author chooses the label, so the destination follows it. The parsed host has no user name and is in ASCII.
+        // The author chooses the label, so the destination follows it. The parsed host has no
+        // user name and is in ASCII.
         const { host, pathname } = new URL(url)
         return [
           h('a', { href: url, target: '_blank', rel: 'noreferrer noopener' }, label),

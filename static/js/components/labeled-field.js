@@ -2,5 +2,10 @@
 
 import { h } from './vdom.js'
 
-/** @param {string} name @param {import('./vdom.js').Child} field */
+/** @import { Child } from './vdom.js' */
+
+/**
+ * @param {string} name
+ * @param {Child} field
+ */
 export const labeledField = (name, field) => h('label', { class: 'field' }, h('span', null, name), field)

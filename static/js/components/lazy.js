@@ -3,6 +3,8 @@
 
 import { getApp } from './component.js'
 
+/** @import { Dialog } from './dialog.js' */
+
 /**
  * A lazily loaded bundle of components.
  * @typedef {object} Chunk
@@ -12,15 +14,25 @@ import { getApp } from './component.js'
  * @property {() => Promise<unknown>} load  Imports the chunk's module.
  */
 
-/** Maps each lazily defined element name to its chunk. @type {Map<string, Chunk>} */
+/**
+ * Maps each lazily defined element name to its chunk.
+ * @type {Map<string, Chunk>}
+ */
 const chunks = new Map()
 
-/** Records that `chunk` defines the given custom elements. @param {string[]} elements @param {Chunk} chunk */
+/**
+ * Records that `chunk` defines the given custom elements.
+ * @param {string[]} elements
+ * @param {Chunk} chunk
+ */
 export function registerChunk(elements, chunk) {
   for (const element of elements) chunks.set(element, chunk)
 }
 
-/** Enables the disabled style sheets of a chunk and waits until they have loaded. @param {Chunk} chunk */
+/**
+ * Enables the disabled style sheets of a chunk and waits until they have loaded.
+ * @param {Chunk} chunk
+ */
 const enableStyleSheets = ({ name }) =>
   Promise.all(
     Array.from(document.querySelectorAll(`link.${name}-chunk[disabled]`), async link => {
@@ -38,7 +50,9 @@ let loadingCount = 0
 /**
  * Shows that the page is loading until `task` settles. The style sheets draw a bar at the top of the window, and label
  * the panels whose code has not arrived.
- * @template T @param {Promise<T>} task @returns {Promise<T>} the result of `task`
+ * @template T
+ * @param {Promise<T>} task
+ * @returns {Promise<T>} the result of `task`
  */
 export async function showLoading(task) {
   const root = document.documentElement
@@ -50,7 +64,10 @@ export async function showLoading(task) {
   }
 }
 
-/** The download of each requested chunk, so that every caller waits for its style sheets. @type {Map<Chunk, Promise<unknown>>} */
+/**
+ * The download of each requested chunk, so that every caller waits for its style sheets.
+ * @type {Map<Chunk, Promise<unknown>>}
+ */
 const downloads = new Map()
 
 /**
@@ -99,9 +116,11 @@ export async function openDialog(element, args = {}) {
   removeEventListener('keydown', capture, true)
   dialogLoading = false
   if (!loaded || (session && session !== store.shownSession)) return
-  if (element === 'rp-share-dialog' && store.view.preview)
-    return app.afterPreview(() => document.querySelector(element) ?? openDialog(element, args)) // A link needs a session.
-  const dialog = /** @type {import('./dialog.js').Dialog} */ (document.createElement(element))
+  if (element === 'rp-share-dialog' && store.view.preview) {
+    // A link needs a session.
+    return app.afterPreview(() => document.querySelector(element) ?? openDialog(element, args))
+  }
+  const dialog = /** @type {Dialog} */ (document.createElement(element))
   dialog.args = { typed, ...args }
   document.body.append(dialog)
 }

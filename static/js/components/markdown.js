@@ -6,7 +6,7 @@ import { noWrapNames } from './nowrap.js'
 import { h } from './vdom.js'
 
 /** @import { MarkdownNode } from '../net/wire.js' */
-/** @import { Child } from './vdom.js' */
+/** @import { Child, Props } from './vdom.js' */
 
 /** @import { TextRenderer } from './inline-markdown.js' */
 
@@ -16,7 +16,10 @@ export { renderInline } from './inline-markdown.js'
 
 /**
  * Renders a text as paragraphs, lists and other blocks.
- * @param {string} text @param {MarkdownSource} owner @param {TextRenderer} [renderText] @returns {Child[]}
+ * @param {string} text
+ * @param {MarkdownSource} owner
+ * @param {TextRenderer} [renderText]
+ * @returns {Child[]}
  */
 export const renderMarkdown = (text, owner, renderText) => renderBlocks(findSyntaxTree(text, owner), renderText)
 
@@ -59,9 +62,17 @@ export function renderBlocks(blocks, renderText = noWrapNames, minHeadingLevel =
   })
 }
 
-/** @param {MarkdownNode[]} rows @param {TextRenderer} renderText @returns {Child} */
+/**
+ * @param {MarkdownNode[]} rows
+ * @param {TextRenderer} renderText
+ * @returns {Child}
+ */
 function renderTable([header, ...body], renderText) {
-  /** @param {MarkdownNode} row @param {string} tag @param {import('./vdom.js').Props|null} props */
+  /**
+   * @param {MarkdownNode} row
+   * @param {string} tag
+   * @param {Props|null} props
+   */
   const renderRow = (row, tag, props) =>
     h(
       'tr',

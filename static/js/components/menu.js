@@ -31,9 +31,15 @@ export class Menu extends HTMLElement {
   #request = null
   /** The opener's box when the menu opened. The menu stays in place if the opener moves. */
   #anchor = new DOMRect()
-  /** The labels of the open submenu's parent items, outermost first. @type {string[]} */
+  /**
+   * The labels of the open submenu's parent items, outermost first.
+   * @type {string[]}
+   */
   #submenuPath = []
-  /** The items of the open menu or submenu, excluding the Back item. @type {MenuItem[]} */
+  /**
+   * The items of the open menu or submenu, excluding the Back item.
+   * @type {MenuItem[]}
+   */
   #visibleItems = []
   #unsubscribe = () => {}
 
@@ -93,8 +99,9 @@ export class Menu extends HTMLElement {
       parent && this.#renderItem({ label: 'Back', separatorBefore: true, run: () => {} }, () => this.#leaveSubmenu()),
     ])
     this.#position()
-    if (focused >= 0 && !this.contains(document.activeElement))
-      (this.#buttons()[focused] ?? this.#buttons().at(-1))?.focus()
+    if (focused >= 0 && !this.contains(document.activeElement)) {
+      ;(this.#buttons()[focused] ?? this.#buttons().at(-1))?.focus()
+    }
   }
 
   /**
@@ -117,7 +124,10 @@ export class Menu extends HTMLElement {
     this.#showSubmenu(this.#submenuPath.slice(0, -1), this.#submenuPath.at(-1))
   }
 
-  /** @param {MenuItem} item @param {() => void} [onClick] */
+  /**
+   * @param {MenuItem} item
+   * @param {() => void} [onClick]
+   */
   #renderItem(item, onClick = () => this.#activateItem(item)) {
     const role = item.checked === undefined ? 'menuitem' : 'menuitemradio'
     return [
@@ -213,7 +223,10 @@ export class Menu extends HTMLElement {
 }
 customElements.define('rp-menu', Menu)
 
-/** Renders an item's label, its shortcut and the note below them. @param {MenuItem} item */
+/**
+ * Renders an item's label, its shortcut and the note below them.
+ * @param {MenuItem} item
+ */
 function renderItemContent({ label, checked, key, items, disabledReason, note }) {
   const secondaryText = disabledReason || note
   return [
@@ -234,13 +247,19 @@ function renderItemContent({ label, checked, key, items, disabledReason, note })
   ]
 }
 
-/** Reports whether a key press types a visible character, which may be an item's shortcut. @param {KeyboardEvent} event */
+/**
+ * Reports whether a key press types a visible character, which may be an item's shortcut.
+ * @param {KeyboardEvent} event
+ */
 function typesCharacter({ key, ctrlKey, metaKey }) {
   if (ctrlKey || metaKey) return false
   return key.length === 1 && key !== ' '
 }
 
-/** Opens the page's shared popup menu. @param {MenuOptions} request */
+/**
+ * Opens the page's shared popup menu.
+ * @param {MenuOptions} request
+ */
 export function openMenu(request) {
   ;/** @type {Menu} */ (document.querySelector('rp-menu')).open(request)
 }

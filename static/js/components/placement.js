@@ -117,16 +117,28 @@ export function findArrow(box, anchor) {
   return null
 }
 
-/** Returns the shortest distance between two boxes, which is 0 if they touch. @param {Box} a @param {Box} b */
+/**
+ * Returns the shortest distance between two boxes, which is 0 if they touch.
+ * @param {Box} a
+ * @param {Box} b
+ */
 export const distanceBetween = (a, b) =>
   Math.hypot(Math.max(0, a.left - b.right, b.left - a.right), Math.max(0, a.top - b.bottom, b.top - a.bottom))
 
-/** Reports whether two boxes overlap by more than a rounding error. @param {Box} a @param {Box} b */
+/**
+ * Reports whether two boxes overlap by more than a rounding error.
+ * @param {Box} a
+ * @param {Box} b
+ */
 export const overlaps = (a, b) =>
   Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0.01 &&
   Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 0.01
 
-/** @param {Box} box @param {number} by @returns {Box} */
+/**
+ * @param {Box} box
+ * @param {number} by
+ * @returns {Box}
+ */
 const grow = ({ left, top, right, bottom }, by) => ({
   left: left - by,
   top: top - by,

@@ -5,7 +5,10 @@ import { termColor } from '../model/text/format.js'
 import { indexName, nodeName, termName } from '../model/text/names.js'
 import { describeNodeState, parsePuzzle } from '../model/teaching/puzzle-text.js'
 
-/** Returns the style that gives an entry the color of its term. @param {number} term */
+/**
+ * Returns the style that gives an entry the color of its term.
+ * @param {number} term
+ */
 export const termStyle = term => ({ '--term-color': `var(--term-${termColor(term)})` })
 
 /** @param {string} text  A puzzle in the canonical text form, as the server writes it. */

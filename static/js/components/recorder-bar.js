@@ -4,7 +4,9 @@ import { findRecorder, finishRecorder } from '../app/teaching/drafts.js'
 import { navigate } from '../app/navigation/route.js'
 import { h } from './vdom.js'
 
-/** @param {import('../app/app.js').App} app */
+/** @import { App } from '../app/app.js' */
+
+/** @param {App} app */
 export function renderRecorderBar(app) {
   const recorder = findRecorder(app)
   if (!recorder) return null

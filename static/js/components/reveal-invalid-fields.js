@@ -5,8 +5,9 @@ document.addEventListener(
   'invalid',
   event => {
     const field = /** @type {HTMLElement} */ (event.target)
-    for (let details = field.closest('details'); details; details = details.parentElement?.closest('details') ?? null)
+    for (let details = field.closest('details'); details; details = details.parentElement?.closest('details') ?? null) {
       details.open = true
+    }
   },
   { capture: true }, // The invalid event does not bubble.
 )

@@ -6,7 +6,12 @@ import { splitAtMatches } from '../model/text/text-search.js'
 
 /** @import { Child } from './vdom.js' */
 
-/** Renders `text` with the words of a search query marked. @param {string} text @param {string} query @returns {Child} */
+/**
+ * Renders `text` with the words of a search query marked.
+ * @param {string} text
+ * @param {string} query
+ * @returns {Child}
+ */
 export const highlightMatches = (text, query) =>
   splitAtMatches(text, query).map((part, i) => (i % 2 ? h('mark', null, part) : part))
 
@@ -38,7 +43,11 @@ export function renderSettingRow({ id, title, summary, query, changed, source, t
   )
 }
 
-/** @param {Record<string, unknown>} attributes @param {boolean} on @param {(on: boolean) => void} onChange */
+/**
+ * @param {Record<string, unknown>} attributes
+ * @param {boolean} on
+ * @param {(on: boolean) => void} onChange
+ */
 export const renderSwitch = (attributes, on, onChange) =>
   h('input', {
     ...attributes,
@@ -49,7 +58,11 @@ export const renderSwitch = (attributes, on, onChange) =>
     onchange: (/** @type {any} */ event) => onChange(event.currentTarget.checked),
   })
 
-/** @param {string} label @param {string} query @param {(query: string) => void} onInput */
+/**
+ * @param {string} label
+ * @param {string} query
+ * @param {(query: string) => void} onInput
+ */
 export const renderSearchField = (label, query, onInput) =>
   h(
     'label',

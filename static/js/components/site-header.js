@@ -23,7 +23,10 @@ export function renderBrand() {
   )
 }
 
-/** Renders the brand, the site navigation and the link to join a class. @param {SiteSection} [current] */
+/**
+ * Renders the brand, the site navigation and the link to join a class.
+ * @param {SiteSection} [current]
+ */
 export function renderSiteHeader(current) {
   const joinHref = serverHref('#/class')
   return h(

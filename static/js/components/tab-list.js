@@ -4,7 +4,9 @@ import { h } from './vdom.js'
 
 /**
  * Returns the index of the tab that `key` moves to from the tab at index `at`, or -1 if the key does not move.
- * @param {string} key @param {number} at @param {number} tabCount
+ * @param {string} key
+ * @param {number} at
+ * @param {number} tabCount
  */
 export function findTabForKey(key, at, tabCount) {
   const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: -1 }[key]

@@ -11,7 +11,10 @@ import { site } from '../net/site.js'
 /** Matches the standard controls. A header also has clickable shapes, which are recognized by their pointer cursor. */
 const CONTROLS = 'a[href], button, input, label, select, summary, textarea, [tabindex="0"]'
 
-/** Returns the boxes of the controls that the user can click at the height of a toast. @param {HTMLElement} toast */
+/**
+ * Returns the boxes of the controls that the user can click at the height of a toast.
+ * @param {HTMLElement} toast
+ */
 function listControlsBeside(toast) {
   const top = toast.offsetTop
   const bottom = top + toast.offsetHeight
@@ -51,8 +54,9 @@ class Toasts extends Component {
   }
 
   /**
-   * Places a transient toast between the controls of the top bar, or moves the page down if there is no room. It checks
-   * in every frame, because the screen can change. The page stays down until the toast is gone, so that it moves only twice.
+   * Places a transient toast between the controls of the top bar, or moves the page down if there is no room.
+   * It checks in every frame, because the screen can change. The page stays down until the toast is gone, so
+   * that it moves only twice.
    */
   #keepControlsClear() {
     cancelAnimationFrame(this.#frame)

@@ -13,7 +13,10 @@ import { isLiteral } from '../model/text/literals.js'
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
 
-/** Maps each DOM element to the virtual node that it was last rendered from. @type {WeakMap<Node, VNode>} */
+/**
+ * Maps each DOM element to the virtual node that it was last rendered from.
+ * @type {WeakMap<Node, VNode>}
+ */
 const renderedNodes = new WeakMap()
 
 /**
@@ -29,7 +32,10 @@ const CODE_TAGS = new Set(['code', 'kbd', 'pre'])
  * record of CSS properties, and `key` identifies the node within a list. All other keys are attributes, which are
  * omitted when false, null or undefined. Patching skips a node that is the same object as in the previous render.
  * Code, and an element that contains only a literal such as "N-1", get translate="no".
- * @param {string} tag @param {Props|null} [props] @param {...Child} children @returns {VNode}
+ * @param {string} tag
+ * @param {Props|null} [props]
+ * @param {...Child} children
+ * @returns {VNode}
  */
 export function h(tag, props, ...children) {
   const { key, ...rest } = props ?? {}
@@ -38,7 +44,11 @@ export function h(tag, props, ...children) {
   return { tag, props: rest, children, key: /** @type {string|number|undefined} */ (key) }
 }
 
-/** Updates the DOM children of `parent` to match `children`. @param {Element} parent @param {Child[]} children */
+/**
+ * Updates the DOM children of `parent` to match `children`.
+ * @param {Element} parent
+ * @param {Child[]} children
+ */
 export function patch(parent, children) {
   const newChildren = flattenChildren(children, [])
   const last = renderedChildren.get(parent)
@@ -57,7 +67,10 @@ export function patch(parent, children) {
   renderedChildren.set(parent, { children: newChildren, nodes: reconcile(parent, newChildren) })
 }
 
-/** Reports whether the child nodes of `element` have changed since it was patched. @param {Element} element */
+/**
+ * Reports whether the child nodes of `element` have changed since it was patched.
+ * @param {Element} element
+ */
 function isAltered(element) {
   const last = renderedChildren.get(element)
   if (!last) return false
@@ -84,11 +97,15 @@ function restoreSentence(element) {
   if (focused instanceof HTMLElement && focused !== document.activeElement) focused.focus({ preventScroll: true })
 }
 
-/** Restores the rendered children of `element` and of its inline descendants. @param {Element} element */
+/**
+ * Restores the rendered children of `element` and of its inline descendants.
+ * @param {Element} element
+ */
 function restoreChildren(element) {
   const last = renderedChildren.get(element)
   if (last && isAltered(element)) {
-    // The text nodes are new, because a translator that is turned off writes the old text back to the nodes that it knows.
+    // The text nodes are new, because a translator that is turned off writes the old text back to
+    // the nodes that it knows.
     last.nodes = last.children.map((child, i) => (typeof child === 'string' ? new Text(child) : last.nodes[i]))
     for (const node of [...element.childNodes]) if (!last.nodes.includes(node)) node.remove()
     last.nodes.forEach(
@@ -100,7 +117,9 @@ function restoreChildren(element) {
 
 /**
  * Creates, moves, updates and removes the child nodes of `parent`.
- * @param {Element} parent @param {(VNode|string)[]} newChildren @returns {ChildNode[]} the node of each child
+ * @param {Element} parent
+ * @param {(VNode|string)[]} newChildren
+ * @returns {ChildNode[]} the node of each child
  */
 function reconcile(parent, newChildren) {
   /** @type {Map<string|number, Node>} */
@@ -129,8 +148,9 @@ function reconcile(parent, newChildren) {
       old = unkeyed[next++]
     }
     const node = /** @type {ChildNode} */ (patchNode(old, child, parent))
-    if (node === old && canStay(node, insertionPoint)) insertionPoint = node.nextSibling
-    else {
+    if (node === old && canStay(node, insertionPoint)) {
+      insertionPoint = node.nextSibling
+    } else {
       if (old === insertionPoint && insertionPoint) insertionPoint = insertionPoint.nextSibling
       parent.insertBefore(node, insertionPoint)
     }
@@ -155,7 +175,11 @@ function canStay(node, insertionPoint) {
   return sibling === node
 }
 
-/** @param {Child[]} children @param {(VNode|string)[]} out @returns {(VNode|string)[]} */
+/**
+ * @param {Child[]} children
+ * @param {(VNode|string)[]} out
+ * @returns {(VNode|string)[]}
+ */
 function flattenChildren(children, out) {
   for (const child of children) {
     if (child === null || child === undefined) continue
@@ -167,7 +191,12 @@ function flattenChildren(children, out) {
   return out
 }
 
-/** @param {Node|undefined} old @param {VNode|string} child @param {Element} parent @returns {Node} */
+/**
+ * @param {Node|undefined} old
+ * @param {VNode|string} child
+ * @param {Element} parent
+ * @returns {Node}
+ */
 function patchNode(old, child, parent) {
   if (typeof child === 'string') {
     if (old?.nodeType === 3) {
@@ -186,18 +215,28 @@ function patchNode(old, child, parent) {
   if (child.tag === 'select') patch(element, child.children)
   for (const name in previous) if (!(name in child.props)) setProp(element, name, undefined, previous[name])
   for (const name in child.props) setProp(element, name, child.props[name], previous[name])
-  if (child.tag !== 'select' && !child.tag.includes('-')) patch(element, child.children) // Custom elements render their own children.
+  // Custom elements render their own children.
+  if (child.tag !== 'select' && !child.tag.includes('-')) patch(element, child.children)
   return element
 }
 
-/** @param {string} tag @param {Element} parent @returns {HTMLElement} */
+/**
+ * @param {string} tag
+ * @param {Element} parent
+ * @returns {HTMLElement}
+ */
 function createElement(tag, parent) {
   const insideSvg = parent.namespaceURI === SVG_NAMESPACE && parent.localName !== 'foreignObject'
   if (tag === 'svg' || insideSvg) return /** @type {any} */ (document.createElementNS(SVG_NAMESPACE, tag))
   return document.createElement(tag)
 }
 
-/** @param {any} element @param {string} name @param {unknown} value @param {unknown} previous */
+/**
+ * @param {any} element
+ * @param {string} name
+ * @param {unknown} value
+ * @param {unknown} previous
+ */
 function setProp(element, name, value, previous) {
   if (name[0] === '.') {
     const property = name.slice(1)
@@ -215,7 +254,11 @@ function setProp(element, name, value, previous) {
   }
 }
 
-/** @param {HTMLElement} element @param {Record<string, string>} current @param {Record<string, string>} previous */
+/**
+ * @param {HTMLElement} element
+ * @param {Record<string, string>} current
+ * @param {Record<string, string>} previous
+ */
 function patchStyle(element, current, previous) {
   for (const name in previous) if (!(name in current)) element.style.removeProperty(name)
   for (const name in current) if (current[name] !== previous[name]) element.style.setProperty(name, current[name])

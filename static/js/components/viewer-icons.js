@@ -3,6 +3,8 @@
 
 import { h } from './vdom.js'
 
+/** @import { VNode } from './vdom.js' */
+
 export const VIEWER_ICON_PATHS = {
   back: 'M10 3.5 5.5 8l4.5 4.5',
   close: 'M4 4l8 8M12 4l-8 8',
@@ -16,7 +18,11 @@ export const VIEWER_ICON_PATHS = {
 /** The names of the icons whose paths are filled as well as stroked. */
 const FILLED_ICONS = ['first', 'forward', 'last', 'more', 'pause', 'play']
 
-/** @param {string} name @param {string} path  an SVG path in a 16 by 16 view box @returns {import('./vdom.js').VNode} */
+/**
+ * @param {string} name
+ * @param {string} path  an SVG path in a 16 by 16 view box
+ * @returns {VNode}
+ */
 export function drawIcon(name, path) {
   return h(
     'svg',

@@ -1,14 +1,16 @@
 /**
  * Helps the user to hit a past arrow during playback, when the history jumps farther than an arrow's reach. A mouse
- * holds time on its way to the arrow. A finger or a resting mouse gives no such warning, so a press also picks from what
- * was on screen a moment earlier.
+ * holds time on its way to the arrow. A finger or a resting mouse gives no such warning, so a press also picks from
+ * what was on screen a moment earlier.
  *
- * @typedef {{scene: Scene, metrics: View['metrics'], top: number}} Picture  What the diagram shows. `top` is its scroll position.
+ * @typedef {{scene: Scene, metrics: View['metrics'], top: number}} Picture  What the diagram shows. `top`
+ *   is its scroll position.
  */
 import { isNearArrow, measureArrowDistance, pickPastMessage } from './picking.js'
 
 /** @import { View } from './coordinates.js' */
 /** @import { DiagramModel } from './diagram.js' */
+/** @import { Pick } from './picking.js' */
 /** @import { Point, Scene } from './scene.js' */
 
 /** How long time is held after the mouse's last movement near an arrow, in milliseconds. */
@@ -22,18 +24,27 @@ const MAX_REACTION_MS = 600
 /** The usual distance by which a press misses its arrow, in pixels. */
 const CLICK_DEVIATION = 1.5
 const TAP_DEVIATION = 5
-/** The maximum distance error, in standard deviations. It is capped because a press on a message's label can be far from its arrow. */
+/**
+ * The maximum distance error, in standard deviations. It is capped because a press on a message's label
+ * can be far from its arrow.
+ */
 const MAX_DISTANCE_ERROR = 2
 
 export class AimAssist {
   #body
-  /** The recent pictures with the times at which they appeared, newest first. @type {(Picture & {time: number})[]} */
+  /**
+   * The recent pictures with the times at which they appeared, newest first.
+   * @type {(Picture & {time: number})[]}
+   */
   #pictures = []
   /** @type {DiagramModel['journal'] | null} */
   #journal = null
   #mayHold = false
   #holdTimer = 0
-  /** Where the mouse last moved to in the window, ignoring jitter. @type {Point | null} */
+  /**
+   * Where the mouse last moved to in the window, ignoring jitter.
+   * @type {Point | null}
+   */
   #mouse = null
 
   /** @param {HTMLElement} body  The element that contains the drawing. */
@@ -47,7 +58,9 @@ export class AimAssist {
 
   /**
    * Records what the diagram shows from now on.
-   * @param {DiagramModel} model @param {Picture} picture @param {boolean} isAdvancing  Whether the history scrolls by itself.
+   * @param {DiagramModel} model
+   * @param {Picture} picture
+   * @param {boolean} isAdvancing  Whether the history scrolls by itself.
    */
   update({ journal, playing, isWorkbench }, picture, isAdvancing) {
     // At zoom levels without text, arrows cannot be picked.
@@ -62,10 +75,11 @@ export class AimAssist {
   }
 
   /**
-   * Returns the message that a press has probably aimed at. Each recent picture offers the message at that point, and the one
-   * that best fits both the place and the time of the press wins. Marks and folds do not compete, because an unwanted menu
-   * does less harm than an unwanted rewind.
-   * @param {PointerEvent} event @returns {import('./picking.js').Pick | undefined}
+   * Returns the message that a press has probably aimed at. Each recent picture offers the message at that point, and
+   * the one that best fits both the place and the time of the press wins. Marks and folds do not compete, because an
+   * unwanted menu does less harm than an unwanted rewind.
+   * @param {PointerEvent} event
+   * @returns {Pick | undefined}
    */
   pickSeenMessage(event) {
     // Folds are the only buttons that move with the history.
@@ -86,7 +100,10 @@ export class AimAssist {
     return candidates.sort((a, b) => a.error - b.error)[0]
   }
 
-  /** Returns the pictures that have been on screen at `time` or later. @param {number} time */
+  /**
+   * Returns the pictures that have been on screen at `time` or later.
+   * @param {number} time
+   */
   #listPicturesSince(time) {
     return this.#pictures.filter((_, i, all) => i === 0 || all[i - 1].time > time)
   }

@@ -31,7 +31,11 @@ class PaddedHeights {
     this.options = heights.options
   }
 
-  /** Moves an event and all later ones down to height `y`. Calls must be in the order of the events. @param {number} seq @param {number} y */
+  /**
+   * Moves an event and all later ones down to height `y`. Calls must be in the order of the events.
+   * @param {number} seq
+   * @param {number} y
+   */
   lower(seq, y) {
     if (y <= this.yOf(seq)) return
     this.#totals.push(y - this.#heights.yOf(seq))
@@ -80,7 +84,10 @@ class PaddedHeights {
     return low
   }
 
-  /** @param {Fold} fold @returns {Fold} */
+  /**
+   * @param {Fold} fold
+   * @returns {Fold}
+   */
   #moveFold(fold) {
     const { tick, strip } = fold
     return {
@@ -96,7 +103,10 @@ class PaddedHeights {
     return fold && this.#moveFold(fold)
   }
 
-  /** @param {number} from @param {number} to */
+  /**
+   * @param {number} from
+   * @param {number} to
+   */
   listFolds(from, to) {
     return this.#heights.listFolds(from, to).map(fold => this.#moveFold(fold))
   }
@@ -111,23 +121,37 @@ class PaddedHeights {
     return this.#heights.isFolded(seq)
   }
 
-  /** @param {number} from @param {number} to */
+  /**
+   * @param {number} from
+   * @param {number} to
+   */
   listDrawn(from, to) {
     return this.#heights.listDrawn(from, to)
   }
 
-  /** @param {number} from @param {number} to @param {number} count */
+  /**
+   * @param {number} from
+   * @param {number} to
+   * @param {number} count
+   */
   listDrawnNearEnds(from, to, count) {
     return this.#heights.listDrawnNearEnds(from, to, count)
   }
 
-  /** @param {number} seq @param {-1 | 1} step */
+  /**
+   * @param {number} seq
+   * @param {-1 | 1} step
+   */
   findDrawnNeighbor(seq, step) {
     return this.#heights.findDrawnNeighbor(seq, step)
   }
 }
 
-/** @param {ComparedRun} run @param {Heights} heights @returns {Step[]} */
+/**
+ * @param {ComparedRun} run
+ * @param {Heights} heights
+ * @returns {Step[]}
+ */
 function listSteps(run, heights) {
   heights.extendTo(run.journal.length)
   /** @type {Step[]} */

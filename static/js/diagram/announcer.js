@@ -21,7 +21,9 @@ export class Announcer {
   root = html('div', { class: 'diagram-announcer' }, this.#list, this.#live)
 
   /**
-   * @param {Journal} journal @param {number} cursor @param {boolean} isSilent  Whether to update only the list.
+   * @param {Journal} journal
+   * @param {number} cursor
+   * @param {boolean} isSilent  Whether to update only the list.
    * @param {boolean} [describesRoutine]  Whether to announce routine steps, such as heartbeats.
    */
   update(journal, cursor, isSilent, describesRoutine = false) {
@@ -36,7 +38,12 @@ export class Announcer {
     )
   }
 
-  /** @param {Journal} journal @param {number} cursor @param {boolean} isSilent @param {boolean} describesRoutine */
+  /**
+   * @param {Journal} journal
+   * @param {number} cursor
+   * @param {boolean} isSilent
+   * @param {boolean} describesRoutine
+   */
   #announce(journal, cursor, isSilent, describesRoutine) {
     const events = journal.events(Math.max(0, cursor - MAX_LISTED_EVENTS), Math.min(cursor, journal.length))
     const listed = events.filter(event => event.kind !== 'send')

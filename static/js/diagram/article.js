@@ -1,17 +1,20 @@
 /**
- * Renders the text of a diagram that is read as one column: paragraphs above and below the figure, and each step's sentence
- * above its row. The text is HTML, so that browsers translate it and screen readers find it.
+ * Renders the text of a diagram that is read as one column: paragraphs above and below the figure, and each step's
+ * sentence above its row. The text is HTML, so that browsers translate it and screen readers find it.
  *
  * @typedef {{kind: string, text: string}} Paragraph  `kind` is its CSS class.
  *
  * @typedef {object} ArticleText
  * @property {Paragraph[]} lead
- * @property {import('./key-events.js').KeyEvent[]} steps  One for each key event or step of the summary, in the same order.
+ * @property {KeyEvent[]} steps  One for each key event or step of the summary, in the same order.
  *   `seq` is the event that choosing it goes to.
  * @property {Paragraph[]} tail
  */
 import { splitAtLiterals } from '../model/text/literals.js'
 import { html } from './elements.js'
+
+/** @import { KeyEvent } from './key-events.js' */
+/** @import { Scene } from './scene.js' */
 
 /** @param {string} text */
 const renderWords = text =>
@@ -20,7 +23,10 @@ const renderWords = text =>
 /** @param {Paragraph} paragraph */
 const renderParagraph = ({ kind, text }) => html('p', { class: kind }, ...renderWords(text))
 
-/** @param {ArticleText['steps'][number]} step @param {number} index */
+/**
+ * @param {ArticleText['steps'][number]} step
+ * @param {number} index
+ */
 function renderStep({ seq, text, kind, isSelected }, index) {
   const number = html('span', { class: `event-number ${kind}` }, String(index + 1))
   const words = html(
@@ -36,7 +42,10 @@ export class Article {
   lead = html('div', { class: 'diagram-text', hidden: '' })
   steps = html('ol', { class: 'diagram-steps', 'aria-label': 'Steps', hidden: '' })
   tail = html('div', { class: 'diagram-text', hidden: '' })
-  /** The text that is rendered, as JSON. Rendering it again would discard a browser's translation. @type {string|undefined} */
+  /**
+   * The text that is rendered, as JSON. Rendering it again would discard a browser's translation.
+   * @type {string|undefined}
+   */
   #key
   #resizeObserver
 
@@ -67,7 +76,10 @@ export class Article {
     return this.#items.map(({ offsetHeight }) => offsetHeight)
   }
 
-  /** Moves each sentence to the top of its band. @param {import('./scene.js').Scene['keyBands']} bands */
+  /**
+   * Moves each sentence to the top of its band.
+   * @param {Scene['keyBands']} bands
+   */
   place(bands) {
     const items = this.#items
     for (const { captions, top } of items.length > 0 ? bands : []) {

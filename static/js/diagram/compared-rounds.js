@@ -1,6 +1,6 @@
 /**
- * Chooses the heartbeat rounds that two compared diagrams draw in full. On its own, a diagram folds every round that changes
- * nothing, but beside a run that draws the same round, the heartbeat would seem to be missing.
+ * Chooses the heartbeat rounds that two compared diagrams draw in full. On its own, a diagram folds every round that
+ * changes nothing, but beside a run that draws the same round, the heartbeat would seem to be missing.
  */
 import { getRepeatIndex } from '../model/history/repeats.js'
 import { listPendingMessages } from '../model/messages/pending.js'
@@ -21,10 +21,16 @@ const MAX_PENDING_ROUNDS = 2
 /** @type {WeakMap<Journal, HeartbeatIndex>} */
 const indexes = new WeakMap()
 
-/** Returns a key that a round has in both runs. @param {Event} heartbeat */
+/**
+ * Returns a key that a round has in both runs.
+ * @param {Event} heartbeat
+ */
 const identifyRound = ({ node, time }) => `${node} ${time}`
 
-/** @param {Journal} journal @returns {HeartbeatIndex} the journal's cached index, brought up to date */
+/**
+ * @param {Journal} journal
+ * @returns {HeartbeatIndex} the journal's cached index, brought up to date
+ */
 function getHeartbeatIndex(journal) {
   const index = indexes.get(journal) ?? { length: 0, rounds: new Map(), eventful: new Set() }
   indexes.set(journal, index)
@@ -39,7 +45,11 @@ function getHeartbeatIndex(journal) {
   return index
 }
 
-/** Returns the round of the current event, and the latest rounds with messages in flight. @param {Journal} journal @param {number} cursor */
+/**
+ * Returns the round of the current event, and the latest rounds with messages in flight.
+ * @param {Journal} journal
+ * @param {number} cursor
+ */
 function listRoundsInProgress(journal, cursor) {
   const repeats = getRepeatIndex(journal)
   const rounds = listPendingMessages(journal.at(cursor)).map(({ message }) =>
@@ -53,8 +63,8 @@ function listRoundsInProgress(journal, cursor) {
 
 /**
  * Returns the heartbeat rounds of which either diagram would otherwise draw at least a part.
- * @param {{journal: Journal, divergence?: number, cursor?: number}[]} sides  `divergence` is the run's first difference. Omit
- *   `cursor` during playback, or else the diagrams would unfold and fold again with every heartbeat.
+ * @param {{journal: Journal, divergence?: number, cursor?: number}[]} sides  `divergence` is the run's first
+ *   difference. Omit `cursor` during playback, or else the diagrams would unfold and fold again with every heartbeat.
  * @returns {number[][]} for each side, the events that start those rounds, in ascending order
  */
 export function listUnfoldedRounds(sides) {

@@ -4,6 +4,9 @@
 import { listPendingMessages } from '../model/messages/pending.js'
 import { emit, html, svg } from './elements.js'
 
+/** @import { State } from '../model/journal/types.js' */
+/** @import { DiagramModel } from './diagram.js' */
+
 /** @returns {HTMLButtonElement} a hidden button that emits rp-deliver-all */
 export function createDeliverAllButton() {
   const button = html(
@@ -18,8 +21,8 @@ export function createDeliverAllButton() {
 
 /**
  * Reports whether the run is paused with a message to deliver or a write to flush.
- * @param {import('./diagram.js').DiagramModel} model
- * @param {import('../model/journal/types.js').State} state
+ * @param {DiagramModel} model
+ * @param {State} state
  */
 export const offersDeliverAll = ({ isWorkbench, playing }, state) =>
   Boolean(isWorkbench && !playing) &&

@@ -8,7 +8,7 @@ import { changedValue } from '../model/journal/state.js'
 import { isHidden } from '../model/teaching/hidden.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
-/** @import { RepeatIndex } from '../model/history/repeats.js' */
+/** @import { RepeatIndex, Tally } from '../model/history/repeats.js' */
 
 /** The number of unanswered heartbeat rounds after which a node is said not to respond. One may still be in flight. */
 const MIN_UNANSWERED_ROUNDS = 2
@@ -16,13 +16,19 @@ const MIN_UNANSWERED_ROUNDS = 2
 /**
  * Summarizes the events `first` through `last`, which must all be repeats, as in "18 heartbeat rounds. Nothing changed
  * in 0.9 s. N-5 did not respond." Its cost does not depend on the number of events.
- * @param {Journal} journal @param {number} first @param {number} last
+ * @param {Journal} journal
+ * @param {number} first
+ * @param {number} last
  * @param {number[][]} [cuts]  The cut links to name, because the fold hides the arrows that would name them.
  * @returns {string[]}
  */
 export function describeRepeats(journal, first, last, cuts = []) {
   const repeats = getRepeatIndex(journal)
-  /** @param {import('../model/history/repeats.js').Tally} tally @param {string} noun @param {string} [plural] */
+  /**
+   * @param {Tally} tally
+   * @param {string} noun
+   * @param {string} [plural]
+   */
   const counted = (tally, noun, plural) => {
     const count = repeats.count(tally, first, last)
     return count ? [pluralize(count, noun, plural)] : []
@@ -51,7 +57,8 @@ export function describeRepeats(journal, first, last, cuts = []) {
 
 /**
  * Puts alternatives that name the cut links before a fold's other details.
- * @param {string[]} details @param {number[][]} cuts  The sender and the receiver of each link.
+ * @param {string[]} details
+ * @param {number[][]} cuts  The sender and the receiver of each link.
  */
 function addCutLinks(details, cuts) {
   if (!cuts.length) return details
@@ -65,7 +72,10 @@ function addCutLinks(details, cuts) {
 }
 
 /**
- * @param {Journal} journal @param {RepeatIndex} repeats @param {number} first @param {number} last
+ * @param {Journal} journal
+ * @param {RepeatIndex} repeats
+ * @param {number} first
+ * @param {number} last
  * @returns {string} a sentence about the nodes that started elections, or '' if none did
  */
 function describeCampaigns(journal, repeats, first, last) {
@@ -77,13 +87,18 @@ function describeCampaigns(journal, repeats, first, last) {
 }
 
 /**
- * @param {RepeatIndex} repeats @param {number} first @param {number} last
+ * @param {RepeatIndex} repeats
+ * @param {number} first
+ * @param {number} last
  * @returns {string} a sentence about the nodes that did not respond or else the messages that did not arrive, or ''
  */
 function describeSilence(repeats, first, last) {
   /** @param {number[]} events */
   const countOf = events => countInRange(events, first, last)
-  /** With two leaders, one round of each may still be in flight. @param {number[]} rounds  The rounds of one leader. */
+  /**
+   * With two leaders, one round of each may still be in flight.
+   * @param {number[]} rounds  The rounds of one leader.
+   */
   const isOverdue = rounds => countOf(rounds) >= MIN_UNANSWERED_ROUNDS
   // Two leaders that cannot reach each other are better described by their lost messages.
   const silent = repeats.nodes.flatMap(({ requests, replies, heartbeats }, id) =>

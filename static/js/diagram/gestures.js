@@ -17,7 +17,10 @@ import { hasModifier } from '../model/input/modifier-keys.js'
 
 const LONG_PRESS_MS = 500
 
-/** @param {HTMLElement} button @returns {{kind: 'node' | 'message', id: number}} */
+/**
+ * @param {HTMLElement} button
+ * @returns {{kind: 'node' | 'message', id: number}}
+ */
 const selectionOf = button =>
   button.dataset.node
     ? { kind: 'node', id: Number(button.dataset.node) }
@@ -44,7 +47,10 @@ export function findMessageButton(target) {
   return (selector && part.closest('rp-diagram, rp-cluster')?.querySelector(selector)) || null
 }
 
-/** Requests the actions of a node or message, or the list of a merged label's messages. @param {HTMLElement} button */
+/**
+ * Requests the actions of a node or message, or the list of a merged label's messages.
+ * @param {HTMLElement} button
+ */
 export function openMenu(button) {
   if (button.dataset.mergedMessages) return emit(button, 'rp-list-messages', selectionOf(button))
   if (button.dataset.node) emit(button, 'rp-select', selectionOf(button))
@@ -72,7 +78,10 @@ const SHORTCUT_ACTIONS = {
   [MESSAGE_KEYS.duplicate.key]: pending => ({ do: 'duplicate', message: pending.message.id }),
 }
 
-/** @param {HTMLElement} root @param {Handles} handles */
+/**
+ * @param {HTMLElement} root
+ * @param {Handles} handles
+ */
 export function watchGestures(root, handles) {
   let longPressTimer = 0
   let isTouch = matchMedia('(hover: none)').matches // A screen reader on a phone may click without a pointer event.
@@ -115,11 +124,12 @@ export function watchGestures(root, handles) {
         openMenu(button)
       }, LONG_PRESS_MS)
     }
-    if (button.dataset.message)
+    if (button.dataset.message) {
       trackDrag(button, event, handles, () => {
         clearTimeout(longPressTimer)
         suppressClick = true
       })
+    }
   })
   for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(longPressTimer))
   root.addEventListener('keydown', event => {
@@ -131,20 +141,29 @@ export function watchGestures(root, handles) {
 /** @param {string} letter */
 const isMessageShortcut = letter => Boolean(SHORTCUT_ACTIONS[letter]) || letter === MESSAGE_KEYS.inspect.key
 
-/** @param {KeyboardEvent} event @param {Handles} handles */
+/**
+ * @param {KeyboardEvent} event
+ * @param {Handles} handles
+ */
 function handleKeyDown(event, handles) {
   const button = closestButton(event.target)
   if (!button || event.ctrlKey || event.metaKey) return
   const pending = button.dataset.message ? handles.pendingMessage(selectionOf(button).id) : undefined
   const letter = event.key.toLowerCase()
-  if (button.dataset.mergedMessages && !event.altKey && isMessageShortcut(letter)) openMenu(button)
-  else if (event.altKey) {
+  if (button.dataset.mergedMessages && !event.altKey && isMessageShortcut(letter)) {
+    openMenu(button)
+  } else if (event.altKey) {
     const hasMoved = pending && event.key === 'ArrowDown' && moveBehindNext(button, handles)
     if (!hasMoved) return
-  } else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) openMenu(button)
-  else if (pending && letter === MESSAGE_KEYS.inspect.key) emit(button, 'rp-select', selectionOf(button))
-  else if (pending && SHORTCUT_ACTIONS[letter]) emit(button, 'rp-action', { action: SHORTCUT_ACTIONS[letter](pending) })
-  else return
+  } else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
+    openMenu(button)
+  } else if (pending && letter === MESSAGE_KEYS.inspect.key) {
+    emit(button, 'rp-select', selectionOf(button))
+  } else if (pending && SHORTCUT_ACTIONS[letter]) {
+    emit(button, 'rp-action', { action: SHORTCUT_ACTIONS[letter](pending) })
+  } else {
+    return
+  }
   event.preventDefault()
   event.stopPropagation()
 }
@@ -175,14 +194,22 @@ export function watchRovingFocus(root, headers, folds, handles) {
   })
 }
 
-/** @param {string} key @param {HTMLElement} from @param {HTMLElement[]} column @returns {HTMLElement | undefined} */
+/**
+ * @param {string} key
+ * @param {HTMLElement} from
+ * @param {HTMLElement[]} column
+ * @returns {HTMLElement | undefined}
+ */
 function nextInColumn(key, from, column) {
   const step = { ArrowDown: 1, ArrowUp: -1 }[key]
   return step && column.includes(from) ? column[column.indexOf(from) + step] : undefined
 }
 
 /**
- * @param {string} key @param {HTMLElement} from @param {HTMLElement[]} headers @param {HTMLElement[]} handles
+ * @param {string} key
+ * @param {HTMLElement} from
+ * @param {HTMLElement[]} headers
+ * @param {HTMLElement[]} handles
  * @returns {HTMLElement | undefined}
  */
 function nextHeaderOrHandle(key, from, headers, handles) {
@@ -250,8 +277,9 @@ function watchPinch(root, zoom) {
       startDistance = event.touches.length === 2 ? touchDistance(event) : 0
       // Listen on the touched elements, because a zoom step removes them from the DOM and their events then stop
       // bubbling to the root.
-      if (startDistance)
+      if (startDistance) {
         for (const { target } of event.touches) target.addEventListener('touchmove', move, { passive: false })
+      }
     },
     { passive: true },
   )

@@ -8,6 +8,8 @@ import { html, setText } from './elements.js'
 import { toPixels } from './coordinates.js'
 
 /** @import { PendingMessage } from '../model/messages/pending.js' */
+/** @import { View } from './coordinates.js' */
+/** @import { DiagramModel } from './diagram.js' */
 /** @import { Handle } from './scene.js' */
 
 /** The durations of the animations for a delivered and for a lost message, in milliseconds. */
@@ -34,7 +36,10 @@ export class MessageHandles {
     return [...this.#buttons.values()]
   }
 
-  /** @param {number} id @returns {PendingMessage | undefined} */
+  /**
+   * @param {number} id
+   * @returns {PendingMessage | undefined}
+   */
   pendingMessage(id) {
     return this.#messages.get(id)
   }
@@ -47,7 +52,10 @@ export class MessageHandles {
     return Number(button?.dataset.message ?? 0)
   }
 
-  /** Calls `onChange` whenever `activeMessage` may have changed. @param {() => void} onChange */
+  /**
+   * Calls `onChange` whenever `activeMessage` may have changed.
+   * @param {() => void} onChange
+   */
   watchActiveMessage(onChange) {
     for (const type of ['pointerover', 'pointerout', 'focusin', 'focusout']) this.root.addEventListener(type, onChange)
     new MutationObserver(onChange).observe(this.root, { subtree: true, attributeFilter: ['data-actions-open'] })
@@ -56,14 +64,19 @@ export class MessageHandles {
   /**
    * Animates the handles of the messages that have just ended. A delivered message moves to its receiver, and a lost
    * message fades. The animated copies are decorative, so the next update can remove the handles at once.
-   * @param {import('./coordinates.js').View} view
+   * @param {View} view
    */
   animateEnded(view) {
     const { heights, cursor, metrics } = view
     for (const [id, button] of this.#buttons) {
       const lifecycle = heights.index.journal.message(id)
-      if (!lifecycle?.endedSeq || lifecycle.endedSeq > cursor || lifecycle.message !== this.#messages.get(id)?.message)
+      if (
+        !lifecycle?.endedSeq ||
+        lifecycle.endedSeq > cursor ||
+        lifecycle.message !== this.#messages.get(id)?.message
+      ) {
         continue
+      }
       const copy = html('div', { class: `diagram-ghost ${messageFamily(lifecycle.message)}` })
       copy.style.cssText = button.style.cssText
       this.root.after(copy)
@@ -82,7 +95,7 @@ export class MessageHandles {
 
   /**
    * @param {Handle[]} handles
-   * @param {{readOnly: boolean, selected: number} & Partial<import('./diagram.js').DiagramModel>} state  Only the playground
+   * @param {{readOnly: boolean, selected: number} & Partial<DiagramModel>} state  Only the playground
    *   suggests a message, because on any other screen the suggestion could answer a question or solve a task.
    */
   update(handles, { readOnly, selected, playing, isWorkbench, highlights = [] }) {

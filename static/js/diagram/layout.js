@@ -17,7 +17,10 @@ import { emptyScene } from './scene.js'
 /** The distance from which an event outside the range can still reach into it, in pixels at scale 1. */
 const OVERHANG = 30
 
-/** @param {View} view @returns {Scene} */
+/**
+ * @param {View} view
+ * @returns {Scene}
+ */
 export function layoutDiagram(view) {
   const { heights, cursor, metrics, top, bottom } = view
   const scene = { ...emptyScene(), top, bottom, nowY: nowLineY(view) }
@@ -35,7 +38,10 @@ export function layoutDiagram(view) {
   return scene
 }
 
-/** @param {Scene} scene @param {View} view */
+/**
+ * @param {Scene} scene
+ * @param {View} view
+ */
 function layoutKeyBands(scene, view) {
   if (!view.metrics.showsText) return
   for (const { seq, captions, space } of view.keyBands ?? []) {
@@ -51,7 +57,13 @@ function layoutKeyBands(scene, view) {
   }
 }
 
-/** Adds what stands in for the marks when the diagram is zoomed out. @param {Scene} scene @param {View} view @param {number} from @param {number} to */
+/**
+ * Adds what stands in for the marks when the diagram is zoomed out.
+ * @param {Scene} scene
+ * @param {View} view
+ * @param {number} from
+ * @param {number} to
+ */
 function layoutOverview(scene, view, from, to) {
   const { heights, metrics } = view
   /** @param {number} seq */

@@ -33,7 +33,10 @@ export const OVERRIDES_ICON = 'M-5 -2.5H5M-5 2.5H5M-2 -4.7v4.4M2 .3v4.4'
 /** The SVG path of the disk icon that marks a node with unflushed writes, centered on the origin. */
 export const DISK_ICON = 'M-4 -3c0 -2 8 -2 8 0s-8 2 -8 0v6c0 2 8 2 8 0v-6'
 
-/** @param {NodeState} node @returns {DisplayRole} */
+/**
+ * @param {NodeState} node
+ * @returns {DisplayRole}
+ */
 export const displayRole = node =>
   !node.up
     ? 'down'
@@ -59,7 +62,10 @@ export const nodeIconName = (node, memberStatus) =>
           ? 'unknown'
           : displayRole(node)
 
-/** @param {NodeState} node @param {string} memberStatus */
+/**
+ * @param {NodeState} node
+ * @param {string} memberStatus
+ */
 const stateName = (node, memberStatus) => (node.up ? memberStatus || nodeRoleName(node) : 'down')
 
 /**
@@ -117,6 +123,9 @@ export function clientLabel(metrics, id) {
   return metrics.x(id) + 22 * metrics.scale > next || metrics.x(id) < 22 * metrics.scale ? '' : capitalize(nodeName(id))
 }
 
-/** @param {Metrics} metrics @returns {number} the width of a node header, in pixels */
+/**
+ * @param {Metrics} metrics
+ * @returns {number} the width of a node header, in pixels
+ */
 export const headerWidth = metrics =>
   Math.floor(Math.min(metrics.laneGap - 4, Math.max(metrics.laneGap * 0.76, 112 * metrics.scale), 220 * metrics.scale))

@@ -1,6 +1,6 @@
 /**
- * Renders the HTML controls on top of the diagram: the now line's label and buttons, the current section title and the "show more"
- * button.
+ * Renders the HTML controls on top of the diagram: the now line's label and buttons, the current section title
+ * and the "show more" button.
  */
 import { createDeliverAllButton } from './deliver-all.js'
 import { emit, html, setText } from './elements.js'

@@ -1,5 +1,6 @@
 /**
- * Gives each pending message a slot below its receiver, and keeps it there, so that the user can point at it or click it.
+ * Gives each pending message a slot below its receiver, and keeps it there, so that the user can
+ * point at it or click it.
  *
  * @typedef {{row: number, left: number, right: number}} Slot  A row below the now line, and a range of x coordinates.
  */
@@ -19,15 +20,18 @@ const MIN_CLIENT_WIDTH = 96
 const MAX_PHONE_WIDTH = 480
 
 /**
- * Returns the number of rows that stay in view while a run plays. On a laptop, that is enough for the replies to a broadcast.
- * A phone needs the space for the history.
+ * Returns the number of rows that stay in view while a run plays. On a laptop, that is enough for the replies to a
+ * broadcast. A phone needs the space for the history.
  * @param {Metrics} metrics
  */
 export const countReservedRows = metrics =>
   metrics.width <= MAX_PHONE_WIDTH ? 1 : clamp(Math.ceil((metrics.nodes - 1) / 2), 2, 4)
 
 export class PendingSlots {
-  /** The slot of each message, by ID. A message has a negative ID while it is in its sender's outbox. @type {Map<number, Slot>} */
+  /**
+   * The slot of each message, by ID. A message has a negative ID while it is in its sender's outbox.
+   * @type {Map<number, Slot>}
+   */
   #slots = new Map()
   /** The lanes for which the slots were assigned. */
   #lanes = ''
@@ -39,7 +43,8 @@ export class PendingSlots {
 
   /**
    * A new message takes the first free slot, and so does a message that is below the rows in view.
-   * @param {PendingMessage[]} messages @param {Metrics} metrics
+   * @param {PendingMessage[]} messages
+   * @param {Metrics} metrics
    * @returns {Slot[]} the slot of each message
    */
   assign(messages, metrics) {
@@ -63,7 +68,9 @@ export class PendingSlots {
 
 /**
  * Returns the ranges of x coordinates that a message may take, best first. Two replies fit beside each other.
- * @param {PendingMessage} message @param {Metrics} metrics @returns {number[][]}
+ * @param {PendingMessage} message
+ * @param {Metrics} metrics
+ * @returns {number[][]}
  */
 function listPositions({ message, outbox }, metrics) {
   const owner = outbox ? message.from : message.to
@@ -83,7 +90,12 @@ function listPositions({ message, outbox }, metrics) {
   return findDirection(message) > 0 ? halves : halves.reverse()
 }
 
-/** @param {number[][]} positions @param {Slot[][]} rows @param {Map<string, number>} firstRows @returns {Slot} */
+/**
+ * @param {number[][]} positions
+ * @param {Slot[][]} rows
+ * @param {Map<string, number>} firstRows
+ * @returns {Slot}
+ */
 function takeSlot(positions, rows, firstRows) {
   for (let row = firstRows.get(positions.join()) ?? 0; ; row++) {
     const taken = (rows[row] ??= [])

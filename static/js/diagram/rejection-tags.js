@@ -42,7 +42,10 @@ const PEER_REASONS = {
   'membership-not-leader': NOT_LEADER,
 }
 
-/** The reasons for not replying to a RequestVote. @type {Record<string, string[]>} */
+/**
+ * The reasons for not replying to a RequestVote.
+ * @type {Record<string, string[]>}
+ */
 const IGNORE_REASONS = {
   'vote-leader-active': HAS_LEADER,
   'vote-request-to-leader': IS_LEADER,
@@ -74,11 +77,15 @@ const CLIENT_REASONS = {
 /**
  * @param {Event} event
  * @param {boolean} hidesReason
- * @returns {Tag[]} a tag such as "Rejects: entry 3 is missing", or none if the node did not turn down a request. The tag
- *   gives no reason if the node recorded none.
+ * @returns {Tag[]} a tag such as "Rejects: entry 3 is missing", or none if the node did not turn down a request. The
+ *   tag gives no reason if the node recorded none.
  */
 export function buildRejectionTags(event, hidesReason) {
-  /** @param {string} verb @param {Record<string, string[]>} reasonsByNote @returns {Tag[] | undefined} */
+  /**
+   * @param {string} verb
+   * @param {Record<string, string[]>} reasonsByNote
+   * @returns {Tag[] | undefined}
+   */
   const findTag = (verb, reasonsByNote) => {
     const [name, ...args] = event.notes?.find(([name]) => reasonsByNote[name]) ?? []
     if (!name) return undefined

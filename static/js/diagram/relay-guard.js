@@ -10,9 +10,14 @@ import { isClient } from '../model/journal/types.js'
 
 /** @import { Mark } from './marks.js' */
 
-/** The typical half width in lanes and half height in pixels of each shape. @type {Partial<Record<Mark['shape'], number[]>>} */
+/**
+ * The typical half width in lanes and half height in pixels of each shape.
+ * @type {Partial<Record<Mark['shape'], number[]>>}
+ */
 const HALF_SIZES = { dot: [0.03, 4], chip: [0.12, 9], tag: [0.35, 10] }
-/** The number of recent marks and arrows that are checked, which covers a broadcast and its replies among nine nodes. */
+/**
+ * The number of recent marks and arrows that are checked, which covers a broadcast and its replies among nine nodes.
+ */
 const MEMORY = 18
 /** The longest distance by which a mark moves down, in pixels. An arrow that is dashed matters less. */
 const MAX_SHIFT = { request: 24, reply: 9 }
@@ -29,7 +34,9 @@ export class RelayGuard {
 
   /**
    * Records a mark and its arrow.
-   * @param {Mark} mark @param {number} highest  The highest possible center of the mark. @param {IncomingArrow} [arrow]
+   * @param {Mark} mark
+   * @param {number} highest  The highest possible center of the mark.
+   * @param {IncomingArrow} [arrow]
    * @returns {number} the nearest height at which neither the mark nor its arrow is in the way. If there is none, only
    *   the mark is clear, and the arrow has to bend (see routing.js).
    */
@@ -39,9 +46,15 @@ export class RelayGuard {
     const size = HALF_SIZES[hasWords || hasRange ? 'tag' : mark.shape]
     if (!size) return highest
     const x = laneOf(mark.column)
-    /** @param {number} y @returns {Box} */
+    /**
+     * @param {number} y
+     * @returns {Box}
+     */
     const boxAt = y => ({ x, y, halfWidth: size[0], halfHeight: size[1] })
-    /** @param {number} y @returns {Line | undefined} */
+    /**
+     * @param {number} y
+     * @returns {Line | undefined}
+     */
     const lineTo = y => arrow && { x1: laneOf(arrow.column), y1: arrow.y, x2: x, y2: y }
     const limit = highest + (arrow && !arrow.isReply ? MAX_SHIFT.request : MAX_SHIFT.reply)
     let y = highest
@@ -56,7 +69,8 @@ export class RelayGuard {
 
   /**
    * An arrow cannot run upward, so it can pass below a mark only if it ends below that mark.
-   * @param {number} highest @param {Line | undefined} line
+   * @param {number} highest
+   * @param {Line | undefined} line
    */
   #makeRoomForDetour(highest, line) {
     if (!line) return highest
@@ -64,19 +78,30 @@ export class RelayGuard {
     return Math.max(highest, ...blocking.map(box => box.y + box.halfHeight + SHIFT_STEP))
   }
 
-  /** @param {Box} box @param {Line | undefined} line */
+  /**
+   * @param {Box} box
+   * @param {Line | undefined} line
+   */
   #isClear(box, line) {
     if (this.#lines.some(other => passesUnder(other, box))) return false
     return !line || !this.#boxes.some(other => passesUnder(line, other))
   }
 }
 
-/** @template T @param {T[]} list @param {T} item */
+/**
+ * @template T
+ * @param {T[]} list
+ * @param {T} item
+ */
 function remember(list, item) {
   if (list.push(item) > MEMORY) list.shift()
 }
 
-/** Reports whether a line crosses a box in a lane between its two ends. @param {Line} line @param {Box} box */
+/**
+ * Reports whether a line crosses a box in a lane between its two ends.
+ * @param {Line} line
+ * @param {Box} box
+ */
 function passesUnder({ x1, y1, x2, y2 }, { x, y, halfWidth, halfHeight }) {
   if ((x - x1) * (x2 - x) <= 0) return false
   const slope = (y2 - y1) / (x2 - x1)

@@ -7,12 +7,16 @@ import { emit, html } from './elements.js'
 
 const DRAG_THRESHOLD_PX = 8
 
-/** Returns the ID of a handle's message. @param {HTMLElement} button */
+/**
+ * Returns the ID of a handle's message.
+ * @param {HTMLElement} button
+ */
 const messageOf = button => Number(button.dataset.message)
 
 /**
  * Requests that a message move behind the next one in its queue.
- * @param {HTMLElement} button @param {Handles} handles
+ * @param {HTMLElement} button
+ * @param {Handles} handles
  * @returns {boolean} False if the button has no message, or if its message is the last one.
  */
 export function moveBehindNext(button, handles) {
@@ -39,7 +43,10 @@ function findHandlesQueuedAfter(handles, pending) {
 /**
  * Tracks a drag of a message handle. If the handle is dropped below other messages in the same queue, its message
  * moves behind the last of them.
- * @param {HTMLElement} button @param {PointerEvent} downEvent @param {Handles} handles @param {() => void} onDragStart
+ * @param {HTMLElement} button
+ * @param {PointerEvent} downEvent
+ * @param {Handles} handles
+ * @param {() => void} onDragStart
  */
 export function trackDrag(button, downEvent, handles, onDragStart) {
   const moved = handles.pendingMessage(messageOf(button))
@@ -76,8 +83,9 @@ export function trackDrag(button, downEvent, handles, onDragStart) {
     button.classList.remove('dragged')
     dropIndicator.remove()
     const dropTarget = dragging && event.type === 'pointerup' ? findDropTarget(event) : undefined
-    if (dropTarget)
+    if (dropTarget) {
       emit(button, 'rp-action', { action: { do: 'reorder', message: moved.message.id, after: messageOf(dropTarget) } })
+    }
   }
   document.addEventListener('pointermove', move)
   document.addEventListener('pointerup', end)

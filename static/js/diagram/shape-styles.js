@@ -3,18 +3,26 @@
  * that starts with "--" names a theme color.
  *
  * @typedef {Record<string, string | number>} Style
- * @typedef {import('./tags.js').Tag['style']} TagStyle
+ * @typedef {Tag['style']} TagStyle
  */
 import { termColor } from '../model/text/format.js'
 
 /** @import { Arrow } from './scene.js' */
+/** @import { Tag } from './tags.js' */
 
-/** @param {number} term @returns {string} */
+/**
+ * @param {number} term
+ * @returns {string}
+ */
 export const termColorVar = term => `--term-${termColor(term)}`
 
 const NO_FILL = { fill: 'none' }
 
-/** @param {string} color @param {number} width @returns {Style} */
+/**
+ * @param {string} color
+ * @param {number} width
+ * @returns {Style}
+ */
 export const strokeStyle = (color, width) => ({
   ...NO_FILL,
   stroke: color,
@@ -23,10 +31,18 @@ export const strokeStyle = (color, width) => ({
 
 const DASH_PATTERNS = { sent: '', reply: '4 2.5', copy: '1.5 3' }
 
-/** @param {Arrow['family']} family @param {boolean} [isRejection] @returns {string} the color of a message */
+/**
+ * @param {Arrow['family']} family
+ * @param {boolean} [isRejection]
+ * @returns {string} the color of a message
+ */
 export const messageColor = (family, isRejection) => (isRejection ? '--warn' : `--${family}`)
 
-/** @param {Arrow} arrow @param {number} scale @returns {Style} */
+/**
+ * @param {Arrow} arrow
+ * @param {number} scale
+ * @returns {Style}
+ */
 export function arrowStyle({ family, stroke, status, isRejection, isFaded }, scale) {
   const isThin = stroke === 'reply' || status === 'lost'
   const style = strokeStyle(messageColor(family, isRejection), (isThin ? 1 : 1.4) * scale)
@@ -47,16 +63,28 @@ export const arrowheadStyle = ({ family, isRejection }) =>
     ? { fill: messageColor(family, isRejection) }
     : { fill: family === 'vote' ? '--bg' : 'none', stroke: messageColor(family, isRejection), 'stroke-width': 1.2 }
 
-/** @param {string} color @param {Style} [more] @returns {{rect: Style, text: Style}} */
+/**
+ * @param {string} color
+ * @param {Style} [more]
+ * @returns {{rect: Style, text: Style}}
+ */
 const outlined = (color, more) => ({
   rect: { fill: '--panel', stroke: color, ...more },
   text: { fill: color, 'font-weight': 600 },
 })
 
-/** @param {string} color @param {Style} [more] @returns {{rect: Style, text: Style}} */
+/**
+ * @param {string} color
+ * @param {Style} [more]
+ * @returns {{rect: Style, text: Style}}
+ */
 const solid = (color, more) => ({ rect: { fill: color, ...more }, text: { fill: '--on-term', 'font-weight': 600 } })
 
-/** @param {TagStyle} style @param {number} term @returns {{rect: Style, text: Style}} */
+/**
+ * @param {TagStyle} style
+ * @param {number} term
+ * @returns {{rect: Style, text: Style}}
+ */
 export function tagStyle(style, term) {
   switch (style) {
     case 'plain':
@@ -115,11 +143,17 @@ export const PENDING_LIFELINE_STYLE = {
   'stroke-linecap': 'round',
 }
 
-/** @param {{kind: string}[]} captions @returns {string} the background color of a key event's band */
+/**
+ * @param {{kind: string}[]} captions
+ * @returns {string} the background color of a key event's band
+ */
 export const keyBandColor = captions =>
   captions.some(({ kind }) => kind === 'violation') ? '--warn-soft' : '--highlight-soft'
 
-/** @param {string} kind @returns {{circle: Style, text: Style}} the style of a key event's number */
+/**
+ * @param {string} kind
+ * @returns {{circle: Style, text: Style}} the style of a key event's number
+ */
 export const keyNumberStyle = kind =>
   kind === 'violation'
     ? { circle: { fill: '--warn' }, text: { fill: '--panel' } }

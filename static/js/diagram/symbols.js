@@ -4,6 +4,8 @@
 import { OUTCOME_ICONS, messageOutcome } from '../model/messages/message-notation.js'
 import { FREE } from '../model/journal/types.js'
 
+/** @import { PendingMessage } from '../model/messages/pending.js' */
+
 /** SVG paths in relative coordinates that start at the icon's center. An icon is about 10 units wide. */
 export const ICONS = {
   play: { d: 'm-2.5 -4l6.5 4l-6.5 4z', isFilled: true },
@@ -21,7 +23,7 @@ export const ICONS = {
 }
 
 /**
- * @param {import('../model/messages/pending.js').PendingMessage} pending
+ * @param {PendingMessage} pending
  * @param {boolean} canAct  If it is false, a deliverable request has a dot, because a play icon would invite a click.
  * @returns {keyof typeof ICONS}
  */

@@ -5,7 +5,11 @@
 /** @import { TextMeasurer } from './metrics.js' */
 
 /**
- * @param {string} text @param {number} maxWidth @param {number} size @param {TextMeasurer} measure @param {number} [weight]
+ * @param {string} text
+ * @param {number} maxWidth
+ * @param {number} size
+ * @param {TextMeasurer} measure
+ * @param {number} [weight]
  * @returns {string} the text, truncated with an ellipsis if it is wider than `maxWidth` pixels
  */
 export function truncateText(text, maxWidth, size, measure, weight) {
@@ -21,7 +25,10 @@ export function truncateText(text, maxWidth, size, measure, weight) {
 }
 
 /**
- * @param {string} text @param {number} maxWidth @param {number} size @param {TextMeasurer} measure
+ * @param {string} text
+ * @param {number} maxWidth
+ * @param {number} size
+ * @param {TextMeasurer} measure
  * @returns {string[]} the text wrapped into lines of at most `maxWidth` pixels
  */
 export function wrapText(text, maxWidth, size, measure) {

@@ -6,9 +6,14 @@ import { isTransientError } from '../net/api.js'
 /** @import { EditResult, OutlineEdit } from '../net/wire.js' */
 
 /**
- * @typedef {{edit: OutlineEdit, fieldName: string, isFieldEdit: boolean, resolve: (made: boolean) => void, onRejected: (reason: string) => void}} QueuedEdit
- *   An edit that is waiting to be sent. `fieldName` identifies the edited text field, so that consecutive edits to it can be merged. It is '' for an edit that
- *   adds, removes or regroups steps.
+ * @typedef {{
+ *   edit: OutlineEdit,
+ *   fieldName: string,
+ *   isFieldEdit: boolean,
+ *   resolve: (made: boolean) => void,
+ *   onRejected: (reason: string) => void,
+ * }} QueuedEdit An edit that is waiting to be sent. `fieldName` identifies the edited text field, so that consecutive
+ *   edits to it can be merged. It is '' for an edit that adds, removes or regroups steps.
  */
 /**
  * @typedef {object} QueueDependencies
@@ -38,10 +43,16 @@ export class EditQueue {
   /** @type {QueuedEdit|null} */
   #inFlight = null
   #timer = 0
-  /** Callbacks to run when the queue next becomes idle. @type {(() => void)[]} */
+  /**
+   * Callbacks to run when the queue next becomes idle.
+   * @type {(() => void)[]}
+   */
   #idleCallbacks = []
 
-  /** @param {QueueDependencies} dependencies @param {TextOwner} owner */
+  /**
+   * @param {QueueDependencies} dependencies
+   * @param {TextOwner} owner
+   */
   constructor(dependencies, owner) {
     this.#dependencies = dependencies
     this.#owner = owner
@@ -64,7 +75,10 @@ export class EditQueue {
     return this.#inFlight ? [this.#inFlight, ...this.#queued] : this.#queued
   }
 
-  /** Reports whether an edit to the named field is pending. @param {string} field */
+  /**
+   * Reports whether an edit to the named field is pending.
+   * @param {string} field
+   */
   hasPendingEditFor(field) {
     return this.#unappliedEdits.some(item => item.fieldName === field)
   }
@@ -76,8 +90,9 @@ export class EditQueue {
    */
   enqueueFieldEdit(edit, field) {
     const last = this.#queued.at(-1)
-    if (last?.fieldName === field) last.edit = edit
-    else
+    if (last?.fieldName === field) {
+      last.edit = edit
+    } else {
       this.#queued.push({
         edit,
         fieldName: field,
@@ -85,6 +100,7 @@ export class EditQueue {
         resolve: () => {},
         onRejected: this.#reportRejection,
       })
+    }
     this.#scheduleSend(DEBOUNCE_MS)
   }
 
@@ -92,8 +108,10 @@ export class EditQueue {
 
   /**
    * Queues a structural edit, such as adding or removing a step, and sends it without delay.
-   * @param {OutlineEdit} edit @param {(reason: string) => void} [rejected]  called with the error message if the
-   *   edit fails; the default is `onEditRejected` @returns {Promise<boolean>} whether
+   * @param {OutlineEdit} edit
+   * @param {(reason: string) => void} [rejected]  called with the error message if the
+   *   edit fails; the default is `onEditRejected`
+   * @returns {Promise<boolean>} whether
    *   the edit was applied
    */
   enqueueStructuralEdit(edit, rejected = this.#reportRejection) {
@@ -103,7 +121,10 @@ export class EditQueue {
     })
   }
 
-  /** Discards all pending edits. @returns {boolean} whether any edits were discarded */
+  /**
+   * Discards all pending edits.
+   * @returns {boolean} whether any edits were discarded
+   */
   discardAll() {
     const dropped = this.#unappliedEdits
     this.#queued = []

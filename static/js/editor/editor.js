@@ -20,9 +20,14 @@ import { loadDraft, loadRecorder, saveRecorder } from '../app/teaching/drafts.js
 import '../diagram/diagram.js'
 import './source.js'
 
-/** @import { OutlineEdit } from '../net/wire.js' */
+/** @import { Child, VNode } from '../components/vdom.js' */
+/** @import { Outline, OutlineEdit } from '../net/wire.js' */
+/** @import { ItemForm } from './item-form.js' */
 /** @import { StepPosition } from './outline.js' */
+/** @import { View } from './preview-pane.js' */
+/** @import { Problem } from './problems.js' */
 /** @import { SourceEditor } from './source.js' */
+/** @import { Tab } from './toolbar.js' */
 
 export class Editor extends Component {
   scenarioText = new ScenarioText(
@@ -33,14 +38,20 @@ export class Editor extends Component {
     },
     () => this.#onScenarioChange(),
   )
-  /** @type {import('./toolbar.js').Tab} */
+  /** @type {Tab} */
   tab = 'outline'
-  /** @type {import('./preview-pane.js').View} */
+  /** @type {View} */
   view = 'diagram'
   cursor = Infinity
-  /** The step that is selected in the outline. @type {StepPosition|null} */
+  /**
+   * The step that is selected in the outline.
+   * @type {StepPosition|null}
+   */
   selectedStep = null
-  /** The form that is shown in place of the outline. @type {import('./item-form.js').ItemForm|null} */
+  /**
+   * The form that is shown in place of the outline.
+   * @type {ItemForm|null}
+   */
   form = null
   /** Whether the form's item is being applied and checked. */
   isSaving = false
@@ -60,17 +71,23 @@ export class Editor extends Component {
   stepStatuses = new Map()
   /**
    * A cache of rendered step rows, keyed by stepKey.
-   * @type {Map<string, {signature: string, row: import('../components/vdom.js').VNode}>}
+   * @type {Map<string, {signature: string, row: VNode}>}
    */
   rowCache = new Map()
   /**
    * The rendered scenario format reference, which is empty until it has loaded.
-   * @type {import('../components/vdom.js').Child[]}
+   * @type {Child[]}
    */
   formatReference = []
-  /** The index of the section whose run the preview shows. Without one, it shows the last run. @type {number|undefined} */
+  /**
+   * The index of the section whose run the preview shows. Without one, it shows the last run.
+   * @type {number|undefined}
+   */
   previewedSection = undefined
-  /** The most recently displayed preview, saved to detect when a new preview arrives. @type {unknown} */
+  /**
+   * The most recently displayed preview, saved to detect when a new preview arrives.
+   * @type {unknown}
+   */
   #lastPreview = null
   /**
    * The syntax highlighting from the last outline, and the source lines that it applies to.
@@ -92,8 +109,9 @@ export class Editor extends Component {
     })
     this.addEventListener('rp-seek', event => this.seek(/** @type {CustomEvent} */ (event).detail.seq))
     // The preview is read-only, so its events must not reach the app's handlers.
-    for (const name of ['rp-action', 'rp-seek', 'rp-select', 'rp-open-menu'])
+    for (const name of ['rp-action', 'rp-seek', 'rp-select', 'rp-open-menu']) {
       this.addEventListener(name, event => this.#blockPreviewEvent(event))
+    }
     this.addEventListener('keydown', event => {
       const inside = /** @type {Element} */ (event.target).closest('rp-diagram')
       if (inside && event.key.length === 1 && event.key !== '?') event.stopPropagation()
@@ -116,14 +134,18 @@ export class Editor extends Component {
     })
   }
 
-  /** Makes the browser ask before it discards an open form, which is not part of the draft yet. @param {Event} event */
+  /**
+   * Makes the browser ask before it discards an open form, which is not part of the draft yet.
+   * @param {Event} event
+   */
   #confirmLeaving = event => this.form && event.preventDefault()
 
   /** @param {Event} event */
   #blockPreviewEvent(event) {
     event.stopPropagation()
-    if (event.type === 'rp-action' || event.type === 'rp-open-menu')
+    if (event.type === 'rp-action' || event.type === 'rp-open-menu') {
       this.app.showToast('This preview is read-only. To act on the cluster, choose “Record steps”.')
+    }
   }
 
   #onScenarioChange() {
@@ -163,14 +185,18 @@ export class Editor extends Component {
     this.refresh()
   }
 
-  /** Switches the preview to the diagram and seeks to event `seq` of a section's run. @param {number} seq @param {number} section */
+  /**
+   * Switches the preview to the diagram and seeks to event `seq` of a section's run.
+   * @param {number} seq
+   * @param {number} section
+   */
   showEvent(seq, section) {
     this.previewedSection = section
     this.cursor = seq
     this.showView('diagram')
   }
 
-  /** @param {import('./preview-pane.js').View} view */
+  /** @param {View} view */
   showView(view) {
     this.view = view
     if (view === 'format' && this.formatReference.length === 0) void loadFormatReference(this)
@@ -184,7 +210,11 @@ export class Editor extends Component {
     return outlineIsCurrent || edits.pending ? '' : 'Please wait. The scenario is still loading.'
   }
 
-  /** Handles input in the outline field called `name`. @param {string} name @param {OutlineEdit} edit */
+  /**
+   * Handles input in the outline field called `name`.
+   * @param {string} name
+   * @param {OutlineEdit} edit
+   */
   onFieldInput(name, edit) {
     const { editBlockedReason } = this
     this.lastInput = { name, text: edit.text ?? '' }
@@ -194,7 +224,9 @@ export class Editor extends Component {
 
   /**
    * Applies an outline edit, such as adding or removing a step, to the YAML text.
-   * @param {OutlineEdit} edit @param {(reason: string) => void} [rejected]  called with the reason if the edit fails @returns {Promise<boolean>} whether
+   * @param {OutlineEdit} edit
+   * @param {(reason: string) => void} [rejected]  called with the reason if the edit fails
+   * @returns {Promise<boolean>} whether
    *   the edit was applied
    */
   async applyEdit(edit, rejected = reason => this.app.showToast(reason, 'warn')) {
@@ -207,7 +239,8 @@ export class Editor extends Component {
 
   /**
    * Like `applyEdit`, for any change that `change` makes to a copy of the scenario's document.
-   * @param {(doc: any) => unknown} change @param {(reason: string) => void} [rejected]
+   * @param {(doc: any) => unknown} change
+   * @param {(reason: string) => void} [rejected]
    */
   async changeDocument(change, rejected) {
     if (!(await this.flushEdits())) return false
@@ -216,7 +249,10 @@ export class Editor extends Component {
     return this.applyEdit({ do: 'document', text: JSON.stringify(doc) }, rejected)
   }
 
-  /** Opens a form, and previews the state before its item. @param {import('./item-form.js').ItemForm} form */
+  /**
+   * Opens a form, and previews the state before its item.
+   * @param {ItemForm} form
+   */
   showForm(form, focusSelector = '.item-form :is(textarea, select)') {
     this.form = form
     this.previewedSection = form.position?.section
@@ -232,7 +268,10 @@ export class Editor extends Component {
     else this.focusElement('.outline-challenge .btn')
   }
 
-  /** Focuses the first element that matches, and reports whether there is one. @param {string} selector */
+  /**
+   * Focuses the first element that matches, and reports whether there is one.
+   * @param {string} selector
+   */
   focusElement(selector) {
     const element = /** @type {HTMLElement|null} */ (this.querySelector(selector))
     element?.focus()
@@ -245,8 +284,9 @@ export class Editor extends Component {
    */
   async flushEdits() {
     const settled = await this.scenarioText.edits.flush()
-    if (!settled)
+    if (!settled) {
       this.app.showToast('Your last outline change has not been applied because the connection was lost.', 'warn')
+    }
     return settled
   }
 
@@ -258,7 +298,10 @@ export class Editor extends Component {
     title?.select()
   }
 
-  /** Selects and focuses a step, or the last one of its section if it does not exist. @param {StepPosition} position */
+  /**
+   * Selects and focuses a step, or the last one of its section if it does not exist.
+   * @param {StepPosition} position
+   */
   focusStep({ section, step }) {
     const count = this.scenarioText.outline?.sections[section]?.steps.length ?? 0
     this.selectStep({ section, step: Math.min(step, count - 1) })
@@ -271,7 +314,8 @@ export class Editor extends Component {
 
   /**
    * Returns the name of a problem's place, and a function that moves the focus there.
-   * @param {import('../net/wire.js').Outline} outline @param {import('./problems.js').Problem} problem
+   * @param {Outline} outline
+   * @param {Problem} problem
    */
   #locate(outline, { position, section, place, line }) {
     if (place === 'yaml') return { place: `YAML line ${line}`, show: () => this.#showInYaml(line, 1) }
@@ -284,7 +328,11 @@ export class Editor extends Component {
     return { place: '', show: () => this.focusElement('[name=title]') }
   }
 
-  /** Opens the YAML tab with the caret at a 1-based position. @param {number} line @param {number} column */
+  /**
+   * Opens the YAML tab with the caret at a 1-based position.
+   * @param {number} line
+   * @param {number} column
+   */
   #showInYaml(line, column) {
     this.switchTab('text')
     this.#source?.goTo(line, column)
@@ -293,8 +341,9 @@ export class Editor extends Component {
   /** Lists the errors and warnings by line for the YAML tab, and in plain words for the outline. */
   #listErrors() {
     const { errors, warnings, outline } = this.scenarioText
-    if (this.tab !== 'text' && outline)
+    if (this.tab !== 'text' && outline) {
       return (this.form ? [] : this.problems).map(problem => ({ ...problem, ...this.#locate(outline, problem) }))
+    }
     return [...errors, ...warnings].map(({ line, column, text }, i) => ({
       place: `${line}:${column}`,
       text,
@@ -303,7 +352,10 @@ export class Editor extends Component {
     }))
   }
 
-  /** Switches to another tab and scrolls to the selected step. @param {import('./toolbar.js').Tab} tab */
+  /**
+   * Switches to another tab and scrolls to the selected step.
+   * @param {Tab} tab
+   */
   switchTab(tab) {
     this.tab = tab
     void this.scenarioText.edits.flush()
@@ -311,8 +363,9 @@ export class Editor extends Component {
     const { section = 0, step = -1 } = this.selectedStep ?? {}
     const at = this.scenarioText.outline?.sections[section]?.steps[step]
     if (at && tab === 'text') this.#source?.reveal(at.from - 1)
-    if (at && tab === 'outline')
+    if (at && tab === 'outline') {
       this.querySelector('.outline-step[aria-expanded="true"]')?.scrollIntoView({ block: 'nearest' })
+    }
   }
 
   render() {
@@ -352,7 +405,10 @@ export class Editor extends Component {
     ]
   }
 
-  /** Replaces the editor's contents with `text`. @param {string} text */
+  /**
+   * Replaces the editor's contents with `text`.
+   * @param {string} text
+   */
   open(text) {
     this.selectedStep = this.form = null
     this.cursor = Infinity

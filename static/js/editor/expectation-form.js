@@ -20,25 +20,41 @@ const VARIABLES = ['A', 'B', 'C']
 /** The keys whose values can contain a capital letter that is not a variable. */
 const FREE_TEXT_KEYS = ['stateMachine', 'responses', 'log']
 
-/** @param {unknown} value @returns {value is Record<string, unknown>} */
+/**
+ * @param {unknown} value
+ * @returns {value is Record<string, unknown>}
+ */
 const isMapping = value => typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Converts the value of an `expect` key, which may be absent or malformed, for the form. @param {any} expect @returns {ExpectationDraft} */
+/**
+ * Converts the value of an `expect` key, which may be absent or malformed, for the form.
+ * @param {any} expect
+ * @returns {ExpectationDraft}
+ */
 export function draftExpectation(expect) {
   const parts = splitCondition(structuredClone(expect)).map(expect => ({ expect }))
   return { parts: parts.length > 0 ? parts : [{}], every: [expect?.every ?? []].flat(), original: expect }
 }
 
-/** Joins two conditions into one, or throws a RangeError if both set the same key. @param {any} a @param {any} b @returns {any} */
+/**
+ * Joins two conditions into one, or throws a RangeError if both set the same key.
+ * @param {any} a
+ * @param {any} b
+ * @returns {any}
+ */
 function joinConditions(a, b) {
-  if (!isMapping(a) || !isMapping(b))
+  if (!isMapping(a) || !isMapping(b)) {
     throw new RangeError('Two sentences are about the same value. Remove one of them.')
+  }
   const joined = { ...a }
   for (const [key, value] of Object.entries(b)) joined[key] = key in a ? joinConditions(a[key], value) : value
   return joined
 }
 
-/** Lists the variables that the parts use as a node or in a comparison, in alphabetical order. @param {ExpectationDraft['parts']} parts */
+/**
+ * Lists the variables that the parts use as a node or in a comparison, in alphabetical order.
+ * @param {ExpectationDraft['parts']} parts
+ */
 function listVariables(parts) {
   const words = parts.flatMap(({ expect = {} }) =>
     Object.entries(expect).flatMap(([key, byNode]) => {
@@ -51,7 +67,11 @@ function listVariables(parts) {
   return [...new Set(words.filter(word => /^[A-Z]$/.test(word)))].sort()
 }
 
-/** Joins the parts of a draft and declares their variables. @internal @param {ExpectationDraft} draft */
+/**
+ * Joins the parts of a draft and declares their variables.
+ * @internal
+ * @param {ExpectationDraft} draft
+ */
 export function joinParts({ parts, every }) {
   const variables = listVariables(parts)
   const declarations = Object.entries({
@@ -72,7 +92,10 @@ export function finishExpectation(draft) {
   return isUnchanged ? draft.original : joined
 }
 
-/** Returns why the sentences of a draft cannot be joined, or ''. @param {ExpectationDraft} draft */
+/**
+ * Returns why the sentences of a draft cannot be joined, or ''.
+ * @param {ExpectationDraft} draft
+ */
 function findConflict(draft) {
   try {
     joinParts(draft)
@@ -83,11 +106,18 @@ function findConflict(draft) {
   }
 }
 
-/** @param {ScenarioFields} fields @param {string} legend @param {ExpectationDraft} draft */
+/**
+ * @param {ScenarioFields} fields
+ * @param {string} legend
+ * @param {ExpectationDraft} draft
+ */
 export function renderExpectationFields(fields, legend, draft) {
   const { parts } = draft
   const meanings = { some: 'Some node', every: 'Every node that no other letter stands for' }
-  /** @param {string} name @param {string} meaning */
+  /**
+   * @param {string} name
+   * @param {string} meaning
+   */
   const setMeaning = (name, meaning) => {
     draft.every = draft.every.filter(other => other !== name)
     if (meaning === 'every') draft.every.push(name)

@@ -1,4 +1,5 @@
-// The editor's file operations: opening files, templates and catalog scenarios, and downloading or assigning the scenario.
+// The editor's file operations: opening files, templates and catalog scenarios, and downloading
+// or assigning the scenario.
 
 import { pageUrl } from '../app/sharing/share-urls.js'
 import * as api from '../net/api.js'
@@ -50,7 +51,10 @@ export async function openFileMenu(editor, opener, narrow) {
   openMenu({ title: narrow ? 'File' : 'Open', opener, items })
 }
 
-/** @param {Editor} editor @param {string} name  the name of a scenario in the catalog */
+/**
+ * @param {Editor} editor
+ * @param {string} name  the name of a scenario in the catalog
+ */
 async function openCatalogCopy(editor, name) {
   await api.fetchScenarioSource(name).then(
     text => editor.open(text),
@@ -67,7 +71,10 @@ function openFilePicker(editor) {
   input.click()
 }
 
-/** Makes the editor open a file that is dropped on it. @param {Editor} editor */
+/**
+ * Makes the editor open a file that is dropped on it.
+ * @param {Editor} editor
+ */
 export function acceptDroppedFiles(editor) {
   editor.addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault())
   editor.addEventListener('drop', event => {
@@ -88,7 +95,10 @@ async function readFile(editor, file) {
   else editor.open(await file.text())
 }
 
-/** Opens the dialog that assigns the scenario. The server reports any error in it. @param {Editor} editor */
+/**
+ * Opens the dialog that assigns the scenario. The server reports any error in it.
+ * @param {Editor} editor
+ */
 export async function assignScenario(editor) {
   if (editor.form) return editor.app.showToast('Save or cancel the form first', 'warn')
   if (!(await editor.flushEdits())) return

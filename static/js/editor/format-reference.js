@@ -3,9 +3,11 @@
 import { renderBlocks } from '../components/markdown.js'
 import * as api from '../net/api.js'
 
+/** @import { Editor } from './editor.js' */
+
 /**
  * Fetches the format reference and renders it in the editor. Shows a warning if the request fails.
- * @param {import('./editor.js').Editor} editor
+ * @param {Editor} editor
  */
 export async function loadFormatReference(editor) {
   try {

@@ -11,6 +11,7 @@ import { ScenarioFields } from './scenario-fields.js'
 import { STEP_TEMPLATES, describeStep } from './sentences.js'
 import { finishTask, prepareTask, renderTaskFields } from './task-form.js'
 
+/** @import { State } from '../model/journal/types.js' */
 /** @import { Editor } from './editor.js' */
 /** @import { StepPosition } from './outline.js' */
 
@@ -21,7 +22,8 @@ import { finishTask, prepareTask, renderTaskFields } from './task-form.js'
  * @property {StepPosition|null} position  The item's position, or null for the challenge.
  * @property {boolean} isNew
  * @property {any} value  The question, task or challenge, or the step itself.
- * @property {number} [recordedMistake]  The index of the task's mistake whose steps were recorded last. It is unset for the solution.
+ * @property {number} [recordedMistake]  The index of the task's mistake whose steps were recorded last. It is
+ *   unset for the solution.
  * @property {boolean} [showsErrors]
  * @property {string} [problem]  Why the item could not be saved.
  */
@@ -33,12 +35,21 @@ const NEW_VALUES = {
   challenge: { difficulty: '1', goal: '', conditions: [{}], successMessage: 'Well done.' },
 }
 
-/** Opens the form for a new item. @param {Editor} editor @param {keyof typeof NEW_VALUES} kind @param {StepPosition|null} position */
+/**
+ * Opens the form for a new item.
+ * @param {Editor} editor
+ * @param {keyof typeof NEW_VALUES} kind
+ * @param {StepPosition|null} position
+ */
 export function addItem(editor, kind, position) {
   editor.showForm({ kind, position, isNew: true, value: structuredClone(NEW_VALUES[kind]) })
 }
 
-/** Opens the form for the step at `position`, or for the challenge. @param {Editor} editor @param {StepPosition|null} position */
+/**
+ * Opens the form for the step at `position`, or for the challenge.
+ * @param {Editor} editor
+ * @param {StepPosition|null} position
+ */
 export function editItem(editor, position) {
   const doc = editor.scenarioText.outline?.document
   const item = structuredClone(position ? getStep(doc, position) : { challenge: doc.challenge })
@@ -47,13 +58,21 @@ export function editItem(editor, position) {
   editor.showForm({ kind: kind ?? 'step', position, isNew: false, value: kind ? item[kind] : item })
 }
 
-/** Returns the number of nodes that a form offers. @param {Editor} editor @param {ItemForm} form @param {import('../model/journal/types.js').State} [state] */
+/**
+ * Returns the number of nodes that a form offers.
+ * @param {Editor} editor
+ * @param {ItemForm} form
+ * @param {State} [state]
+ */
 function countNodes({ scenarioText }, { kind, position }, state) {
   if (kind !== 'task' && state) return state.nodes.length - 1
   return scenarioText.findRun(position?.section)?.journal.nodes ?? 3
 }
 
-/** @param {Editor} editor @param {ItemForm} form */
+/**
+ * @param {Editor} editor
+ * @param {ItemForm} form
+ */
 export function renderItemForm(editor, form) {
   const { kind, position, value, problem = '' } = form
   const { scenarioText } = editor
@@ -89,16 +108,24 @@ export function renderItemForm(editor, form) {
   )
 }
 
-/** Writes the form's item into a scenario's document. @param {any} doc @param {ItemForm} form */
+/**
+ * Writes the form's item into a scenario's document.
+ * @param {any} doc
+ * @param {ItemForm} form
+ */
 function writeItem(doc, { kind, position, isNew, value }) {
-  if (!position) doc.challenge = finishTask(value)
-  else {
+  if (!position) {
+    doc.challenge = finishTask(value)
+  } else {
     const finish = kind === 'question' ? finishQuestion : finishTask
     spliceSteps(doc, position, isNew ? 0 : 1, [kind === 'step' ? value : { [kind]: finish(value) }])
   }
 }
 
-/** @param {Editor} editor @param {ItemForm} form */
+/**
+ * @param {Editor} editor
+ * @param {ItemForm} form
+ */
 async function saveItem(editor, form) {
   const { scenarioText } = editor
   if (editor.isSaving) return

@@ -14,6 +14,7 @@ import { stepKey } from './outline.js'
 /** @import { EditableText, Outline, OutlineEdit, OutlineSection, OutlineStep } from '../net/wire.js' */
 /** @import { Editor } from './editor.js' */
 /** @import { StepPosition } from './outline.js' */
+/** @import { StepStatus } from './step-status.js' */
 
 const MARKDOWN_HINT = 'Markdown: **strong**, *emphasis*, `code`'
 
@@ -57,16 +58,26 @@ export function renderOutlineForm(editor) {
   ]
 }
 
-/** @param {string} label @param {() => unknown} onclick @param {Record<string, unknown>} [props] */
+/**
+ * @param {string} label
+ * @param {() => unknown} onclick
+ * @param {Record<string, unknown>} [props]
+ */
 const renderButton = (label, onclick, props) => h('button', { class: 'btn', key: label, onclick, ...props }, label)
 
-/** @param {Editor} editor @param {string} place */
+/**
+ * @param {Editor} editor
+ * @param {string} place
+ */
 const renderProblems = (editor, place) =>
   editor.problems.map(
     problem => problem.place === place && h('p', { class: 'small warn outline-problem' }, problem.text),
   )
 
-/** @param {Editor} editor @param {any} challenge */
+/**
+ * @param {Editor} editor
+ * @param {any} challenge
+ */
 function renderChallengeCard(editor, challenge) {
   const remove = async () =>
     (await editor.changeDocument(doc => delete doc.challenge)) && editor.focusElement('.outline-challenge .btn')
@@ -95,7 +106,12 @@ function renderChallengeCard(editor, challenge) {
   )
 }
 
-/** Renders the buttons that insert items at a position. @param {Editor} editor @param {StepPosition} position @param {string} where  As in "after this step". */
+/**
+ * Renders the buttons that insert items at a position.
+ * @param {Editor} editor
+ * @param {StepPosition} position
+ * @param {string} where  As in "after this step".
+ */
 function renderAddButtons(editor, position, where) {
   const props = { class: 'btn ghost small outline-add' }
   return h(
@@ -108,7 +124,12 @@ function renderAddButtons(editor, position, where) {
   )
 }
 
-/** Renders the button that adds a section after section `after`, which is -1 for the first. @param {Editor} editor @param {number} after @param {string} [name] */
+/**
+ * Renders the button that adds a section after section `after`, which is -1 for the first.
+ * @param {Editor} editor
+ * @param {number} after
+ * @param {string} [name]
+ */
 function renderAddSectionButton(editor, after, name) {
   const add = async () =>
     (await editor.applyEdit({ do: 'section', section: Math.max(0, after), text: 'New section' })) &&
@@ -123,8 +144,12 @@ function renderAddSectionButton(editor, after, name) {
 /**
  * Renders an input for one of the scenario's text values. The server trims trailing whitespace, so the input keeps
  * showing the raw value while the user types.
- * @param {Editor} editor @param {string} name @param {string} label @param {EditableText|null|undefined} source
- * @param {OutlineEdit} edit  the edit to send, without its `text` @param {string} [hint]  placeholder text, which also makes
+ * @param {Editor} editor
+ * @param {string} name
+ * @param {string} label
+ * @param {EditableText|null|undefined} source
+ * @param {OutlineEdit} edit  the edit to send, without its `text`
+ * @param {string} [hint]  placeholder text, which also makes
  *   the input multiline
  */
 function renderTextField(editor, name, label, source, edit, hint) {
@@ -173,13 +198,21 @@ const trimTrailingWhitespace = text =>
  */
 const sectionNumber = ({ sections }, number) => sections.filter((section, i) => !section.topLevel && i <= number).length
 
-/** @param {Outline} outline @param {number} number */
+/**
+ * @param {Outline} outline
+ * @param {number} number
+ */
 export function sectionName(outline, number) {
   const { title, topLevel } = outline.sections[number]
   return title?.value || (topLevel ? 'Before the first section' : `Section ${sectionNumber(outline, number)}`)
 }
 
-/** @param {Editor} editor @param {Outline} outline @param {OutlineSection} section @param {number} number */
+/**
+ * @param {Editor} editor
+ * @param {Outline} outline
+ * @param {OutlineSection} section
+ * @param {number} number
+ */
 function renderSectionCard(editor, outline, section, number) {
   const titled = sectionNumber(outline, number)
   const name = sectionName(outline, number)
@@ -229,14 +262,20 @@ function renderSectionCard(editor, outline, section, number) {
   )
 }
 
-/** Renders a note about a part of a section that has no form. @param {string} text */
+/**
+ * Renders a note about a part of a section that has no form.
+ * @param {string} text
+ */
 const renderYamlNote = text => h('p', { class: 'small muted', key: text }, `${text} Edit it in the YAML tab.`)
 
 const STAGE_LABELS = { '': 'Default', cluster: 'Cluster', diagram: 'Sequence diagram' }
 
 /**
  * Renders the choice of the view that the lesson player shows beside a section's text.
- * @param {Editor} editor @param {OutlineSection} section @param {number} index @param {number} displayedNumber
+ * @param {Editor} editor
+ * @param {OutlineSection} section
+ * @param {number} index
+ * @param {number} displayedNumber
  */
 function renderStageSelector(editor, { stage }, index, displayedNumber) {
   return labeledField(
@@ -256,10 +295,18 @@ function renderStageSelector(editor, { stage }, index, displayedNumber) {
   )
 }
 
-/** @param {Editor} editor @param {Outline} outline @param {number} number */
+/**
+ * @param {Editor} editor
+ * @param {Outline} outline
+ * @param {number} number
+ */
 function renderSectionMenu(editor, outline, number) {
   const index = sectionNumber(outline, number) - 1
-  /** Focuses the section at `offset` from this one, if the edit succeeds. @param {Promise<boolean>} edit @param {number} offset */
+  /**
+   * Focuses the section at `offset` from this one, if the edit succeeds.
+   * @param {Promise<boolean>} edit
+   * @param {number} offset
+   */
   const follow = async (edit, offset) => void ((await edit) && editor.focusTitle(Math.max(0, number + offset)))
   const move = (/** @type {number} */ by) =>
     follow(
@@ -297,7 +344,9 @@ function renderSectionMenu(editor, outline, number) {
 
 /**
  * Returns the row for a step. A long scenario has hundreds of steps, so unchanged rows come from a cache.
- * @param {Editor} editor @param {OutlineStep} outlineStep @param {StepPosition} position
+ * @param {Editor} editor
+ * @param {OutlineStep} outlineStep
+ * @param {StepPosition} position
  */
 function getStepRow(editor, outlineStep, position) {
   const key = stepKey(position)
@@ -322,7 +371,7 @@ function getStepRow(editor, outlineStep, position) {
  * @param {Editor} editor
  * @param {OutlineStep} outlineStep
  * @param {StepPosition} position
- * @param {import('./step-status.js').StepStatus|undefined} mark
+ * @param {StepStatus|undefined} mark
  * @param {boolean} isSelected
  */
 function renderStepRow(editor, outlineStep, position, mark, isSelected) {
@@ -360,7 +409,11 @@ function renderStepRow(editor, outlineStep, position, mark, isSelected) {
 const STATUS_ICONS = { passed: '✓', failed: '✗', invalid: '!' }
 const STATUS_LABELS = { passed: ' passed:', failed: ' failed:', invalid: ' error:' }
 
-/** Renders the buttons for the selected step. @param {Editor} editor @param {StepPosition} position */
+/**
+ * Renders the buttons for the selected step.
+ * @param {Editor} editor
+ * @param {StepPosition} position
+ */
 function renderStepActions(editor, { section, step }) {
   const { outline } = editor.scenarioText
   const { topLevel } = /** @type {Outline} */ (outline).sections[section]
@@ -384,7 +437,10 @@ function renderStepActions(editor, { section, step }) {
       },
       label,
     )
-  /** @param {string} label @param {1|-1} direction */
+  /**
+   * @param {string} label
+   * @param {1|-1} direction
+   */
   const move = (label, direction) => {
     const to = findNeighbor(outline?.document, { section, step }, direction)
     const change = (/** @type {any} */ doc) => to && spliceSteps(doc, to, 0, spliceSteps(doc, { section, step }, 1, []))

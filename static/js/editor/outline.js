@@ -21,7 +21,10 @@ export function stepAtLine(outline, line) {
   return null
 }
 
-/** Returns a string that identifies a step position, for use as a map key. @param {StepPosition} position */
+/**
+ * Returns a string that identifies a step position, for use as a map key.
+ * @param {StepPosition} position
+ */
 export const stepKey = ({ section, step }) => `${section}.${step}`
 
 /**
@@ -50,7 +53,8 @@ export function highlightsByLine(outline) {
 /**
  * Returns a function that maps a line number in the current text to the same line in the last parsed text. It
  * matches the unchanged lines at the start and end of the text.
- * @param {string[]} lines @param {string[]} parsedLines
+ * @param {string[]} lines
+ * @param {string[]} parsedLines
  * @returns {(line: number) => number}  a mapping of 1-based line numbers that returns 0 for a new or changed line
  */
 export function mapToParsedLines(lines, parsedLines) {
@@ -58,8 +62,12 @@ export function mapToParsedLines(lines, parsedLines) {
   let before = 0
   while (before < minLength && lines[before] === parsedLines[before]) before++
   let after = 0
-  while (after < minLength - before && lines[lines.length - 1 - after] === parsedLines[parsedLines.length - 1 - after])
+  while (
+    after < minLength - before &&
+    lines[lines.length - 1 - after] === parsedLines[parsedLines.length - 1 - after]
+  ) {
     after++
+  }
   return line => {
     if (line <= before) return line
     return line > lines.length - after ? line - lines.length + parsedLines.length : 0

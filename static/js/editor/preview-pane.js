@@ -7,12 +7,15 @@ import { NO_STEP_EXPECTS } from '../model/schema/schema-steps.js'
 import { otherFailures } from './scenario-text.js'
 
 /** @import { Editor } from './editor.js' */
-/** @import { Preview } from './scenario-text.js' */
+/** @import { Preview, PreviewRun } from './scenario-text.js' */
 
 const PREVIEW_TAB_LABELS = { diagram: 'Diagram', expected: 'Expectations', format: 'Reference' }
 /** @typedef {keyof typeof PREVIEW_TAB_LABELS} View */
 
-/** @param {Editor} editor @param {boolean} hidden */
+/**
+ * @param {Editor} editor
+ * @param {boolean} hidden
+ */
 export function renderPreviewPane(editor, hidden) {
   const { previewIsStale, previewIsPartial } = editor.scenarioText
   return h(
@@ -34,20 +37,25 @@ export function renderPreviewPane(editor, hidden) {
 
 /** @param {Editor} editor */
 function renderPreviewContent(editor) {
-  if (editor.view === 'format')
+  if (editor.view === 'format') {
     return h(
       'div',
       { class: 'editor-scroll editor-format', key: 'format', tabindex: '0', 'aria-label': 'Scenario format reference' },
       editor.formatReference,
     )
+  }
   const { preview } = editor.scenarioText
   if (!preview) return h('p', { class: 'note', key: 'none' }, 'The preview appears once the scenario can run.')
-  if (editor.view === 'diagram')
+  if (editor.view === 'diagram') {
     return renderDiagramPreview(editor, editor.scenarioText.findRun(editor.previewedSection) ?? preview)
+  }
   return h('div', { class: 'editor-scroll', key: 'expected', tabindex: '0' }, renderExpectationResults(editor, preview))
 }
 
-/** @param {Editor} editor @param {import('./scenario-text.js').PreviewRun} run */
+/**
+ * @param {Editor} editor
+ * @param {PreviewRun} run
+ */
 function renderDiagramPreview(editor, { journal, played }) {
   const cursor = Math.min(editor.cursor, journal.length)
   return [
@@ -80,7 +88,10 @@ function renderDiagramPreview(editor, { journal, played }) {
   ]
 }
 
-/** @param {Editor} editor @param {Preview} preview */
+/**
+ * @param {Editor} editor
+ * @param {Preview} preview
+ */
 function renderExpectationResults(editor, { played, runs }) {
   const { results, failures } = played
   const sections = played.scenario?.sections ?? []

@@ -1,21 +1,32 @@
-// Restates the server's errors, failures and warnings for the outline. The server's messages quote keys and steps, which
-// an author who uses only the forms has never seen.
+// Restates the server's errors, failures and warnings for the outline. The server's messages quote keys and steps,
+// which an author who uses only the forms has never seen.
 
 import { toSentence } from '../model/text/format.js'
 import { stepAtLine, stepKey } from './outline.js'
 
+/** @import { Outline } from '../net/wire.js' */
 /** @import { StepPosition } from './outline.js' */
+/** @import { ScenarioText } from './scenario-text.js' */
 
 /**
- * @typedef {{text: string, line: number, place: string, section: number, position: StepPosition|null, isWarning: boolean}} Problem
- *   `place` is the stepKey of a step, 'challenge', 'yaml' for a picture, a fix or a fresh position,
- *   or '' for the rest of the scenario. `section` is -1 outside the sections.
+ * @typedef {{
+ *   text: string,
+ *   line: number,
+ *   place: string,
+ *   section: number,
+ *   position: StepPosition|null,
+ *   isWarning: boolean,
+ * }} Problem `place` is the stepKey of a step, 'challenge', 'yaml' for a picture, a fix or a fresh position, or '' for
+ *   the rest of the scenario. `section` is -1 outside the sections.
  */
 
 /** Keys that the author edits in the YAML tab. Their problems keep the server's wording. */
 const YAML_ONLY_KEYS = ['show', 'hide', 'highlight', 'startOver', 'fix']
 
-/** Messages and their replacements. The first match applies. @type {[RegExp, string][]} */
+/**
+ * Messages and their replacements. The first match applies.
+ * @type {[RegExp, string][]}
+ */
 const REWORDINGS = [
   [/^(“.*”: [^:]*).*/, '$1.'],
   [/^the solution does not reach the goal: condition (“.*”).*/, 'The solution does not meet the condition $1.'],
@@ -57,7 +68,11 @@ const REWORDINGS = [
 /** Matches a step at the start of a message, such as "crash: N-1: " or "drop: {to: N-2}: ". */
 const QUOTED_STEP = /^\w+(: (\{.*?\}|\[.*?\]|[^:{[]+))?: /
 
-/** Returns a message from the server as a sentence without keys or step syntax. @internal @param {string} message */
+/**
+ * Returns a message from the server as a sentence without keys or step syntax.
+ * @internal
+ * @param {string} message
+ */
 export function rewordProblem(message) {
   const rule = REWORDINGS.find(([pattern]) => pattern.test(message))
   if (rule) return message.replace(...rule)
@@ -65,7 +80,12 @@ export function rewordProblem(message) {
   return /[{}[\]]|"[a-z]\w*"/.test(clause) ? 'This is not valid. The YAML tab has the details.' : toSentence(clause)
 }
 
-/** Reports whether a 1-based line belongs to a key of a section. @param {string} key @param {string[]} lines @param {number} line */
+/**
+ * Reports whether a 1-based line belongs to a key of a section.
+ * @param {string} key
+ * @param {string[]} lines
+ * @param {number} line
+ */
 function isInKey(key, lines, line) {
   const start = lines.slice(0, line).findLastIndex(source => source.replace(/^[ -]*/, '').startsWith(`${key}:`))
   if (start < 0) return false
@@ -76,7 +96,9 @@ function isInKey(key, lines, line) {
 
 /**
  * Returns the place and the section of a line that does not belong to a step.
- * @param {import('../net/wire.js').Outline|null} outline @param {string[]} lines @param {number} line
+ * @param {Outline|null} outline
+ * @param {string[]} lines
+ * @param {number} line
  */
 function findPlace(outline, lines, line) {
   const [topLevelKey] = (lines.slice(0, line).findLast(source => /^\w/.test(source)) ?? '').split(':')
@@ -87,7 +109,10 @@ function findPlace(outline, lines, line) {
   return { place: YAML_ONLY_KEYS.some(key => isInKey(key, lines, line)) ? 'yaml' : '', section }
 }
 
-/** @param {import('./scenario-text.js').ScenarioText} scenarioText @returns {Problem[]} */
+/**
+ * @param {ScenarioText} scenarioText
+ * @returns {Problem[]}
+ */
 export function listProblems({ errors, warnings, preview, text, outline, outlineIsCurrent, checking }) {
   if (checking || !outlineIsCurrent) return []
   const failures = (preview?.text === text ? preview.played.failures : []).map(failure => {

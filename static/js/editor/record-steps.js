@@ -5,10 +5,15 @@ import { saveRecorder } from '../app/teaching/drafts.js'
 import { currentHash, parseRoute } from '../app/navigation/route.js'
 import { allowSteps, buildRecordingSource, listRecordedSteps, setSolution, spliceSteps } from './document.js'
 
+/** @import { Recorder } from '../app/teaching/drafts.js' */
 /** @import { Editor } from './editor.js' */
 /** @import { StepPosition } from './outline.js' */
 
-/** Opens the playground in the state before `position`, or after the last step if it is null. @param {Editor} editor @param {StepPosition|null} position */
+/**
+ * Opens the playground in the state before `position`, or after the last step if it is null.
+ * @param {Editor} editor
+ * @param {StepPosition|null} position
+ */
 export async function recordSteps(editor, position) {
   if (!(await editor.flushEdits())) return
   const { app, form, scenarioText } = editor
@@ -20,7 +25,11 @@ export async function recordSteps(editor, position) {
   if (route.page === 'session') saveRecorder({ draft: scenarioText.text, session: route.session, position, form })
 }
 
-/** Restores the form that was open before the recording, and inserts the recorded steps. @param {Editor} editor @param {import('../app/teaching/drafts.js').Recorder} recorder */
+/**
+ * Restores the form that was open before the recording, and inserts the recorded steps.
+ * @param {Editor} editor
+ * @param {Recorder} recorder
+ */
 export async function resumeAfterRecording(editor, { session, position, form, run }) {
   await editor.scenarioText.check()
   if (!session) {
@@ -35,11 +44,18 @@ export async function resumeAfterRecording(editor, { session, position, form, ru
     if (steps.length > 0 && mistake) {
       mistake.steps = steps
       allowSteps(form.value, steps)
-    } else if (steps.length > 0) setSolution(form.value, steps, form.kind === 'challenge')
+    } else if (steps.length > 0) {
+      setSolution(form.value, steps, form.kind === 'challenge')
+    }
     const group = mistake
       ? `.item-form > fieldset:last-of-type > fieldset:nth-of-type(${Number(form.recordedMistake) + 1})`
       : '.item-form > fieldset:nth-of-type(2)'
     editor.showForm({ ...form, problem: '' }, group)
-  } else if (position && steps.length > 0 && (await editor.changeDocument(doc => spliceSteps(doc, position, 0, steps))))
+  } else if (
+    position &&
+    steps.length > 0 &&
+    (await editor.changeDocument(doc => spliceSteps(doc, position, 0, steps)))
+  ) {
     editor.focusStep({ section: position.section, step: position.step + steps.length - 1 })
+  }
 }

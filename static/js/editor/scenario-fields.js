@@ -9,10 +9,17 @@ import { fillBlanks, findBlank, findTemplate, inflect, listValues } from './sent
 /** @import { Offer as Template } from '../model/schema/schema-steps.js' */
 
 export class ScenarioFields extends FormFields {
-  /** The template chosen for each value. A value may be incomplete or match several templates. @type {WeakMap<object, ReturnType<typeof findTemplate>>} */
+  /**
+   * The template chosen for each value. A value may be incomplete or match several templates.
+   * @type {WeakMap<object, ReturnType<typeof findTemplate>>}
+   */
   static #choices = new WeakMap()
 
-  /** @param {() => void} refresh @param {boolean} showsErrors @param {number} nodes  The number of nodes in the cluster. */
+  /**
+   * @param {() => void} refresh
+   * @param {boolean} showsErrors
+   * @param {number} nodes  The number of nodes in the cluster.
+   */
   constructor(refresh, showsErrors, nodes) {
     super(refresh, showsErrors)
     this.nodeNames = Array.from({ length: nodes }, (_, i) => `N-${i + 1}`)
@@ -20,7 +27,10 @@ export class ScenarioFields extends FormFields {
 
   /**
    * Renders a menu of sentences, followed by the chosen sentence with a control for each blank.
-   * @param {string} label @param {Template[]} templates @param {any} object @param {string} key
+   * @param {string} label
+   * @param {Template[]} templates
+   * @param {any} object
+   * @param {string} key
    * @param {(value: any) => string} describe  Describes a value that no template produces.
    * @param {string[]} [selectors]  The choices for a node besides the nodes' names.
    */
@@ -74,11 +84,17 @@ export class ScenarioFields extends FormFields {
 
   /**
    * Renders a menu for each node of a list, followed by a menu that adds a node.
-   * @param {string} label @param {string[]} choices @param {string[]} list @param {(list: string[]) => void} change
+   * @param {string} label
+   * @param {string[]} choices
+   * @param {string[]} list
+   * @param {(list: string[]) => void} change
    */
   #nodeList(label, choices, list, change) {
     const unused = choices.filter(name => !list.includes(name))
-    /** @param {string} value  A node of the list, or '' for the last menu. @param {number} i */
+    /**
+     * @param {string} value  A node of the list, or '' for the last menu.
+     * @param {number} i
+     */
     const renderMenu = (value, i) => {
       const oninput = this.handle(control => change(list.toSpliced(i, 1, control.value).filter(Boolean)))
       const names = [...new Set([...choices, value])].filter(name => name === value || unused.includes(name))

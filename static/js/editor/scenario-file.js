@@ -11,7 +11,10 @@ export function tooLargeMessage(subject, size) {
   return `${subject} is too large (${size.toLocaleString('en')} bytes). The limit for a scenario is ${LARGEST.toLocaleString('en')} bytes.`
 }
 
-/** Returns a file name, without an extension, derived from a scenario's title. @param {string} title */
+/**
+ * Returns a file name, without an extension, derived from a scenario's title.
+ * @param {string} title
+ */
 export function fileName(title) {
   const words =
     title

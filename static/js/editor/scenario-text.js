@@ -11,17 +11,18 @@ import { LARGEST } from '../model/schema/schema-steps.js'
 import { tooLargeMessage } from './scenario-file.js'
 import { pluralize } from '../model/text/names.js'
 
-/** @import { EditResult, Outline, ParseError, PlayedRun } from '../net/wire.js' */
+/** @import { EditResult, Outline, OutlineEdit, ParseError, PlayedRun } from '../net/wire.js' */
+/** @import { StepPosition } from './outline.js' */
 
 /**
  * @typedef {{played: PlayedRun, journal: Journal}} PreviewRun
- * @typedef {PreviewRun & {runs: PreviewRun[], text: string}} Preview  The scenario as the editor displays it. `played` has the results of all
- *   `runs`, and otherwise describes the first. `text` is the YAML that produced the run.
+ * @typedef {PreviewRun & {runs: PreviewRun[], text: string}} Preview  The scenario as the editor displays it. `played`
+ *   has the results of all `runs`, and otherwise describes the first. `text` is the YAML that produced the run.
  */
 /**
  * @typedef {object} Dependencies
  * @property {(source: string) => Promise<PlayedRun>} play
- * @property {(source: string, edit?: import('../net/wire.js').OutlineEdit) => Promise<EditResult>} edit
+ * @property {(source: string, edit?: OutlineEdit) => Promise<EditResult>} edit
  * @property {(reason: string) => void} warn  shows a warning about an edit that failed
  * @property {(callback: () => void, ms: number) => number} [setTimer]
  * @property {(timer: number) => void} [clearTimer]
@@ -33,11 +34,17 @@ const DEBOUNCE_MS = 300
 const RETRY_DELAY_MS = 4000
 export class ScenarioText {
   text = ''
-  /** The last outline received from the server, or null if the text was not valid YAML. @type {Outline|null} */
+  /**
+   * The last outline received from the server, or null if the text was not valid YAML.
+   * @type {Outline|null}
+   */
   outline = null
   /** The text from which `outline` was parsed. */
   parsedText = ''
-  /** The most recent run that produced any events. @type {Preview|null} */
+  /**
+   * The most recent run that produced any events.
+   * @type {Preview|null}
+   */
   preview = null
   /** @type {ParseError[]} */
   errors = []
@@ -54,7 +61,10 @@ export class ScenarioText {
    */
   #undoStack = []
 
-  /** @param {Dependencies} dependencies @param {() => void} changed  called after every change */
+  /**
+   * @param {Dependencies} dependencies
+   * @param {() => void} changed  called after every change
+   */
   constructor(dependencies, changed) {
     this.#dependencies = {
       setTimer: (callback, ms) => window.setTimeout(callback, ms),
@@ -102,13 +112,17 @@ export class ScenarioText {
    * @param {number} [delayMs]
    */
   setText(text, delayMs = DEBOUNCE_MS) {
-    if (this.edits.discardAll())
+    if (this.edits.discardAll()) {
       this.#dependencies.warn('Your last outline change was discarded because the YAML changed in the meantime.')
+    }
     this.#undoStack = []
     this.#updateText(text, delayMs)
   }
 
-  /** Replaces the text with a different scenario. The current one remains a draft. @param {string} text */
+  /**
+   * Replaces the text with a different scenario. The current one remains a draft.
+   * @param {string} text
+   */
   open(text) {
     this.text = text.replaceAll('\r\n', '\n')
     this.preview = null
@@ -122,8 +136,9 @@ export class ScenarioText {
    * @param {string} fieldName  the name of the edited field; consecutive edits to one field are undone together
    */
   onEditApplied({ source, outline }, fieldName) {
-    if (source !== this.text && (!fieldName || this.#undoStack.at(-1)?.fieldName !== fieldName))
+    if (source !== this.text && (!fieldName || this.#undoStack.at(-1)?.fieldName !== fieldName)) {
       this.#undoStack.push({ text: this.text, outline: this.outline, fieldName })
+    }
     this.#setOutline(outline, source)
     this.#updateText(source)
   }
@@ -153,13 +168,19 @@ export class ScenarioText {
     this.#updateText(last.text)
   }
 
-  /** @param {Outline|null} outline @param {string} text */
+  /**
+   * @param {Outline|null} outline
+   * @param {string} text
+   */
   #setOutline(outline, text) {
     this.outline = outline
     this.parsedText = text
   }
 
-  /** @param {string} text @param {number} [delayMs] */
+  /**
+   * @param {string} text
+   * @param {number} [delayMs]
+   */
   #updateText(text, delayMs = DEBOUNCE_MS) {
     saveDraft(this.text, text)
     this.text = text
@@ -189,8 +210,9 @@ export class ScenarioText {
     const size = new TextEncoder().encode(text).length
     /** @type {{played?: PlayedRun, checkError?: string, again?: boolean}} */
     let result
-    if (size > LARGEST) result = { checkError: tooLargeMessage('The scenario', size) }
-    else {
+    if (size > LARGEST) {
+      result = { checkError: tooLargeMessage('The scenario', size) }
+    } else {
       try {
         const [played] = await Promise.all([this.#dependencies.play(text), this.#fetchOutline(text)])
         result = { played }
@@ -227,7 +249,10 @@ export class ScenarioText {
     this.preview = { played: { ...played, results }, journal: runs[0].journal, runs, text: this.text }
   }
 
-  /** Returns the preview of the run that contains a section, by default the last. @param {number} [section]  The section's index. */
+  /**
+   * Returns the preview of the run that contains a section, by default the last.
+   * @param {number} [section]  The section's index.
+   */
   findRun(section = Infinity) {
     const scenario = this.preview?.played.scenario
     return this.preview?.runs[scenario ? findSectionBranch(scenario, section + 1) - 1 : 0]
@@ -236,14 +261,17 @@ export class ScenarioText {
   /**
    * Returns the sequence number of the event at which a step finished in the preview run, or 0 if the step did not
    * run.
-   * @param {import('./outline.js').StepPosition} position
+   * @param {StepPosition} position
    */
   eventAt({ section, step }) {
     const steps = this.preview?.text === this.text ? (this.findRun(section)?.played.steps ?? []) : []
     return steps.find(candidate => candidate.section === section + 1 && candidate.step === step + 1)?.events ?? 0
   }
 
-  /** Returns the last event before a step of the preview run, or its end if `position` is null. @param {import('./outline.js').StepPosition|null} position */
+  /**
+   * Returns the last event before a step of the preview run, or its end if `position` is null.
+   * @param {StepPosition|null} position
+   */
   eventBefore(position) {
     const { section = Infinity, step = 0 } = position ?? {}
     const steps = this.findRun(section)?.played.steps ?? []

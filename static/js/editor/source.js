@@ -1,7 +1,7 @@
 /**
- * <rp-source-editor> is the YAML editor, a plain textarea that grows with its text. A layer behind it draws line numbers,
- * syntax highlighting and error markers for the visible lines. A changed line is highlighted once the server has
- * parsed it.
+ * <rp-source-editor> is the YAML editor, a plain textarea that grows with its text. A layer behind it draws
+ * line numbers, syntax highlighting and error markers for the visible lines. A changed line is highlighted once
+ * the server has parsed it.
  *
  * It dispatches rp-input with {text} and rp-caret-move with the 1-based {line}.
  */
@@ -91,7 +91,10 @@ export class SourceEditor extends HTMLElement {
     this.reveal(at + 1)
   }
 
-  /** Scrolls a line into view. @param {number} line  a 1-based line number */
+  /**
+   * Scrolls a line into view.
+   * @param {number} line  a 1-based line number
+   */
   reveal(line) {
     this.scrollTo({ top: (line - 1) * this.#lineHeight - this.clientHeight / 3, left: 0 })
   }
@@ -128,8 +131,9 @@ export class SourceEditor extends HTMLElement {
    */
   #onKeyDown(event) {
     if (event.isComposing || hasModifier(event)) return
-    if (event.key === 'Escape') this.#tabMovesFocus = true
-    else if (event.key === 'Tab' && !this.#tabMovesFocus) {
+    if (event.key === 'Escape') {
+      this.#tabMovesFocus = true
+    } else if (event.key === 'Tab' && !this.#tabMovesFocus) {
       event.preventDefault()
       this.#indent(event.shiftKey)
     } else if (event.key === 'Enter' && !event.shiftKey) {
@@ -180,7 +184,10 @@ export class SourceEditor extends HTMLElement {
     patch(this.#highlightLayer, rows)
   }
 
-  /** @param {string} text @param {number} at  the 0-based line index */
+  /**
+   * @param {string} text
+   * @param {number} at  the 0-based line index
+   */
   #renderLine(text, at) {
     const line = at + 1
     const errorOffsets = this.#errors.filter(item => item.line === line).map(item => columnToOffset(text, item.column))
@@ -196,7 +203,10 @@ export class SourceEditor extends HTMLElement {
     )
   }
 }
-/** Inserts text at the caret in a way that preserves the browser's undo history. @param {string} text */
+/**
+ * Inserts text at the caret in a way that preserves the browser's undo history.
+ * @param {string} text
+ */
 function insertAtCaret(text) {
   document.execCommand('insertText', false, text)
 }
@@ -210,7 +220,9 @@ const columnToOffset = (line, column) => [...line].slice(0, column - 1).join('')
 
 /**
  * Splits a line into spans that highlight its keys, its comment and its errors.
- * @param {string} line @param {number[]} errorOffsets  the offsets at which errors start @param {LineHighlights} [highlights]
+ * @param {string} line
+ * @param {number[]} errorOffsets  the offsets at which errors start
+ * @param {LineHighlights} [highlights]
  */
 function highlightLine(line, errorOffsets, highlights = { keys: [], comment: 0 }) {
   const keys = highlights.keys.map(([from, to]) => ({

@@ -3,11 +3,14 @@
 
 import { stepKey, stepAtLine } from './outline.js'
 
+/** @import { ScenarioText } from './scenario-text.js' */
+
 /** @typedef {'passed'|'failed'|'invalid'} StepStatus */
 
 /**
  * Returns the status of each step that has one, keyed by stepKey.
- * @param {import('./scenario-text.js').ScenarioText} scenarioText @returns {Map<string, StepStatus>}
+ * @param {ScenarioText} scenarioText
+ * @returns {Map<string, StepStatus>}
  */
 export function computeStepStatuses({ preview, text, errors, outline, outlineIsCurrent }) {
   /** @type {Map<string, StepStatus>} */

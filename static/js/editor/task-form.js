@@ -10,7 +10,10 @@ import { pluralize } from '../model/text/names.js'
 
 /** @import { ScenarioFields } from './scenario-fields.js' */
 
-/** The kinds of action that the form always lists. A solution adds any others that it uses. @type {Record<string, string>} */
+/**
+ * The kinds of action that the form always lists. A solution adds any others that it uses.
+ * @type {Record<string, string>}
+ */
 const ACTION_KINDS = {
   timeout: 'Time out a node',
   deliver: 'Deliver a message',
@@ -34,8 +37,11 @@ const DIFFICULTIES = { 1: '1 (easy)', 2: '2', 3: '3', 4: '4 (hard)' }
 const MAX_ITEMS = 10
 
 /**
- * @param {ScenarioFields} fields @param {any} task @param {boolean} isChallenge
- * @param {(mistake?: number) => void} record  Records the solution, or the mistake with the given index, in the playground.
+ * @param {ScenarioFields} fields
+ * @param {any} task
+ * @param {boolean} isChallenge
+ * @param {(mistake?: number) => void} record  Records the solution, or the mistake with the given
+ *   index, in the playground.
  * @param {string} solutionProblem  Why the server rejected the solution, or ''.
  */
 export function renderTaskFields(fields, task, isChallenge, record, solutionProblem) {
@@ -61,7 +67,12 @@ export function renderTaskFields(fields, task, isChallenge, record, solutionProb
   ]
 }
 
-/** @param {ScenarioFields} fields @param {any[]} steps @param {string} owner @param {(index: number) => unknown} remove */
+/**
+ * @param {ScenarioFields} fields
+ * @param {any[]} steps
+ * @param {string} owner
+ * @param {(index: number) => unknown} remove
+ */
 const renderSteps = (fields, steps, owner, remove) =>
   steps.map((step, i) =>
     h(
@@ -72,13 +83,21 @@ const renderSteps = (fields, steps, owner, remove) =>
     ),
   )
 
-/** Renders the fields for the `expect` key of a condition or a mistake, which edit its `draft`. @param {ScenarioFields} fields @param {string} legend @param {any} owner */
+/**
+ * Renders the fields for the `expect` key of a condition or a mistake, which edit its `draft`.
+ * @param {ScenarioFields} fields
+ * @param {string} legend
+ * @param {any} owner
+ */
 function renderExpectation(fields, legend, owner) {
   owner.draft ??= draftExpectation(owner.expect)
   return renderExpectationFields(fields, legend, owner.draft)
 }
 
-/** @param {ScenarioFields} fields @param {any} task */
+/**
+ * @param {ScenarioFields} fields
+ * @param {any} task
+ */
 function renderHints(fields, task) {
   const hints = listOf(task.hints)
   return fields.group(
@@ -92,14 +111,21 @@ function renderHints(fields, task) {
   )
 }
 
-/** @param {ScenarioFields} fields @param {any} task @param {(mistake: number) => void} record */
+/**
+ * @param {ScenarioFields} fields
+ * @param {any} task
+ * @param {(mistake: number) => void} record
+ */
 function renderMistakes(fields, task, record) {
   const mistakes = listOf(task.mistakes)
   const periods = Object.fromEntries([
     ['0', 'During the whole task'],
     ...listOf(task.conditions).map((_, i) => [i + 1, `Until condition ${i + 1} has been met`]),
   ])
-  /** @param {any} mistake @param {number} i */
+  /**
+   * @param {any} mistake
+   * @param {number} i
+   */
   const renderMistake = (mistake, i) => {
     const steps = listOf(mistake.steps)
     const setPeriod = (/** @type {string} */ until) => (mistake.until = until === '0' ? undefined : until)
@@ -122,7 +148,11 @@ function renderMistakes(fields, task, record) {
   )
 }
 
-/** @param {ScenarioFields} fields @param {any[]} conditions @param {number} i */
+/**
+ * @param {ScenarioFields} fields
+ * @param {any[]} conditions
+ * @param {number} i
+ */
 function renderCondition(fields, conditions, i) {
   const condition = conditions[i]
   return fields.group(
@@ -136,7 +166,10 @@ function renderCondition(fields, conditions, i) {
   )
 }
 
-/** @param {ScenarioFields} fields @param {Record<string, string>} allowed */
+/**
+ * @param {ScenarioFields} fields
+ * @param {Record<string, string>} allowed
+ */
 function renderAllowedActions(fields, allowed) {
   const kinds = new Set([...Object.keys(ACTION_KINDS), ...Object.keys(allowed).map(getActionKind)])
   const rows = [...kinds].map(kind => {
@@ -160,7 +193,10 @@ function renderAllowedActions(fields, allowed) {
   return fields.group('Allowed actions', '', h('div', { class: 'check-grid' }, rows))
 }
 
-/** @param {ScenarioFields} fields @param {any} challenge */
+/**
+ * @param {ScenarioFields} fields
+ * @param {any} challenge
+ */
 function renderChallengeFields(fields, challenge) {
   const stars = listOf(challenge.stars)
   return [
@@ -181,16 +217,26 @@ function renderChallengeFields(fields, challenge) {
   ]
 }
 
-/** Clears the descriptions that have the standard wording, so that they follow changes to their conditions. @param {any} task */
+/**
+ * Clears the descriptions that have the standard wording, so that they follow changes to their conditions.
+ * @param {any} task
+ */
 export function prepareTask(task) {
-  for (const condition of listOf(task.conditions))
+  for (const condition of listOf(task.conditions)) {
     if (condition.description === describeGoalCondition(condition)) condition.description = undefined
+  }
 }
 
-/** Replaces the draft of a condition or a mistake with its `expect` key. @param {any} owner */
+/**
+ * Replaces the draft of a condition or a mistake with its `expect` key.
+ * @param {any} owner
+ */
 const finishDraft = ({ draft, ...owner }) => ({ ...owner, expect: draft ? finishExpectation(draft) : owner.expect })
 
-/** Converts the form's task for the file. Every condition gets a description, and empty lists are left out. @param {any} task */
+/**
+ * Converts the form's task for the file. Every condition gets a description, and empty lists are left out.
+ * @param {any} task
+ */
 export function finishTask(task) {
   const [hints, mistakes] = [listOf(task.hints), listOf(task.mistakes)]
   return {

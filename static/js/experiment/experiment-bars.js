@@ -17,7 +17,9 @@ const MAX_ROW_HEIGHT = 64
 
 /**
  * Returns the contents of the chart's SVG element. The first panel also has the labels of the rows.
- * @param {string[]} labels @param {Panel[]} panels @param {{width: number, height: number}} size
+ * @param {string[]} labels
+ * @param {Panel[]} panels
+ * @param {{width: number, height: number}} size
  */
 export function drawBars(labels, panels, { width, height }) {
   const margin = width < 500 ? 12 : 24

@@ -14,7 +14,10 @@ import { formatClock } from '../model/text/format.js'
  * @property {number} [aborted]  The number of runs that had too many events to finish, and whose times are unknown.
  */
 /** @typedef {{left: number, top: number, right: number, bottom: number}} Box */
-/** @typedef {{width: number, height: number, measure: string, limit: number}} ChartOptions  The size in pixels, the time axis's title and the longest measurable time. */
+/**
+ * @typedef {{width: number, height: number, measure: string, limit: number}} ChartOptions  The size in pixels, the time
+ *   axis's title and the longest measurable time.
+ */
 
 const FONT_SIZE = 12
 const LABEL_HEIGHT = 16
@@ -24,14 +27,24 @@ const DASHES = ['2 4', '9 3 2 3', '7 4', 'none', '14 4', '4 2', '9 3 2 3 2 3', '
 /** The fractions of runs at which a label can be anchored to its curve, in order of preference. */
 const LABEL_SHARES = [0.64, 0.8, 0.4, 0.88, 0.72, 0.32, 0.56, 0.2, 0.12, 0.04, 0.94]
 
-/** Returns the nearest-rank percentile, or undefined if it falls on an unfinished run. @param {Omit<Curve, 'label'>} curve @param {number} percent */
+/**
+ * Returns the nearest-rank percentile, or undefined if it falls on an unfinished run.
+ * @param {Omit<Curve, 'label'>} curve
+ * @param {number} percent
+ */
 export const percentile = ({ sorted, runs }, percent) =>
   /** @type {number|undefined} */ (sorted[Math.ceil((percent * runs) / 100) - 1])
 
-/** Returns the color of the curve or bar with the given index. @param {number} index */
+/**
+ * Returns the color of the curve or bar with the given index.
+ * @param {number} index
+ */
 export const seriesColor = index => `--term-${COLORS[index % COLORS.length]}`
 
-/** Returns the attributes that distinguish curve number `index`, even without color. @param {number} index */
+/**
+ * Returns the attributes that distinguish curve number `index`, even without color.
+ * @param {number} index
+ */
 const curveStyle = index => ({
   fill: 'none',
   stroke: seriesColor(index),
@@ -39,16 +52,33 @@ const curveStyle = index => ({
   'stroke-dasharray': DASHES[index % DASHES.length],
 })
 
-/** Draws a piece of curve number `index` for a legend. @param {number} index @param {number} x @param {number} y */
+/**
+ * Draws a piece of curve number `index` for a legend.
+ * @param {number} index
+ * @param {number} x
+ * @param {number} y
+ */
 export const drawSample = (index, x, y) => shape('path', { d: `M${x} ${y}h26`, ...curveStyle(index) })
 
-/** Draws the marker of the median or the 99th percentile. @param {number} percent @param {number} x @param {number} y @param {string} fill */
+/**
+ * Draws the marker of the median or the 99th percentile.
+ * @param {number} percent
+ * @param {number} x
+ * @param {number} y
+ * @param {string} fill
+ */
 export const drawMarker = (percent, x, y, fill) =>
   percent === 50
     ? shape('circle', { cx: x, cy: y, r: 4.5, fill, stroke: '--panel', 'stroke-width': 1.5 })
     : shape('path', { d: `M${x} ${y - 6}l6 6-6 6-6-6z`, fill, stroke: '--panel', 'stroke-width': 1.3 })
 
-/** Draws text whose baseline is at `y`. @param {string} text @param {number} x @param {number} y @param {Shape['attributes']} [attributes] */
+/**
+ * Draws text whose baseline is at `y`.
+ * @param {string} text
+ * @param {number} x
+ * @param {number} y
+ * @param {Shape['attributes']} [attributes]
+ */
 export const drawText = (text, x, y, attributes) =>
   shape('text', { x, y, 'font-size': FONT_SIZE, fill: '--muted', ...attributes }, text)
 
@@ -56,7 +86,9 @@ const round = (/** @type {number} */ n) => Math.round(n * 10) / 10
 
 /**
  * Returns an axis for times from `min` to `max`. It is logarithmic if they are positive and far apart.
- * @param {number} min @param {number} max @param {Box} plot
+ * @param {number} min
+ * @param {number} max
+ * @param {Box} plot
  */
 function createAxis(min, max, { left, right }) {
   const isLog = min > 0 && max >= 8 * min
@@ -74,14 +106,21 @@ function createAxis(min, max, { left, right }) {
   return { x, isLog, ticks: ticks ?? [] }
 }
 
-/** @param {Box} a @param {Box} b */
+/**
+ * @param {Box} a
+ * @param {Box} b
+ */
 function overlaps(a, b) {
   const overlapsHorizontally = a.left < b.right && b.left < a.right
   const overlapsVertically = a.top < b.bottom && b.top < a.bottom
   return overlapsHorizontally && overlapsVertically
 }
 
-/** Reports whether a rising line passes through a box. @param {number[][]} points @param {Box} box */
+/**
+ * Reports whether a rising line passes through a box.
+ * @param {number[][]} points
+ * @param {Box} box
+ */
 const crosses = (points, box) =>
   points.some(
     ([x, y], i) => i > 0 && overlaps({ left: points[i - 1][0], right: x, top: y, bottom: points[i - 1][1] }, box),
@@ -89,8 +128,10 @@ const crosses = (points, box) =>
 
 /**
  * Returns the axes, and the points and label of each curve. A label covers no curve and no other label. If there is no
- * room for that, the curve has no label, and only the legend names it. @internal
- * @param {Curve[]} curves @param {ChartOptions} options
+ * room for that, the curve has no label, and only the legend names it.
+ * @internal
+ * @param {Curve[]} curves
+ * @param {ChartOptions} options
  */
 export function layOutChart(curves, { width, height, limit }) {
   const plot = { left: 52, top: 14, right: width - 22, bottom: height - 56 }
@@ -133,7 +174,12 @@ export function layOutChart(curves, { width, height, limit }) {
   return { plot, axis, y, lines, labels }
 }
 
-/** Returns the contents of the chart's SVG element. @param {Curve[]} curves @param {ChartOptions} options @returns {Shape[]} */
+/**
+ * Returns the contents of the chart's SVG element.
+ * @param {Curve[]} curves
+ * @param {ChartOptions} options
+ * @returns {Shape[]}
+ */
 export function drawChart(curves, options) {
   const { plot, axis, y, lines, labels } = layOutChart(curves, options)
   const paths = lines.map((line, i) => shape('path', { d: line.length ? `M${line.join('L')}` : '', ...curveStyle(i) }))

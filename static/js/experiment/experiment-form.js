@@ -7,9 +7,16 @@ import { renderSelect } from '../components/setting-row.js'
 import { labelValue, normalizeValue, splitValues } from './experiment-results.js'
 
 /** @import { Setting } from '../net/experiments.js' */
-/** @typedef {{texts: Record<string, string>, added: string}} FormState  The text of each setting, and of the field that adds a value to the list. */
+/**
+ * @typedef {{texts: Record<string, string>, added: string}} FormState  The text of each setting, and of the field that
+ *   adds a value to the list.
+ */
 
-/** Moves the text of the field that adds a value to the list of the varied setting. @param {FormState} form @param {Setting} setting */
+/**
+ * Moves the text of the field that adds a value to the list of the varied setting.
+ * @param {FormState} form
+ * @param {Setting} setting
+ */
 export function addTypedValue(form, setting) {
   const values = splitValues(`${form.texts[setting.name]},${normalizeValue(setting, form.added)}`)
   if (form.added.trim()) form.texts[setting.name] = [...new Set(values)].join()
@@ -48,7 +55,12 @@ export function renderFields(settings, form, problem, onChange) {
   })
 }
 
-/** @param {Setting} setting @param {FormState} form @param {Record<string, string>} attributes @param {(text: string) => void} set */
+/**
+ * @param {Setting} setting
+ * @param {FormState} form
+ * @param {Record<string, string>} attributes
+ * @param {(text: string) => void} set
+ */
 function renderChoices({ name: setting, choices = [] }, form, attributes, set) {
   const values = splitValues(form.texts[setting])
   return choices.map(({ name, label }) => {
@@ -58,7 +70,12 @@ function renderChoices({ name: setting, choices = [] }, form, attributes, set) {
   })
 }
 
-/** @param {Setting} setting @param {FormState} form @param {Record<string, string>} attributes @param {(text: string) => void} set */
+/**
+ * @param {Setting} setting
+ * @param {FormState} form
+ * @param {Record<string, string>} attributes
+ * @param {(text: string) => void} set
+ */
 function renderList(setting, form, attributes, set) {
   const values = splitValues(form.texts[setting.name])
   const renderValue = (/** @type {string} */ value, /** @type {number} */ i) => {

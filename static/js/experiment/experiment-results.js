@@ -14,26 +14,42 @@ import { pluralWord } from '../model/text/names.js'
 /** The pauses before the retries of a batch, in milliseconds. */
 const RETRY_DELAYS_MS = [1000, 2000, 4000, 8000]
 
-/** A batch doubles the runs of a curve, within these bounds, so that the chart appears early and the requests stay few. */
+/**
+ * A batch doubles the runs of a curve, within these bounds, so that the chart appears early and the requests stay few.
+ */
 const [MIN_BATCH, MAX_BATCH] = [25, 250]
 
 /** The scale of a panel of counts reaches at least this far, so that a single occurrence does not fill the panel. */
 const MIN_COUNT_SCALE = 10
 
-/** Returns a value as the server spells it, such as "150-300". Invalid text is left for the server to reject. @param {Setting} setting @param {string} text */
+/**
+ * Returns a value as the server spells it, such as "150-300". Invalid text is left for the server to reject.
+ * @param {Setting} setting
+ * @param {string} text
+ */
 export function normalizeValue({ kind }, text) {
   const [, low, high] = /^0*(\d+)(?:\s*[-–]\s*0*(\d+))?(?:\s*ms)?$/.exec(text.trim().replace(/,(?=\d{3}\b)/g, '')) ?? []
   return !low ? text.trim() : kind === 'range' ? `${low}-${high ?? low}` : high ? text : low
 }
 
-/** Formats a number or a range, such as "150–3,000". @param {string} value */
+/**
+ * Formats a number or a range, such as "150–3,000".
+ * @param {string} value
+ */
 export const formatValue = value => value.replace('-', '–').replace(/\B\d{3}\b/g, ',$&')
 
-/** Returns the label of a value, such as "150–300 ms". @param {Setting} setting @param {string} value */
+/**
+ * Returns the label of a value, such as "150–300 ms".
+ * @param {Setting} setting
+ * @param {string} value
+ */
 export const labelValue = ({ choices, unit }, value) =>
   choices?.find(({ name }) => name === value)?.label ?? formatValue(value) + (unit === 'ms' ? ' ms' : (unit ?? ''))
 
-/** Splits the varied setting into its values. @param {string} list */
+/**
+ * Splits the varied setting into its values.
+ * @param {string} list
+ */
 export const splitValues = list => list.split(',').filter(value => value.trim())
 
 export class ExperimentResults {
@@ -44,7 +60,10 @@ export class ExperimentResults {
   /** Counts the calls of `play`, so that an earlier call can tell that it has been replaced. */
   #generation = 0
 
-  /** @param {Experiment} experiment @param {Record<string, string>} given  Missing settings get their defaults. The server reports unknown ones. */
+  /**
+   * @param {Experiment} experiment
+   * @param {Record<string, string>} given  Missing settings get their defaults. The server reports unknown ones.
+   */
   constructor(experiment, given) {
     const known = experiment.settings.map((setting, i) => {
       const text = given[setting.name] ?? setting.default
@@ -57,7 +76,10 @@ export class ExperimentResults {
     /** The URL fragment that reproduces the results. */
     this.address = `#/experiment/${experiment.name}?${String(new URLSearchParams(settings)).replaceAll('%2C', ',')}`
     this.values = splitValues(settings[experiment.settings[0].name])
-    /** For each value, the results of seeds 1, 2 and so on. @type {RunResult[][]} */
+    /**
+     * For each value, the results of seeds 1, 2 and so on.
+     * @type {RunResult[][]}
+     */
     this.runs = this.values.map(() => [])
     /** For each value, the reason why its timing cannot work, or ''. */
     this.warnings = this.values.map(() => '')
@@ -127,7 +149,9 @@ export class ExperimentResults {
     return definition ? `${definition} ${caption}` : caption
   }
 
-  /** The headings of the statistics. The number of unfinished runs is the last, and is present only if there are any. */
+  /**
+   * The headings of the statistics. The number of unfinished runs is the last, and is present only if there are any.
+   */
   get headings() {
     const { details = [], unfinished } = this.experiment
     const headings = ['Mean', 'Median', '99th percentile', 'Worst', ...details.map(({ label }) => label)]
@@ -161,7 +185,8 @@ export class ExperimentResults {
   /**
    * Returns the chart and its text alternative. Shares are drawn as bars, because they are often exactly 0% or 100%,
    * where curves would cover each other. Other times are drawn as curves.
-   * @param {ReturnType<ExperimentResults['summarize']>} rows @param {{width: number, height: number}} size
+   * @param {ReturnType<ExperimentResults['summarize']>} rows
+   * @param {{width: number, height: number}} size
    */
   draw(rows, size) {
     const { isShare, measure, limit, details = [] } = this.experiment

@@ -5,22 +5,35 @@ import { percentile } from './experiment-chart.js'
 
 /** @import { Detail, Experiment, RunResult } from '../net/experiments.js' */
 
-/** The time of a run that had too many events to finish. It sorts before all other times, so the percentiles are lower bounds. */
+/**
+ * The time of a run that had too many events to finish. It sorts before all other times, so the
+ * percentiles are lower bounds.
+ */
 export const ABORTED = -1
 
 /** @param {number} count */
 export const formatCount = count => count.toLocaleString('en-US')
 
-/** Rounds to one decimal place, but does not round a positive number to 0. @param {number} x */
+/**
+ * Rounds to one decimal place, but does not round a positive number to 0.
+ * @param {number} x
+ */
 const formatTenths = x => String(x > 0 ? Math.round(Math.max(x, 0.1) * 10) / 10 : 0)
 
 /** @param {number[]} numbers */
 const sum = numbers => numbers.reduce((total, n) => total + n, 0)
 
-/** Returns a time as a percentage of the experiment's limit. @param {Experiment} experiment @param {number} ms */
+/**
+ * Returns a time as a percentage of the experiment's limit.
+ * @param {Experiment} experiment
+ * @param {number} ms
+ */
 export const toPercent = ({ limit }, ms) => (100 * ms) / limit
 
-/** @param {Experiment} experiment @param {number} ms */
+/**
+ * @param {Experiment} experiment
+ * @param {number} ms
+ */
 const formatTime = (experiment, ms) =>
   experiment.isShare ? `${formatTenths(toPercent(experiment, ms))}%` : formatClock(Math.round(ms))
 
@@ -34,7 +47,8 @@ const DETAIL_FORMATS = {
 /**
  * Returns the statistics of the time and of each detail. One that depends on an unfinished or aborted run is worded as
  * a lower bound. A mean counts an unfinished run as the experiment's limit, and an aborted run as 0.
- * @param {Experiment} experiment @param {RunResult[]} runs
+ * @param {Experiment} experiment
+ * @param {RunResult[]} runs
  */
 export function summarizeRuns(experiment, runs) {
   const { limit, details = [] } = experiment

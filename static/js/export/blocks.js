@@ -3,9 +3,11 @@
  *
  * @typedef {{elements: SvgNode[], height: number}} Block  Shapes whose upper left corner is at the origin, and their
  *   height in pixels.
- * @typedef {{text: string, size?: number, isBold?: boolean, color?: string}} Paragraph  `size` is the font size in pixels.
+ * @typedef {{text: string, size?: number, isBold?: boolean, color?: string}} Paragraph  `size` is
+ *   the font size in pixels.
  * @typedef {{text: string, isWarning?: boolean}} Chip
- * @typedef {{title?: string, sentences: string[], tone?: 'good'|'bad'|''}} Callout  A verdict, or the answer to a question.
+ * @typedef {{title?: string, sentences: string[], tone?: 'good'|'bad'|''}} Callout  A verdict, or
+ *   the answer to a question.
  */
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { truncateText } from '../diagram/text-fit.js'
@@ -24,22 +26,38 @@ const CALLOUT_PADDING = 10
 /** The text color of each tone. */
 const TONE_COLORS = { good: '--success', bad: '--warn', '': '--text' }
 
-/** @param {number} x @param {number} y @param {SvgNode[]} parts @param {number} [scale] */
+/**
+ * @param {number} x
+ * @param {number} y
+ * @param {SvgNode[]} parts
+ * @param {number} [scale]
+ */
 export function translate(x, y, parts, scale = 1) {
   const transform = `translate(${roundToTenth(x)} ${roundToTenth(y)})${scale === 1 ? '' : ` scale(${scale.toFixed(4)})`}`
   return make('g', { transform }, ...parts)
 }
 
-/** @param {number} [height] @returns {Block} */
+/**
+ * @param {number} [height]
+ * @returns {Block}
+ */
 export const emptyBlock = (height = 0) => ({ elements: [], height })
 
-/** @param {Block} block @param {number} scale @returns {Block} */
+/**
+ * @param {Block} block
+ * @param {number} scale
+ * @returns {Block}
+ */
 export const scaleBlock = ({ elements, height }, scale) => ({
   elements: [translate(0, 0, elements, scale)],
   height: height * scale,
 })
 
-/** @param {Block[]} blocks @param {number} [gap]  The space between blocks that are not empty. @returns {Block} */
+/**
+ * @param {Block[]} blocks
+ * @param {number} [gap]  The space between blocks that are not empty.
+ * @returns {Block}
+ */
 export function stackBlocks(blocks, gap = 0) {
   const stack = emptyBlock()
   for (const { elements, height } of blocks.filter(block => block.height > 0)) {
@@ -50,13 +68,19 @@ export function stackBlocks(blocks, gap = 0) {
   return stack
 }
 
-/** Adds the left margin, and space above and below, unless the block is empty. @param {Block} block @param {number} space @returns {Block} */
+/**
+ * Adds the left margin, and space above and below, unless the block is empty.
+ * @param {Block} block
+ * @param {number} space
+ * @returns {Block}
+ */
 export const padBlock = (block, space) =>
   block.height ? { elements: [translate(MARGIN, space, block.elements)], height: block.height + 2 * space } : block
 
 /**
  * Wraps text without truncating it. A word that is wider than a line, such as a URL or Chinese text, is split.
- * @param {string} text @param {(line: string) => boolean} fits
+ * @param {string} text
+ * @param {(line: string) => boolean} fits
  */
 function wrapLines(text, fits) {
   const lines = ['']
@@ -72,7 +96,11 @@ function wrapLines(text, fits) {
   return lines
 }
 
-/** @param {Paragraph} paragraph @param {number} width @returns {Block} */
+/**
+ * @param {Paragraph} paragraph
+ * @param {number} width
+ * @returns {Block}
+ */
 export function drawParagraph({ text, size = FONT_SIZE, isBold = false, color = '--text' }, width) {
   if (!text) return emptyBlock()
   const fits = (/** @type {string} */ line) => estimateTextWidth(line, size, isBold ? 600 : 400) <= width
@@ -85,7 +113,12 @@ export function drawParagraph({ text, size = FONT_SIZE, isBold = false, color = 
   }
 }
 
-/** Draws chips from left to right, in as many lines as they need. @param {Chip[]} chips @param {number} width @returns {Block} */
+/**
+ * Draws chips from left to right, in as many lines as they need.
+ * @param {Chip[]} chips
+ * @param {number} width
+ * @returns {Block}
+ */
 export function drawChips(chips, width) {
   const { fontSize, height, padding, gap } = CHIP
   let [x, y] = [0, 0]
@@ -106,7 +139,11 @@ export function drawChips(chips, width) {
   return { elements, height: chips.length && y + height }
 }
 
-/** @param {Callout | undefined} callout @param {number} width @returns {Block} */
+/**
+ * @param {Callout | undefined} callout
+ * @param {number} width
+ * @returns {Block}
+ */
 export function drawCallout(callout, width) {
   if (!callout) return emptyBlock()
   const { title = '', sentences, tone = '' } = callout

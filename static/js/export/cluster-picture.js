@@ -19,16 +19,18 @@ import { estimateTextWidth } from './text-width.js'
 
 /** @import { ClusterScene } from '../cluster/cluster-scene.js' */
 /** @import { Point } from '../cluster/curves.js' */
+/** @import { Block } from './blocks.js' */
+/** @import { LogsKey, LogsModel } from './logs-picture.js' */
 /** @import { SvgNode } from './markup.js' */
 
 /** The space above and below the ring, which its quorum outlines would otherwise touch, in pixels. */
 const RING_MARGIN = 8
 
 /**
- * @param {import('./logs-picture.js').LogsModel & {omitsTraffic?: boolean}} model
+ * @param {LogsModel & {omitsTraffic?: boolean}} model
  * @param {number} width
- * @param {import('./logs-picture.js').LogsKey} key
- * @returns {import('./blocks.js').Block}
+ * @param {LogsKey} key
+ * @returns {Block}
  */
 export function drawCluster(model, width, key) {
   const shown = { ...model, show: model.show ?? ['quorums'] }
@@ -48,7 +50,10 @@ export function drawCluster(model, width, key) {
   return { elements, height }
 }
 
-/** @param {ClusterScene} scene @returns {SvgNode[]} */
+/**
+ * @param {ClusterScene} scene
+ * @returns {SvgNode[]}
+ */
 export function drawRing(scene) {
   const { ring, state, clients, timers, memberStatuses } = scene
   const now = state.time
@@ -83,7 +88,10 @@ export function drawRing(scene) {
  * @returns {Point[]}
  */
 function clipToRing(points, { width, height }, isClosed) {
-  /** The distance of a point from each edge, which is positive on the inner side. @type {((point: Point) => number)[]} */
+  /**
+   * The distance of a point from each edge, which is positive on the inner side.
+   * @type {((point: Point) => number)[]}
+   */
   const edges = [([x]) => x, ([x]) => width - x, ([, y]) => y, ([, y]) => height - y]
   return edges.reduce(
     (path, distance) =>

@@ -4,13 +4,18 @@ import { toPixels } from '../diagram/coordinates.js'
 import { roundRect, roundToTenth } from '../diagram/draw-shapes.js'
 import { element as make } from './markup.js'
 
-/** @typedef {{x: number, y: number, width: number, height: number}} Band  The left edge, vertical center and size, in pixels. */
+/** @import { Excerpt } from './excerpt.js' */
+
+/**
+ * @typedef {{x: number, y: number, width: number, height: number}} Band  The left edge, vertical
+ *   center and size, in pixels.
+ */
 
 /** The height of the band, in pixels at scale 1. */
 const BAND_HEIGHT = 24
 
 /**
- * @param {import('./excerpt.js').Excerpt} excerpt
+ * @param {Excerpt} excerpt
  * @param {number} [divergence]  The first event at which the runs differ, or 0.
  * @returns {Band|null} the band, or null if the excerpt does not include that event
  */

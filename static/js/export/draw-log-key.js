@@ -6,6 +6,8 @@ import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
 import { element as make } from './markup.js'
 
 /** @import { KeyItem, KeySymbol } from '../cluster/log-key.js' */
+/** @import { TextMeasurer } from '../diagram/metrics.js' */
+/** @import { Block } from './blocks.js' */
 
 /** The sizes of the key, in pixels. */
 const [FONT_SIZE, LINE_HEIGHT, SYMBOL_WIDTH, ITEM_GAP] = [11, 15, 18, 10]
@@ -14,7 +16,10 @@ const FIRST_LINE_Y = 12
 
 /** An image omits rectangles without a fill. */
 const OUTLINE = { fill: '--bg', stroke: '--muted', 'stroke-width': 1.2 }
-/** The style of each symbol that is a box. @type {Record<Exclude<KeySymbol, 'match'|'next'|'unflushed'>, Record<string, string|number>>} */
+/**
+ * The style of each symbol that is a box.
+ * @type {Record<Exclude<KeySymbol, 'match'|'next'|'unflushed'>, Record<string, string|number>>}
+ */
 const BOX_STYLES = {
   known: { fill: '--muted' },
   applied: { fill: '--muted' },
@@ -27,7 +32,11 @@ const BOX_STYLES = {
   changed: { ...OUTLINE, stroke: '--accent' },
 }
 
-/** @param {KeySymbol} symbol @param {number} x  The left edge. @param {number} y  The vertical center. */
+/**
+ * @param {KeySymbol} symbol
+ * @param {number} x  The left edge.
+ * @param {number} y  The vertical center.
+ */
 function drawSymbol(symbol, x, y) {
   if (symbol === 'match') return drawMatchLine(make, x, x + 11, y)
   if (symbol === 'next') return [drawNextTriangle(make, x + 8, y - 3)]
@@ -39,9 +48,11 @@ function drawSymbol(symbol, x, y) {
 
 /**
  * Draws the items in right-aligned lines, and returns them with the height of the lines after the first.
- * @param {KeyItem[]} items @param {number} headingWidth  The space to leave on the left, in pixels.
- * @param {number} width @param {import('../diagram/metrics.js').TextMeasurer} measure
- * @returns {import('./blocks.js').Block}
+ * @param {KeyItem[]} items
+ * @param {number} headingWidth  The space to leave on the left, in pixels.
+ * @param {number} width
+ * @param {TextMeasurer} measure
+ * @returns {Block}
  */
 export function drawLogKey(items, headingWidth, width, measure) {
   /** @param {KeyItem[]} line */

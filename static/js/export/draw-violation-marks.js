@@ -3,6 +3,8 @@
 import { sharesOutline } from '../cluster/log-layout.js'
 import { element as make } from './markup.js'
 
+/** @import { LogTable } from '../cluster/log-layout.js' */
+/** @import { Style } from '../diagram/shape-styles.js' */
 /** @import { SvgNode } from './markup.js' */
 
 /** The height of the row of indexes above the first log, in pixels. */
@@ -10,14 +12,17 @@ const INDEX_HEIGHT = 21
 /** An export omits rectangles without a fill, so an outline has a transparent one. */
 const OUTLINE = { fill: '--warn', 'fill-opacity': 0, stroke: '--warn', 'stroke-width': 2.4 }
 
-/** @param {number[]} bounds  The left, top, right and bottom edges. @param {import('../diagram/shape-styles.js').Style} style */
+/**
+ * @param {number[]} bounds  The left, top, right and bottom edges.
+ * @param {Style} style
+ */
 function drawBox(bounds, style) {
   const [x, y, right, bottom] = bounds.map(Math.round)
   return make('rect', { x, y, width: right - x, height: bottom - y, rx: 8, ...style })
 }
 
 /**
- * @param {import('../cluster/log-layout.js').LogTable} table
+ * @param {LogTable} table
  * @param {{edges: number[], top: number, rowHeight: number}} geometry  The left edge of each column followed by the
  *   right edge of the table, and the top of the first log, in pixels.
  * @returns {{tints: SvgNode[], outlines: SvgNode[]}} the shapes that go below the cells, and those that go above them

@@ -4,15 +4,17 @@
  * @typedef {object} Heading
  * @property {string} [title]
  * @property {string} [note]  The sender's note.
- * @property {import('./blocks.js').Chip[]} [changes]  The rules and settings that do not have their usual values.
- * @property {import('./blocks.js').Callout} [answer]
+ * @property {Chip[]} [changes]  The rules and settings that do not have their usual values.
+ * @property {Callout} [answer]
  */
 import { MARGIN, drawCallout, drawChips, drawParagraph, padBlock, stackBlocks } from './blocks.js'
+
+/** @import { Callout, Chip, Paragraph } from './blocks.js' */
 
 /**
  * @param {Heading} heading
  * @param {number} imageWidth
- * @param {import('./blocks.js').Paragraph[]} [remarks]  Small print about the diagram, which follows the rest.
+ * @param {Paragraph[]} [remarks]  Small print about the diagram, which follows the rest.
  */
 export function drawHeading({ title = '', note = '', changes = [], answer }, imageWidth, remarks = []) {
   const width = imageWidth - 2 * MARGIN
@@ -25,7 +27,11 @@ export function drawHeading({ title = '', note = '', changes = [], answer }, ima
   return padBlock(stackBlocks(blocks, 8), 10)
 }
 
-/** Returns the heading as sentences for a screen reader. @param {Heading} heading @returns {string[]} */
+/**
+ * Returns the heading as sentences for a screen reader.
+ * @param {Heading} heading
+ * @returns {string[]}
+ */
 export const describeHeading = ({ note = '', changes = [], answer }) => [
   note,
   ...changes.map(({ text }) => text),
@@ -33,7 +39,10 @@ export const describeHeading = ({ note = '', changes = [], answer }) => [
   ...(answer?.sentences ?? []),
 ]
 
-/** Joins the texts that are not empty, and ends each as a sentence. @param {string[]} texts */
+/**
+ * Joins the texts that are not empty, and ends each as a sentence.
+ * @param {string[]} texts
+ */
 export const joinSentences = texts =>
   texts
     .filter(Boolean)

@@ -1,8 +1,14 @@
+/** @import { ElementFactory } from '../diagram/draw-shapes.js' */
 /**
  * Builds a plain element tree and serializes it as standalone SVG. All text is escaped, so user input can never
  * become markup.
  *
- * @typedef {{name: string, classes?: string[], attributes: Record<string, string | number>, children: (SvgNode | string)[]}} SvgNode
+ * @typedef {{
+ *   name: string,
+ *   classes?: string[],
+ *   attributes: Record<string, string | number>,
+ *   children: (SvgNode | string)[],
+ * }} SvgNode
  */
 
 /**
@@ -11,7 +17,7 @@
  */
 const isExportedAttribute = key => key !== 'class' && !key.startsWith('data-')
 
-/** @type {import('../diagram/draw-shapes.js').ElementFactory<SvgNode>} */
+/** @type {ElementFactory<SvgNode>} */
 export const element = (name, attributes = {}, ...children) => ({
   name,
   classes: String(attributes.class ?? '').split(' '),
@@ -58,7 +64,10 @@ const XML_ENTITIES = /** @type {Record<string, string>} */ ({
   "'": '&#39;',
 })
 
-/** Escapes markup characters and replaces characters that are invalid in XML. @param {string} text */
+/**
+ * Escapes markup characters and replaces characters that are invalid in XML.
+ * @param {string} text
+ */
 function escapeXml(text) {
   return text
     .replace(/\n/g, ' ')

@@ -91,7 +91,11 @@ function drawTermChip(node, text, x, y, size, metrics, anchor) {
 
 const HEADER_HEIGHTS = { wide: 37, mid: 50, slim: 50 }
 
-/** @param {number} fraction @param {number} width  The header's width at scale 1, in pixels. @returns {SvgNode[]} */
+/**
+ * @param {number} fraction
+ * @param {number} width  The header's width at scale 1, in pixels.
+ * @returns {SvgNode[]}
+ */
 function drawTimerBar(fraction, width) {
   const y = HEADER_HEIGHTS[headerSize(width)] - 5
   return fraction
@@ -99,12 +103,16 @@ function drawTimerBar(fraction, width) {
     : []
 }
 
-/** @param {Metrics} metrics @returns {number} the height of the header row including its margins, in pixels */
+/**
+ * @param {Metrics} metrics
+ * @returns {number} the height of the header row including its margins, in pixels
+ */
 export const headersHeight = metrics =>
   (HEADER_HEIGHTS[headerSize(headerWidth(metrics) / metrics.scale)] + 15) * metrics.scale
 
 /**
- * @param {State} state @param {Metrics} metrics
+ * @param {State} state
+ * @param {Metrics} metrics
  * @param {{partitioned: number[], memberStatuses: string[], timers: number[]}} context  The partitioned nodes, and each
  *   node's non-voter status and the filled part of its timer bar.
  * @returns {SvgNode[]}
@@ -130,7 +138,11 @@ export function drawHeaders(state, metrics, context) {
   return [...clients, ...headers, ...drawLaterNames(state, metrics)]
 }
 
-/** Names the lanes of the nodes that do not exist yet, and so have no role or term. @param {State} state @param {Metrics} metrics */
+/**
+ * Names the lanes of the nodes that do not exist yet, and so have no role or term.
+ * @param {State} state
+ * @param {Metrics} metrics
+ */
 function drawLaterNames(state, metrics) {
   const style = { fill: '--muted', 'font-weight': 600, 'text-anchor': 'middle' }
   const names = []
@@ -154,10 +166,13 @@ function drawHeader(node, width, metrics, { partitioned, memberStatuses }) {
   const box = drawHeaderFrame(node, width, HEADER_HEIGHTS[size], partitioned.includes(node.id), memberStatus)
   const name = headerName(node.id, width)
   const nameStyle = { fill: '--text', 'font-weight': 600 }
-  /** @param {number} x @param {number} y */
+  /**
+   * @param {number} x
+   * @param {number} y
+   */
   const shape = (x, y) =>
     make('g', { transform: `translate(${x} ${y})` }, drawRoleIcon(make, node, nodeIconName(node, memberStatus), 0, 1))
-  if (size === 'wide')
+  if (size === 'wide') {
     return [
       box,
       shape(17, 18.5),
@@ -165,6 +180,7 @@ function drawHeader(node, width, metrics, { partitioned, memberStatuses }) {
       ...(width > 112 ? drawOverridesIcon(node, 40 + metrics.measure(name, 13, 600), 18.5) : []),
       ...drawTermChip(node, headerTerm(node, width), width - 7, 18.5, 11, metrics, 'end'),
     ]
+  }
   const middle = { ...nameStyle, 'text-anchor': 'middle' }
   return [
     box,

@@ -4,29 +4,41 @@ import { selectExcerpt } from './excerpt.js'
 import { drawPicture } from './picture.js'
 import { parseSvgSize } from './png.js'
 
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { PictureOptions } from './picture.js' */
+
 /** The minimum height of events that is worth starting on a partly filled page, in image pixels. */
 const MIN_EVENTS_HEIGHT = 120
 /** The factor by which the last image may be shrunk to avoid an extra page. */
 const MAX_SHRINK_FACTOR = 1.15
 
-/** @param {number} nodes @returns {number} the image width, in pixels, at which text is legible in print */
+/**
+ * @param {number} nodes
+ * @returns {number} the image width, in pixels, at which text is legible in print
+ */
 export const printWidth = nodes => Math.max(720, 140 + 115 * nodes)
 
 /**
- * @param {import('../model/journal/journal.js').Journal} journal
- * @param {import('./picture.js').PictureOptions & {from: number, to: number, width: number}} options
+ * @param {Journal} journal
+ * @param {PictureOptions & {from: number, to: number, width: number}} options
  * @param {number} pageHeight  The height of a page, in image pixels.
  * @param {number} firstPageHeight  The height that remains on the first page, in image pixels.
  * @param {number} maxPages  The maximum number of pages.
- * @returns {{svg: string, availableHeight: number}[]} the images, each with the height that it must fit into. Only the last
- *   image shows pending messages.
+ * @returns {{svg: string, availableHeight: number}[]} the images, each with the height that it must fit into. Only the
+ *   last image shows pending messages.
  */
 export function drawPages(journal, options, pageHeight, firstPageHeight, maxPages) {
   const { to, width } = options
   const { heights, metrics } = selectExcerpt(journal, options, width)
-  /** @param {number} from @param {number} end */
+  /**
+   * @param {number} from
+   * @param {number} end
+   */
   const drawRange = (from, end) => drawPicture(journal, { ...options, from, to: end, cursor: to })
-  /** @param {number} from @param {number} end */
+  /**
+   * @param {number} from
+   * @param {number} end
+   */
   const measureRange = (from, end) => {
     const { top, bottom } = selectExcerpt(journal, { ...options, from, to: end, cursor: to }, width)
     return bottom - top

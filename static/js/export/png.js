@@ -4,7 +4,10 @@
 const MAX_PIXELS = 48 << 20
 const MAX_SIDE = 16384
 
-/** @param {string} svg  An SVG document returned by drawPicture. @returns {{width: number, height: number}} */
+/**
+ * @param {string} svg  An SVG document returned by drawPicture.
+ * @returns {{width: number, height: number}}
+ */
 export function parseSvgSize(svg) {
   const match = /^<svg [^>]*?width="(\d+)" height="(\d+)"/.exec(svg)
   return { width: Number(match?.[1]), height: Number(match?.[2]) }
@@ -21,7 +24,8 @@ export function choosePngScale({ width, height }) {
 }
 
 /**
- * @param {string} svg  An SVG document returned by drawPicture. @param {number} scale
+ * @param {string} svg  An SVG document returned by drawPicture.
+ * @param {number} scale
  * @returns {Promise<Blob>}
  */
 export async function convertToPng(svg, scale) {

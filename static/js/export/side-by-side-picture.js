@@ -2,11 +2,11 @@
  * Exports two runs side by side, with either their diagrams on one time axis or only their logs.
  *
  * @typedef {object} Side
- * @property {import('../model/comparison/alignment.js').ComparedRun} run
+ * @property {ComparedRun} run
  * @property {PictureOptions & {cursor: number}} options  The side's title and changed rules are its label, and its
  *   answer follows its logs.
- * @property {import('./blocks.js').Paragraph[]} aboveRun  The text between the label and the run.
- * @property {import('./blocks.js').Paragraph[]} belowRun
+ * @property {Paragraph[]} aboveRun  The text between the label and the run.
+ * @property {Paragraph[]} belowRun
  */
 import { roundToTenth } from '../diagram/draw-shapes.js'
 import { clamp } from '../model/clamp.js'
@@ -27,21 +27,33 @@ import { drawLogs } from './logs-picture.js'
 import { element as make } from './markup.js'
 import { WIDTH_LIMITS, arrangeDiagrams, drawDiagram, serializePicture, validateOptions } from './picture.js'
 
-/** @import { Block } from './blocks.js' */
+/** @import { ComparedRun } from '../model/comparison/alignment.js' */
+/** @import { Block, Paragraph } from './blocks.js' */
 /** @import { PictureOptions } from './picture.js' */
 
-/** @param {Block[]} blocks @param {number} width  The width of each one. @returns {Block} */
+/**
+ * @param {Block[]} blocks
+ * @param {number} width  The width of each one.
+ * @returns {Block}
+ */
 const placeSideBySide = (blocks, width) => ({
   elements: blocks.map(({ elements }, i) => translate(i * width, 0, elements)),
   height: Math.max(...blocks.map(({ height }) => height)),
 })
 
-/** @param {Side} side @param {number} width @returns {Block} */
+/**
+ * @param {Side} side
+ * @param {number} width
+ * @returns {Block}
+ */
 function drawLabel({ options: { title = '', changes = [] } }, width) {
   return stackBlocks([drawParagraph({ text: title, size: 16, isBold: true }, width), drawChips(changes, width)], 4)
 }
 
-/** @param {import('./blocks.js').Paragraph[]} paragraphs @param {number} width */
+/**
+ * @param {Paragraph[]} paragraphs
+ * @param {number} width
+ */
 const drawParagraphs = (paragraphs, width) => stackBlocks(paragraphs.map(paragraph => drawParagraph(paragraph, width)))
 
 /** @param {Side} side */
@@ -51,7 +63,8 @@ function describeSide({ options, aboveRun, belowRun }) {
 
 /**
  * @param {Side[]} sides  The left and the right side.
- * @param {PictureOptions} options  The heading, the theme and the total width. If `parts` is 'cluster', the image has no diagrams.
+ * @param {PictureOptions} options  The heading, the theme and the total width. If `parts` is 'cluster', the
+ *   image has no diagrams.
  * @returns {string} the SVG document. It throws a RangeError if an option is invalid or the image would be too large.
  */
 export function drawSideBySide(sides, options) {
@@ -59,10 +72,15 @@ export function drawSideBySide(sides, options) {
   const { nodes } = sides[0].run.journal
   const { width = 2 * (hasDiagrams ? clamp(220 + 110 * nodes, 660, WIDTH_LIMITS.max / 2) : 560) } = options
   validateOptions(width, options)
-  if (width < 2 * WIDTH_LIMITS.min)
+  if (width < 2 * WIDTH_LIMITS.min) {
     throw new RangeError(`an image of two runs must be at least ${2 * WIDTH_LIMITS.min} pixels wide, not ${width}`)
+  }
   const sideWidth = Math.floor(width / 2)
-  /** Draws one row of both sides. @param {(side: Side, width: number) => Block} draw @param {number} space */
+  /**
+   * Draws one row of both sides.
+   * @param {(side: Side, width: number) => Block} draw
+   * @param {number} space
+   */
   const drawRow = (draw, space) =>
     placeSideBySide(
       sides.map(side => padBlock(draw(side, sideWidth - 2 * MARGIN), space)),

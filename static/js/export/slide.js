@@ -1,17 +1,17 @@
 /**
- * Exports only the cluster, the logs or the diagram as a 16:9 image. Each part is drawn on the smallest canvas that holds
- * it, and that canvas is magnified to fill the slide, so that the text is as large as possible.
+ * Exports only the cluster, the logs or the diagram as a 16:9 image. Each part is drawn on the smallest canvas that
+ * holds it, and that canvas is magnified to fill the slide, so that the text is as large as possible.
  *
  * @typedef {PictureOptions & {only: keyof typeof PARTS}} SlideOptions
  *
  * @typedef {object} Canvas
- * @property {import('./markup.js').SvgNode[]} elements
+ * @property {SvgNode[]} elements
  * @property {number} width  The width in pixels, before magnification.
  * @property {number} height
  * @property {string} description
  * @property {number} [omittedTo]  The last event that had to be left out at the start of the range.
  *
- * @typedef {(journal: import('../model/journal/journal.js').Journal, options: PictureOptions & {to: number}) => Canvas} PartDrawer
+ * @typedef {(journal: Journal, options: PictureOptions & {to: number}) => Canvas} PartDrawer
  */
 import { layoutCluster } from '../cluster/cluster-scene.js'
 import { layoutRing } from '../cluster/ring-layout.js'
@@ -34,6 +34,8 @@ import {
 } from './picture.js'
 import { estimateTextWidth } from './text-width.js'
 
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { SvgNode } from './markup.js' */
 /** @import { PictureOptions } from './picture.js' */
 
 /** The default width of a slide, in pixels. */
@@ -77,7 +79,8 @@ function drawLogsPart(journal, options) {
 }
 
 /**
- * Widens the canvas until the events fit. If they do not fit at the smallest readable size, it leaves out the earliest ones.
+ * Widens the canvas until the events fit. If they do not fit at the smallest readable size, it
+ * leaves out the earliest ones.
  * @type {PartDrawer}
  */
 function drawDiagramPart(journal, options) {
@@ -89,15 +92,17 @@ function drawDiagramPart(journal, options) {
     const remarks = drawHeading({}, width, listRemarks(describeExcerpt(view), { ...options, cursor: options.to }))
     const room = width / ASPECT_RATIO - remarks.height - headersHeight(view.metrics)
     const excess = view.bottom - view.top - room
-    if (excess <= 0 || (width === widest && from >= options.to))
+    if (excess <= 0 || (width === widest && from >= options.to)) {
       return {
         ...arrangeDiagrams(remarks, [drawDiagram(view, options)], emptyBlock(), width),
         width,
         description: describeDiagram(view),
         omittedTo,
       }
-    if (width < widest) width = Math.min(width + 120, widest)
-    else {
+    }
+    if (width < widest) {
+      width = Math.min(width + 120, widest)
+    } else {
       omittedTo = clamp(view.heights.findEventAt(view.top + excess), from, options.to - 1)
       from = omittedTo + 1
     }
@@ -107,16 +112,17 @@ function drawDiagramPart(journal, options) {
 const PARTS = { cluster: drawClusterPart, logs: drawLogsPart, diagram: drawDiagramPart }
 
 /**
- * @param {import('../model/journal/journal.js').Journal} journal
+ * @param {Journal} journal
  * @param {SlideOptions} options
- * @returns {{svg: string, omittedTo: number}} the SVG document, and the last event that a long diagram leaves out at its
- *   start, or 0. It throws a RangeError if an option is invalid.
+ * @returns {{svg: string, omittedTo: number}} the SVG document, and the last event that a long diagram leaves out at
+ *   its start, or 0. It throws a RangeError if an option is invalid.
  */
 export function drawSlide(journal, options) {
   const { only, width = SLIDE_WIDTH } = options
   validateOptions(width, options)
-  if (!Object.keys(PARTS).includes(only))
+  if (!Object.keys(PARTS).includes(only)) {
     throw new RangeError(`unknown part "${only}" (expected cluster, logs or diagram)`)
+  }
   const { from = 1, cursor = journal.length, to = cursor } = resolveEventRange(journal, options)
   const canvas = PARTS[only](journal, { ...options, section: 0, from, to, cursor })
   const heading = scaleBlock(drawHeading(options, HEADING_WIDTH), width / HEADING_WIDTH)

@@ -8,6 +8,9 @@ import { MARGIN } from './blocks.js'
 import { element as make } from './markup.js'
 import { estimateTextWidth } from './text-width.js'
 
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Block } from './blocks.js' */
+
 const TITLE = 'So far'
 const FONT_SIZE = 12
 const CHIP_HEIGHT = 24
@@ -19,10 +22,10 @@ const measureChip = label => estimateTextWidth(label, FONT_SIZE) + 2 * PADDING
 
 /**
  * Draws the latest key moments through event `to` that fit. The result is empty if there are none.
- * @param {import('../model/journal/journal.js').Journal} journal
+ * @param {Journal} journal
  * @param {number} to
  * @param {number} width
- * @returns {import('./blocks.js').Block}
+ * @returns {Block}
  */
 export function drawStoryStrip(journal, to, width) {
   const moments = listStoryMoments(journal, to, { limit: VISIBLE_MOMENTS + 1 })

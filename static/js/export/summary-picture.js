@@ -7,13 +7,20 @@ import { drawDeviationNotes, drawLegend } from './legend.js'
 import { drawLogs } from './logs-picture.js'
 import { WIDTH_LIMITS, arrangeDiagrams, drawDiagram, serializePicture, validateOptions } from './picture.js'
 
-/** @param {number} nodes @returns {number} the default width, in pixels */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Summary } from '../model/summary/summary.js' */
+/** @import { PictureOptions } from './picture.js' */
+
+/**
+ * @param {number} nodes
+ * @returns {number} the default width, in pixels
+ */
 const chooseWidth = nodes => Math.min(WIDTH_LIMITS.max, STEP_COLUMN_WIDTH + 280 + 165 * Math.max(nodes, 2))
 
 /**
- * @param {import('../model/journal/journal.js').Journal} journal
- * @param {import('../model/summary/summary.js').Summary} summary  The summary of the events through `options.cursor`.
- * @param {import('./picture.js').PictureOptions & {cursor: number}} options  Its `answer` follows the outcome.
+ * @param {Journal} journal
+ * @param {Summary} summary  The summary of the events through `options.cursor`.
+ * @param {PictureOptions & {cursor: number}} options  Its `answer` follows the outcome.
  * @returns {string} the SVG document. It throws a RangeError if an option is invalid.
  */
 export function drawSummary(journal, summary, { answer, ...options }) {

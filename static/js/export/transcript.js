@@ -9,6 +9,7 @@ import { getRepeatIndex } from '../model/history/repeats.js'
 import { changedValue } from '../model/journal/state.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 /** The number of lines from which a stretch of repeats is summarized. One heartbeat round of three nodes has five. */
 const MIN_SUMMARIZED_LINES = 6
@@ -17,16 +18,25 @@ const MIN_SUMMARIZED_LINES = 6
 export class Transcript {
   #journal
   #next
-  /** The first few events that have a line in the current stretch of repeats. @type {number[]} */
+  /**
+   * The first few events that have a line in the current stretch of repeats.
+   * @type {number[]}
+   */
   #stretch = []
 
-  /** @param {Journal} journal @param {number} from  the first event to list */
+  /**
+   * @param {Journal} journal
+   * @param {number} from  the first event to list
+   */
   constructor(journal, from) {
     this.#journal = journal
     this.#next = from
   }
 
-  /** @param {boolean} isComplete  whether the journal has all of its events @returns {Line[]} the new lines */
+  /**
+   * @param {boolean} isComplete  whether the journal has all of its events
+   * @returns {Line[]} the new lines
+   */
   extend(isComplete) {
     const journal = this.#journal
     const repeats = getRepeatIndex(journal)
@@ -65,7 +75,8 @@ export class Transcript {
 
 /**
  * Reports whether an event says anything that the lines of the other events, their times and the headings do not.
- * @param {import('../model/journal/types.js').Event} event @param {Journal} journal
+ * @param {Event} event
+ * @param {Journal} journal
  */
 function hasLine(event, journal) {
   if (event.kind === 'start') return event.seq === journal.initialNodeCount

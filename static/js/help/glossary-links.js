@@ -22,8 +22,8 @@ function renderTerm({ text, term }) {
 
 /**
  * @param {string} text
- * @param {Set<GlossaryEntry>} [seen]  The terms that are already linked and should be skipped. Terms found in `text` are
- *   added to it.
+ * @param {Set<GlossaryEntry>} [seen]  The terms that are already linked and should be skipped. Terms found in
+ *   `text` are added to it.
  * @param {number} [limit]  The maximum number of linked terms, including those already in `seen`.
  * @returns {Child[]} The text, with the first occurrence of each term linked.
  */

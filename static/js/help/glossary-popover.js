@@ -3,6 +3,8 @@
 
 import { h, patch } from '../components/vdom.js'
 
+/** @import { GlossaryEntry } from '../model/text/glossary.js' */
+
 /** The id of the popover element. */
 export const GLOSSARY_POPOVER_ID = 'glossary-popover'
 
@@ -35,7 +37,7 @@ document.addEventListener(
 
 /**
  * Fills the popover with a term's definition, and positions it once the browser has opened it.
- * @param {import('../model/text/glossary.js').GlossaryEntry} term
+ * @param {GlossaryEntry} term
  * @param {HTMLElement} anchor
  */
 export function showDefinition({ name, definition: definition, section }, anchor) {

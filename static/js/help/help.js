@@ -12,9 +12,14 @@ import { CLIENT_KEYS, MENU_KEY, MESSAGE_KEYS, NODE_KEYS } from '../model/input/a
 import { capitalize } from '../model/text/format.js'
 import { GLOSSARY } from '../model/text/glossary.js'
 
+/** @import { App } from '../app/app.js' */
+
 const TABS = { legend: 'Legend', shortcuts: 'Shortcuts', glossary: 'Glossary' }
 
-/** @param {Record<string, {key: string, description: string}>} table @returns {[string, string][]} */
+/**
+ * @param {Record<string, {key: string, description: string}>} table
+ * @returns {[string, string][]}
+ */
 const listKeys = table => Object.values(table).map(({ key, description }) => [capitalize(key), description])
 
 /**
@@ -80,13 +85,16 @@ const renderLegend = () => [
   fullLegend(),
 ]
 
-/** @param {import('../app/app.js').App} app @param {boolean} forPresentation */
+/**
+ * @param {App} app
+ * @param {boolean} forPresentation
+ */
 const listGlobalKeys = (app, forPresentation) =>
   listShortcuts(app, openDialog)
     .filter(({ group }) => (group === 'Presentation') === forPresentation)
     .map(({ shortcut, label }) => [shortcut, label.toLowerCase()])
 
-/** @param {import('../app/app.js').App} app */
+/** @param {App} app */
 const renderShortcuts = app =>
   h(
     'div',

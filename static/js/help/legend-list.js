@@ -8,7 +8,11 @@ import { drawLegendSymbols } from './legend-symbols.js'
 
 /** @import { LegendSymbol } from '../cluster/legend-text.js' */
 
-/** All symbols, grouped by where they appear. @internal @type {[title: string, signs: LegendSymbol[]][]} */
+/**
+ * All symbols, grouped by where they appear.
+ * @internal
+ * @type {[title: string, signs: LegendSymbol[]][]}
+ */
 export const LEGEND_SECTIONS = [
   [
     'Nodes',
@@ -94,7 +98,9 @@ export const LEGEND_SECTIONS = [
 /**
  * Returns a function that calls `compute` once and caches the result. The virtual DOM skips nodes that it has
  * already rendered, so a cached legend costs nothing during animations.
- * @template T @param {() => T} compute @returns {() => T}
+ * @template T
+ * @param {() => T} compute
+ * @returns {() => T}
  */
 function memoize(compute) {
   /** @type {T | undefined} */

@@ -27,15 +27,21 @@ import { newState } from '../model/journal/state.js'
 import { CANDIDATE, FREE, HELD, LEADER } from '../model/journal/types.js'
 import { messageLabels } from '../model/text/format.js'
 
+/** @import { Annotation } from '../cluster/annotations.js' */
+/** @import { Flight } from '../cluster/flights.js' */
 /** @import { LegendSymbol } from '../cluster/legend-text.js' */
-/** @import { Arrow, PlacedMark } from '../diagram/scene.js' */
-/** @import { TextMeasurer } from '../diagram/metrics.js' */
-/** @import { Message } from '../model/schema/schema.js' */
+/** @import { VoterResponse } from '../cluster/tallies.js' */
 /** @import { VNode } from '../components/vdom.js' */
+/** @import { ElementFactory } from '../diagram/draw-shapes.js' */
+/** @import { TextMeasurer } from '../diagram/metrics.js' */
+/** @import { Arrow, PlacedMark } from '../diagram/scene.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
+/** @import { PendingMessage } from '../model/messages/pending.js' */
+/** @import { Message } from '../model/schema/schema.js' */
 
 /**
  * Creates an SVG element as a virtual DOM node, converting "--name" attribute values to CSS variables.
- * @type {import('../diagram/draw-shapes.js').ElementFactory<VNode>}
+ * @type {ElementFactory<VNode>}
  */
 const createSvgNode = (name, attributes = {}, ...children) =>
   h(
@@ -52,12 +58,12 @@ const renderSymbolSvg = (...shapes) =>
 
 const NODE_RADIUS = 16
 const SAMPLE_TERM = 1
-/** @type {import('../cluster/annotations.js').Annotation} */
+/** @type {Annotation} */
 const SAMPLE_VALUE = { text: 'x = 2', tone: 'text', x: 0, y: 0, width: 44, height: 20, font: 12.5 }
 
 /**
  * Draws a node with its role symbol and no name.
- * @param {Partial<import('../model/journal/types.js').NodeState>} [state]
+ * @param {Partial<NodeState>} [state]
  * @param {string} [memberStatus]
  * @param {...VNode} more
  */
@@ -79,11 +85,15 @@ const highlightRing = createSvgNode('circle', {
   'stroke-width': 4,
 })
 
-/** @param {Message} message @param {number} hold @param {TextMeasurer} measure */
+/**
+ * @param {Message} message
+ * @param {number} hold
+ * @param {TextMeasurer} measure
+ */
 function drawMessage(message, hold, measure) {
-  const waiting = /** @type {import('../model/messages/pending.js').PendingMessage[]} */ ([{ message, hold }])
+  const waiting = /** @type {PendingMessage[]} */ ([{ message, hold }])
   const labels = messageLabels(message)
-  /** @type {import('../cluster/flights.js').Flight} */
+  /** @type {Flight} */
   const flight = { messages: waiting, location: 'atReceiver', sent: 0, due: 0, labels, key: '', isBundle: false }
   const all = buildPillLabels(flight, 0.82, measure, [])
   const label = all.findLast(({ hasIcon }) => hasIcon) ?? all[all.length - 1]
@@ -121,19 +131,28 @@ const logCellSymbol = (className, term, text) =>
     h('span', { class: 'log-box' }, term && h('b', null, term), h('span', null, text)),
   )
 
-/** @param {TextMeasurer} measure @returns {Record<LegendSymbol, VNode>} */
+/**
+ * @param {TextMeasurer} measure
+ * @returns {Record<LegendSymbol, VNode>}
+ */
 export function drawLegendSymbols(measure) {
   const metrics = computeMetrics({ width: 700, nodes: 2, measure })
   const [origin, span] = [
     { x: 0, y: 0 },
     { from: -18, to: 18 },
   ]
-  /** @param {string} text @param {ReturnType<typeof tagStyle>} style */
+  /**
+   * @param {string} text
+   * @param {ReturnType<typeof tagStyle>} style
+   */
   const chipSymbol = (text, style) => {
     const width = measure(text, metrics.markFontSize, 600) + 14
     return renderSymbolSvg(...drawTag(createSvgNode, { ...origin, width, height: 18, text }, metrics, style))
   }
-  /** @param {Arrow['family']} family @param {Partial<Arrow>} [more] */
+  /**
+   * @param {Arrow['family']} family
+   * @param {Partial<Arrow>} [more]
+   */
   const arrow = (family, more) => {
     const points = [
       { x: -30, y: -8 },
@@ -143,7 +162,10 @@ export function drawLegendSymbols(measure) {
     const sample = { id: 0, points, family, stroke: 'sent', status: 'received', ...more }
     return renderSymbolSvg(drawArrow(createSvgNode, sample, { top: span.from, bottom: span.to }, 1))
   }
-  /** @param {PlacedMark['shape']} shape @param {Partial<PlacedMark>} [more] */
+  /**
+   * @param {PlacedMark['shape']} shape
+   * @param {Partial<PlacedMark>} [more]
+   */
   const markSymbol = (shape, more) =>
     renderSymbolSvg(drawMark(createSvgNode, { shape, ...origin, width: 12, height: 12, ...more }, metrics))
   /** @param {boolean} isTick */
@@ -156,9 +178,9 @@ export function drawLegendSymbols(measure) {
     renderSymbolSvg(
       createSvgNode('rect', { x: -26, y: -12, width: 52, height: 24, rx: 12, ...outlineStyle(verdict, '--vote', 1) }),
     )
-  /** @param {import('../cluster/tallies.js').VoterResponse} state */
+  /** @param {VoterResponse} state */
   const voterSymbol = state => renderSymbolSvg(...drawVoterIndicator(createSvgNode, state, '--vote', 0, 0, 10))
-  const waiting = /** @type {import('../model/messages/pending.js').PendingMessage} */ ({
+  const waiting = /** @type {PendingMessage} */ ({
     message: SAMPLE_MESSAGES.ask,
     hold: FREE,
     deliverable: true,

@@ -13,13 +13,15 @@ import { highlightMatches } from '../components/setting-row.js'
 import { pluralize } from '../model/text/names.js'
 
 /** @import { Command, CommandGroup } from '../app/commands/commands.js' */
+/** @import { IconName } from '../components/icons.js' */
+/** @import { ScenarioCard } from '../net/wire.js' */
 
 /** @typedef {Command & {id: string, keepsOpen?: boolean}} Option  `id` stays the same while the run changes. */
 
 /** The number of results that a group shows before the user expands it, unless it is the only group. */
 const GROUP_PREVIEW_SIZE = 4
 
-/** @type {Record<CommandGroup, import('../components/icons.js').IconName>} */
+/** @type {Record<CommandGroup, IconName>} */
 const GROUP_ICONS = {
   Actions: 'bolt',
   Messages: 'arrowRight',
@@ -44,9 +46,12 @@ class Palette extends Dialog {
   #activeId = ''
   /** @type {Set<CommandGroup>} */
   #expandedGroups = new Set()
-  /** The options on display, from top to bottom. @type {Option[]} */
+  /**
+   * The options on display, from top to bottom.
+   * @type {Option[]}
+   */
   #options = []
-  /** @type {import('../net/wire.js').ScenarioCard[]} */
+  /** @type {ScenarioCard[]} */
   #scenarios = []
 
   connectedCallback() {
@@ -119,7 +124,8 @@ class Palette extends Dialog {
             'aria-label': 'Commands',
             tabindex: -1,
             hidden: count === 0,
-            onmousedown: (/** @type {MouseEvent} */ event) => event.preventDefault(), // The search field keeps the focus.
+            // The search field keeps the focus.
+            onmousedown: (/** @type {MouseEvent} */ event) => event.preventDefault(),
           },
           shown.map(({ group, options }) =>
             h(
@@ -147,7 +153,12 @@ class Palette extends Dialog {
     ]
   }
 
-  /** @param {CommandGroup} group @param {Command[]} commands @param {number} groupCount @returns {Option[]} */
+  /**
+   * @param {CommandGroup} group
+   * @param {Command[]} commands
+   * @param {number} groupCount
+   * @returns {Option[]}
+   */
   #listOptions(group, commands, groupCount) {
     /** @type {Option[]} */
     const options = commands.map(command => ({
@@ -164,7 +175,10 @@ class Palette extends Dialog {
     return [...options.slice(0, GROUP_PREVIEW_SIZE), { group, label, id, keepsOpen: true, run: expand }]
   }
 
-  /** @param {Option} option @param {boolean} active */
+  /**
+   * @param {Option} option
+   * @param {boolean} active
+   */
   #renderOption(option, active) {
     const { id, group, label, detail, shortcut, disabledReason, keepsOpen } = option
     const description = disabledReason ? capitalize(disabledReason) : detail
@@ -217,11 +231,15 @@ class Palette extends Dialog {
     const active = this.#active
     const offset = { ArrowDown: 1, ArrowUp: -1 }[event.key]
     const { length } = this.#options
-    if (event.key === 'k' && (event.ctrlKey || event.metaKey)) this.close()
-    else if (active && event.key === 'Enter') this.#run(active)
-    else if (active && offset)
+    if (event.key === 'k' && (event.ctrlKey || event.metaKey)) {
+      this.close()
+    } else if (active && event.key === 'Enter') {
+      this.#run(active)
+    } else if (active && offset) {
       this.#highlight(this.#options[(this.#options.indexOf(active) + offset + length) % length])
-    else return
+    } else {
+      return
+    }
     event.preventDefault()
   }
 

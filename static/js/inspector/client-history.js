@@ -6,10 +6,15 @@ import { layoutHistory } from '../model/history/operation-history.js'
 import { nodeName } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { DiagramModel } from '../diagram/diagram.js' */
 /** @import { ClientHistory, Operation } from '../model/history/operation-history.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 
-/** @param {App} app @param {number} clients  The number of clients. @param {boolean} retriesOnTimeout */
+/**
+ * @param {App} app
+ * @param {number} clients  The number of clients.
+ * @param {boolean} retriesOnTimeout
+ */
 export function renderClientHistory(app, clients, retriesOnTimeout) {
   const { branch, view } = app.store
   if (!branch) return null
@@ -47,7 +52,10 @@ export function renderClientHistory(app, clients, retriesOnTimeout) {
   ]
 }
 
-/** Renders the history as the player's stage, where it is only a picture. @param {import('../diagram/diagram.js').DiagramModel} model */
+/**
+ * Renders the history as the player's stage, where it is only a picture.
+ * @param {DiagramModel} model
+ */
 export function renderHistoryStage({ journal, cursor, config, violations = [] }) {
   const violation = violations.find(({ invariant, event }) => invariant === 'Linearizability' && event <= cursor)
   const { count = 1, timeout = 0 } = /** @type {{count?: number, timeout?: number}} */ (config?.clients ?? {})
@@ -61,7 +69,8 @@ export function renderHistoryStage({ journal, cursor, config, violations = [] })
 }
 
 /**
- * @param {ClientHistory} history @param {Journal} journal
+ * @param {ClientHistory} history
+ * @param {Journal} journal
  * @param {(seq: number) => void} [seek]  If it is set, each operation is a button that moves to its last event.
  */
 function renderIntervals({ lines, operations, rows, omitted }, journal, seek) {
@@ -79,7 +88,11 @@ function renderIntervals({ lines, operations, rows, omitted }, journal, seek) {
   ]
 }
 
-/** @param {Operation} operation @param {Journal} journal @param {(seq: number) => void} [seek] */
+/**
+ * @param {Operation} operation
+ * @param {Journal} journal
+ * @param {(seq: number) => void} [seek]
+ */
 function renderOperation(
   {
     client,

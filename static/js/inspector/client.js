@@ -43,7 +43,10 @@ class ClientDetails extends Component {
     ]
   }
 
-  /** Renders a link to the event in which the client sent a request. @param {number} seq */
+  /**
+   * Renders a link to the event in which the client sent a request.
+   * @param {number} seq
+   */
   #renderAttempt(seq) {
     const journal = this.app.store.branch?.journal
     if (!journal) return null
@@ -56,7 +59,10 @@ class ClientDetails extends Component {
     ]
   }
 
-  /** @param {number} client @param {ClientRequest} request */
+  /**
+   * @param {number} client
+   * @param {ClientRequest} request
+   */
   #renderRequest(client, request) {
     const { serial, command, node, sentSeqs, endedSeq, response: answer, succeeded: done } = request
     const { state } = this.app.store

@@ -1,5 +1,5 @@
-// The inspector's view of an event: the pseudocode of its handler, or else the fields of its message or node. It follows
-// the cursor, so the user can step through a run and read each handler.
+// The inspector's view of an event: the pseudocode of its handler, or else the fields of its message or node. It
+// follows the cursor, so the user can step through a run and read each handler.
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'

@@ -6,10 +6,14 @@ import { hasNote } from '../model/journal/notes.js'
 import { capitalize, deviationTexts, toSentence } from '../model/text/format.js'
 import { joinTokens, traceHandler } from '../model/pseudocode/pseudocode.js'
 
-/** @import { Line, Pseudocode, Token } from '../model/pseudocode/pseudocode.js' */
+/** @import { Store } from '../app/store.js' */
 /** @import { Event } from '../model/journal/types.js' */
+/** @import { Line, Pseudocode, Token } from '../model/pseudocode/pseudocode.js' */
 
-/** Screen readers skip or misread these symbols. @type {Record<string, string>} */
+/**
+ * Screen readers skip or misread these symbols.
+ * @type {Record<string, string>}
+ */
 const SPOKEN_SYMBOLS = {
   '<': 'is less than',
   '≤': 'is at most',
@@ -20,7 +24,8 @@ const SPOKEN_SYMBOLS = {
 
 /**
  * Returns the pseudocode of an event of the current branch, or null if it has none.
- * @param {import('../app/store.js').Store} store @param {Event} event
+ * @param {Store} store
+ * @param {Event} event
  */
 export function findPseudocode({ branch, view }, event) {
   if (!branch) return null
@@ -28,17 +33,26 @@ export function findPseudocode({ branch, view }, event) {
   return typeof traced === 'string' ? null : traced
 }
 
-/** @param {Pseudocode} code @param {Event} event */
+/**
+ * @param {Pseudocode} code
+ * @param {Event} event
+ */
 export const renderPseudocode = (code, event) => [
   h('ol', { class: 'pseudocode', key: 'code', 'aria-label': 'Pseudocode' }, code.lines.map(renderLine)),
   listRemarks(event).map(renderNote),
 ]
 
-/** Renders a note as a sentence. A leading name such as nextIndex keeps its case. @param {string} text */
+/**
+ * Renders a note as a sentence. A leading name such as nextIndex keeps its case.
+ * @param {string} text
+ */
 export const renderNote = text =>
   h('p', { class: 'event-note small' }, noWrapNames(/^[a-z]+[A-Z]/.test(text) ? `${text}.` : toSentence(text)))
 
-/** @param {Event} event @returns {string[]} what the reader must know in addition to the pseudocode */
+/**
+ * @param {Event} event
+ * @returns {string[]} what the reader must know in addition to the pseudocode
+ */
 const listRemarks = event => [
   ...deviationTexts(event),
   ...(hasNote(event, 'awaiting-flush') ? ['its messages wait until the write is on disk'] : []),
@@ -48,7 +62,10 @@ const listRemarks = event => [
 const renderTokens = tokens =>
   tokens.map(({ text, isValue }) => (isValue ? h('span', { class: 'code-value' }, text) : text))
 
-/** @param {Line} line @returns {string} the line as a screen reader should say it */
+/**
+ * @param {Line} line
+ * @returns {string} the line as a screen reader should say it
+ */
 function speakLine({ condition, action, isReached, applies, decides, stops }) {
   const parts = [joinTokens(action)]
   if (condition.length > 0) {
@@ -66,7 +83,10 @@ function speakLine({ condition, action, isReached, applies, decides, stops }) {
     .replace(/[<≤>=≠]/g, symbol => SPOKEN_SYMBOLS[symbol])
 }
 
-/** @param {Line} line @param {number} i */
+/**
+ * @param {Line} line
+ * @param {number} i
+ */
 function renderLine(line, i) {
   const { condition, action, depth, isReached, applies, decides, stops } = line
   const isCondition = condition.length > 0

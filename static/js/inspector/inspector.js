@@ -14,6 +14,7 @@ import { nodeName } from '../model/text/names.js'
 import { isClient } from '../model/journal/types.js'
 
 /** @import { Selection } from '../app/store.js' */
+/** @import { NodeDetailsView } from './node.js' */
 
 class Inspector extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'config', 'access', 'connection', 'clock')
@@ -21,9 +22,12 @@ class Inspector extends Component {
   /** Called when the user presses the close button. */
   onClose = () => this.app.showPanel('cluster')
 
-  /** @type {import('./node.js').NodeDetailsView} */
+  /** @type {NodeDetailsView} */
   #nodeView = { expanded: false }
-  /** The subject that is shown. @type {Selection} */
+  /**
+   * The subject that is shown.
+   * @type {Selection}
+   */
   #selection = { kind: 'node', id: 1 }
 
   render() {
@@ -64,11 +68,15 @@ class Inspector extends Component {
     ]
   }
 
-  /** Renders the link from a delivered message to the event that handled it. @param {number} id */
+  /**
+   * Renders the link from a delivered message to the event that handled it.
+   * @param {number} id
+   */
   #renderHandlerButton(id) {
     const lifecycle = this.app.store.branch?.journal.message(id)
-    if (lifecycle?.outcome !== 'handle' || lifecycle.endedSeq > this.state.cursor || !this.closest('#panel'))
+    if (lifecycle?.outcome !== 'handle' || lifecycle.endedSeq > this.state.cursor || !this.closest('#panel')) {
       return null
+    }
     const { message, endedSeq } = lifecycle
     return h(
       'button',

@@ -10,7 +10,11 @@ import { capitalize, formatEventTime, messageName } from '../model/text/format.j
 /** @import { Journal, MessageLifecycle } from '../model/journal/journal.js' */
 /** @import { Child } from '../components/vdom.js' */
 
-/** @param {App} app @param {number} id @returns {Child[]} */
+/**
+ * @param {App} app
+ * @param {number} id
+ * @returns {Child[]}
+ */
 export function renderMessageDetails(app, id) {
   const journal = app.store.branch?.journal
   const lifecycle = journal?.message(id)
@@ -63,11 +67,19 @@ export function renderMessageDetails(app, id) {
   ]
 }
 
-/** @param {App} app @param {Journal} journal @param {MessageLifecycle} lifecycle @returns {Child[]} */
+/**
+ * @param {App} app
+ * @param {Journal} journal
+ * @param {MessageLifecycle} lifecycle
+ * @returns {Child[]}
+ */
 function renderHistory(app, journal, lifecycle) {
   const name = messageName(lifecycle.message)
   const outcome = { handle: 'handled', lose: 'lost', drop: 'dropped', '': '' }[lifecycle.outcome]
-  /** @param {number} seq @param {string} verb */
+  /**
+   * @param {number} seq
+   * @param {string} verb
+   */
   const historyItem = (seq, verb) =>
     seq > 0 &&
     seq <= app.store.view.cursor &&

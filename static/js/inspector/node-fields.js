@@ -12,28 +12,41 @@ import { nodeRoleName } from '../model/text/format.js'
 import { formatTerm, isInferred, qualifyValue } from '../model/journal/reported-state.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { NodeState } from '../model/journal/types.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 /** @import { Child } from '../components/vdom.js' */
 
 /** @param {number} set */
 const formatNodeSet = set => nodeIdsInSet(set).map(nodeName).join(', ')
 
-/** Lists the voters in a node's latest configuration. @param {NodeState} node @returns {string} */
+/**
+ * Lists the voters in a node's latest configuration.
+ * @param {NodeState} node
+ * @returns {string}
+ */
 const describeMembership = node =>
   String(
     qualifyValue(node, 'configuration', getVoterSets(node).map(formatNodeSet).join(', joint with ') || 'not known yet'),
   )
 
-/** Names the leader that a node recognizes. @param {NodeState} node */
+/**
+ * Names the leader that a node recognizes.
+ * @param {NodeState} node
+ */
 const describeLeader = node => (node.leader ? qualifyValue(node, 'leader', nodeName(node.leader)) : 'unknown')
 
-/** Describes the entries that a node retains behind its snapshot, or returns '' if none. @param {NodeState} node */
+/**
+ * Describes the entries that a node retains behind its snapshot, or returns '' if none.
+ * @param {NodeState} node
+ */
 function describeRetained({ retained, log: { snapshotIndex: last } }) {
   if (retained === 0) return ''
   return retained === 1 ? `entry ${last} retained` : `entries ${last - retained + 1} to ${last} retained`
 }
 
-/** Describes the term, vote and log that a node has flushed to disk. @param {NodeState} node */
+/**
+ * Describes the term, vote and log that a node has flushed to disk.
+ * @param {NodeState} node
+ */
 const describeDisk = ({ diskTerm, diskVotedFor, diskLastIndex }) =>
   `term ${diskTerm}, voted for ${nodeName(diskVotedFor)}, log through index ${diskLastIndex}`
 
@@ -66,7 +79,7 @@ export function renderStateFields(node, before) {
 
 /**
  * Renders a leader's nextIndex and matchIndex for each follower, or returns null if it has no followers.
- * @param {import('../model/journal/types.js').State} state
+ * @param {State} state
  * @param {NodeState} leader
  * @param {NodeState} before  The leader's state before the current step.
  */
@@ -131,7 +144,11 @@ export function renderFollowers(state, leader, before) {
   ]
 }
 
-/** Renders a value, and highlights it if the last step changed it. @param {string|number} now @param {string|number} before */
+/**
+ * Renders a value, and highlights it if the last step changed it.
+ * @param {string|number} now
+ * @param {string|number} before
+ */
 const renderValue = (now, before) =>
   now === before
     ? now
@@ -153,14 +170,18 @@ export function renderNodeFields(app, node, before) {
   const now = view.clock ?? state.time
   const { rules } = view.branches?.info(view.branch)?.config ?? view.config
   const usesLeaderContact = node.role !== LEADER && (rules?.preVote || rules?.leaderStickiness)
-  /** @param {string} label @param {number} due */
+  /**
+   * @param {string} label
+   * @param {number} due
+   */
   const timer = (label, due) => {
     const left = `in ${Math.max(0, Math.round(due - now))} ms`
     return due > 0 && renderField(label, left, left)
   }
   /**
    * @param {string} label
-   * @param {(node: NodeState) => string|number} getValue  Returns the field's value. The row is omitted if the value is '' or 0 both before and after the step.
+   * @param {(node: NodeState) => string|number} getValue  Returns the field's value. The row is omitted if the value is
+   *   '' or 0 both before and after the step.
    */
   const optionalField = (label, getValue) =>
     Boolean(getValue(node) || getValue(before)) &&
@@ -223,9 +244,12 @@ function renderRoleField(node, before) {
 }
 
 /**
- * @param {string} name @param {string|number} now @param {string|number} before
+ * @param {string} name
+ * @param {string|number} now
+ * @param {string|number} before
  * @param {string|number} [compare]  The value to compare with `before` to detect a change. It defaults to the
- *   displayed value. @param {Child} [extra]
+ *   displayed value.
+ * @param {Child} [extra]
  */
 function renderField(name, now, before, compare = now, extra = null) {
   const changed = compare !== before

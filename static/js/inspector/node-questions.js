@@ -6,9 +6,11 @@ import { nodeName } from '../model/text/names.js'
 import { FOLLOWER, LEADER } from '../model/journal/types.js'
 import { phraseWhyQuestion } from '../model/why/why-question.js'
 
+/** @import { App } from '../app/app.js' */
+
 /**
  * Renders a button for each question about node `id` that the run can answer.
- * @param {import('../app/app.js').App} app
+ * @param {App} app
  * @param {number} id
  * @param {string} heading
  * @param {boolean} [includesRole]  False if the answer about the node's role is already on screen.

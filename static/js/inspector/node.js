@@ -16,15 +16,19 @@ import { FOLLOWER, LEADER } from '../model/journal/types.js'
 import { nonVoterStatus } from '../model/text/member-status.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { NodeState } from '../model/journal/types.js' */
 /** @import { Child } from '../components/vdom.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 
 /**
  * @typedef {object} NodeDetailsView
  * @property {boolean} expanded  Whether the "Details" section is open.
  */
 
-/** @param {string} key @param {...Child} children */
+/**
+ * @param {string} key
+ * @param {...Child} children
+ */
 const section = (key, ...children) => h('div', { class: 'inspector-section', key }, children)
 
 /**
@@ -77,7 +81,9 @@ const MAX_DEBUG_EVENTS = 5
 
 /**
  * Renders what a node printed in its latest events up to the cursor, newest first.
- * @param {App} app @param {import('../model/journal/journal.js').Journal} journal @param {number} id
+ * @param {App} app
+ * @param {Journal} journal
+ * @param {number} id
  */
 function renderDebugOutput(app, journal, id) {
   if (app.store.recordingNotice) return h('p', { class: 'small muted' }, 'A recording contains no debug output.')
@@ -94,7 +100,12 @@ function renderDebugOutput(app, journal, id) {
   ])
 }
 
-/** @param {App} app @param {import('../model/journal/types.js').State} state @param {NodeState} node @param {NodeState} before */
+/**
+ * @param {App} app
+ * @param {State} state
+ * @param {NodeState} node
+ * @param {NodeState} before
+ */
 function renderAdvanced(app, state, node, before) {
   const pending = listPendingMessages(state)
   /** @param {[string, string][]} pairs */

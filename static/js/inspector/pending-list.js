@@ -9,7 +9,11 @@ import { describePendingMessage, messageText, describeDeliveryStatus } from '../
 /** @import { App } from '../app/app.js' */
 /** @import { PendingMessage } from '../model/messages/pending.js' */
 
-/** @param {App} app @param {PendingMessage[]} list @param {string} emptyText The text to show if the list is empty. */
+/**
+ * @param {App} app
+ * @param {PendingMessage[]} list
+ * @param {string} emptyText The text to show if the list is empty.
+ */
 export function renderPendingList(app, list, emptyText) {
   if (list.length === 0) return h('p', { class: 'small muted' }, emptyText)
   return h(

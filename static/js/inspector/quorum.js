@@ -9,9 +9,14 @@ import { nodeName } from '../model/text/names.js'
 import { knowsReplication } from '../model/journal/reported-state.js'
 import { FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/journal/types.js'
 
-/** @import { QuorumTally } from '../model/quorum/majorities.js' */
+/** @import { App } from '../app/app.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
+/** @import { QuorumTally, VoterStatus } from '../model/quorum/majorities.js' */
 
-/** @param {import('../app/app.js').App} app @param {import('../model/journal/types.js').NodeState} node */
+/**
+ * @param {App} app
+ * @param {NodeState} node
+ */
 export function renderQuorum(app, node) {
   const { branch, view } = app.store
   if (!branch || !node.up || node.role === FOLLOWER) return []
@@ -52,7 +57,7 @@ export function renderQuorum(app, node) {
 /**
  * @param {string} title
  * @param {QuorumTally[]} tallies
- * @param {Record<import('../model/quorum/majorities.js').VoterStatus, string>} labels
+ * @param {Record<VoterStatus, string>} labels
  */
 function renderTally(title, tallies, labels) {
   return [

@@ -14,14 +14,23 @@ import { nodeName } from '../model/text/names.js'
 /** The maximum number of rows to display per section. Copy and Export include all rows. */
 const MAX_ROWS = 100
 
-/** The width that the grid needs for its event numbers and for the three columns of each node, in ems of the table's font. */
+/**
+ * The width that the grid needs for its event numbers and for the three columns of each node, in
+ * ems of the table's font.
+ */
 const EVENT_WIDTH = 4.5
 const NODE_WIDTH = 17.5
 
-/** Renders a cell's text so that it wraps between its terms, and not at the hyphen in a term such as "li-2". @param {string} text */
+/**
+ * Renders a cell's text so that it wraps between its terms, and not at the hyphen in a term such as "li-2".
+ * @param {string} text
+ */
 const renderTerms = text => text && text.split(' ').map((term, i) => [i > 0 && ' ', h('span', null, term)])
 
-/** Renders the legend of the columns and of the abbreviations that occur in a table. @param {TraceTable} table */
+/**
+ * Renders the legend of the columns and of the abbreviations that occur in a table.
+ * @param {TraceTable} table
+ */
 function renderTableLegend(table) {
   return h(
     'details',
@@ -84,7 +93,7 @@ class TablePanel extends Component {
     if (!branch) return []
     const { journal } = branch
     const all = this.#buildTables(journal)
-    if (all.every(table => table.rows.length === 0))
+    if (all.every(table => table.rows.length === 0)) {
       return [
         h(
           'p',
@@ -92,6 +101,7 @@ class TablePanel extends Component {
           'The trace table is empty. It gets a row for each message sent or handled, each role change, and each client request and response.',
         ),
       ]
+    }
     const { cursor } = this.state
     const at =
       this.section > 0
@@ -138,7 +148,11 @@ class TablePanel extends Component {
     ]
   }
 
-  /** @param {TraceTable} table @param {number} nodes @param {number} cursor */
+  /**
+   * @param {TraceTable} table
+   * @param {number} nodes
+   * @param {number} cursor
+   */
   #renderTable(table, nodes, cursor) {
     const ids = Array.from({ length: nodes }, (_, i) => i + 1)
     const currentRow = table.rows.findLastIndex(row => row.event <= cursor)
@@ -231,7 +245,11 @@ class TablePanel extends Component {
 }
 defineComponent('rp-table', TablePanel)
 
-/** Formats a table as tab-separated text with a header row. @param {TraceTable} table @returns {string} */
+/**
+ * Formats a table as tab-separated text with a header row.
+ * @param {TraceTable} table
+ * @returns {string}
+ */
 function formatTsv(table) {
   const ids = (table.rows[0]?.roles ?? []).map((_, i) => i + 1)
   const head = ids.flatMap(id => [`${nodeName(id)} Role`, `${nodeName(id)} Op`, `${nodeName(id)} Delta`])

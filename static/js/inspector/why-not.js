@@ -15,7 +15,10 @@ export class WhyNotChecklist extends Component {
 
   /** Identifies the question and the state of the latest request. */
   #requested = ''
-  /** The answer, or an error message. It is null until the first response arrives. @type {WhyNotAnswer|string|null} */
+  /**
+   * The answer, or an error message. It is null until the first response arrives.
+   * @type {WhyNotAnswer|string|null}
+   */
   #answer = null
   #isLoading = false
 
@@ -42,7 +45,10 @@ export class WhyNotChecklist extends Component {
     ]
   }
 
-  /** Requests the answer unless it is current. Only one request is open at a time, so that scrubbing cannot flood the server. */
+  /**
+   * Requests the answer unless it is current. Only one request is open at a time, so that scrubbing
+   * cannot flood the server.
+   */
   async #load() {
     const { explanation, cursor, connection } = this.state
     const key = JSON.stringify([explanation?.question, this.app.store.branch?.info.id, cursor, connection])
@@ -70,7 +76,10 @@ const renderAnswer = ({ title, fact, obstacle, cause = [], reasons = [], remedy 
   remedy?.text && h('p', { class: 'remedy' }, noWrapNames(remedy.text)),
 ]
 
-/** Renders the parts of an answer that start folded. @param {WhyNotAnswer} answer */
+/**
+ * Renders the parts of an answer that start folded.
+ * @param {WhyNotAnswer} answer
+ */
 const renderEvidence = ({ met, round }) => [
   round &&
     h(

@@ -61,7 +61,9 @@ class WhyPanel extends Component {
   /**
    * Renders the pseudocode of an event. An event without pseudocode gets the summary of its cause instead, and
    * questions about the node that it affects.
-   * @param {Explanation} explanation @param {Event} event @param {Journal} journal
+   * @param {Explanation} explanation
+   * @param {Event} event
+   * @param {Journal} journal
    */
   #renderEvent(explanation, event, journal) {
     const code = findPseudocode(this.app.store, event)
@@ -85,7 +87,11 @@ class WhyPanel extends Component {
     ]
   }
 
-  /** Renders the reason for a node's role, term, vote, commit index or log entry. @param {Explanation} explanation @param {Journal} journal */
+  /**
+   * Renders the reason for a node's role, term, vote, commit index or log entry.
+   * @param {Explanation} explanation
+   * @param {Journal} journal
+   */
   #renderFact(explanation, journal) {
     const { title, reason, question, steps } = explanation
     // The checklist of a missing entry already has the same question as its heading.
@@ -101,7 +107,11 @@ class WhyPanel extends Component {
     ]
   }
 
-  /** @param {Explanation} explanation @param {Journal} journal @param {boolean} isOpen */
+  /**
+   * @param {Explanation} explanation
+   * @param {Journal} journal
+   * @param {boolean} isOpen
+   */
   #renderCauses({ steps, question }, journal, isOpen) {
     return h(
       'details',
@@ -115,7 +125,10 @@ class WhyPanel extends Component {
     )
   }
 
-  /** @param {Event} event @param {string} text */
+  /**
+   * @param {Event} event
+   * @param {string} text
+   */
   #renderStep(event, text) {
     return h(
       'li',

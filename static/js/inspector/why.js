@@ -7,12 +7,14 @@ import { phraseWhyQuestion } from '../model/why/why-question.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { WhyTarget } from '../model/why/causes.js' */
+/** @import { WhyNotQuestion } from '../net/wire.js' */
 
 /**
  * Renders a "Why?" button that explains `target`.
  * @param {App} app
  * @param {WhyTarget} target
- * @param {string} [question] The full question, such as "Why did N-2 commit entry 3?". It labels both the button and the explanation.
+ * @param {string} [question] The full question, such as "Why did N-2 commit entry 3?". It labels both the
+ *   button and the explanation.
  */
 export function whyButton(app, target, question = phraseWhyQuestion(app.store.state, target)) {
   return h(
@@ -42,7 +44,7 @@ export function whyCaptionButton(app, seq) {
 /**
  * Renders a button that opens the checklist for `question`, or nothing if the run cannot answer it.
  * @param {App} app
- * @param {import('../net/wire.js').WhyNotQuestion} question
+ * @param {WhyNotQuestion} question
  * @param {string} label  The question in words.
  * @param {string} [text]  The visible text, if it is shorter.
  */

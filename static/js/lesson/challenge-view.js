@@ -13,7 +13,10 @@ import { pluralize } from '../model/text/names.js'
 /** @import { ChallengeStatus } from '../app/teaching/goal-status.js' */
 /** @import { Scenario } from '../net/wire.js' */
 
-/** The labels in the list of allowed actions that differ from the action's name. @type {Record<string, string>} */
+/**
+ * The labels in the list of allowed actions that differ from the action's name.
+ * @type {Record<string, string>}
+ */
 const ACTION_LABELS = {
   timeout: 'Time out',
   request: 'Client command',
@@ -25,7 +28,11 @@ const ACTION_LABELS = {
   stepdown: 'Step down',
 }
 
-/** Renders the goal with the state of each of its conditions. @param {ChallengeStatus} status @param {Scenario} scenario */
+/**
+ * Renders the goal with the state of each of its conditions.
+ * @param {ChallengeStatus} status
+ * @param {Scenario} scenario
+ */
 export const renderGoal = (status, scenario) =>
   h(
     'section',
@@ -34,7 +41,11 @@ export const renderGoal = (status, scenario) =>
     renderConditions(status, scenario),
   )
 
-/** Renders the moves used, the star thresholds and the allowed actions. @param {App} app @param {ChallengeStatus} status */
+/**
+ * Renders the moves used, the star thresholds and the allowed actions.
+ * @param {App} app
+ * @param {ChallengeStatus} status
+ */
 export function renderLimits(app, status) {
   const { challenge, allowed, solvedAt } = status
   if (solvedAt && app.store.view.breakpoint === 'phone') return null // The result has the score, and needs the room.
@@ -63,10 +74,11 @@ export function renderLimits(app, status) {
       allowed.flatMap(({ do: verb, used, limit }) => {
         const actions = listClusterActions(app, verb)
         const left = limit ? ` (${Math.max(0, limit - used)} left)` : ''
-        if (actions.length > 0)
+        if (actions.length > 0) {
           return actions.map(({ label, run }) =>
             h('li', null, h('button', { class: 'btn', type: 'button', onclick: run }, label + left)),
           )
+        }
         const label = ACTION_LABELS[verb] ?? capitalize(verb)
         return h('li', { class: limit && used >= limit ? 'chip used-up' : 'chip' }, label + left)
       }),
@@ -74,7 +86,12 @@ export function renderLimits(app, status) {
   )
 }
 
-/** Renders the first `count` hints. @param {ChallengeStatus} status @param {Scenario} scenario @param {number} count */
+/**
+ * Renders the first `count` hints.
+ * @param {ChallengeStatus} status
+ * @param {Scenario} scenario
+ * @param {number} count
+ */
 export const renderHints = ({ challenge }, scenario, count) =>
   challenge.hints
     .slice(0, count)

@@ -8,7 +8,9 @@ import { capitalize } from '../model/text/format.js'
 import { nodeName, pluralize } from '../model/text/names.js'
 import { limitResponses } from '../playground/compared-results.js'
 
+/** @import { DiagramModel } from '../diagram/diagram.js' */
 /** @import { ShownResponse, SideVerdict } from '../playground/compared-results.js' */
+/** @import { ComparedStory } from '../playground/compared-story.js' */
 
 /** @param {ShownResponse} shown */
 const renderResponse = ({ client, command, response, isViolated }) =>
@@ -35,7 +37,7 @@ function renderResponses(responses) {
 }
 
 /**
- * @param {import('../diagram/diagram.js').DiagramModel} model
+ * @param {DiagramModel} model
  * @param {{responses: ShownResponse[], verdict: SideVerdict, stopReason?: string}} results
  */
 export const renderComparedLogs = (model, { responses, verdict, stopReason }) => [
@@ -50,7 +52,10 @@ export const renderComparedLogs = (model, { responses, verdict, stopReason }) =>
   ),
 ]
 
-/** @param {import('../playground/compared-story.js').ComparedStory['differences']} differences @param {number} side */
+/**
+ * @param {ComparedStory['differences']} differences
+ * @param {number} side
+ */
 export const renderFirstDifference = (differences, side) =>
   differences.length > 0 &&
   h(

@@ -1,5 +1,5 @@
-// Shows the runs without and with a lesson's fix side by side, each with its logs, responses and verdict, below one story
-// strip. A phone shows the headings as tabs above one run.
+// Shows the runs without and with a lesson's fix side by side, each with its logs, responses and verdict, below one
+// story strip. A phone shows the headings as tabs above one run.
 
 import { getComparedCursors } from '../app/session/compared-runs.js'
 import { getFixDisplay } from '../app/teaching/display.js'
@@ -18,11 +18,17 @@ import { renderComparedLogs, renderFirstDifference } from './compared-logs.js'
 class FixComparison extends Component {
   static watchedKeys = stateKeys('cursor', 'breakpoint')
 
-  /** The original run and its replay. @type {ComparedBranch[]} */
+  /**
+   * The original run and its replay.
+   * @type {ComparedBranch[]}
+   */
   #runs = []
   /** The run that a phone shows. It starts with the fixed run, which the step's text describes. */
   #shownSide = 1
-  /** The moment that the user chose last. @type {ComparedMoment|undefined} */
+  /**
+   * The moment that the user chose last.
+   * @type {ComparedMoment|undefined}
+   */
   #chosenMoment
 
   /** @param {ComparedBranch[]} runs */
@@ -45,8 +51,9 @@ class FixComparison extends Component {
   }
 
   render() {
-    if (this.state.breakpoint === 'phone')
+    if (this.state.breakpoint === 'phone') {
       return [this.#renderTab(0), this.#renderTab(1), this.#renderPanes([this.#shownSide])]
+    }
     const headings = FIX_NAMES.map(name => h('div', { class: 'compare-heading', key: name }, h('h2', null, name)))
     return [this.#renderStrip(), headings, this.#renderPanes([0, 1])]
   }

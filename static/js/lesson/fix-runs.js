@@ -9,13 +9,18 @@ import { findMomentAt, getComparedStory } from '../playground/compared-story.js'
 import { findPlayerCaption } from './stops.js'
 import { findSectionBranch } from '../app/teaching/script-branches.js'
 
+/** @import { Branch } from '../app/session/branches.js' */
 /** @import { ComparedBranch } from '../app/session/compared-runs.js' */
+/** @import { Store, View } from '../app/store.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
+/** @import { BranchInfo, Scenario } from '../net/wire.js' */
+/** @import { Stop } from './stops.js' */
 
 /**
- * Reports whether a replay has reached action number `action` of the original run, or has stopped at an impossible one. The
- * reader may have made a shorter replay in the playground, before the script got that far.
- * @param {import('../app/session/branches.js').Branch} replay @param {number} action
+ * Reports whether a replay has reached action number `action` of the original run, or has stopped at an impossible one.
+ * The reader may have made a shorter replay in the playground, before the script got that far.
+ * @param {Branch} replay
+ * @param {number} action
  */
 function reachesAction({ info, journal }, action) {
   if (info.stopReason || journal.length < info.length) return true
@@ -23,28 +28,39 @@ function reachesAction({ info, journal }, action) {
   return (journal.event(journal.length).action ?? 0) + original - replayed >= action
 }
 
-/** Returns the ID of the script's branch that the fix replays. @param {import('../net/wire.js').Scenario|null} scenario */
+/**
+ * Returns the ID of the script's branch that the fix replays.
+ * @param {Scenario|null} scenario
+ */
 const findFixedBranch = scenario =>
   scenario ? findSectionBranch(scenario, scenario.sections.findIndex(({ fix }) => fix) + 1) : 1
 
 /**
  * Returns the branch that replays the script with the fix, if the session has one.
- * @param {import('../app/store.js').View} view @param {number} end  The last event of the fix's section.
+ * @param {View} view
+ * @param {number} end  The last event of the fix's section.
  */
 export function findFixReplay({ scenario, branches }, end) {
   const script = findFixedBranch(scenario)
   const action = branches?.get(script)?.journal.event(end)?.action ?? 0
   const rules = Object.entries(findFix(scenario)?.rules ?? {})
-  const hasFixRules = (/** @type {import('../net/wire.js').BranchInfo} */ { config }) =>
+  const hasFixRules = (/** @type {BranchInfo} */ { config }) =>
     rules.every(([name, on]) => config?.rules?.[name] === on)
   const replays = branches?.list().filter(({ info }) => info.parent === script && hasFixRules(info))
   return replays?.find(replay => reachesAction(replay, action))
 }
 
-/** The views cache their work for each journal, so a journal's prefix must stay the same object. @type {WeakMap<Journal, Journal>} */
+/**
+ * The views cache their work for each journal, so a journal's prefix must stay the same object.
+ * @type {WeakMap<Journal, Journal>}
+ */
 const prefixes = new WeakMap()
 
-/** @param {ComparedBranch} run @param {number} end @returns {ComparedBranch} the run without its events after `end` */
+/**
+ * @param {ComparedBranch} run
+ * @param {number} end
+ * @returns {ComparedBranch} the run without its events after `end`
+ */
 function cutRun(run, end) {
   const cached = prefixes.get(run.journal)
   const journal = cached?.length === end ? cached : run.journal.prefix(end)
@@ -55,9 +71,10 @@ function cutRun(run, end) {
 }
 
 /**
- * @param {import('../app/store.js').Store} store
+ * @param {Store} store
  * @param {number} end  The last event of the fix's section.
- * @returns {ComparedBranch[]|null} both runs up to the end of that section, or null unless both are open and have loaded
+ * @returns {ComparedBranch[]|null} both runs up to the end of that section, or null unless both
+ *   are open and have loaded
  */
 export function getFixRuns(store, end) {
   const runs = getComparedBranches(store)
@@ -65,16 +82,18 @@ export function getFixRuns(store, end) {
     !runs ||
     runs[0].branch.info.id !== findFixedBranch(store.view.scenario) ||
     runs[1].branch !== findFixReplay(store.view, end)
-  )
+  ) {
     return null
+  }
   const [original, replay] = runs
   return [cutRun(original, end), cutRun(replay, alignCursor(original, end, replay))]
 }
 
 /**
- * Returns the moment at which the step of a fix opens. If the fix shows the state of a node that is down at the story's own
- * opening, there is nothing to compare, so the step opens where the runs first differ.
- * @param {ComparedBranch[]} runs @param {import('../net/wire.js').Scenario|null} scenario
+ * Returns the moment at which the step of a fix opens. If the fix shows the state of a node that is down at the story's
+ * own opening, there is nothing to compare, so the step opens where the runs first differ.
+ * @param {ComparedBranch[]} runs
+ * @param {Scenario|null} scenario
  */
 function findOpening(runs, scenario) {
   const { moments, opening } = getComparedStory(runs)
@@ -87,8 +106,9 @@ function findOpening(runs, scenario) {
 
 /**
  * Lists the stops of the step of a fix, which end with the moment at which the step opens.
- * @param {ComparedBranch[]|null} runs @param {import('../net/wire.js').Scenario|null} scenario
- * @returns {import('./stops.js').Stop[]}
+ * @param {ComparedBranch[]|null} runs
+ * @param {Scenario|null} scenario
+ * @returns {Stop[]}
  */
 export function listFixStops(runs, scenario) {
   if (!runs) return []
@@ -100,8 +120,10 @@ export function listFixStops(runs, scenario) {
 
 /**
  * Returns the caption below the runs, which says which of them it describes.
- * @param {ComparedBranch[]} runs @param {number} cursor
- * @param {boolean} describesFixed  Whether to describe the run with the fix, because a phone shows only that one at first.
+ * @param {ComparedBranch[]} runs
+ * @param {number} cursor
+ * @param {boolean} describesFixed  Whether to describe the run with the fix, because a phone shows
+ *   only that one at first.
  */
 export function describeFixMoment(runs, cursor, describesFixed) {
   const own = Math.min(cursor, runs[0].journal.length)

@@ -43,10 +43,15 @@ export function listSteps(scenario) {
     return pauses.length > 0 ? pauses : [step]
   })
   const shown = steps.slice(countSetupSections(scenario))
-  /** @param {Step['kind']} kind @param {Step} [neighbor] @returns {Step} */
+  /**
+   * @param {Step['kind']} kind
+   * @param {Step} [neighbor]
+   * @returns {Step}
+   */
   const withoutSection = (kind, neighbor) => ({ kind, section: 0, key: '', stage: neighbor?.stage ?? defaultStage })
-  if (isPlainChallenge(scenario))
+  if (isPlainChallenge(scenario)) {
     return [...shown.slice(0, -1), { ...(steps.at(-1) ?? withoutSection('challenge')), kind: 'challenge' }]
+  }
   return [
     ...(description && !skipIntro ? [withoutSection('intro', steps[0])] : []),
     ...shown.flatMap((step, i) => {
@@ -77,12 +82,18 @@ export class LessonPlan {
     this.steps = listSteps(scenario)
   }
 
-  /** Returns the ID of the script's branch that has a step's events. @param {number} index */
+  /**
+   * Returns the ID of the script's branch that has a step's events.
+   * @param {number} index
+   */
   findBranch(index) {
     return findSectionBranch(this.#scenario, this.#findSection(this.steps[index]))
   }
 
-  /** Returns the event at which a step's run comes into view after starting over, or 0 in the first run. @param {number} index */
+  /**
+   * Returns the event at which a step's run comes into view after starting over, or 0 in the first run.
+   * @param {number} index
+   */
   findRunStart(index) {
     return this.#findRunStart(this.#findSection(this.steps[index]))
   }
@@ -93,32 +104,44 @@ export class LessonPlan {
     return first && (this.#findSectionStart(first) ?? 0)
   }
 
-  /** Returns the section that a step shows or follows, or 0 for the introduction. @param {Step} step */
+  /**
+   * Returns the section that a step shows or follows, or 0 for the introduction.
+   * @param {Step} step
+   */
   #findSection({ kind, section }) {
     const { sections } = this.#scenario
     if (section || kind === 'intro') return section
     return kind === 'fix' ? sections.findIndex(({ fix }) => fix) + 1 : sections.length
   }
 
-  /** @param {number} section @returns {PlayedScript|undefined} */
+  /**
+   * @param {number} section
+   * @returns {PlayedScript|undefined}
+   */
   #findRun(section) {
     return this.#runs[findSectionBranch(this.#scenario, section) - 1]
   }
 
-  /** Reports whether a step has a question or a task that the reader has not finished. @param {number} index */
+  /**
+   * Reports whether a step has a question or a task that the reader has not finished.
+   * @param {number} index
+   */
   isOpen(index) {
     const { key } = this.steps[index]
     return key !== '' && !this.#answers.has(key)
   }
 
-  /** Reports whether a step has a question that is not answered yet. @param {number} index */
+  /**
+   * Reports whether a step has a question that is not answered yet.
+   * @param {number} index
+   */
   isAsking(index) {
     return Boolean(this.steps[index].question) && this.isOpen(index)
   }
 
   /**
-   * Returns the last event of the failure that an earlier step has shown with its fix, or 0. Its violations are no longer
-   * the subject of step `index`.
+   * Returns the last event of the failure that an earlier step has shown with its fix, or 0. Its violations are no
+   * longer the subject of step `index`.
    * @param {number} index
    */
   findFixedFailureEnd(index) {
@@ -127,12 +150,18 @@ export class LessonPlan {
     return followsFix && this.findBranch(fix) === this.findBranch(index) ? (this.range(fix)?.to ?? 0) : 0
   }
 
-  /** Reports whether nothing builds on the solution of a step's task, because a new run follows it directly. @param {number} index */
+  /**
+   * Reports whether nothing builds on the solution of a step's task, because a new run follows it directly.
+   * @param {number} index
+   */
   startsOverAfterTask(index) {
     return !this.#hasOutcome(this.steps[index]) && this.findBranch(index + 1) !== this.findBranch(index)
   }
 
-  /** Returns the position of a step's task in the run, once the script has reached it. @param {Step} step */
+  /**
+   * Returns the position of a step's task in the run, once the script has reached it.
+   * @param {Step} step
+   */
   findTask({ key, section }) {
     return this.#findRun(section)?.script.tasks?.find(task => `${task.section}.${task.step}` === key)
   }
@@ -163,8 +192,8 @@ export class LessonPlan {
   }
 
   /**
-   * Returns the events that a step plays stop by stop, or null if the server has not played them all. These are its setup
-   * while its question or task is open, and otherwise its range. A challenge starts at once, so it has none.
+   * Returns the events that a step plays stop by stop, or null if the server has not played them all. These are its
+   * setup while its question or task is open, and otherwise its range. A challenge starts at once, so it has none.
    * @param {number} index
    * @returns {{from: number, to: number, followsQuestion: boolean}|null}
    */
@@ -180,7 +209,10 @@ export class LessonPlan {
     return { from: Math.min(from, to), to, followsQuestion: isOutcome && Boolean(question) }
   }
 
-  /** Reports whether a step is the first of its section, and an action precedes its question or task. @param {number} index */
+  /**
+   * Reports whether a step is the first of its section, and an action precedes its question or task.
+   * @param {number} index
+   */
   hasSetup(index) {
     const { key, section } = this.steps[index]
     if (!key || this.steps[index - 1]?.section === section) return false
@@ -188,7 +220,10 @@ export class LessonPlan {
     return this.#scenario.sections[section - 1].steps.slice(0, position - 1).some(step => !step.expect)
   }
 
-  /** The first section also plays the top-level steps from their first fault or second election on. @param {number} section */
+  /**
+   * The first section also plays the top-level steps from their first fault or second election on.
+   * @param {number} section
+   */
   #findSetupStart(section) {
     const { start, routineEnd = Infinity } = this.#runs[0]
     const sectionStart = this.#findSectionStart(section) ?? start
@@ -213,15 +248,19 @@ export class LessonPlan {
     return Boolean(next?.question) && asking >= 0 && this.isAsking(asking)
   }
 
-  /** Returns the index of the first step that shows event `cursor` of a script's branch. @param {number} cursor */
+  /**
+   * Returns the index of the first step that shows event `cursor` of a script's branch.
+   * @param {number} cursor
+   */
   findStepAt(cursor, branch = 1) {
     const isOnBranch = (/** @type {number} */ i) => this.findBranch(i) === branch
     const index = this.steps.findIndex((_, i) => isOnBranch(i) && cursor <= (this.range(i)?.to ?? Infinity))
-    if (index < 0)
+    if (index < 0) {
       return Math.max(
         0,
         this.steps.findLastIndex((_, i) => isOnBranch(i)),
       )
+    }
     // The events between an open question or task and the end of its section belong to its step.
     const previous = index > 0 && isOnBranch(index - 1) ? this.steps[index - 1] : undefined
     return previous?.key && cursor <= (this.#findSectionEnd(previous.section) ?? Infinity) && this.isOpen(index - 1)
@@ -242,7 +281,10 @@ export class LessonPlan {
     return index === this.steps.length - 1 ? 'finish' : 'continue'
   }
 
-  /** Returns how much of each section the reader has completed, from 0 to 1. @param {number} index */
+  /**
+   * Returns how much of each section the reader has completed, from 0 to 1.
+   * @param {number} index
+   */
   sectionProgress(index) {
     const progress = this.#scenario.sections.map((_, i) => {
       const own = this.steps.flatMap((step, at) => (step.section === i + 1 ? [at] : []))
@@ -251,7 +293,10 @@ export class LessonPlan {
     return progress.slice(countSetupSections(this.#scenario))
   }
 
-  /** Returns the failed expectations that a step reports. The first section also reports those of the setup section. @param {number} index */
+  /**
+   * Returns the failed expectations that a step reports. The first section also reports those of the setup section.
+   * @param {number} index
+   */
   failures(index) {
     const { kind, section } = this.steps[index]
     const range = this.range(index)
@@ -262,15 +307,18 @@ export class LessonPlan {
       .filter(result => !result.passed && (kind === 'end' || Math.max(result.section, firstShown) === section))
   }
 
-  /** Reports whether an action follows a step's question in the same section. @param {Step} step */
+  /**
+   * Reports whether an action follows a step's question in the same section.
+   * @param {Step} step
+   */
   #hasOutcome({ key, section }) {
     const position = Number(key.split('.')[1])
     return this.#scenario.sections[section - 1].steps.slice(position).some(step => !step.expect && !step.question)
   }
 
   /**
-   * Returns the event at which a step's task is solved, if only the rest of the solution lies between it and a fix. The fix
-   * is about the goal, so it follows directly.
+   * Returns the event at which a step's task is solved, if only the rest of the solution lies between it and a fix. The
+   * fix is about the goal, so it follows directly.
    * @param {number} index
    */
   #findGoalBeforeFix(index) {
@@ -279,23 +327,33 @@ export class LessonPlan {
     return this.#hasOutcome(step) ? undefined : this.findTask(step)?.solved
   }
 
-  /** Returns the `from` of a step's range. The final step replays the whole run. @param {Step} step */
+  /**
+   * Returns the `from` of a step's range. The final step replays the whole run.
+   * @param {Step} step
+   */
   #findStart(step) {
     if (!step.section) return this.#findRunStart(this.#findSection(step)) || this.#runs[0].start
     return step.key ? this.#findPause(step) : this.#findSectionStart(step.section)
   }
 
-  /** Returns the event at which a step first waits for the reader. @param {Step} step */
+  /**
+   * Returns the event at which a step first waits for the reader.
+   * @param {Step} step
+   */
   #findPause(step) {
     const { kind, key, section } = step
     if (kind === 'intro') return this.#runs[0].start
     if (step.task) return this.findTask(step)?.event
-    if (key)
+    if (key) {
       return this.#findRun(section)?.script.questions?.find(asked => `${asked.section}.${asked.step}` === key)?.event
+    }
     return this.#findSectionEnd(this.#findSection(step))
   }
 
-  /** @param {number} section @returns {number|undefined} */
+  /**
+   * @param {number} section
+   * @returns {number|undefined}
+   */
   #findSectionStart(section) {
     const own = this.#scenario.sections[section - 1]
     if (!own?.title) return section === 1 ? this.#runs[0].start : undefined
@@ -305,7 +363,10 @@ export class LessonPlan {
     return run?.script.sectionStarts ? run.script.sectionStarts[index] : run?.sections[index]?.seq
   }
 
-  /** @param {number} section @returns {number|undefined} */
+  /**
+   * @param {number} section
+   * @returns {number|undefined}
+   */
   #findSectionEnd(section) {
     const run = this.#findRun(section)
     if (!run) return undefined

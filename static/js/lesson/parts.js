@@ -16,7 +16,12 @@ import { countSetupSections, isPlainChallenge } from '../app/teaching/scenario-k
 
 const TITLES = { intro: 'Introduction', fix: 'The fix', end: 'The end', challenge: 'Challenge' }
 
-/** Lists the parts in order. A plain challenge has none. @param {Scenario} scenario @param {Step[]} steps @returns {Part[]} */
+/**
+ * Lists the parts in order. A plain challenge has none.
+ * @param {Scenario} scenario
+ * @param {Step[]} steps
+ * @returns {Part[]}
+ */
 export function listParts(scenario, steps) {
   if (isPlainChallenge(scenario)) return []
   return steps.flatMap(({ kind, section }, index) => {
@@ -28,7 +33,11 @@ export function listParts(scenario, steps) {
   })
 }
 
-/** Returns the part that contains a step. @param {Part[]} parts @param {number} index */
+/**
+ * Returns the part that contains a step.
+ * @param {Part[]} parts
+ * @param {number} index
+ */
 export const findPartOfStep = (parts, index) => parts.findLast(part => part.index <= index)
 
 /** @param {string} title */
@@ -37,7 +46,8 @@ const normalizeTitle = title => title.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '
 /**
  * Returns the part that an address names, either by its ID or by its title. A title survives a reordering of the parts,
  * and its case, spaces and punctuation do not matter.
- * @param {Part[]} parts @param {string} name
+ * @param {Part[]} parts
+ * @param {string} name
  */
 export const findPart = (parts, name) =>
   parts.find(({ id }) => id === name) ??

@@ -20,7 +20,9 @@ const MAX_OUTCOME_CAPTIONS = 1
 
 /**
  * Renders the reader's moves once there are any, and otherwise the key moments that the reader has seen.
- * @param {App} app @param {PlayerController} controller @param {Branch} branch
+ * @param {App} app
+ * @param {PlayerController} controller
+ * @param {Branch} branch
  */
 export function renderPlayerStrip(app, controller, { journal, landmarks }) {
   const { store } = app
@@ -33,8 +35,9 @@ export function renderPlayerStrip(app, controller, { journal, landmarks }) {
   }
   const { plan, index, sequel, frames } = controller
   const runStart = plan?.findRunStart(index)
-  if (attempt)
+  if (attempt) {
     return renderStoryStrip({ title: 'So far', chips: listMomentChips(journal, cursor, { after: runStart }) })
+  }
   const replayedTask = sequel === 'solution' ? plan?.findTask(plan.steps[index]) : undefined
   const end = controller.isOnScript ? controller.furthestEvent : cursor
   const chips = listMomentChips(journal, end, { after: replayedTask?.event ?? runStart })
@@ -50,8 +53,11 @@ export function renderPlayerStrip(app, controller, { journal, landmarks }) {
 }
 
 /**
- * Renders the latest captions up to the cursor under a heading, if the step is in its setup or past the goal of its task.
- * @param {PlayerController} controller @param {Branch} branch @param {number} cursor
+ * Renders the latest captions up to the cursor under a heading, if the step is in its setup or
+ * past the goal of its task.
+ * @param {PlayerController} controller
+ * @param {Branch} branch
+ * @param {number} cursor
  */
 export function renderCaptionList({ index, isInSetup, sequel, frames }, { journal }, cursor) {
   if (!isInSetup && sequel !== 'outcome') return false

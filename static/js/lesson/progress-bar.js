@@ -4,14 +4,21 @@
 import { h } from '../components/vdom.js'
 import { findPartOfStep } from './parts.js'
 
-/** @param {import('./player-controller.js').PlayerController} controller @param {import('./lesson-steps.js').LessonPlan} plan */
+/** @import { LessonPlan } from './lesson-steps.js' */
+/** @import { Part } from './parts.js' */
+/** @import { PlayerController } from './player-controller.js' */
+
+/**
+ * @param {PlayerController} controller
+ * @param {LessonPlan} plan
+ */
 export function renderProgressBar(controller, plan) {
   const { parts, index, missingParts } = controller
   const current = findPartOfStep(parts, index)
   const fractions = plan.sectionProgress(index)
-  /** @param {import('./parts.js').Part} part */
+  /** @param {Part} part */
   const isSkipped = part => part.index < (current?.index ?? 0) && missingParts.some(({ id }) => id === part.id)
-  /** @param {import('./parts.js').Part} part */
+  /** @param {Part} part */
   const describe = part => (isSkipped(part) ? `${part.label} (skipped)` : part.label)
   const segments = parts
     .filter(part => plan.steps[part.index].kind === 'section')

@@ -8,23 +8,33 @@ import { ApiError, errorMessage } from '../net/api.js'
 import { fetchPuzzleQuestion } from '../net/puzzles.js'
 import { LatestRequest } from '../puzzle/latest-request.js'
 
-/** The store keys that a component must watch if it renders a quiz. @type {(keyof import('../app/store.js').View)[]} */
+/** @import { Store, View } from '../app/store.js' */
+/** @import { Answer } from '../app/teaching/questions.js' */
+/** @import { Question } from '../net/wire.js' */
+
+/**
+ * The store keys that a component must watch if it renders a quiz.
+ * @type {(keyof View)[]}
+ */
 export const QUIZ_KEYS = ['answers', 'pickedAnswer', 'wrongAnswers']
 
 /** PuzzleQuiz fetches one question at a time, and keeps the student's answers to it in the store. */
 export class PuzzleQuiz {
   #request = { puzzle: '', ask: '' }
-  /** @type {{answer?: import('../net/wire.js').Question, error?: unknown}} */
+  /** @type {{answer?: Question, error?: unknown}} */
   #result = {}
   #loader = new LatestRequest(fetchPuzzleQuestion, result => this.#show(result))
   #store
 
-  /** @param {import('../app/store.js').Store} store */
+  /** @param {Store} store */
   constructor(store) {
     this.#store = store
   }
 
-  /** Replaces the question. @param {{puzzle: string, ask: string}} request */
+  /**
+   * Replaces the question.
+   * @param {{puzzle: string, ask: string}} request
+   */
   ask(request) {
     this.#request = request
     this.#loader.ask(request)
@@ -36,7 +46,7 @@ export class PuzzleQuiz {
     this.#loader.cancel()
   }
 
-  /** @param {{answer?: import('../net/wire.js').Question, error?: unknown}} result */
+  /** @param {{answer?: Question, error?: unknown}} result */
   #show(result) {
     this.#result = result
     // Clear the scenario that was last open, because the answers would otherwise be recorded as its progress.
@@ -59,7 +69,7 @@ export class PuzzleQuiz {
       number: 1,
       total: 1,
     }
-    const check = (/** @type {import('../app/teaching/questions.js').Answer} */ answer) => {
+    const check = (/** @type {Answer} */ answer) => {
       if (open) submitAnswer(store, open, answer)
     }
     const canRetry = Boolean(error) && !(error instanceof ApiError && error.status === 400)

@@ -6,11 +6,13 @@ import { nodeName, nodeNames } from '../model/text/names.js'
 import { listPendingMessages } from '../model/messages/pending.js'
 import { isClient } from '../model/journal/types.js'
 
+/** @import { Journal } from '../model/journal/journal.js' */
+
 /** The kinds of events that can follow a node's step without another node acting. */
 const TRANSPORT_EVENTS = new Set(['send', 'hold-at-link', 'lose', 'drop', 'section'])
 
 /**
- * @param {import('../model/journal/journal.js').Journal} journal
+ * @param {Journal} journal
  * @param {number} cursor
  * @param {boolean} asksForMessage  Whether the answer is a message, so that the caption must not single one out.
  * @returns {string}

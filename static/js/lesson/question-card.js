@@ -9,6 +9,8 @@ import { findUndoTarget } from './goal-view.js'
 import { getAnswerAction, pickChoiceByLetter, renderQuestion } from './question-view.js'
 import { renderTask, renderTaskHelp, renderWatchedTask } from './task-card.js'
 
+/** @import { TaskStatus } from '../app/teaching/goal-status.js' */
+
 class QuestionCard extends Component {
   static watchedKeys = stateKeys(
     'cursor',
@@ -33,13 +35,16 @@ class QuestionCard extends Component {
     document.removeEventListener('keydown', this, true)
   }
 
-  /** Picks a choice when its letter is pressed. @param {KeyboardEvent} event */
+  /**
+   * Picks a choice when its letter is pressed.
+   * @param {KeyboardEvent} event
+   */
   handleEvent(event) {
     const open = getQuestionAtCursor(this.app.store)
     if (open && !this.state.playing) pickChoiceByLetter(this.app.store, open.question, event)
   }
 
-  /** @param {import('../app/teaching/goal-status.js').TaskStatus} status */
+  /** @param {TaskStatus} status */
   #renderTask(status) {
     const { app } = this
     if (app.store.disabledReason) return renderWatchedTask(app, status)

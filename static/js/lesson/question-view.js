@@ -10,15 +10,17 @@ import { formatMessageLabel, messageLabels } from '../model/text/format.js'
 import { nodeName } from '../model/text/names.js'
 import { hasModifier } from '../model/input/modifier-keys.js'
 
-/** @import { Answer, OpenQuestion } from '../app/teaching/questions.js' */
 /** @import { Store } from '../app/store.js' */
+/** @import { Answer, OpenQuestion } from '../app/teaching/questions.js' */
+/** @import { Question } from '../net/wire.js' */
 
 const CHOICE_LETTERS = 'ABCDE'
 
 /**
  * @param {Store} store
  * @param {Pick<OpenQuestion, 'key'|'question'|'message'>} open
- * @param {() => void} [reveal]  Shows the correct answer. If it is set, the feedback on a wrong answer has a button that calls it.
+ * @param {() => void} [reveal]  Shows the correct answer. If it is set, the feedback on a wrong answer has
+ *   a button that calls it.
  */
 export function renderQuestion(store, open, reveal) {
   const { view } = store
@@ -107,12 +109,17 @@ export function renderQuestion(store, open, reveal) {
  */
 export function getAnswerAction(store, key, submit) {
   const { pickedAnswer } = store.view
-  if (isRuledOut(store.view, key, pickedAnswer))
+  if (isRuledOut(store.view, key, pickedAnswer)) {
     return { label: 'Try again', icon: 'replay', run: () => store.set({ pickedAnswer: null }) }
+  }
   return { label: 'Check answer', run: pickedAnswer ? () => submit(pickedAnswer) : undefined }
 }
 
-/** Renders the state of a question that has no choices. @param {Store} store @param {Pick<OpenQuestion, 'question'|'message'>} open */
+/**
+ * Renders the state of a question that has no choices.
+ * @param {Store} store
+ * @param {Pick<OpenQuestion, 'question'|'message'>} open
+ */
 function renderPrompt(store, open) {
   const { pickedAnswer, breakpoint } = store.view
   const gesture = breakpoint === 'phone' ? 'Tap' : 'Select'
@@ -141,7 +148,7 @@ function judgeAnswer({ branch }, open, answer) {
 /**
  * Picks a choice when its letter is pressed, unless the focused element uses letter keys itself.
  * @param {Store} store
- * @param {import('../net/wire.js').Question} question
+ * @param {Question} question
  * @param {KeyboardEvent} event
  */
 export function pickChoiceByLetter(store, { choices = [] }, event) {

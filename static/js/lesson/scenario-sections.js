@@ -4,13 +4,18 @@ import { h } from '../components/vdom.js'
 import { renderInline } from '../components/markdown.js'
 import { noWrapNames } from '../components/nowrap.js'
 
-/** @import { SectionStatus } from '../app/teaching/scenario-progress.js' */
+/** @import { Expectation, SectionStatus } from '../app/teaching/scenario-progress.js' */
 /** @import { Viewer } from '../app/viewer.js' */
+/** @import { MarkdownSource } from '../components/markdown.js' */
 
 const EXPECTATION_MARKS = { pending: '○', passed: '✓', failed: '✗' }
 const EXPECTATION_LABELS = { pending: 'not checked yet', passed: 'passed', failed: 'failed' }
 
-/** Renders a section's Raft features and expectations behind a disclosure. @param {Viewer} app @param {SectionStatus} current */
+/**
+ * Renders a section's Raft features and expectations behind a disclosure.
+ * @param {Viewer} app
+ * @param {SectionStatus} current
+ */
 export function renderSectionDetails({ store }, { section, number, expectations }) {
   const { scenario, answers } = store.view
   // Features and expectations could reveal the answer to a question.
@@ -29,7 +34,7 @@ export function renderSectionDetails({ store }, { section, number, expectations 
   )
 }
 
-/** @param {import('../app/teaching/scenario-progress.js').Expectation} item */
+/** @param {Expectation} item */
 const renderExpectation = item =>
   h(
     'li',
@@ -44,7 +49,11 @@ const renderExpectation = item =>
     ),
   )
 
-/** @param {string} title @param {string[]|undefined} list @param {import('../components/markdown.js').MarkdownSource} scenario */
+/**
+ * @param {string} title
+ * @param {string[]|undefined} list
+ * @param {MarkdownSource} scenario
+ */
 const renderFeatureList = (title, list, scenario) =>
   list &&
   list.length > 0 && [

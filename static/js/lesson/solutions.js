@@ -8,7 +8,11 @@ import { listKeyMoments } from '../model/key-moments/key-moments.js'
 
 /** @typedef {{journal: Journal, solved: number}} Solution  A run that reaches a task's goal at event `solved`. */
 
-/** Returns the key moments after event `start`, without their order. @param {Solution} solution @param {number} start */
+/**
+ * Returns the key moments after event `start`, without their order.
+ * @param {Solution} solution
+ * @param {number} start
+ */
 const summarizeMoments = ({ journal, solved }, start) =>
   listKeyMoments(journal, solved, { after: start })
     .filter(({ kind }) => kind !== 'loss') // A message that is left in flight has the same effect as a lost one.
@@ -16,7 +20,10 @@ const summarizeMoments = ({ journal, solved }, start) =>
     .sort()
     .join()
 
-/** Returns the picture at the goal, without the messages in flight. @param {Solution} solution */
+/**
+ * Returns the picture at the goal, without the messages in flight.
+ * @param {Solution} solution
+ */
 function summarizePicture({ journal, solved }) {
   const { nodes, links } = journal.at(solved)
   return JSON.stringify([
@@ -27,7 +34,8 @@ function summarizePicture({ journal, solved }) {
 
 /**
  * Reports whether two solutions have the same key moments, and end with the same roles, terms, votes, logs and links.
- * @param {Solution} a @param {Solution} b
+ * @param {Solution} a
+ * @param {Solution} b
  * @param {number} start  The event at which the task starts.
  */
 export function isSameSolution(a, b, start) {

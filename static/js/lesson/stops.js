@@ -1,5 +1,5 @@
-// Divides the events of a player's step into stops. One press of Next plays through the routine stops, and waits at the next
-// one that shows an idea.
+// Divides the events of a player's step into stops. One press of Next plays through the routine stops, and waits at the
+// next one that shows an idea.
 
 import { isKeyNote } from '../model/captions/caption-templates.js'
 import { endsSplitVote, outdatesCaption } from '../model/captions/caption-validity.js'
@@ -20,9 +20,10 @@ import { electionTallies } from '../model/quorum/majorities.js'
 import { formatList, nodeName } from '../model/text/names.js'
 import { isClient } from '../model/journal/types.js'
 
+/** @import { Branch } from '../app/session/branches.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
-/** @import { KeyMoment } from '../model/key-moments/key-moments.js' */
 /** @import { Event } from '../model/journal/types.js' */
+/** @import { KeyMoment } from '../model/key-moments/key-moments.js' */
 
 /**
  * @typedef {object} Stop
@@ -32,12 +33,15 @@ import { isClient } from '../model/journal/types.js'
  * @property {boolean} [isIdea]  Whether the player waits at the stop even if others follow.
  * @property {Stop[]} [passed]  The routine stops that the player passes on its way to this one.
  */
-/** @typedef {Pick<import('../app/session/branches.js').Branch, 'journal'|'landmarks'>} Run */
+/** @typedef {Pick<Branch, 'journal'|'landmarks'>} Run */
 
 /** Matches the notes of the decisions that an election or a commit consists of. */
 const ROUTINE_NOTES = /^(election-started|forced-election|forced-pre-vote|pre-vote-|vote-|already-voted|committed)/
 
-/** The kinds of key moments at which the player waits, because they are unusual and the script does not cause them directly. */
+/**
+ * The kinds of key moments at which the player waits, because they are unusual and the script does
+ * not cause them directly.
+ */
 const SURPRISES = new Set(['defeat', 'split', 'deletion', 'snapshot'])
 
 /** The kinds of events that only move or remove a message. */
@@ -45,7 +49,8 @@ const TRANSPORT_KINDS = new Set(['send', 'lose', 'drop', 'hold-at-link'])
 
 /**
  * Reports whether a key event shows a decision that no key moment covers, such as deleting entries or serving a read.
- * @param {Event} event @param {Journal} journal
+ * @param {Event} event
+ * @param {Journal} journal
  */
 function isNotableDecision(event, journal) {
   if (deviationTexts(event).length > 0 || leaderStepsDown(event, journal)) return true
@@ -56,8 +61,8 @@ function isNotableDecision(event, journal) {
 }
 
 /**
- * Lists the stops for the events after `from` through `to`. Each key moment and each notable decision has one, and the last
- * stop is at `to`. A `deliver` step also has a stop if the events follow a question or contain no fault. In those
+ * Lists the stops for the events after `from` through `to`. Each key moment and each notable decision has one, and the
+ * last stop is at `to`. A `deliver` step also has a stop if the events follow a question or contain no fault. In those
  * cases, the delivery is what the author wants to show.
  * @param {Run} run
  * @param {{from: number, to: number, followsQuestion?: boolean}} range
@@ -82,14 +87,20 @@ export function listStops(run, { from, to, followsQuestion = false }) {
 
 /**
  * Reports whether two stops say the same, apart from the names of nodes other than the subject.
- * @param {Journal} journal @param {Stop} a @param {Stop} b
+ * @param {Journal} journal
+ * @param {Stop} a
+ * @param {Stop} b
  */
 function haveSameCaption(journal, a, b) {
   const [first, second] = [a, b].map(stop => captionStop(journal, stop).replace(/ N-\d+/g, ''))
   return first === second
 }
 
-/** Returns the stops at which the player waits, which are the ideas and the last stop. @param {Stop[]} stops @returns {Stop[]} */
+/**
+ * Returns the stops at which the player waits, which are the ideas and the last stop.
+ * @param {Stop[]} stops
+ * @returns {Stop[]}
+ */
 export function mergeRoutineStops(stops) {
   let start = 0
   return stops.flatMap((stop, i) => {
@@ -102,7 +113,9 @@ export function mergeRoutineStops(stops) {
 
 /**
  * Reports whether an event after the last stop is too important to play as part of it.
- * @param {Event} event @param {Stop} last @param {Journal} journal
+ * @param {Event} event
+ * @param {Stop} last
+ * @param {Journal} journal
  */
 function needsOwnStop(event, last, journal) {
   if (outdatesStop(event, last, journal)) return true
@@ -112,7 +125,10 @@ function needsOwnStop(event, last, journal) {
 
 /**
  * Returns a stop at the end of each step that has something to show.
- * @param {Run} run @param {number} from @param {number} to @param {boolean} followsQuestion
+ * @param {Run} run
+ * @param {number} from
+ * @param {number} to
+ * @param {boolean} followsQuestion
  */
 function listAnchors({ journal, landmarks }, from, to, followsQuestion) {
   /** @type {Map<number, Stop>} */
@@ -145,21 +161,30 @@ function listAnchors({ journal, landmarks }, from, to, followsQuestion) {
     )
     if (!followsStop) addStop(response.seq).isIdea ||= followsQuestion
   }
-  if (followsQuestion || !moments.some(isFault))
+  if (followsQuestion || !moments.some(isFault)) {
     for (const event of journal.events(from, to)) if (isSingleDelivery(event, journal)) addStop(event.seq)
+  }
   const sorted = [...stops.values()].sort((a, b) => a.seq - b.seq)
-  if (followsQuestion && sorted[0]?.moments.length === 0) sorted[0].isIdea = true // The first decision answers the question.
+  // The first decision answers the question.
+  if (followsQuestion && sorted[0]?.moments.length === 0) sorted[0].isIdea = true
   return sorted
 }
 
-/** Reports whether an action does nothing but deliver a message. @param {Event} event @param {Journal} journal */
+/**
+ * Reports whether an action does nothing but deliver a message.
+ * @param {Event} event
+ * @param {Journal} journal
+ */
 const isSingleDelivery = (event, journal) =>
   event.kind === 'handle' && !event.move && journal.event(event.seq - 1).action !== event.action
 
 /**
- * Moves a stop to the end of its action, so that it includes the remaining deliveries, unless the next stop is among them or
- * they make its caption false.
- * @param {Run} run @param {Stop} stop @param {number} next  The event of the next stop. @param {number} to
+ * Moves a stop to the end of its action, so that it includes the remaining deliveries, unless the next stop is among
+ * them or they make its caption false.
+ * @param {Run} run
+ * @param {Stop} stop
+ * @param {number} next  The event of the next stop.
+ * @param {number} to
  */
 function finishAction({ journal }, stop, next, to) {
   const { action } = journal.event(stop.seq)
@@ -171,7 +196,12 @@ function finishAction({ journal }, stop, next, to) {
   stop.seq = end
 }
 
-/** Reports whether a later event may make a stop's caption false. @param {Event} later @param {Stop} stop @param {Journal} journal */
+/**
+ * Reports whether a later event may make a stop's caption false.
+ * @param {Event} later
+ * @param {Stop} stop
+ * @param {Journal} journal
+ */
 function outdatesStop(later, { moments, event }, journal) {
   if (moments.length === 0) return outdatesCaption(later, journal.event(event), journal)
   return moments.some(({ kind, node, seq }) => {
@@ -182,9 +212,11 @@ function outdatesStop(later, { moments, event }, journal) {
 }
 
 /**
- * Returns a sentence to append to the caption of event `seq`, or ''. The caption of a win counts the votes that decided it,
- * but the picture at `cursor` marks every voter, so the sentence names the others.
- * @param {Journal} journal @param {number} seq @param {number} cursor
+ * Returns a sentence to append to the caption of event `seq`, or ''. The caption of a win counts the votes that decided
+ * it, but the picture at `cursor` marks every voter, so the sentence names the others.
+ * @param {Journal} journal
+ * @param {number} seq
+ * @param {number} cursor
  */
 function describeExtraVotes(journal, seq, cursor) {
   const event = journal.event(seq)
@@ -201,7 +233,11 @@ function describeExtraVotes(journal, seq, cursor) {
   return ` It did not need the extra ${extra.length > 1 ? 'votes' : 'vote'} from ${names}.`
 }
 
-/** @param {Journal} journal @param {Stop} stop @returns {string} */
+/**
+ * @param {Journal} journal
+ * @param {Stop} stop
+ * @returns {string}
+ */
 export function captionStop(journal, { seq, moments, event }) {
   const captions = moments.map(
     moment => captionKeyMoment(journal, moment) + describeExtraVotes(journal, moment.seq, seq),
@@ -213,14 +249,17 @@ export function captionStop(journal, { seq, moments, event }) {
 }
 
 /**
- * Returns the latest caption at `cursor`. It skips the start of a section, which the player's heading already names, and the
- * delay that keeps a client's request or its response in flight.
- * @param {Journal} journal @param {number} cursor @param {boolean} [describesRoutine]
+ * Returns the latest caption at `cursor`. It skips the start of a section, which the player's heading already names,
+ * and the delay that keeps a client's request or its response in flight.
+ * @param {Journal} journal
+ * @param {number} cursor
+ * @param {boolean} [describesRoutine]
  */
 export function findPlayerCaption(journal, cursor, describesRoutine) {
   const isSkipped = (/** @type {Event} */ event) => event.kind === 'section' || holdsClientMessage(event, journal)
   let caption = captionAt(journal, Math.min(cursor, journal.length), describesRoutine)
-  while (caption && isSkipped(journal.event(caption.seq)))
+  while (caption && isSkipped(journal.event(caption.seq))) {
     caption = captionAt(journal, caption.seq - 1, describesRoutine)
+  }
   return caption ? caption.text + describeExtraVotes(journal, caption.seq, Math.min(cursor, journal.length)) : ''
 }

@@ -13,10 +13,15 @@ import { chooseFeedback, countRevealedHints, describeStageActions } from './task
 
 /** @import { App } from '../app/app.js' */
 /** @import { TaskStatus } from '../app/teaching/goal-status.js' */
+/** @import { IconName } from '../components/icons.js' */
 /** @import { Child } from '../components/vdom.js' */
+/** @import { Task } from '../net/wire.js' */
 /** @import { Feedback } from './task-feedback.js' */
 
-/** The icons of the card's buttons, by label. @type {Record<string, import('../components/icons.js').IconName>} */
+/**
+ * The icons of the card's buttons, by label.
+ * @type {Record<string, IconName>}
+ */
 const ICONS = { 'Deliver all': 'play', Partition: 'network' }
 
 const ONLY_HELD_MESSAGES = '“Deliver all” skips held messages and responses'
@@ -59,7 +64,11 @@ function renderCard({ store }, { label, goal, controls, feedback }) {
   )
 }
 
-/** Returns why a kind of action on the whole cluster is unavailable, or ''. @param {App} app @param {string} verb */
+/**
+ * Returns why a kind of action on the whole cluster is unavailable, or ''.
+ * @param {App} app
+ * @param {string} verb
+ */
 function getDisabledReason({ store }, verb) {
   const { state } = store
   const restriction = getGoalRestriction(store, verb)
@@ -71,14 +80,22 @@ function getDisabledReason({ store }, verb) {
   return listPendingMessages(state).length > 0 ? ONLY_HELD_MESSAGES : 'no messages are in flight'
 }
 
-/** Returns the line below a task's buttons, which also says why "Deliver all" leaves messages in flight. @param {App} app @param {TaskStatus} status */
+/**
+ * Returns the line below a task's buttons, which also says why "Deliver all" leaves messages in flight.
+ * @param {App} app
+ * @param {TaskStatus} status
+ */
 function getInstruction(app, { task: { allowed } }) {
   const actions = describeStageActions(allowed, app.store.view.breakpoint === 'phone' ? 'tap' : 'select')
   const skipsMessages = getDisabledReason(app, 'run') === ONLY_HELD_MESSAGES
   return skipsMessages ? `${ONLY_HELD_MESSAGES}. ${actions}` : actions
 }
 
-/** Renders the buttons of a task. An unavailable one stays in place, and keeps the focus. @param {App} app @param {TaskStatus} status */
+/**
+ * Renders the buttons of a task. An unavailable one stays in place, and keeps the focus.
+ * @param {App} app
+ * @param {TaskStatus} status
+ */
 function renderButtons(app, { allowed }) {
   const verbs = allowed.map(({ do: verb }) => verb)
   const ordered = new Set([...BUTTON_ORDER.filter(verb => verbs.includes(verb)), ...verbs])
@@ -137,7 +154,7 @@ export const renderWatchedTask = (app, status) =>
 /**
  * Renders the card of a task whose solution the user watches.
  * @param {App} app
- * @param {import('../net/wire.js').Task} task
+ * @param {Task} task
  * @param {boolean} isDone  Whether the run has reached the goal.
  */
 export function renderTaskGoal(app, task, isDone) {
@@ -145,7 +162,10 @@ export function renderTaskGoal(app, task, isDone) {
   return renderCard(app, { label: h('span', null, isDone ? 'Done' : 'Goal'), goal: task.goal, feedback })
 }
 
-/** @param {import('../net/wire.js').Task} task @returns {Feedback|null} */
+/**
+ * @param {Task} task
+ * @returns {Feedback|null}
+ */
 function findSuccessMessage({ conditions }) {
   const message = conditions.findLast(({ successMessage }) => successMessage)?.successMessage
   return message ? { kind: 'success', lead: '', texts: [message], advice: '' } : null
@@ -162,7 +182,7 @@ const REPLAY_NOTE = {
 /**
  * Renders the card of a task that the user has solved and left, without the success message that the user has read.
  * @param {App} app
- * @param {import('../net/wire.js').Task} task
+ * @param {Task} task
  * @param {boolean} isReplaced  Whether the stage plays the script's solution in place of the user's different one.
  */
 export const renderFinishedTask = (app, { goal }, isReplaced) =>
@@ -170,7 +190,8 @@ export const renderFinishedTask = (app, { goal }, isReplaced) =>
 
 /**
  * Renders the card of a finished task to which the user has returned. The stage no longer shows the user's own attempt.
- * @param {App} app @param {import('../net/wire.js').Task} task
+ * @param {App} app
+ * @param {Task} task
  * @param {boolean} isDone  Whether the run has reached the goal.
  */
 export function renderRevisitedTask(app, task, isDone) {

@@ -8,13 +8,17 @@ import { capitalize } from '../model/text/format.js'
 
 /**
  * @typedef {object} Feedback
- * @property {'mistake'|'hint'|'progress'|'success'|'replay'} kind  'progress' is a met condition of a goal that is not reached yet.
+ * @property {'mistake'|'hint'|'progress'|'success'|'replay'} kind  'progress' is a met condition of a goal
+ *   that is not reached yet.
  * @property {string} lead  The bold opening words, or ''.
  * @property {string[]} texts  The author's texts, which are inline Markdown.
  * @property {string} advice  What to do if the goal is proven to be out of reach, or ''.
  */
 
-/** What the user selects for each kind of action, and what that action does. @type {Record<string, Record<string, string>>} */
+/**
+ * What the user selects for each kind of action, and what that action does.
+ * @type {Record<string, Record<string, string>>}
+ */
 const ACTIONS_BY_TARGET = {
   'a node': {
     timeout: 'time it out',
@@ -77,12 +81,16 @@ export function describeStageActions(allowed, gesture) {
   return sentences.join(' ')
 }
 
-/** Returns how many of a task's hints the user has asked for. @param {TaskStatus} status @param {View['taskHint']} taskHint */
+/**
+ * Returns how many of a task's hints the user has asked for.
+ * @param {TaskStatus} status
+ * @param {View['taskHint']} taskHint
+ */
 export const countRevealedHints = ({ start }, taskHint) => (taskHint?.start === start ? taskHint.count : 0)
 
 /**
- * Returns the texts for the conditions that the last action met. At the goal, they include the conditions that have held
- * from the start, which no earlier action has reported.
+ * Returns the texts for the conditions that the last action met. At the goal, they include the conditions that have
+ * held from the start, which no earlier action has reported.
  * @param {TaskStatus} status
  */
 function listSuccessTexts({ parts, actions, start, solvedAt }) {
@@ -109,12 +117,14 @@ export function chooseFeedback(status, { taskHint, branch, cursor }) {
   const advice = status.isDeadEnd ? 'Undo to try again.' : ''
   const count = countRevealedHints(status, taskHint)
   const isAtHint = taskHint?.branch === branch && taskHint.cursor === cursor
-  if (isAtHint && hints[count - 1])
+  if (isAtHint && hints[count - 1]) {
     return { kind: 'hint', lead: `Hint ${count} of ${hints.length}.`, texts: [hints[count - 1]], advice }
+  }
   const { mistake = 0, mistakeAt = Infinity } = status.actions.at(-1) ?? {}
   if (mistakeAt <= cursor) return { kind: 'mistake', lead: 'Not yet.', texts: [mistakes[mistake - 1]], advice }
   if (status.isDeadEnd) return { kind: 'mistake', lead: 'The goal can no longer be reached.', texts: [], advice }
-  // The server's search is bounded, so the goal may be out of reach even without advice. The card only reports the progress.
+  // The server's search is bounded, so the goal may be out of reach even without advice. The card
+  // only reports the progress.
   if (successTexts.length > 0) return { kind: 'progress', lead: '', texts: successTexts, advice }
   return null
 }

@@ -1,5 +1,5 @@
-// Animates the player's stage from one stop to the next. The cursor moves at once, and only the picture passes through the
-// events in between. It does so in waves, in each of which all the messages in flight arrive together.
+// Animates the player's stage from one stop to the next. The cursor moves at once, and only the picture passes through
+// the events in between. It does so in waves, in each of which all the messages in flight arrive together.
 
 /** @import { Journal } from '../model/journal/journal.js' */
 
@@ -14,7 +14,9 @@ const MAX_WAVES = 6
 /**
  * Returns the last event of each wave after event `from`. The last wave ends at event `to`.
  * @internal
- * @param {Journal} journal @param {number} from @param {number} to
+ * @param {Journal} journal
+ * @param {number} from
+ * @param {number} to
  */
 export function listWaves(journal, from, to) {
   /** @type {number[]} */
@@ -35,7 +37,10 @@ export function listWaves(journal, from, to) {
 
 export class WaveAnimation {
   #redraw
-  /** The events that remain to be drawn, starting with the one on screen. @type {number[]} */
+  /**
+   * The events that remain to be drawn, starting with the one on screen.
+   * @type {number[]}
+   */
   #frames = []
   #waveMs = 0
   /** @type {ReturnType<typeof setTimeout>|undefined} */
@@ -48,7 +53,9 @@ export class WaveAnimation {
 
   /**
    * Starts to animate the events after `from` through `to`, unless the user prefers reduced motion.
-   * @param {Journal} journal @param {number} from @param {number} to
+   * @param {Journal} journal
+   * @param {number} from
+   * @param {number} to
    * @param {number[]} [passed]  The events of the stops in between, each of which ends a wave.
    */
   start(journal, from, to, passed = []) {
@@ -68,7 +75,8 @@ export class WaveAnimation {
   }
 
   /**
-   * Returns the event to draw in place of `cursor` and the duration of its wave, or null if no animation leads to `cursor`.
+   * Returns the event to draw in place of `cursor` and the duration of its wave, or null if no
+   * animation leads to `cursor`.
    * @param {number} cursor
    */
   frameFor(cursor) {

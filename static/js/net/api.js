@@ -2,18 +2,25 @@
 
 import { transport } from './transport.js'
 
-/** @import { NewSession, PlayedRun, ScenarioCard, SessionRequest, ShareLink } from './wire.js' */
+/** @import { EditResult, NewSession, PartText, PlayedRun, ScenarioCard, SessionRequest, ShareLink } from './wire.js' */
+/** @import { LocalScenarioList, MarkdownNode, OutlineEdit } from './wire.js' */
 
 /** A failed API request. `status` is the HTTP status, or 0 if the server could not be reached. */
 export class ApiError extends Error {
-  /** @param {string} message @param {number} status */
+  /**
+   * @param {string} message
+   * @param {number} status
+   */
   constructor(message, status) {
     super(message)
     this.status = status
   }
 }
 
-/** Returns the message to show the user for a caught error. @param {unknown} error */
+/**
+ * Returns the message to show the user for a caught error.
+ * @param {unknown} error
+ */
 export const errorMessage = error => (error instanceof Error ? error.message : String(error))
 
 /**
@@ -37,10 +44,17 @@ export function setClassMember(member) {
   classMember = member ? `${member.code}.${member.key}` : ''
 }
 
-/** Returns the token that holds a session's key and identifies the class member, if any. @param {string} [key] */
+/**
+ * Returns the token that holds a session's key and identifies the class member, if any.
+ * @param {string} [key]
+ */
 export const accessToken = key => [classMember, key].filter(Boolean).join('.')
 
-/** Returns the headers that send `accessToken(key)`. @param {string} [key] @returns {Record<string, string>} */
+/**
+ * Returns the headers that send `accessToken(key)`.
+ * @param {string} [key]
+ * @returns {Record<string, string>}
+ */
 export const authorization = key => (accessToken(key) ? { Authorization: `Bearer ${accessToken(key)}` } : {})
 
 /**
@@ -73,39 +87,57 @@ export async function fetchScenarios() {
   return (await apiFetch('api/scenarios')).json()
 }
 
-/** @returns {Promise<import('./wire.js').PartText[]>} */
+/** @returns {Promise<PartText[]>} */
 export const fetchLessonTexts = async () => (await apiFetch('api/lesson-texts')).json()
 
 /**
  * Fetches the scenarios that the server reads from local files, or null if it watches no files. If `knownEdition` is
  * given, the request blocks until the list's version differs from it (long polling).
  * @param {number} [knownEdition]
- * @returns {Promise<import('./wire.js').LocalScenarioList|null>}
+ * @returns {Promise<LocalScenarioList|null>}
  */
 export async function fetchLocalScenarios(knownEdition) {
   const response = await apiFetch(`api/local-scenarios${knownEdition === undefined ? '' : `?after=${knownEdition}`}`)
   return response.status === 204 ? null : response.json()
 }
 
-/** Fetches the complete run of a catalog scenario. @param {string} name @returns {Promise<PlayedRun>} */
+/**
+ * Fetches the complete run of a catalog scenario.
+ * @param {string} name
+ * @returns {Promise<PlayedRun>}
+ */
 export async function fetchScenarioRun(name) {
   return (await apiFetch(`api/scenarios/${encodeURIComponent(name)}/run`)).json()
 }
 
-/** Fetches the YAML source of a catalog scenario. @param {string} name @returns {Promise<string>} */
+/**
+ * Fetches the YAML source of a catalog scenario.
+ * @param {string} name
+ * @returns {Promise<string>}
+ */
 export async function fetchScenarioSource(name) {
   const { source } = await (await apiFetch(`api/scenarios/${encodeURIComponent(name)}`)).json()
-  if (source === undefined)
+  if (source === undefined) {
     throw new Error('The source of this challenge is private. If you are its author, open its file in the editor.')
+  }
   return source
 }
 
-/** Fetches the Markdown reference for the scenario format. @returns {Promise<import('./wire.js').MarkdownNode[]>} */
+/**
+ * Fetches the Markdown reference for the scenario format.
+ * @returns {Promise<MarkdownNode[]>}
+ */
 export async function fetchScenarioFormat() {
   return (await apiFetch('api/scenario-format.json')).json()
 }
 
-/** Sends `body` as JSON. @param {string} path @param {unknown} body @param {Record<string, string>} [headers] @param {AbortSignal} [signal] */
+/**
+ * Sends `body` as JSON.
+ * @param {string} path
+ * @param {unknown} body
+ * @param {Record<string, string>} [headers]
+ * @param {AbortSignal} [signal]
+ */
 export const post = (path, body, headers, signal) =>
   apiFetch(path, {
     method: 'POST',
@@ -114,10 +146,19 @@ export const post = (path, body, headers, signal) =>
     signal,
   })
 
-/** @param {string} path @param {unknown} body @param {Record<string, string>} [headers] @returns {Promise<any>} */
+/**
+ * @param {string} path
+ * @param {unknown} body
+ * @param {Record<string, string>} [headers]
+ * @returns {Promise<any>}
+ */
 export const postJSON = async (path, body, headers) => (await post(path, body, headers)).json()
 
-/** Creates a session on the server. @param {SessionRequest} request @returns {Promise<NewSession>} */
+/**
+ * Creates a session on the server.
+ * @param {SessionRequest} request
+ * @returns {Promise<NewSession>}
+ */
 export function createSession(request) {
   return postJSON('api/sessions', request, authorization())
 }
@@ -125,8 +166,17 @@ export function createSession(request) {
 /**
  * Creates a link that shares a branch and opens at event `cursor`. If `short` is true, the server stores the run and
  * also returns an ID for a short link.
- * @param {string} session @param {string} key
- * @param {{branch: number, cursor: number, short: boolean, comparedBranch?: number, view?: string, title?: string, note?: string}} options
+ * @param {string} session
+ * @param {string} key
+ * @param {{
+ *   branch: number,
+ *   cursor: number,
+ *   short: boolean,
+ *   comparedBranch?: number,
+ *   view?: string,
+ *   title?: string,
+ *   note?: string,
+ * }} options
  * @returns {Promise<ShareLink>}
  */
 export function createShareLink(session, key, options) {
@@ -146,16 +196,22 @@ export function playRun(request) {
 /**
  * Applies an optional edit to a scenario's source and returns the resulting source with its outline.
  * @param {string} source
- * @param {import('./wire.js').OutlineEdit} [edit]
- * @returns {Promise<import('./wire.js').EditResult>}
+ * @param {OutlineEdit} [edit]
+ * @returns {Promise<EditResult>}
  */
 export function editScenario(source, edit) {
   return postJSON('api/edit', { source, edit }, authorization())
 }
 
 /**
- * @typedef {{format: string, branch: number, section?: number, cursor?: number, title?: string, note?: string}} ExportRequest  The options for
- *   exporting a run. `cursor` is the event at which an exported HTML page opens.
+ * @typedef {{
+ *   format: string,
+ *   branch: number,
+ *   section?: number,
+ *   cursor?: number,
+ *   title?: string,
+ *   note?: string,
+ * }} ExportRequest  The options for exporting a run. `cursor` is the event at which an exported HTML page opens.
  */
 
 /**

@@ -4,8 +4,14 @@ import { apiFetch } from './api.js'
 import { site } from './site.js'
 
 /**
- * @typedef {{name: string, before: string, after: string, short: string[], changed?: boolean, minor?: boolean}} Variable
- *   `short` abbreviates the two values. A minor variable did not change and has no bearing on the step.
+ * @typedef {{
+ *   name: string,
+ *   before: string,
+ *   after: string,
+ *   short: string[],
+ *   changed?: boolean,
+ *   minor?: boolean,
+ * }} Variable `short` abbreviates the two values. A minor variable did not change and has no bearing on the step.
  *
  * @typedef {object} FindingStep  One input to the cluster.
  * @property {string} text
@@ -70,17 +76,24 @@ import { site } from './site.js'
  * @property {boolean} running
  * @property {string} [progress]
  * @property {string} [error]
- * @property {Record<string, RetryOutcome>} [retried]  The outcome of each finding's schedule in the running check, by ID.
+ * @property {Record<string, RetryOutcome>} [retried]  The outcome of each finding's schedule in
+ *   the running check, by ID.
  */
 
-/** Fetches the latest report, or null if the server was not started with one. @returns {Promise<CheckStatus|null>} */
+/**
+ * Fetches the latest report, or null if the server was not started with one.
+ * @returns {Promise<CheckStatus|null>}
+ */
 export async function fetchCheckStatus() {
   if (site.static) return null
   const response = await apiFetch('api/report')
   return response.status === 204 ? null : response.json()
 }
 
-/** Starts the check again, unless it is already running. @returns {Promise<CheckStatus>} */
+/**
+ * Starts the check again, unless it is already running.
+ * @returns {Promise<CheckStatus>}
+ */
 export async function rerunCheck() {
   return (await apiFetch('api/report/rerun', { method: 'POST' })).json()
 }

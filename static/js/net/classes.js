@@ -3,21 +3,36 @@
 
 import { apiFetch, postJSON } from './api.js'
 
+/** @import { MarkdownTrees } from './wire.js' */
+
 /**
- * @typedef {'open'|'approval'|'closed'} AdmissionPolicy  Who can join a class. With 'approval', the teacher must admit each student.
- */
-/** @typedef {{title: string, joinPolicy?: AdmissionPolicy, scenario?: string, requireSchoolId?: boolean}} ClassRequest */
-/**
- * @typedef {{class: string, title: string, joinPolicy: AdmissionPolicy, students: number, retention: number, requireSchoolId?: boolean, hasRoster?: boolean, idColumn?: string}} ClassInfo  Public
- *   information about a class. `students` is the number of students. `retention` is how many seconds the server stores the
- *   class after its last use, or 0 if it is stored until the server stops.
+ * @typedef {'open'|'approval'|'closed'} AdmissionPolicy  Who can join a class. With 'approval', the teacher
+ *   must admit each student.
  */
 /**
- * @typedef {{text: string, correct?: boolean, explanation?: string}} ClassChoice  One option of a multiple-choice question.
- *   Its correctness (`correct`) and explanation (`explanation`) are present only after the teacher reveals the results.
+ * @typedef {{title: string, joinPolicy?: AdmissionPolicy, scenario?: string, requireSchoolId?: boolean}} ClassRequest
  */
 /**
- * @typedef {{node?: number, message?: number}} QuestionAnchor  The node or message in the diagram that a question refers to.
+ * @typedef {{
+ *   class: string,
+ *   title: string,
+ *   joinPolicy: AdmissionPolicy,
+ *   students: number,
+ *   retention: number,
+ *   requireSchoolId?: boolean,
+ *   hasRoster?: boolean,
+ *   idColumn?: string,
+ * }} ClassInfo  Public information about a class. `students` is the number of students. `retention` is how many seconds
+ *   the server stores the class after its last use, or 0 if it is stored until the server stops.
+ */
+/**
+ * @typedef {{text: string, correct?: boolean, explanation?: string}} ClassChoice  One option of a
+ *   multiple-choice question. Its correctness (`correct`) and explanation (`explanation`) are present only after
+ *   the teacher reveals the results.
+ */
+/**
+ * @typedef {{node?: number, message?: number}} QuestionAnchor  The node or message in the diagram
+ *   that a question refers to.
  */
 /**
  * A question that the teacher has put to the class.
@@ -38,16 +53,16 @@ import { apiFetch, postJSON } from './api.js'
  * @property {string} [explanation]  the explanation of why the correct node or message is the answer
  * @property {Record<string, string>} [incorrect]  feedback for specific wrong answers, keyed by node
  * @property {string} [incorrectDefault]  the feedback for wrong answers that have no entry in `incorrect`
- * @property {import('./wire.js').MarkdownTrees} [markdown]  the parsed Markdown of the question's text, choices and
+ * @property {MarkdownTrees} [markdown]  the parsed Markdown of the question's text, choices and
  *   feedback
  */
 /** @typedef {{challenge: string, solved: boolean, stars?: number}} Submission */
 /** @typedef {{session: string, viewKey: string}} StudentSession */
 /**
- * A device that waits for approval to use a student's row. It shows `code` on its screen. Only teachers receive the `name`
- * that it entered. `rejected` means that one of the student's devices has rejected it, `mismatch` that the name differs
- * from the roster's, `rowHasMismatch` that any request for the row has such a name, `contested` that several devices have
- * asked for the row with a matching name, and `unclaimed` that the row has no device.
+ * A device that waits for approval to use a student's row. It shows `code` on its screen. Only teachers receive the
+ * `name` that it entered. `rejected` means that one of the student's devices has rejected it, `mismatch` that the name
+ * differs from the roster's, `rowHasMismatch` that any request for the row has such a name, `contested` that several
+ * devices have asked for the row with a matching name, and `unclaimed` that the row has no device.
  * @typedef {{
  *   device: number, code: string, name?: string, rejected?: boolean, mismatch?: boolean, rowHasMismatch?: boolean,
  *   contested?: boolean, unclaimed?: boolean
@@ -55,14 +70,28 @@ import { apiFetch, postJSON } from './api.js'
  */
 /**
  * The student who is using this page. `studentId` is the student's ID, and `icon` and `color` select an avatar.
- * `ownRun` is the student's private session, if the student is using it. `mustStay` means that the student cannot leave.
- * `lessons` has the assigned lessons that the student has started, with the positions of the recorded exercises.
- * `ownRequest` is set while this page is a pending device, and `pendingDevices` lists those that the student may approve.
+ * `ownRun` is the student's private session, if the student is using it. `mustStay` means that the student
+ * cannot leave. `lessons` has the assigned lessons that the student has started, with the positions of the
+ * recorded exercises. `ownRequest` is set while this page is a pending device, and `pendingDevices` lists those
+ * that the student may approve.
  * @typedef {{
- *   studentId: number, name: string, icon: number, color: number, handRaised?: boolean, waiting?: boolean,
- *   ownRun?: StudentSession, submissions?: Submission[], schoolId?: string, onRoster?: boolean, hasFixedName?: boolean, mustStay?: boolean, gradesRevision?: number,
- *   ownRequest?: PendingDevice, pendingDevices?: PendingDevice[], preview?: boolean,
- *   lessons?: {name: string, completed?: boolean, recorded?: number[]}[]
+ *   studentId: number,
+ *   name: string,
+ *   icon: number,
+ *   color: number,
+ *   handRaised?: boolean,
+ *   waiting?: boolean,
+ *   ownRun?: StudentSession,
+ *   submissions?: Submission[],
+ *   schoolId?: string,
+ *   onRoster?: boolean,
+ *   hasFixedName?: boolean,
+ *   mustStay?: boolean,
+ *   gradesRevision?: number,
+ *   ownRequest?: PendingDevice,
+ *   pendingDevices?: PendingDevice[],
+ *   preview?: boolean,
+ *   lessons?: {name: string, completed?: boolean, recorded?: number[]}[],
  * }} CurrentStudent
  */
 /**
@@ -116,7 +145,8 @@ import { apiFetch, postJSON } from './api.js'
  * @property {boolean} [handRaised]  whether the student's hand is raised
  * @property {boolean} [waiting]  whether the student is waiting for admission
  * @property {boolean} [online]  whether the student is connected
- * @property {'teacher-view'|'own-run'} [location]  whether the student is following the teacher ('teacher-view') or using a private session ('own-run')
+ * @property {'teacher-view'|'own-run'} [location]  whether the student is following the teacher ('teacher-view') or
+ *   using a private session ('own-run')
  * @property {string} [session]
  * @property {string} [viewKey]
  * @property {number} [lastAction]  the time of the student's last action, in seconds on the server's clock
@@ -125,14 +155,39 @@ import { apiFetch, postJSON } from './api.js'
  * @property {number} [answer]  the student's answer to the current question
  * @property {Submission[]} [submissions]  the student's best submission for each challenge
  */
-/** @typedef {{type: 'students', now: number, gradesRevision?: number, students: Student[], removed?: number[]}} StudentsFrame */
 /**
- * @typedef {{type: 'done', id: number, question?: number, solved?: boolean, stars?: number, actions?: number, explanation?: string, key?: string}} ClassDoneFrame
+ * @typedef {{
+ *   type: 'students',
+ *   now: number,
+ *   gradesRevision?: number,
+ *   students: Student[],
+ *   removed?: number[],
+ * }} StudentsFrame
+ */
+/**
+ * @typedef {{
+ *   type: 'done',
+ *   id: number,
+ *   question?: number,
+ *   solved?: boolean,
+ *   stars?: number,
+ *   actions?: number,
+ *   explanation?: string,
+ *   key?: string,
+ * }} ClassDoneFrame
  */
 
 /**
- * An assigned lesson or challenge. `exercises` counts the lesson's questions and tasks, and `deadline` is an RFC 3339 time.
- * @typedef {{name: string, title: string, exercises: number, challenge?: boolean, deadline?: string, hash?: string}} Assignment
+ * An assigned lesson or challenge. `exercises` counts the lesson's questions and tasks, and
+ * `deadline` is an RFC 3339 time.
+ * @typedef {{
+ *   name: string,
+ *   title: string,
+ *   exercises: number,
+ *   challenge?: boolean,
+ *   deadline?: string,
+ *   hash?: string,
+ * }} Assignment
  */
 /**
  * A question of a lecture, with the answers that the teacher can mark as correct.
@@ -151,7 +206,8 @@ import { apiFetch, postJSON } from './api.js'
  * }} GradebookColumn
  */
 /**
- * A student's result in one column. `answers`, `lesson` and `submission` are present only in a single student's gradebook.
+ * A student's result in one column. `answers`, `lesson` and `submission` are present only in a
+ * single student's gradebook.
  * @typedef {object} Score
  * @property {number} points
  * @property {'missing'|'pending'|'excused'|'overridden'} [status]  Pending and excused scores do not count.
@@ -167,11 +223,24 @@ import { apiFetch, postJSON } from './api.js'
 /**
  * A student's scores, one for each column, with null for a blank. `schoolId` is the ID that the school gave the
  * student.
- * @typedef {{studentId: number, name: string, schoolId?: string, points: number, maxPoints: number, scores: (Score|null)[]} & RosterStatus} GradebookRow
+ * @typedef {{
+ *   studentId: number,
+ *   name: string,
+ *   schoolId?: string,
+ *   points: number,
+ *   maxPoints: number,
+ *   scores: (Score|null)[],
+ * } & RosterStatus} GradebookRow
  */
 /**
  * `validFor` is the number of seconds until the next deadline, or 0 if there is none.
- * @typedef {{maxPoints: number, validFor: number, hasCanvasRoster?: boolean, columns: GradebookColumn[], rows: GradebookRow[]}} Gradebook
+ * @typedef {{
+ *   maxPoints: number,
+ *   validFor: number,
+ *   hasCanvasRoster?: boolean,
+ *   columns: GradebookColumn[],
+ *   rows: GradebookRow[],
+ * }} Gradebook
  */
 
 /** @param {string} code */
@@ -195,17 +264,26 @@ export const fetchClassInfo = async code => (await apiFetch(classPath(code))).js
 /**
  * @param {string} code
  * @param {{name: string, schoolId: string}} student
- * @returns {Promise<{key: string, studentId: number, name: string, waiting: boolean}>} the student's key, ID and nickname, which the server makes unique
+ * @returns {Promise<{key: string, studentId: number, name: string, waiting: boolean}>} the student's key, ID and
+ *   nickname, which the server makes unique
  */
 export const joinClass = (code, student) => postJSON(`${classPath(code)}/students`, student)
 
-/** @param {string} code @param {string} key @param {'gradebook'|'gradebook-details'} file @returns {Promise<Blob>} */
+/**
+ * @param {string} code
+ * @param {string} key
+ * @param {'gradebook'|'gradebook-details'} file
+ * @returns {Promise<Blob>}
+ */
 export const fetchGradebookCSV = async (code, key, file) =>
   (await apiFetch(`${classPath(code)}/${file}.csv`, { headers: { Authorization: `Bearer ${key}` } })).blob()
 
 /**
  * Fetches the gradebook. A student gets their own row. A teacher gets every row, or the details of one student.
- * @param {string} code @param {string} key @param {number} [studentId] @returns {Promise<Gradebook>}
+ * @param {string} code
+ * @param {string} key
+ * @param {number} [studentId]
+ * @returns {Promise<Gradebook>}
  */
 export async function fetchGradebook(code, key, studentId) {
   const path = `${classPath(code)}/gradebook${studentId ? `?studentId=${studentId}` : ''}`
@@ -213,20 +291,30 @@ export async function fetchGradebook(code, key, studentId) {
 }
 
 /**
- * `unclaimed` means that the student came from a roster and has not joined. A row that has an `exportProblem` is not exported.
+ * `unclaimed` means that the student came from a roster and has not joined. A row that has an
+ * `exportProblem` is not exported.
  * @typedef {{unclaimed?: boolean, exportProblem?: 'not-on-roster'|'no-id'|'duplicate-id'}} RosterStatus
  */
 /**
  * The effect of importing a roster, as web/openapi.yaml describes it.
  * @typedef {{
- *   students: number, headings?: string[], idColumn: string, idColumns: {heading: string, example?: string, problem?: string}[],
- *   added?: string[], matched: number, unlisted?: string[], deleted?: string[], skipped?: string[]
+ *   students: number,
+ *   headings?: string[],
+ *   idColumn: string,
+ *   idColumns: {heading: string, example?: string, problem?: string}[],
+ *   added?: string[],
+ *   matched: number,
+ *   unlisted?: string[],
+ *   deleted?: string[],
+ *   skipped?: string[],
  * }} RosterChanges
  */
 
 /**
  * Previews or imports a roster. The file is sent as bytes, because the server detects its encoding.
- * @param {string} code @param {string} key @param {Blob} roster
+ * @param {string} code
+ * @param {string} key
+ * @param {Blob} roster
  * @param {{idColumn: string, preview?: boolean}} options  `idColumn` is a heading, or '' to let the server choose
  * @returns {Promise<RosterChanges>}
  */
@@ -236,13 +324,26 @@ export async function importRoster(code, key, roster, options) {
   return postJSON(`${classPath(code)}/roster`, { file, ...options }, { Authorization: `Bearer ${key}` })
 }
 
-/** @typedef {{name: string, title: string, deadline?: string, unassigned?: boolean}} StoredLesson  A lesson that a class stores. */
+/**
+ * @typedef {{name: string, title: string, deadline?: string, unassigned?: boolean}} StoredLesson  A
+ *   lesson that a class stores.
+ */
 
-/** @param {string} code @param {string} key  the teacher's key @returns {Promise<StoredLesson[]>} */
+/**
+ * @param {string} code
+ * @param {string} key  the teacher's key
+ * @returns {Promise<StoredLesson[]>}
+ */
 export const fetchLessons = async (code, key) =>
   (await apiFetch(`${classPath(code)}/lessons`, { headers: { Authorization: `Bearer ${key}` } })).json()
 
-/** Fetches the YAML of a stored lesson. @param {string} code @param {string} key @param {string} name @returns {Promise<string>} */
+/**
+ * Fetches the YAML of a stored lesson.
+ * @param {string} code
+ * @param {string} key
+ * @param {string} name
+ * @returns {Promise<string>}
+ */
 export async function fetchLessonSource(code, key, name) {
   const response = await apiFetch(`${classPath(code)}/lessons/${name}`, { headers: { Authorization: `Bearer ${key}` } })
   return (await response.json()).source
@@ -250,12 +351,18 @@ export async function fetchLessonSource(code, key, name) {
 
 /**
  * Stores a lesson with a class and assigns it. If `name` is given, the lesson replaces that one.
- * @param {string} code @param {string} key @param {{source: string, name?: string, deadline: string|null}} upload
+ * @param {string} code
+ * @param {string} key
+ * @param {{source: string, name?: string, deadline: string|null}} upload
  * @returns {Promise<{name: string}>}
  */
 export const assignLesson = (code, key, upload) =>
   postJSON(`${classPath(code)}/lessons`, upload, { Authorization: `Bearer ${key}` })
 
-/** Deletes a class and all of its stored data. @param {string} code @param {string} key */
+/**
+ * Deletes a class and all of its stored data.
+ * @param {string} code
+ * @param {string} key
+ */
 export const deleteClass = (code, key) =>
   apiFetch(classPath(code), { method: 'DELETE', headers: { Authorization: `Bearer ${key}` } })

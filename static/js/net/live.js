@@ -27,7 +27,10 @@ const MAX_BACKOFF_MS = 8000
 
 /** The error for a request that the server rejected or that failed because the connection was down. */
 export class RequestRejectedError extends Error {
-  /** @param {string} message @param {string} code */
+  /**
+   * @param {string} message
+   * @param {string} code
+   */
   constructor(message, code) {
     super(message)
     this.code = code
@@ -39,12 +42,12 @@ export class RequestRejectedError extends Error {
  * @property {string} url  relative to the document
  * @property {() => string} [query]  returns the query string, including the question mark, for the next connection
  * @property {string} key
- * @property {() => Record<string, number>|undefined} eventCounts  returns the number of events that the page already has
- *   for each branch, or undefined for a class connection
+ * @property {() => Record<string, number>|undefined} eventCounts  returns the number of events that the page already
+ *   has for each branch, or undefined for a class connection
  * @property {(frame: Frame) => void} onFrame  receives every frame except responses to requests
  * @property {(connection: ConnectionState, why: string) => void} onChange
- * @property {(why: string) => void} [onRollback]  is called before reconnecting if the server lost changes that the page
- *   may have received
+ * @property {(why: string) => void} [onRollback]  is called before reconnecting if the server lost changes that the
+ *   page may have received
  * @property {(url: string, acceptsGzip: boolean) => Socket} [open]
  * @property {{set: (f: () => void, ms: number) => unknown, clear: (id: any) => void, random: () => number}} [clock]
  */
@@ -129,12 +132,14 @@ export class LiveConnection {
   /**
    * Sends a request to the server.
    * @param {Record<string, unknown>} frame
-   * @returns {Promise<DoneFrame>} the server's response; the promise is rejected with a RequestRejectedError if the request fails
+   * @returns {Promise<DoneFrame>} the server's response; the promise is rejected with a
+   *   RequestRejectedError if the request fails
    */
   request(frame) {
     const socket = this.#socket
-    if (!socket || !this.#ready)
+    if (!socket || !this.#ready) {
       return Promise.reject(new RequestRejectedError('The connection is down, so the request was not sent.', 'offline'))
+    }
     return new Promise((resolve, reject) => {
       const id = ++this.#lastRequestId
       this.#pendingRequests.set(id, { resolve, reject })
@@ -227,7 +232,10 @@ export class LiveConnection {
     }
   }
 
-  /** @param {number} code @param {string} reason */
+  /**
+   * @param {number} code
+   * @param {string} reason
+   */
   #handleDisconnect(code, reason) {
     this.#socket = null
     this.#ready = false

@@ -6,7 +6,10 @@
 /** How long a new service worker may wait before the page tells it to take over again, in milliseconds. */
 const HANDOVER_RETRY_MS = 2000
 
-/** Call this function before the transport starts. @param {WorkerTransport} transport */
+/**
+ * Call this function before the transport starts.
+ * @param {WorkerTransport} transport
+ */
 export function keepOfflineCopy(transport) {
   // Service workers, caches and locks are unavailable over plain HTTP and when storage is blocked, and an update fails
   // while the user is offline. The site works in all of these cases.
@@ -23,12 +26,17 @@ async function startAfterDownload(transport) {
     storing = storeFile(`raftplay ${scope} ${version}`, scope + path, bytes).catch(() => {})
   }
   const stored = transport.waitUntilReady().then(() => storing)
-  // After a new deployment, the browser installs its service worker without being asked. That worker waits for this lock.
+  // After a new deployment, the browser installs its service worker without being asked. That
+  // worker waits for this lock.
   await navigator.locks.request(`raftplay ${scope} download`, { mode: 'shared' }, () => stored)
   await registerServiceWorker()
 }
 
-/** @param {string} cacheName @param {string} url @param {ArrayBuffer} bytes */
+/**
+ * @param {string} cacheName
+ * @param {string} url
+ * @param {ArrayBuffer} bytes
+ */
 async function storeFile(cacheName, url, bytes) {
   const cache = await caches.open(cacheName)
   if (!(await cache.match(url))) await cache.put(url, new Response(bytes))

@@ -2,11 +2,17 @@
 
 import { authorization, post, postJSON } from './api.js'
 
+/** @import { Question } from './wire.js' */
+
 /**
  * @typedef {{node: number, index: number}} Cell
  * @typedef {{nextIndex: number, prevLogIndex: number, prevLogTerm: number, success: boolean}} RepairRound
  * @typedef {{node: number, reason: string, rounds?: RepairRound[]}} FollowerRepair
- * @typedef {{answer: string, reason: string, ranges: {node: number, first: number, last: number, reason: string}[]}} EntryAnswers
+ * @typedef {{
+ *   answer: string,
+ *   reason: string,
+ *   ranges: {node: number, first: number, last: number, reason: string}[],
+ * }} EntryAnswers
  * @typedef {{show: 'win'|'loss'|'occurrence'|'repair', node?: number, index?: number}} Demonstration
  */
 /**
@@ -17,16 +23,24 @@ import { authorization, post, postJSON } from './api.js'
  * @property {EntryAnswers} discard
  * @property {{answer: string, reason: string, canShow: boolean, nodes: {node: number, canWin: boolean, mayWin: boolean,
  *   voters: number[], reason: string}[]}} election
- * @property {{answer: string, reason: string, canShow: boolean, safe: number[], example?: Cell}} safety  `safe` has the length of each
- *   log's safe prefix, and `example` is an entry that can be lost.
+ * @property {{answer: string, reason: string, canShow: boolean, safe: number[], example?: Cell}} safety  `safe` has the
+ *   length of each log's safe prefix, and `example` is an entry that can be lost.
  * @property {{verdict: 'yes'|'no'|'unknown', reason: string, cells?: Cell[]}} occurrence
  * @property {{leader: number, answer: string, reason: string, canShow: boolean, followers: FollowerRepair[]}} [repair]
  */
 
-/** @param {{puzzle: string, repairLeader?: number}} question @returns {Promise<PuzzleAnswers>} */
+/**
+ * @param {{puzzle: string, repairLeader?: number}} question
+ * @returns {Promise<PuzzleAnswers>}
+ */
 export const solvePuzzle = question => postJSON('api/puzzle', question, authorization())
 
-/** Returns the link payload of a run that shows an answer. @param {string} puzzle @param {Demonstration} demonstration @returns {Promise<string>} */
+/**
+ * Returns the link payload of a run that shows an answer.
+ * @param {string} puzzle
+ * @param {Demonstration} demonstration
+ * @returns {Promise<string>}
+ */
 export const demonstrateAnswer = async (puzzle, demonstration) =>
   (await postJSON('api/puzzle/run', { puzzle, ...demonstration }, authorization())).link
 
@@ -42,11 +56,15 @@ export const QUIZ_TOPICS = {
 /**
  * Returns a multiple-choice question about a puzzle.
  * @param {{puzzle: string, ask: string}} request  `ask` is a key of {@link QUIZ_TOPICS}.
- * @returns {Promise<Omit<import('./wire.js').Question, 'message'>>}
+ * @returns {Promise<Omit<Question, 'message'>>}
  */
 export const fetchPuzzleQuestion = request => postJSON('api/puzzle/question', request, authorization())
 
-/** @param {number} seed @param {number} nodes @returns {Promise<string>} */
+/**
+ * @param {number} seed
+ * @param {number} nodes
+ * @returns {Promise<string>}
+ */
 export const fetchRandomPuzzle = async (seed, nodes) =>
   (await postJSON('api/puzzle/random', { seed, nodes }, authorization())).puzzle
 

@@ -2,6 +2,9 @@
 
 import { ApiError, authorization, post } from './api.js'
 
+/** @import { Action } from '../model/journal/types.js' */
+/** @import { Bounds, Moves } from '../model/schema/schema-search.js' */
+
 /**
  * A progress report from the model checker. `transitions` is the number of transitions explored, and
  * `newStatesByDepth` is the number of new states at each depth. `random` is true after the checker switches from
@@ -15,7 +18,7 @@ import { ApiError, authorization, post } from './api.js'
  */
 /**
  * One action of a counterexample. `length` is the journal's length after the action.
- * @typedef {{action: import('../model/journal/types.js').Action, length: number}} CounterexampleAction
+ * @typedef {{action: Action, length: number}} CounterexampleAction
  */
 /**
  * A trace that reaches the search goal. `goalEvent` is the event at which the goal holds. `reasons` explains why each
@@ -37,7 +40,7 @@ import { ApiError, authorization, post } from './api.js'
  * }} SearchResult
  */
 /**
- * @typedef {{goal: string, budget: import('../model/schema/schema-search.js').Moves, bounds: import('../model/schema/schema-search.js').Bounds}} SearchSpec  The
+ * @typedef {{goal: string, budget: Moves, bounds: Bounds}} SearchSpec  The
  *   parameters of a model checker search: the goal, the allowed kinds of step and the bounds.
  */
 /** @typedef {SearchSpec & {branch: number, at: number, inOrder: boolean, auto?: boolean}} SearchRequest */
@@ -45,7 +48,11 @@ import { ApiError, authorization, post } from './api.js'
 /**
  * Runs the model checker on a session and reports progress until it finishes. Aborting `signal` closes the
  * connection, which cancels the search on the server.
- * @param {string} session @param {string} key @param {SearchRequest} request @param {AbortSignal} signal @param {(progress: SearchProgress) => void} onProgress
+ * @param {string} session
+ * @param {string} key
+ * @param {SearchRequest} request
+ * @param {AbortSignal} signal
+ * @param {(progress: SearchProgress) => void} onProgress
  * @returns {Promise<SearchResult>}
  */
 export async function streamSearch(session, key, request, signal, onProgress) {
@@ -58,7 +65,10 @@ export async function streamSearch(session, key, request, signal, onProgress) {
   throw new ApiError('The connection was lost before the search finished. Please run it again.', 0)
 }
 
-/** Yields each value of a newline-delimited JSON response. @param {Response} response */
+/**
+ * Yields each value of a newline-delimited JSON response.
+ * @param {Response} response
+ */
 async function* readJSONLines(response) {
   const reader = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader()
   const decoder = new TextDecoder()

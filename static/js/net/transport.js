@@ -3,7 +3,8 @@
 
 /**
  * The part of the WebSocket interface that the page uses.
- * @typedef {Pick<WebSocket, 'readyState'|'CONNECTING'|'onopen'|'onmessage'|'onclose'|'close'> & {send: (text: string) => void}} Socket
+ * @typedef {Pick<WebSocket, 'readyState' | 'CONNECTING' | 'onopen' | 'onmessage' | 'onclose' |
+ *   'close'> & {send: (text: string) => void}} Socket
  */
 /**
  * Paths are relative to the document and include the query, such as `api/scenarios`.
@@ -14,7 +15,10 @@
  *   true, a message may be an ArrayBuffer that holds a gzipped frame.
  */
 
-/** Adds the token of a server that runs the user's program. See web/guard/token.go. @param {string} path */
+/**
+ * Adds the token of a server that runs the user's program. See web/guard/token.go.
+ * @param {string} path
+ */
 function withToken(path) {
   try {
     const token = localStorage.getItem('raftplay.token')
@@ -39,7 +43,10 @@ export let transport = {
   },
 }
 
-/** Replaces the transport. Call it before the first request. @param {Transport} replacement */
+/**
+ * Replaces the transport. Call it before the first request.
+ * @param {Transport} replacement
+ */
 export function setTransport(replacement) {
   transport = replacement
 }

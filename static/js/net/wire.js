@@ -1,10 +1,19 @@
 // Types of the WebSocket frames and HTTP bodies that the server and the page exchange. docs/api.md and
 // web/openapi.yaml document them.
 
+/** @import { Action, Event } from '../model/journal/types.js' */
 /** @import { NodeOverrides } from '../model/rules/node-config.js' */
-/** @import { Event } from '../model/journal/types.js' */
+/** @import { MessageType } from '../model/schema/schema.js' */
+/** @import { SearchSpec } from './search.js' */
 
-/** @typedef {{latency?: [number, number], lossPercent?: number, duplicatePercent?: number, reorder?: boolean}} NetworkConfig */
+/**
+ * @typedef {{
+ *   latency?: [number, number],
+ *   lossPercent?: number,
+ *   duplicatePercent?: number,
+ *   reorder?: boolean,
+ * }} NetworkConfig
+ */
 /**
  * The initial configuration of a run. Every field is optional in a request.
  * @typedef {object} Config
@@ -47,8 +56,16 @@
  * One moment of a scenario's run, for its card. The fields are described under Thumbnail in web/openapi.yaml.
  * @typedef {object} Thumbnail
  * @property {'ring'|'logs'|'sequence'} kind
- * @property {{role: number, term: number, down?: boolean, cutOff?: boolean, log?: number[], committed?: number, roleSince?: number}[]} nodes
- * @property {{from: number, to: number, type: import('../model/schema/schema.js').MessageType, lost?: boolean}[]} [arrows]
+ * @property {{
+ *   role: number,
+ *   term: number,
+ *   down?: boolean,
+ *   cutOff?: boolean,
+ *   log?: number[],
+ *   committed?: number,
+ *   roleSince?: number,
+ * }[]} nodes
+ * @property {{from: number, to: number, type: MessageType, lost?: boolean}[]} [arrows]
  */
 /**
  * A local scenario file. `contentHash` is a token that changes whenever the file's content changes.
@@ -80,7 +97,14 @@
  */
 /**
  * A block or an inline element of parsed Markdown. The kinds are listed under MarkdownNode in web/openapi.yaml.
- * @typedef {{kind: string, text?: string, url?: string, level?: number, start?: number, children?: MarkdownNode[]}} MarkdownNode
+ * @typedef {{
+ *   kind: string,
+ *   text?: string,
+ *   url?: string,
+ *   level?: number,
+ *   start?: number,
+ *   children?: MarkdownNode[],
+ * }} MarkdownNode
  */
 /**
  * Maps each Markdown source text to its parsed syntax tree. Plain texts without markup have no entry.
@@ -98,7 +122,7 @@
 /**
  * @typedef {object} TaskSupport
  * @property {string[]} [mistakes]  the feedback for each wrong approach that the server detects
- * @property {import('../model/journal/types.js').Action[]} [requests]  the client requests to suggest, without a node
+ * @property {Action[]} [requests]  the client requests to suggest, without a node
  * @property {boolean} [holdsMessages]  whether a partition holds the messages that it blocks instead of dropping them
  */
 /**
@@ -110,10 +134,17 @@
  * A section's `hide` and `show` replace the scenario's.
  * @typedef {import('../model/teaching/highlights.js').Highlight} Highlight
  * @typedef {{
- *   title: string, text?: string, stage?: 'cluster'|'diagram', hide?: string[], show?: string[], highlights?: Highlight[],
- *   uses?: string[], tests?: string[], steps: ScenarioStep[],
+ *   title: string,
+ *   text?: string,
+ *   stage?: 'cluster'|'diagram',
+ *   hide?: string[],
+ *   show?: string[],
+ *   highlights?: Highlight[],
+ *   uses?: string[],
+ *   tests?: string[],
+ *   steps: ScenarioStep[],
  *   fix?: {rules: Record<string, boolean>, text: string, show?: string[], highlights?: Highlight[]},
- *   startOver?: {steps: string[]}
+ *   startOver?: {steps: string[]},
  * }} ScenarioSection
  */
 /**
@@ -122,8 +153,8 @@
  * @property {number} difficulty  the difficulty, from 1 to 4
  * @property {string} goal
  * @property {GoalCondition[]} conditions  the conditions that make up the goal
- * @property {{do: string, maxUses?: number}[]} allowed  the allowed actions, each with an optional maximum number of uses
- *   (`maxUses`)
+ * @property {{do: string, maxUses?: number}[]} allowed  the allowed actions, each with an optional maximum
+ *   number of uses (`maxUses`)
  * @property {[number, number, number]} stars  the score thresholds: the maximum number of actions for three stars,
  *   for two stars and for one star
  * @property {boolean} [followsLesson]  whether the steps before it are a lesson, rather than only its setup
@@ -136,8 +167,9 @@
  * @property {number} start  the last event of the scripted setup, after which the user takes over
  * @property {number[][]} conditions  for each condition of the goal, the events at which it switched between false and
  *   true
- * @property {{event: number, do: string, mistake?: number, mistakeAt?: number}[]} userActions  the first 200 actions that
- *   count toward the score. `mistake` is the number, from 1, of the task's mistake that event `mistakeAt` triggered.
+ * @property {{event: number, do: string, mistake?: number, mistakeAt?: number}[]} userActions  the first 200
+ *   actions that count toward the score. `mistake` is the number, from 1, of the task's mistake that event
+ *   `mistakeAt` triggered.
  * @property {number} actionCount  the total number of actions that count toward the score
  * @property {number} [solvedAt]  the event at which the challenge was solved
  * @property {number} [deadEndAt]  the event from which the goal is proven to be unreachable
@@ -149,15 +181,40 @@
  * A parsed scenario. `custom` and `contentHash` are set in a session if the scenario is not built in, `lessonNumber` is
  * its position in the lesson sequence, and `search` is a model checker search for the bug that it demonstrates, if any.
  * @typedef {{
- *   name: string, title: string, summary?: string, description: string, takeaway?: string, markdown?: MarkdownTrees,
- *   tags?: string[], nodes: number, behaviorVersion?: string, profile: string, sections: ScenarioSection[],
- *   skipIntro?: boolean, source?: string, custom?: boolean, contentHash?: string, challenge?: Challenge, lessonNumber?: number,
- *   search?: import('./search.js').SearchSpec, hide?: string[], show?: string[],
- *   finding?: {warning?: boolean, cause?: number, steps: {event: number, text: string}[]}
+ *   name: string,
+ *   title: string,
+ *   summary?: string,
+ *   description: string,
+ *   takeaway?: string,
+ *   markdown?: MarkdownTrees,
+ *   tags?: string[],
+ *   nodes: number,
+ *   behaviorVersion?: string,
+ *   profile: string,
+ *   sections: ScenarioSection[],
+ *   skipIntro?: boolean,
+ *   source?: string,
+ *   custom?: boolean,
+ *   contentHash?: string,
+ *   challenge?: Challenge,
+ *   lessonNumber?: number,
+ *   search?: SearchSpec,
+ *   hide?: string[],
+ *   show?: string[],
+ *   finding?: {warning?: boolean, cause?: number, steps: {event: number, text: string}[]},
  * }} Scenario
  */
 
-/** @typedef {{section: number, step: number, event: number, text: string, passed: boolean, actual?: string}} ExpectResult */
+/**
+ * @typedef {{
+ *   section: number,
+ *   step: number,
+ *   event: number,
+ *   text: string,
+ *   passed: boolean,
+ *   actual?: string,
+ * }} ExpectResult
+ */
 /**
  * How far a branch has played its scenario. `events` is the journal's length after the last step played. `repeated` is
  * the next step if that step is inside a repeat step. `sectionStarts` has the first event of each titled section if the
@@ -177,8 +234,12 @@
 /** @typedef {Finding & {lemma: string}} Warning */
 /** @typedef {{event: number, node: number, text: string}} Statement  A description of one event. */
 /**
- * @typedef {{node: number, event: number, index: number, entries: {index: number, term: number, text: string}[]}} LogExcerpt
- *   The entries that led up to the disputed `index` in a node's log after `event`.
+ * @typedef {{
+ *   node: number,
+ *   event: number,
+ *   index: number,
+ *   entries: {index: number, term: number, text: string}[],
+ * }} LogExcerpt The entries that led up to the disputed `index` in a node's log after `event`.
  */
 /**
  * @typedef {{name: string, enable: boolean, section: string, overridden?: boolean, effect?: string}} RuleChange  The
@@ -193,7 +254,14 @@
  * @property {number} event
  * @property {Statement[]} evidence
  * @property {LogExcerpt[]} [logs]
- * @property {{kind: string, event?: number, node?: number, summary: string, rule?: RuleChange, changes?: {rule?: RuleChange}[]}} cause
+ * @property {{
+ *   kind: string,
+ *   event?: number,
+ *   node?: number,
+ *   summary: string,
+ *   rule?: RuleChange,
+ *   changes?: {rule?: RuleChange}[],
+ * }} cause
  * @property {Statement[]} keyEvents
  */
 /**
@@ -230,7 +298,7 @@
  * @property {number} [skipped] if the branch replays its parent, the number of actions that were impossible
  * @property {{event: number, from: number, to: number}[]} [redirects] the events of a replay at which a fault hit node
  *   `to` instead of node `from`, because the runs have different leaders
- * @property {{from: number, events: import('../model/journal/types.js').Event[], violations: Violation[]}} [continuation]
+ * @property {{from: number, events: Event[], violations: Violation[]}} [continuation]
  *   if the branch is a replay that ends later than its parent, the events that would follow the parent's `from` events
  *   until then, and all violations of that longer run
  * @property {Attempt} [attempt] the user's progress on the challenge, if the branch starts from a challenge's setup
@@ -241,7 +309,7 @@
  * @property {string} text  the suggested next action, or the cause of a stall and its remedy
  * @property {string} [rule]
  * @property {string[]} [stall]  sentences that say why the cluster cannot make progress
- * @property {{label: string, actions: import('../model/journal/types.js').Action[]}} [fix]  the actions that end a stall
+ * @property {{label: string, actions: Action[]}} [fix]  the actions that end a stall
  */
 /**
  * @typedef {{topic: 'entry'|'commit'|'apply'|'win'|'vote'|'leader'|'request', node?: number, index?: number,
@@ -277,11 +345,17 @@
  */
 /** @typedef {{type: 'rejected', id: number, message: string, code: string}} RejectedFrame */
 /** @typedef {{type: 'viewers', count: number}} ViewersFrame */
-/** @typedef {{scenario: string, part: string, title: string, text: string}} PartText  The searchable text of a part of a lesson. */
+/**
+ * @typedef {{scenario: string, part: string, title: string, text: string}} PartText  The searchable text
+ *   of a part of a lesson.
+ */
 /** @typedef {{type: 'scenario', scenario: Scenario}} ScenarioFrame */
 /** @typedef {{type: 'goodbye', message: string, version?: number}} GoodbyeFrame */
 /** @typedef {{type: 'history', history: string}} HistoryFrame */
-/** @typedef {WelcomeFrame|HistoryFrame|EventsFrame|BranchFrame|DoneFrame|RejectedFrame|ViewersFrame|ScenarioFrame|GoodbyeFrame} Frame */
+/**
+ * @typedef {WelcomeFrame | HistoryFrame | EventsFrame | BranchFrame | DoneFrame | RejectedFrame | ViewersFrame |
+ *   ScenarioFrame | GoodbyeFrame} Frame
+ */
 
 /**
  * The ID and keys of a new session. The other fields say what a shared run shows first.
@@ -313,7 +387,8 @@
  * @property {Config} config
  * @property {Scenario|null} scenario
  * @property {Event[]} events
- * @property {{events?: object, messages?: object, notes?: object}} definitions  the rows of EVENTS, MESSAGES and NOTES that the events use
+ * @property {{events?: object, messages?: object, notes?: object}} definitions  the rows of EVENTS, MESSAGES and
+ *   NOTES that the events use
  * @property {string} [title]  the title in the link
  * @property {string} [note]  the note in the link
  * @property {number} cursor
@@ -370,7 +445,8 @@
  *   source, such as changing a title or a step. `section` and `step` are the zero-based position to edit.
  */
 /**
- * @typedef {{source: string, outline: Outline|null}} EditResult  The source after an edit. `outline` is null if the source is not valid YAML.
+ * @typedef {{source: string, outline: Outline|null}} EditResult  The source after an edit. `outline` is null if the
+ *   source is not valid YAML.
  */
 
 export {}

@@ -6,7 +6,13 @@
 /** @import { Socket } from './transport.js' */
 
 /**
- * @typedef {{type: 'start', bytes: ArrayBuffer, scenarios: {name: string, text: string}[], noLibrary: boolean, database: string}} StartMessage
+ * @typedef {{
+ *   type: 'start',
+ *   bytes: ArrayBuffer,
+ *   scenarios: {name: string, text: string}[],
+ *   noLibrary: boolean,
+ *   database: string,
+ * }} StartMessage
  */
 /**
  * A message about one request or connection.
@@ -73,18 +79,30 @@ export class WorkerTransport extends EventTarget {
    * @type {(frame: EventsFrame) => Promise<void>}
    */
   saveUnstoredChange = async () => {}
-  /** Receives each completely downloaded module. @type {(path: string, bytes: ArrayBuffer) => void} */
+  /**
+   * Receives each completely downloaded module.
+   * @type {(path: string, bytes: ArrayBuffer) => void}
+   */
   onModuleDownloaded = () => {}
   #options
   /** Aborts the current attempt to download a module. */
   #moduleDownload = new AbortController()
   /** @type {ReturnType<WorkerTransportOptions['createWorker']>|null} */
   #worker = null
-  /** The downloaded files, which are kept so that a restart needs no network. @type {{script: Blob, start: StartMessage}|null} */
+  /**
+   * The downloaded files, which are kept so that a restart needs no network.
+   * @type {{script: Blob, start: StartMessage}|null}
+   */
   #download = null
-  /** Maps paths to the files that hold their precomputed responses. @type {Promise<Map<string, string>>|null} */
+  /**
+   * Maps paths to the files that hold their precomputed responses.
+   * @type {Promise<Map<string, string>>|null}
+   */
   #responseIndex = null
-  /** The open channels by ID. Until the worker is ready, it knows none of them. @type {Map<number, Channel>} */
+  /**
+   * The open channels by ID. Until the worker is ready, it knows none of them.
+   * @type {Map<number, Channel>}
+   */
   #channels = new Map()
   #lastId = 0
   /** @type {number[]} */
@@ -129,8 +147,9 @@ export class WorkerTransport extends EventTarget {
 
   /** Resolves when the worker is ready. Unlike a request, it does not set `status.isAwaited`. */
   async waitUntilReady() {
-    while (this.status.phase !== 'ready')
+    while (this.status.phase !== 'ready') {
       await new Promise(resolve => this.addEventListener('change', resolve, { once: true }))
+    }
   }
 
   /** Fails the requests that are waiting for a worker that could not be loaded. Connections keep waiting. */
@@ -143,7 +162,11 @@ export class WorkerTransport extends EventTarget {
     }
   }
 
-  /** @param {string} path @param {RequestInit} [init] @returns {Promise<Response>} */
+  /**
+   * @param {string} path
+   * @param {RequestInit} [init]
+   * @returns {Promise<Response>}
+   */
   async fetch(path, init = {}) {
     const { method = 'GET', body, signal } = init
     const precomputed = method === 'GET' && (await this.fetchPrecomputed(path))
@@ -165,8 +188,11 @@ export class WorkerTransport extends EventTarget {
           if (message.type === 'response') {
             const { status, headers } = message
             resolve(new Response(STATUSES_WITHOUT_BODY.includes(status) ? null : stream, { status, headers }))
-          } else if (message.type === 'chunk') controller.enqueue(message.bytes)
-          else if (message.type === 'end') controller.close()
+          } else if (message.type === 'chunk') {
+            controller.enqueue(message.bytes)
+          } else if (message.type === 'end') {
+            controller.close()
+          }
         },
       })
       signal?.addEventListener('abort', () => cancel() && fail(signal.reason), { once: true })
@@ -193,9 +219,15 @@ export class WorkerTransport extends EventTarget {
     }
   }
 
-  /** @param {string} path @returns {Socket} */
+  /**
+   * @param {string} path
+   * @returns {Socket}
+   */
   connect(path) {
-    /** @param {number} code @param {string} [reason] */
+    /**
+     * @param {number} code
+     * @param {string} [reason]
+     */
     const handleClose = (code, reason = '') => {
       socket.readyState = 3
       socket.onclose?.({ code, reason })
@@ -221,8 +253,11 @@ export class WorkerTransport extends EventTarget {
       if (message.type === 'open') {
         socket.readyState = 1
         socket.onopen?.()
-      } else if (message.type === 'message') socket.onmessage?.({ data: message.text })
-      else if (message.type === 'closed') handleClose(message.code, message.reason)
+      } else if (message.type === 'message') {
+        socket.onmessage?.({ data: message.text })
+      } else if (message.type === 'closed') {
+        handleClose(message.code, message.reason)
+      }
     }
     const id = this.#openChannel({
       opening: { type: 'connect', path, protocols: [] },
@@ -257,12 +292,16 @@ export class WorkerTransport extends EventTarget {
     }
   }
 
-  /** Sends a channel's opening message as soon as the worker is ready, and returns its ID. @param {Channel} channel */
+  /**
+   * Sends a channel's opening message as soon as the worker is ready, and returns its ID.
+   * @param {Channel} channel
+   */
   #openChannel(channel) {
     const id = ++this.#lastId
     this.#channels.set(id, channel)
-    if (this.status.phase === 'ready') this.#worker?.postMessage({ ...channel.opening, id })
-    else {
+    if (this.status.phase === 'ready') {
+      this.#worker?.postMessage({ ...channel.opening, id })
+    } else {
       this.#setStatus({})
       // After repeated crashes, automatic reconnections must not restart the worker.
       if (!this.#download || this.status.phase === 'idle') void this.start()
@@ -270,7 +309,11 @@ export class WorkerTransport extends EventTarget {
     return id
   }
 
-  /** Closes a channel from the page's side, and reports whether it was open. @param {number} id @param {'cancel'|'close'} type */
+  /**
+   * Closes a channel from the page's side, and reports whether it was open.
+   * @param {number} id
+   * @param {'cancel'|'close'} type
+   */
   #closeChannel(id, type) {
     if (!this.#channels.has(id)) return false
     this.#removeChannel(id)
@@ -291,7 +334,10 @@ export class WorkerTransport extends EventTarget {
     this.dispatchEvent(new Event('change'))
   }
 
-  /** @param {string} path @param {RequestInit} [init] */
+  /**
+   * @param {string} path
+   * @param {RequestInit} [init]
+   */
   async #fetchFile(path, init = {}) {
     const response = await this.#options.fetchFile(path, init)
     if (!response.ok) throw new Error(`${path}: HTTP status ${response.status}`)
@@ -316,7 +362,9 @@ export class WorkerTransport extends EventTarget {
 
   /**
    * Downloads a WebAssembly module and reports the progress.
-   * @param {string} path @param {number} rawBytes  The module's size after decompression. @param {RequestInit} init
+   * @param {string} path
+   * @param {number} rawBytes  The module's size after decompression.
+   * @param {RequestInit} init
    * @returns {Promise<ArrayBuffer>}
    */
   async #downloadModule(path, rawBytes, init) {
@@ -335,7 +383,8 @@ export class WorkerTransport extends EventTarget {
   /**
    * Reads a module's response. Its headers do not give the size of the body that the page receives, because a host may
    * omit Content-Length or make the browser decompress the file.
-   * @param {Response} response @param {number} rawBytes
+   * @param {Response} response
+   * @param {number} rawBytes
    */
   async #readModule(response, rawBytes) {
     const reader = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (response.body).getReader()
@@ -369,11 +418,13 @@ export class WorkerTransport extends EventTarget {
 
   /** @param {WorkerMessage} message */
   #handleMessage(message) {
-    if (message.type === 'crashed') this.#handleCrash(message.message)
-    else if (message.type === 'needFile')
+    if (message.type === 'crashed') {
+      this.#handleCrash(message.message)
+    } else if (message.type === 'needFile') {
       void (message.name === 'etcd' ? this.#sendEtcd(message.id) : this.#sendFile(message.id, message.name))
-    else if (message.type === 'storageFailed') this.#setStatus({ storageError: message.storageError })
-    else if (message.type === 'ready') {
+    } else if (message.type === 'storageFailed') {
+      this.#setStatus({ storageError: message.storageError })
+    } else if (message.type === 'ready') {
       for (const [id, { opening }] of this.#channels) this.#worker?.postMessage({ ...opening, id })
       this.#setStatus({ phase: 'ready', storageError: message.storageError ?? '' })
     } else {
@@ -383,7 +434,10 @@ export class WorkerTransport extends EventTarget {
     }
   }
 
-  /** @param {number} id @param {'handout'} name */
+  /**
+   * @param {number} id
+   * @param {'handout'} name
+   */
   async #sendFile(id, name) {
     const worker = this.#worker
     try {
@@ -394,7 +448,11 @@ export class WorkerTransport extends EventTarget {
     }
   }
 
-  /** Answers the worker's request for etcd's module. After a failure, the worker waits for `start`. @param {number} id @param {RequestInit} [init] */
+  /**
+   * Answers the worker's request for etcd's module. After a failure, the worker waits for `start`.
+   * @param {number} id
+   * @param {RequestInit} [init]
+   */
   async #sendEtcd(id, init = {}) {
     const worker = this.#worker
     const { etcd, etcdRawBytes } = this.#options.files
@@ -406,7 +464,10 @@ export class WorkerTransport extends EventTarget {
     this.#setStatus(bytes ? { etcd: null } : { etcd: 'failed', error: ETCD_DOWNLOAD_ERROR })
   }
 
-  /** Replaces a worker that has stopped. The new worker loads sessions from storage. @param {string} detail */
+  /**
+   * Replaces a worker that has stopped. The new worker loads sessions from storage.
+   * @param {string} detail
+   */
   #handleCrash(detail) {
     this.#worker?.terminate()
     this.#worker = null
@@ -430,7 +491,9 @@ export class WorkerTransport extends EventTarget {
     if (this.#crashTimes.length < MAX_CRASHES) {
       this.#setStatus({ phase: 'starting', crash: { message } })
       this.#startWorker()
-    } else this.#setStatus({ phase: 'failed', error: `${message} This has happened ${MAX_CRASHES} times in a row.` })
+    } else {
+      this.#setStatus({ phase: 'failed', error: `${message} This has happened ${MAX_CRASHES} times in a row.` })
+    }
     for (const channel of interrupted) channel.fail(new Error(message))
   }
 }

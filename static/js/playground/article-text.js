@@ -7,7 +7,10 @@ import { RULES } from '../model/schema/schema-rules.js'
 /** @import { Store } from '../app/store.js' */
 /** @import { ArticleText } from '../diagram/article.js' */
 
-/** @param {Store} store @returns {ArticleText|undefined} */
+/**
+ * @param {Store} store
+ * @returns {ArticleText|undefined}
+ */
 function describeSummary(store) {
   const summary = getShownSummary(store)
   if (!summary) return undefined
@@ -23,7 +26,10 @@ function describeSummary(store) {
 const describeRule = ({ name, enable }) =>
   `Rule ${enable ? 'off' : 'on'}: ${RULES.find(rule => rule.name === name)?.title}`
 
-/** @param {Store} store @returns {ArticleText|undefined} */
+/**
+ * @param {Store} store
+ * @returns {ArticleText|undefined}
+ */
 function describeViolation(store) {
   const { violation, keyEvents, cursor, isSharedViolation } = store.view
   if (!isSharedViolation || getShownFinding(store) || !keyEvents) return undefined
@@ -43,7 +49,11 @@ function describeViolation(store) {
   }
 }
 
-/** Returns the column's text, or undefined if the playground does not show one. @param {Store} store @returns {ArticleText|undefined} */
+/**
+ * Returns the column's text, or undefined if the playground does not show one.
+ * @param {Store} store
+ * @returns {ArticleText|undefined}
+ */
 export function buildArticleText(store) {
   const { breakpoint, viewMode, heading, comparedBranch } = store.view
   if (breakpoint !== 'phone' || viewMode === 'cluster' || comparedBranch) return undefined

@@ -12,9 +12,11 @@ import { h } from '../components/vdom.js'
 export const FIX_NAMES = ['Without the fix', 'With the fix']
 
 /**
- * @param {ComparedBranch} run @param {ComparedBranch} other
- * @returns {{name: string, summary: string, rules: string}} `summary`, such as "Rule off", and `rules` describe the rules
- *   that differ from the closest profile, and are empty if none does. `name` is empty if they identify the branch.
+ * @param {ComparedBranch} run
+ * @param {ComparedBranch} other
+ * @returns {{name: string, summary: string, rules: string}} `summary`, such as "Rule off", and `rules`
+ *   describe the rules that differ from the closest profile, and are empty if none does. `name` is empty if
+ *   they identify the branch.
  */
 export function describeComparedBranch({ branch, config }, other) {
   const [own, others] = [config, other.config].map(resolveRules)
@@ -35,7 +37,10 @@ export function describeComparedBranch({ branch, config }, other) {
   return { name, summary: `${changed.length} rules changed`, rules }
 }
 
-/** @param {ComparedBranch} run @param {ComparedBranch} other */
+/**
+ * @param {ComparedBranch} run
+ * @param {ComparedBranch} other
+ */
 export function renderBranchLabel(run, other) {
   const { name, summary, rules } = describeComparedBranch(run, other)
   const isUnsafe = SAFETY_RULES.some(rule => run.config.rules?.[rule] === false)

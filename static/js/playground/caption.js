@@ -8,21 +8,27 @@ import { isStalled } from '../app/diagnosis/hints.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { whyCaptionButton } from '../inspector/why.js'
 
+/** @import { Journal } from '../model/journal/journal.js' */
+
 class Caption extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'branches', 'playing', 'captions', 'comparedBranch')
 
   #throttle = new CaptionThrottle(() => this.refresh())
-  /** The caption on screen, and its cursor. @type {{caption: import('../model/captions/captions.js').Caption|null, cursor: number}|null} */
+  /**
+   * The caption on screen, and its cursor.
+   * @type {{caption: import('../model/captions/captions.js').Caption|null, cursor: number}|null}
+   */
   #shown = null
 
   constructor() {
     super()
     // During play, the link moves with each caption, so pointing at it holds time (see overlay-hold.js).
     // A link that moves under a resting pointer gets neither of these events.
-    for (const type of ['pointermove', 'pointerdown'])
+    for (const type of ['pointermove', 'pointerdown']) {
       this.addEventListener(type, ({ target }) => {
         if (this.state.playing && target instanceof HTMLButtonElement) target.setAttribute('data-pointed-at', '')
       })
+    }
     this.addEventListener('pointerout', () => {
       this.#pointedLink?.removeAttribute('data-pointed-at')
       this.refresh()
@@ -33,7 +39,10 @@ class Caption extends Component {
     return this.querySelector('[data-pointed-at]')
   }
 
-  /** Keeps waiting captions from moving the link while it holds time. @param {import('../model/journal/journal.js').Journal} journal */
+  /**
+   * Keeps waiting captions from moving the link while it holds time.
+   * @param {Journal} journal
+   */
   #chooseCaption(journal) {
     const { cursor, playing } = this.state
     if (!playing) this.#pointedLink?.removeAttribute('data-pointed-at')

@@ -10,8 +10,9 @@ import { nodeName } from '../model/text/names.js'
 import { listOutcomes } from '../model/comparison/verdict.js'
 import { listClientRequests } from '../model/history/requests.js'
 
-/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { ClientRequest } from '../model/history/requests.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Violation } from '../model/why/violation-marks.js' */
 
 /** The number of responses that a side lists. These are the latest ones, and any that violates Linearizability. */
 const MAX_RESPONSES = 4
@@ -26,7 +27,8 @@ function describeResponse(request) {
 
 /**
  * Lists the requests whose responses differ at the cursors, or that have a response that is not linearizable.
- * @param {Run[]} runs @param {number[]} cursors
+ * @param {Run[]} runs
+ * @param {number[]} cursors
  * @returns {ShownResponse[][]} the same requests for each run
  */
 export function compareResponses(runs, cursors) {
@@ -50,7 +52,10 @@ export function compareResponses(runs, cursors) {
   return runs.map((_, side) => shown.map(row => row[side]))
 }
 
-/** Returns the responses that a side lists, and the number of the others. @param {ShownResponse[]} responses */
+/**
+ * Returns the responses that a side lists, and the number of the others.
+ * @param {ShownResponse[]} responses
+ */
 export function limitResponses(responses) {
   const shown = responses.filter(({ isViolated }, i) => isViolated || i >= responses.length - MAX_RESPONSES)
   return { shown, omitted: responses.length - shown.length }
@@ -58,7 +63,8 @@ export function limitResponses(responses) {
 
 /**
  * Describes a violation in one sentence. The checker's own text cites event numbers, which this view does not show.
- * @param {Journal} journal @param {import('../model/why/violation-marks.js').Violation} violation
+ * @param {Journal} journal
+ * @param {Violation} violation
  */
 function describeViolation(journal, { invariant, event, nodes = [], entries = [], text = '' }) {
   const [offender, other] = nodes.map(id => nodeName(id))
@@ -66,24 +72,29 @@ function describeViolation(journal, { invariant, event, nodes = [], entries = []
   const { term, log } = journal.at(event).nodes[nodes[0]]
   if (invariant === 'Election Safety') return `${other} and ${offender} have both won term ${term}.`
   if (invariant === 'Linearizability') return 'No order of the requests explains the responses that clients received.'
-  if (invariant === 'Leader Completeness' && log.at(cited.index)?.term !== cited.term)
+  if (invariant === 'Leader Completeness' && log.at(cited.index)?.term !== cited.term) {
     return `${offender} was elected without entry ${cited.index} from term ${cited.term}, which is committed.`
-  if (invariant === 'State Machine Safety' && earlier)
+  }
+  if (invariant === 'State Machine Safety' && earlier) {
     return `${other ? `${other} and ${offender} have` : `${offender} has`} applied different entries at index ${cited.index}.`
+  }
   return toSentence(text)
 }
 
 /**
  * Returns the verdict of each run at its cursor. If neither run violates an invariant, the verdicts are their outcomes.
- * @param {Run[]} runs @param {number[]} cursors @returns {SideVerdict[]}
+ * @param {Run[]} runs
+ * @param {number[]} cursors
+ * @returns {SideVerdict[]}
  */
 export function judgeSides(runs, cursors) {
-  if (runs.every(({ violations }) => violations.length === 0))
+  if (runs.every(({ violations }) => violations.length === 0)) {
     return listOutcomes(runs).map(({ text, tone }) => ({
       title: text,
       detail: 'This is the outcome of the whole run, in which no check of an invariant fails.',
       tone: tone ?? '',
     }))
+  }
   return runs.map(({ journal, violations: [first] }, side) => {
     if (!first) return { title: 'No violation', detail: 'No check fails in this run.', tone: 'good' }
     const { invariant, event } = first

@@ -1,12 +1,14 @@
 /**
  * Finds the moments at which the side-by-side view shows two runs.
  *
- * @typedef {import('../model/comparison/verdict.js').JudgedRun & Pick<ComparedBranch, 'config'>} Run
+ * @typedef {JudgedRun & Pick<ComparedBranch, 'config'>} Run
  * @typedef {Chip & {cursors: number[]}} ComparedMoment  A chip of the story strip, and the cursor of each run at it.
  *
  * @typedef {object} ComparedStory
- * @property {number} side  The run whose key moments the strip names. It is the one that violates an invariant, if any does.
- * @property {{seq: number, text: string}[]} differences  The first difference in each run, or nothing if they do not differ.
+ * @property {number} side  The run whose key moments the strip names. It is the one that violates an
+ *   invariant, if any does.
+ * @property {{seq: number, text: string}[]} differences  The first difference in each run, or nothing
+ *   if they do not differ.
  * @property {ComparedMoment[]} moments  In order. There is at least one.
  * @property {ComparedMoment} opening  The first violation, or else the end of the runs.
  */
@@ -18,7 +20,9 @@ import { listMomentChips } from '../story/chips.js'
 import { findDifferingDecisions } from './first-difference.js'
 
 /** @import { ComparedBranch } from '../app/session/compared-runs.js' */
+/** @import { JudgedRun } from '../model/comparison/verdict.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Event } from '../model/journal/types.js' */
 /** @typedef {ReturnType<typeof listMomentChips>[number]} Chip */
 
 /** The number of key moments, counted from the end of a run, that the story includes. */
@@ -26,17 +30,23 @@ const MAX_MOMENTS = 200
 
 /**
  * Returns the first or the last event of the delivery or other step that contains event `seq`.
- * @param {Journal} journal @param {number} seq @param {-1|1} direction
+ * @param {Journal} journal
+ * @param {number} seq
+ * @param {-1|1} direction
  */
 function findStepEdge(journal, seq, direction) {
   const { action, move } = journal.event(seq)
-  /** @param {import('../model/journal/types.js').Event|undefined} event */
+  /** @param {Event|undefined} event */
   const isInStep = event => event !== undefined && event.action === action && event.move === move
   while (isInStep(journal.event(seq + direction))) seq += direction
   return seq
 }
 
-/** Identifies what happens in an event, apart from details that other rules can change. @param {Journal} journal @param {number} seq */
+/**
+ * Identifies what happens in an event, apart from details that other rules can change.
+ * @param {Journal} journal
+ * @param {number} seq
+ */
 function identifyEvent(journal, seq) {
   const event = journal.event(seq)
   const { kind, node = 0, messageId } = event
@@ -45,9 +55,12 @@ function identifyEvent(journal, seq) {
 }
 
 /**
- * Returns the cursor of `to` that corresponds to the step of event `seq` in `from`. An action that delivers many messages
- * takes another course under other rules, so the result is where the same thing happens in it, or else its end.
- * @param {Run} from @param {number} seq @param {Run} to
+ * Returns the cursor of `to` that corresponds to the step of event `seq` in `from`. An action that
+ * delivers many messages takes another course under other rules, so the result is where the same thing
+ * happens in it, or else its end.
+ * @param {Run} from
+ * @param {number} seq
+ * @param {Run} to
  */
 function alignStep(from, seq, to) {
   if (!from.ignoresTime) return alignCursor(from, findStepEdge(from.journal, seq, 1), to)
@@ -67,19 +80,31 @@ function alignStep(from, seq, to) {
   return closest ? findStepEdge(to.journal, closest, 1) : end
 }
 
-/** @param {Run[]} runs @param {number} side @param {ComparedStory['differences']} differences @returns {ComparedMoment[]} */
+/**
+ * @param {Run[]} runs
+ * @param {number} side
+ * @param {ComparedStory['differences']} differences
+ * @returns {ComparedMoment[]}
+ */
 function listMoments(runs, side, differences) {
   const { journal, violations } = runs[side]
-  /** The moments by the last event of their step. A later one replaces an earlier one. @type {Map<number, ComparedMoment>} */
+  /**
+   * The moments by the last event of their step. A later one replaces an earlier one.
+   * @type {Map<number, ComparedMoment>}
+   */
   const moments = new Map()
-  /** @param {Chip} chip @param {number} otherCursor */
+  /**
+   * @param {Chip} chip
+   * @param {number} otherCursor
+   */
   const add = (chip, otherCursor) => {
     const seq = findStepEdge(journal, chip.seq, 1)
     moments.set(seq, { ...chip, seq, cursors: side === 0 ? [seq, otherCursor] : [otherCursor, seq] })
   }
   const other = runs[1 - side]
-  for (const chip of listMomentChips(journal, journal.length, { limit: MAX_MOMENTS }))
+  for (const chip of listMomentChips(journal, journal.length, { limit: MAX_MOMENTS })) {
     add(chip, alignStep(runs[side], chip.seq, other))
+  }
   if (differences.length > 0) {
     const otherCursor = findStepEdge(other.journal, differences[1 - side].seq, 1)
     add({ seq: differences[side].seq, label: 'The runs differ', kind: 'fork' }, otherCursor)
@@ -96,10 +121,16 @@ function listMoments(runs, side, differences) {
   return reachesEnds ? sorted : [...sorted, { seq: journal.length, label: 'The end', kind: '', cursors: ends }]
 }
 
-/** The story that was built last for each first journal. @type {WeakMap<Journal, {inputs: unknown[], story: ComparedStory}>} */
+/**
+ * The story that was built last for each first journal.
+ * @type {WeakMap<Journal, {inputs: unknown[], story: ComparedStory}>}
+ */
 const stories = new WeakMap()
 
-/** @param {Run[]} runs  The current run and the run beside it. @returns {ComparedStory} */
+/**
+ * @param {Run[]} runs  The current run and the run beside it.
+ * @returns {ComparedStory}
+ */
 export function getComparedStory(runs) {
   const journals = runs.map(({ journal }) => journal)
   const inputs = runs.flatMap(({ journal, violations }) => [journal, journal.length, violations.length])
@@ -118,7 +149,8 @@ export function getComparedStory(runs) {
 
 /**
  * Returns the moment at a cursor of the current run, or undefined if the cursor is between two moments.
- * @param {ComparedStory} story @param {number} cursor
+ * @param {ComparedStory} story
+ * @param {number} cursor
  * @param {ComparedMoment} [chosen]  The moment to prefer, because the current run can be at the same event in several.
  */
 export function findMomentAt({ moments, opening }, cursor, chosen = opening) {

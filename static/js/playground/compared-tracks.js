@@ -11,11 +11,13 @@ import { TimelineLayout } from './timeline-layout.js'
 import { renderPeriod } from './timeline.js'
 
 /** @import { ComparedRun } from '../model/comparison/alignment.js' */
+/** @import { Period } from './timeline-layout.js' */
 
 /**
  * Returns the periods of the other run at their positions on the timeline of the current run.
- * @param {TimelineLayout} layout  The layout of the current run. @param {ComparedRun[]} runs
- * @returns {import('./timeline-layout.js').Period[]}
+ * @param {TimelineLayout} layout  The layout of the current run.
+ * @param {ComparedRun[]} runs
+ * @returns {Period[]}
  */
 function listAlignedPeriods(layout, [current, other]) {
   const end = alignCursor(current, current.journal.length, other)

@@ -10,7 +10,9 @@ import { h } from '../components/vdom.js'
 
 /**
  * Renders the divergence notice for a branch, or returns null if there is none or it was dismissed.
- * @param {Viewer} app @param {Branch} branch @param {() => unknown} [startCopy] Continues the branch in a new session.
+ * @param {Viewer} app
+ * @param {Branch} branch
+ * @param {() => unknown} [startCopy] Continues the branch in a new session.
  */
 export function renderDivergenceNotice(app, branch, startCopy) {
   const { dismissedNotices, isDiverged } = app.store.view
@@ -18,15 +20,18 @@ export function renderDivergenceNotice(app, branch, startCopy) {
   if (dismissedNotices.includes(id)) return null
   /** @type {Child[]} */
   const content = []
-  if (divergence)
+  if (divergence) {
     content.push(
       describeDivergence(divergence, branch.info.length, () => app.seek(divergence.event)),
       ' ',
     )
-  else if (isDiverged) content.push('Another branch differs from its recording. ')
+  } else if (isDiverged) {
+    content.push('Another branch differs from its recording. ')
+  }
   if (stopReason) content.push(stopReason, ' ')
-  if (isDiverged && startCopy)
+  if (isDiverged && startCopy) {
     content.push('This session is now read-only. ', linkButton('Continue with a copy', startCopy))
+  }
   if (content.length === 0) return null
   return h(
     'div',
@@ -49,7 +54,10 @@ export function renderDivergenceNotice(app, branch, startCopy) {
 /**
  * Describes where a replay differs from the original run. The description links to the first differing event, or to
  * the end of the run if that event no longer exists.
- * @param {ReplayDivergence} differs @param {number} length The number of events on the branch. @param {() => void} seek @returns {Child[]}
+ * @param {ReplayDivergence} differs
+ * @param {number} length The number of events on the branch.
+ * @param {() => void} seek
+ * @returns {Child[]}
  */
 function describeDivergence({ event, last, text }, length, seek) {
   const eventLabel = last > event ? `events ${event} to ${last}` : `event ${event}`
@@ -58,7 +66,10 @@ function describeDivergence({ event, last, text }, length, seek) {
   return [text, ' ', linkButton(event > length ? 'Go to the end' : `Go to event ${event}`, seek)]
 }
 
-/** @param {string} label @param {() => void} run */
+/**
+ * @param {string} label
+ * @param {() => void} run
+ */
 function linkButton(label, run) {
   return h('button', { class: 'link', onclick: run }, label)
 }

@@ -7,13 +7,14 @@ import { describeMoment } from '../model/captions/captions.js'
 import { listComparableBranches } from '../app/teaching/script-branches.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { BranchInfo } from '../net/wire.js' */
 /** @import { MenuItem } from '../components/menu.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { BranchInfo } from '../net/wire.js' */
 
 /**
  * Returns the description of a branch in the branch menu.
  * @param {BranchInfo} info
- * @param {import('../model/journal/journal.js').Journal} journal
+ * @param {Journal} journal
  * @param {string} [parent] The name of the parent branch.
  */
 function describeBranch({ parent: id, forkPoint: at, script, divergence, stopReason }, journal, parent = '') {
@@ -34,7 +35,10 @@ export function openBranchMenu(app, opener) {
   openMenu({ title: 'Branches', opener, items: () => listBranchItems(app) })
 }
 
-/** @param {App} app @returns {MenuItem[]} */
+/**
+ * @param {App} app
+ * @returns {MenuItem[]}
+ */
 function listBranchItems(app) {
   const { branches, branch, comparedBranch } = app.store.view
   /** @type {MenuItem[]} */
@@ -59,19 +63,24 @@ function listBranchItems(app) {
     disabledReason: app.store.sessionDisabledReason,
     run: () => openDialog('rp-settings', { restoreSafetyRules: true }),
   })
-  if (comparedBranch) items.push({ label: 'Close the comparison', run: () => app.comparison.close() })
-  else if (others.length === 1)
+  if (comparedBranch) {
+    items.push({ label: 'Close the comparison', run: () => app.comparison.close() })
+  } else if (others.length === 1) {
     items.push({ label: `Compare with ${others[0].info.name}`, run: () => app.comparison.open(others[0].info.id) })
-  else
+  } else {
     items.push({
       label: 'Compare side by side…',
       disabledReason: singleBranchReason,
       run: () => openDialog('rp-compare-dialog'),
     })
+  }
   return items
 }
 
-/** @param {App} app @param {HTMLElement} opener */
+/**
+ * @param {App} app
+ * @param {HTMLElement} opener
+ */
 export function openThemeMenu(app, opener) {
   const names = { auto: 'System default', light: 'Light', dark: 'Dark' }
   const items = Object.entries(names).map(([theme, label]) => ({

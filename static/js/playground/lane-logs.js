@@ -10,9 +10,12 @@ import { isUnknown } from '../model/journal/reported-state.js'
 import { findViolationMarks } from '../model/why/violation-marks.js'
 
 /** @import { CommitView } from '../cluster/log-cell.js' */
+/** @import { KeyedCell } from '../cluster/log-key.js' */
+/** @import { DiagramModel } from '../diagram/diagram.js' */
+/** @import { Log } from '../model/journal/log.js' */
 /** @import { NodeState } from '../model/journal/types.js' */
 
-/** @typedef {import('../cluster/log-key.js').KeyedCell} LaneCell */
+/** @typedef {KeyedCell} LaneCell */
 
 const SHOWN_ENTRIES = 3
 /** The number of indexes at the end of the logs that are searched for a conflict. */
@@ -21,7 +24,8 @@ const SEARCHED_INDEXES = 100
 /**
  * Returns the indexes to show. They surround `markedIndex`, or else the first conflict, or else they are the last ones.
  * @internal
- * @param {import('../model/journal/log.js').Log[]} logs @param {number} [markedIndex]
+ * @param {Log[]} logs
+ * @param {number} [markedIndex]
  */
 export function chooseIndexes(logs, markedIndex) {
   const end = Math.max(0, ...logs.map(log => log.lastIndex))
@@ -30,11 +34,14 @@ export function chooseIndexes(logs, markedIndex) {
   return listIndexesThrough(Math.min(end, Math.max(center + 1, SHOWN_ENTRIES)), SHOWN_ENTRIES)
 }
 
-/** @param {number} last @param {number} limit */
+/**
+ * @param {number} last
+ * @param {number} limit
+ */
 const listIndexesThrough = (last, limit) => Array.from({ length: Math.min(last, limit) }, (_, i) => last - i).reverse()
 
 /**
- * @param {import('../diagram/diagram.js').DiagramModel} model
+ * @param {DiagramModel} model
  * @param {number} [markedIndex]  The index of the entries to outline.
  */
 export function renderLaneLogs(model, markedIndex) {
@@ -86,7 +93,10 @@ export function alignLaneLogs({ target, detail: { metrics } }) {
 }
 
 /**
- * @param {NodeState} node @param {number[]} indexes @param {CommitView} commits @param {number} [markedIndex]
+ * @param {NodeState} node
+ * @param {number[]} indexes
+ * @param {CommitView} commits
+ * @param {number} [markedIndex]
  * @param {number} [violatedIndex]  The index at which this log is evidence of a violation.
  * @returns {LaneCell[]}
  */
@@ -95,8 +105,9 @@ function listCells(node, indexes, commits, markedIndex, violatedIndex) {
   const shown = indexes.filter(index => index <= log.lastIndex || index === violatedIndex)
   return shown.map(index => {
     if (index > log.lastIndex) return { kind: 'empty', name: `entry ${index} is missing`, isViolated: true }
-    if (index <= log.snapshotIndex)
+    if (index <= log.snapshotIndex) {
       return { kind: 'snapshot', name: `entry ${index}, in the snapshot`, term: log.snapshotTerm }
+    }
     const cell = buildLogCell(node, index, commits)
     const { term, status, labels } = cell
     const marks = { decided: index === markedIndex, isViolated: index === violatedIndex }

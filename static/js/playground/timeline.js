@@ -10,6 +10,11 @@ import { nodeName } from '../model/text/names.js'
 import { WARNING_TITLES } from '../model/schema/schema.js'
 import { TimelineLayout } from './timeline-layout.js'
 
+/** @import { KeyEvent } from '../app/store.js' */
+/** @import { Event } from '../model/journal/types.js' */
+/** @import { BranchInfo } from '../net/wire.js' */
+/** @import { Period } from './timeline-layout.js' */
+
 /** @typedef {(seq: number) => number} Scale  Maps an event to its position, as a percentage of the timeline's width. */
 
 /** The number of a finding's steps above which the timeline numbers only the likely cause and the last step. */
@@ -41,7 +46,10 @@ class Timeline extends Component {
     const layout = new TimelineLayout(journal, start, length, Boolean(finding?.event))
     /** @type {Scale} */
     const scale = seq => layout.positionOf(seq)
-    /** @param {string} kind @param {number} position */
+    /**
+     * @param {string} kind
+     * @param {number} position
+     */
     const mark = (kind, position) => h('span', { class: `timeline-mark ${kind}`, style: { left: `${position}%` } })
     const step = findStepNumber(this.app.store, cursor)
     const isCrowded = finding && keyEvents.length > MAX_NUMBERS[this.state.breakpoint === 'wide' ? 'wide' : 'other']
@@ -108,7 +116,10 @@ class Timeline extends Component {
     ]
   }
 
-  /** @param {PointerEvent & {currentTarget: HTMLElement}} event @param {TimelineLayout} layout */
+  /**
+   * @param {PointerEvent & {currentTarget: HTMLElement}} event
+   * @param {TimelineLayout} layout
+   */
   #startDrag(event, layout) {
     if (event.button !== 0) return
     event.preventDefault() // The browser would otherwise take the focus away from the input again.
@@ -117,7 +128,10 @@ class Timeline extends Component {
     this.#drag(event, layout)
   }
 
-  /** @param {PointerEvent & {currentTarget: HTMLElement}} event @param {TimelineLayout} layout */
+  /**
+   * @param {PointerEvent & {currentTarget: HTMLElement}} event
+   * @param {TimelineLayout} layout
+   */
   #drag({ currentTarget, pointerId, clientX }, layout) {
     if (!currentTarget.hasPointerCapture(pointerId)) return
     const { left, width } = currentTarget.getBoundingClientRect()
@@ -128,7 +142,7 @@ defineComponent('rp-timeline', Timeline)
 
 /**
  * Renders the bar of a period. The style sheet shows the longest of its labels that fits.
- * @param {import('./timeline-layout.js').Period} period
+ * @param {Period} period
  */
 export function renderPeriod({ term, left, right }) {
   const style = { left: `${left}%`, width: `${right - left}%`, '--term-color': `var(--term-${termColor(term)})` }
@@ -147,7 +161,7 @@ function renderPartition({ left, right }) {
 
 /**
  * Renders the numbers of the key events. Numbers that would overlap move to the right, as far as the end allows.
- * @param {(import('../app/store.js').KeyEvent & {number: number, isCurrent: boolean})[]} keyEvents
+ * @param {(KeyEvent & {number: number, isCurrent: boolean})[]} keyEvents
  * @param {Scale} scale
  */
 function renderKeyEvents(keyEvents, scale) {
@@ -162,7 +176,7 @@ function renderKeyEvents(keyEvents, scale) {
 /**
  * Describes the violations and warnings at event `seq` for screen readers.
  * @param {number} seq
- * @param {import('../net/wire.js').BranchInfo} info
+ * @param {BranchInfo} info
  */
 function describeFindings(seq, { violations = [], warnings = [] }) {
   return [
@@ -171,7 +185,10 @@ function describeFindings(seq, { violations = [], warnings = [] }) {
   ]
 }
 
-/** @param {import('../model/journal/types.js').Event|undefined} event @returns {string[]} a phrase if the event stops a node */
+/**
+ * @param {Event|undefined} event
+ * @returns {string[]} a phrase if the event stops a node
+ */
 function describeStop(event) {
   if (!event || !stopsNode(event)) return []
   return [`${nodeName(event.node ?? 0)} ${event.kind === 'fault' ? 'fails' : 'crashes'}`]

@@ -26,7 +26,10 @@ export class LatestRequest {
     return this.#latest !== null
   }
 
-  /** Replaces the question. @param {Question} question */
+  /**
+   * Replaces the question.
+   * @param {Question} question
+   */
   ask(question) {
     this.#latest = { question }
     if (!this.#isSending) void this.#sendLatest()

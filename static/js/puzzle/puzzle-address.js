@@ -19,6 +19,9 @@ export function parsePuzzleAddress(hash) {
   }
 }
 
-/** @param {string} text  The puzzle's canonical text. @param {boolean} hidesAnswers */
+/**
+ * @param {string} text  The puzzle's canonical text.
+ * @param {boolean} hidesAnswers
+ */
 export const formatPuzzleAddress = (text, hidesAnswers) =>
   `#/puzzle/${text.replaceAll(' ', '/')}${hidesAnswers ? '?answers=hidden' : ''}`

@@ -7,13 +7,17 @@ import { nodeName } from '../model/text/names.js'
 import { mayOccur, renderNodeHeader, rowProps } from './puzzle-grid.js'
 
 /** @import { Child } from '../components/vdom.js' */
-/** @import { Cell, Demonstration, EntryAnswers, PuzzleAnswers } from '../net/puzzles.js' */
+/** @import { Cell, Demonstration, EntryAnswers, FollowerRepair, PuzzleAnswers } from '../net/puzzles.js' */
+/** @import { RepairRound } from '../net/puzzles.js' */
 
 const VERDICTS = { yes: 'Yes', no: 'No', unknown: 'Unknown' }
 
 const OCCURRENCE_QUESTION = 'Can these logs occur in Raft?'
 
-/** Returns the short form of the answers, for a screen reader. @param {PuzzleAnswers} answers */
+/**
+ * Returns the short form of the answers, for a screen reader.
+ * @param {PuzzleAnswers} answers
+ */
 export function summarizeAnswers(answers) {
   const verdict = `Can occur: ${VERDICTS[answers.occurrence.verdict]}.`
   return mayOccur(answers) ? `Can win: ${answers.election.answer}. Safe: ${answers.safety.answer}. ${verdict}` : verdict
@@ -38,7 +42,10 @@ function chooseWinner({ nodes }, selected) {
  * @param {(row: number) => void} onSelect
  */
 export function renderVoteMatrix({ election: { nodes } }, unspecified, selectedRow, onSelect) {
-  /** @param {boolean} isGranted @param {boolean} isOwn */
+  /**
+   * @param {boolean} isGranted
+   * @param {boolean} isOwn
+   */
   const renderVote = (isGranted, isOwn) =>
     h(
       'span',
@@ -95,7 +102,11 @@ export function renderVoteMatrix({ election: { nodes } }, unspecified, selectedR
   )
 }
 
-/** @param {string} question @param {{answer: string, reason: string}|null|undefined} result @param {Child[]} rest */
+/**
+ * @param {string} question
+ * @param {{answer: string, reason: string}|null|undefined} result
+ * @param {Child[]} rest
+ */
 const renderCard = (question, result, ...rest) =>
   h(
     'section',
@@ -110,7 +121,9 @@ const renderCard = (question, result, ...rest) =>
 
 /**
  * Renders a question about each entry, with the reason for the selected entry.
- * @param {string} question @param {EntryAnswers|undefined} result @param {Cell|null} selected
+ * @param {string} question
+ * @param {EntryAnswers|undefined} result
+ * @param {Cell|null} selected
  */
 function renderEntryCard(question, result, selected) {
   const { node = 0, index = 0 } = selected ?? {}
@@ -126,17 +139,22 @@ function renderEntryCard(question, result, selected) {
 }
 
 /**
- * Renders the questions, with their answers unless `answers` is null. For logs that cannot occur, it renders only that verdict.
+ * Renders the questions, with their answers unless `answers` is null. For logs that cannot occur, it
+ * renders only that verdict.
  * @param {PuzzleAnswers|null} answers
  * @param {object} options
  * @param {Cell|null} options.selected  The selected cell. Its index is 0 if the cell holds no entry.
  * @param {boolean[]} options.unspecified  Whether each node's log is not given.
  * @param {number} options.chosenLeader  The leader that the user chose for the repair, or 0.
  * @param {(node: number) => void} options.chooseLeader
- * @param {(demonstration: Demonstration, outcome: string) => void} options.demonstrate  `outcome` completes "Show me how".
+ * @param {(demonstration: Demonstration, outcome: string) => void} options.demonstrate  `outcome`
+ *   completes "Show me how".
  */
 export function renderAnswerCards(answers, { selected, unspecified, chosenLeader, chooseLeader, demonstrate }) {
-  /** @param {string} outcome @param {Demonstration} demonstration */
+  /**
+   * @param {string} outcome
+   * @param {Demonstration} demonstration
+   */
   const renderShowMe = (outcome, demonstration) =>
     h(
       'button',
@@ -145,12 +163,13 @@ export function renderAnswerCards(answers, { selected, unspecified, chosenLeader
       `Show me how ${outcome}`,
     )
   const { election, safety, occurrence } = answers ?? {}
-  if (occurrence?.verdict === 'no')
+  if (occurrence?.verdict === 'no') {
     return h(
       'div',
       { class: 'puzzle-cards puzzle-result', key: 'cards' },
       renderCard(OCCURRENCE_QUESTION, { answer: VERDICTS.no, reason: occurrence.reason }),
     )
+  }
   const winner = election?.canShow && chooseWinner(election, selected)
   const lost = safety && selected && selected.index > safety.safe[selected.node - 1] ? selected : safety?.example
   return h(
@@ -189,11 +208,12 @@ function renderRepairCard(answers, { unspecified, chosenLeader, chooseLeader }, 
   const question = 'How would a leader repair the other logs?'
   if (!answers) return renderCard(question, null)
   const { election, repair } = answers
-  if (!repair)
+  if (!repair) {
     return renderCard(question, {
       answer: 'No node with a given log can become leader',
       reason: 'A repair needs a leader.',
     })
+  }
   return renderCard(
     question,
     repair,
@@ -218,9 +238,9 @@ function renderRepairCard(answers, { unspecified, chosenLeader, chooseLeader }, 
   )
 }
 
-/** @param {import('../net/puzzles.js').FollowerRepair[]} followers */
+/** @param {FollowerRepair[]} followers */
 function renderRepairs(followers) {
-  /** @param {import('../net/puzzles.js').RepairRound} round */
+  /** @param {RepairRound} round */
   const renderRound = ({ nextIndex, prevLogIndex, prevLogTerm, success }) =>
     h(
       'li',

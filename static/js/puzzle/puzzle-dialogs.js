@@ -18,7 +18,10 @@ import { formatPuzzleAddress } from './puzzle-address.js'
 /** Returns a seed that is short enough to write down. */
 export const randomSeed = () => 1 + Math.floor(Math.random() * 999_999)
 
-/** @param {string} text  The puzzle. @param {boolean} isChecked  Whether the link initially hides the answers. */
+/**
+ * @param {string} text  The puzzle.
+ * @param {boolean} isChecked  Whether the link initially hides the answers.
+ */
 export const sharePuzzle = (text, isChecked) =>
   openDialog('rp-link-dialog', {
     subject: 'puzzle',
@@ -46,7 +49,12 @@ class ExportPuzzleDialog extends Dialog {
   }
 
   renderBody() {
-    /** @param {string} label @param {'count'|'nodes'|'seed'} field @param {number} min @param {number} max */
+    /**
+     * @param {string} label
+     * @param {'count'|'nodes'|'seed'} field
+     * @param {number} min
+     * @param {number} max
+     */
     const renderNumber = (label, field, min, max) =>
       labeledField(
         label,
@@ -90,7 +98,10 @@ class ExportPuzzleDialog extends Dialog {
     return false // The dialog stays open for the key, because it would open with another seed.
   }
 
-  /** Downloads the exam or its answer key. Only the key's name has the seed, which gives the answers. @param {boolean} key */
+  /**
+   * Downloads the exam or its answer key. Only the key's name has the seed, which gives the answers.
+   * @param {boolean} key
+   */
   async #download(key) {
     const { source, format, seed, count, nodes } = this
     const { extension } = WORKSHEET_FORMATS.find(({ name }) => name === format) ?? WORKSHEET_FORMATS[0]

@@ -13,24 +13,37 @@ import { parsePuzzleAddress } from './puzzle-address.js'
  * @property {Puzzle} puzzle
  * @property {number} row  The selected log, counting from 0.
  * @property {number} column  The selected entry, counting from 0. The column after the last entry appends to the log.
- * @property {'digit'|'separator'|'separatedDigit'} [typed]  The last character typed, if the cursor has not moved since.
+ * @property {'digit'|'separator'|'separatedDigit'} [typed]  The last character typed, if the
+ *   cursor has not moved since.
  */
 
-/** Reports whether a puzzle is within the server's limits. @param {Puzzle} puzzle */
+/**
+ * Reports whether a puzzle is within the server's limits.
+ * @param {Puzzle} puzzle
+ */
 export const fitsLimits = ({ logs, terms, commits }) =>
   logs.length <= PUZZLE_LIMITS.nodes &&
   Math.max(...commits, ...logs.map(log => log.length)) <= PUZZLE_LIMITS.entries &&
   Math.max(...terms, ...logs.flat()) <= PUZZLE_LIMITS.term
 
-/** Returns a draft whose cursor is on the cell nearest to the given one. @param {Puzzle} puzzle @param {number} row @param {number} column @returns {Draft} */
+/**
+ * Returns a draft whose cursor is on the cell nearest to the given one.
+ * @param {Puzzle} puzzle
+ * @param {number} row
+ * @param {number} column
+ * @returns {Draft}
+ */
 export function placeCursor(puzzle, row, column) {
   row = clamp(row, 0, puzzle.logs.length - 1)
   return { puzzle, row, column: clamp(column, 0, puzzle.logs[row].length) }
 }
 
 /**
- * Replaces the selected log and moves the cursor, unless the log exceeds a limit. Gaps at the end of the log are dropped.
- * @param {Draft} draft @param {number[]} log @param {number} column
+ * Replaces the selected log and moves the cursor, unless the log exceeds a limit. Gaps at the
+ * end of the log are dropped.
+ * @param {Draft} draft
+ * @param {number[]} log
+ * @param {number} column
  */
 function replaceLog(draft, log, column) {
   const logs = draft.puzzle.logs.with(draft.row, log.slice(0, log.findLastIndex(Boolean) + 1))
@@ -69,8 +82,8 @@ export function pressKey(draft, key) {
 /**
  * Types one character. A digit sets the selected entry's term and advances the cursor, so "112" writes three entries.
  * After a space, comma or period, two digits form one term, so "1 1 12" also writes three. Because there is no term 0,
- * a zero always extends the preceding digit. An underscore marks an empty log as not given, and replaces an entry with a
- * gap. Other characters are ignored.
+ * a zero always extends the preceding digit. An underscore marks an empty log as not given, and replaces an entry with
+ * a gap. Other characters are ignored.
  * @param {Draft} draft
  * @param {string} character
  * @returns {Draft}
@@ -83,14 +96,18 @@ export function typeCharacter(draft, character) {
   if (character === '_') return replaceLog(draft, log.toSpliced(column, 1, 0), column + 1)
   if (!/\d/.test(character)) return draft
   const digit = Number(character)
-  if (typed === 'separatedDigit' || (typed === 'digit' && digit === 0))
+  if (typed === 'separatedDigit' || (typed === 'digit' && digit === 0)) {
     return { ...replaceLog(draft, log.with(column - 1, 10 * log[column - 1] + digit), column), typed: 'digit' }
+  }
   if (digit === 0) return draft
   const next = replaceLog(draft, log.toSpliced(column, 1, digit), column + 1)
   return next.puzzle === puzzle ? next : { ...next, typed: typed === 'separator' ? 'separatedDigit' : 'digit' }
 }
 
-/** Appends an entry with the same term as the last one to the selected log, and selects it. @param {Draft} draft */
+/**
+ * Appends an entry with the same term as the last one to the selected log, and selects it.
+ * @param {Draft} draft
+ */
 export function appendEntry(draft) {
   const log = draft.puzzle.logs[draft.row]
   return replaceLog(draft, [...log, log.at(-1) ?? 1], log.length)
@@ -119,7 +136,12 @@ export function pasteText(draft, text) {
   return puzzle && fitsLimits(puzzle) ? placeCursor(puzzle, draft.row, draft.column) : null
 }
 
-/** Removes the last nodes, or adds nodes with empty logs. @param {Puzzle} puzzle @param {number} count @returns {Puzzle} */
+/**
+ * Removes the last nodes, or adds nodes with empty logs.
+ * @param {Puzzle} puzzle
+ * @param {number} count
+ * @returns {Puzzle}
+ */
 export function resizeCluster({ logs, unspecified, terms, commits, leader, crashed }, count) {
   /** @type {<T>(values: T[], initial: T) => T[]} */
   const resize = (values, initial) => Array.from({ length: count }, (_, i) => values[i] ?? initial)
@@ -133,17 +155,25 @@ export function resizeCluster({ logs, unspecified, terms, commits, leader, crash
   }
 }
 
-/** Reports whether a puzzle gives anything besides the logs. @param {Puzzle} puzzle */
+/**
+ * Reports whether a puzzle gives anything besides the logs.
+ * @param {Puzzle} puzzle
+ */
 export const hasNodeState = ({ terms, commits, leader, crashed }) =>
   [leader, ...terms, ...commits, ...crashed].some(Boolean)
 
-/** Returns a puzzle that gives only the logs. @param {Puzzle} puzzle */
+/**
+ * Returns a puzzle that gives only the logs.
+ * @param {Puzzle} puzzle
+ */
 export const clearNodeState = ({ logs, unspecified }) =>
   resizeCluster({ logs, unspecified, terms: [], commits: [], leader: 0, crashed: [] }, logs.length)
 
 /**
  * Makes a node the leader, a crashed node, a running node whose log is not given, or none of these.
- * @param {Puzzle} puzzle @param {number} row @param {string} status  'leader', 'crashed', 'unspecified' or ''
+ * @param {Puzzle} puzzle
+ * @param {number} row
+ * @param {string} status  'leader', 'crashed', 'unspecified' or ''
  * @returns {Puzzle}
  */
 export const setNodeStatus = (puzzle, row, status) => ({

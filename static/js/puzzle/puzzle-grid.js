@@ -19,13 +19,23 @@ import { appendEntry, placeCursor, pressKey, setNodeStatus, typeCharacter } from
  * @property {() => void} undo
  */
 
-/** Returns the attributes of a node's row in any of the puzzle's tables. @param {number} row @param {number} selectedRow */
+/**
+ * Returns the attributes of a node's row in any of the puzzle's tables.
+ * @param {number} row
+ * @param {number} selectedRow
+ */
 export const rowProps = (row, selectedRow) => ({ class: row === selectedRow ? 'selected' : null })
 
-/** Reports whether there are answers and they do not rule out the logs, so that the other questions have a meaning. @param {PuzzleAnswers|null} answers */
+/**
+ * Reports whether there are answers and they do not rule out the logs, so that the other questions have a meaning.
+ * @param {PuzzleAnswers|null} answers
+ */
 export const mayOccur = answers => answers !== null && answers.occurrence.verdict !== 'no'
 
-/** Returns the label of the entries that the answers do not list as safe. @param {Puzzle} puzzle */
+/**
+ * Returns the label of the entries that the answers do not list as safe.
+ * @param {Puzzle} puzzle
+ */
 export const describeUnsafe = ({ unspecified }) =>
   unspecified.includes(true) ? 'Not known to be safe' : 'Can be overwritten'
 
@@ -76,7 +86,10 @@ export function renderLogGrid(draft, selectedRow, answers, handlers) {
   )
 }
 
-/** @param {Draft} draft @param {GridHandlers} handlers */
+/**
+ * @param {Draft} draft
+ * @param {GridHandlers} handlers
+ */
 const listenToGrid = (draft, { edit, paste, undo }) => ({
   onkeydown: (/** @type {KeyboardEvent} */ event) => {
     const hasControl = event.ctrlKey || event.metaKey
@@ -99,13 +112,22 @@ const listenToGrid = (draft, { edit, paste, undo }) => ({
   },
 })
 
-/** Returns the accessible description of a cell that holds no entry. @param {boolean} isGap @param {number} column */
+/**
+ * Returns the accessible description of a cell that holds no entry.
+ * @param {boolean} isGap
+ * @param {number} column
+ */
 function describeEmptyCell(isGap, column) {
   if (isGap) return 'gap'
   return column === PUZZLE_LIMITS.entries ? 'the log is full' : 'new entry'
 }
 
-/** Returns the symbol that an empty cell shows, or null. @param {Puzzle} puzzle @param {number} row @param {number} column */
+/**
+ * Returns the symbol that an empty cell shows, or null.
+ * @param {Puzzle} puzzle
+ * @param {number} row
+ * @param {number} column
+ */
 function getPlaceholder({ logs, unspecified }, row, column) {
   const term = logs[row][column]
   if (term || column === PUZZLE_LIMITS.entries) return null
@@ -113,7 +135,13 @@ function getPlaceholder({ logs, unspecified }, row, column) {
   return unspecified[row] ? '?' : '+'
 }
 
-/** @param {Draft} draft @param {number} row @param {number} column @param {PuzzleAnswers|null} answers @param {GridHandlers} handlers */
+/**
+ * @param {Draft} draft
+ * @param {number} row
+ * @param {number} column
+ * @param {PuzzleAnswers|null} answers
+ * @param {GridHandlers} handlers
+ */
 function renderCell(draft, row, column, answers, { edit, select }) {
   const term = draft.puzzle.logs[row][column]
   const isCursor = row === draft.row && column === draft.column
@@ -151,7 +179,12 @@ function renderCell(draft, row, column, answers, { edit, select }) {
  * @param {(puzzle: Puzzle) => void} onChange
  */
 export function renderNodeState(puzzle, selectedRow, onChange) {
-  /** @param {number} row @param {'terms'|'commits'} field @param {string} label @param {number} max */
+  /**
+   * @param {number} row
+   * @param {'terms'|'commits'} field
+   * @param {string} label
+   * @param {number} max
+   */
   const renderNumber = (row, field, label, max) =>
     h('input', {
       type: 'text',

@@ -6,17 +6,26 @@ import { findStagePuzzle } from '../app/teaching/scenario-kind.js'
 import { formatMessageLabel, messageLabels } from '../model/text/format.js'
 import { nodeName } from '../model/text/names.js'
 
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { Question, Scenario, ScriptProgress, Task } from '../net/wire.js' */
 
 /**
- * A question or a task. `event` is the last event before it, and is undefined if the run has not reached it. `message` is
- * the ID of the message that answers it, or 0.
+ * A question or a task. `event` is the last event before it, and is undefined if the run has not reached it. `message`
+ * is the ID of the message that answers it, or 0.
  * @typedef {{label: string, question?: Question, task?: Task, event?: number, message: number}} Exercise
  */
 /**
  * Some text and the diagram below it, which shows the events from `first` through `last`, if there are any.
  * `conceals` means that a question is about the diagram's last state.
- * @typedef {{title?: string, prose?: string, exercise?: Exercise, fix?: string, first: number, last: number, conceals?: boolean}} Part
+ * @typedef {{
+ *   title?: string,
+ *   prose?: string,
+ *   exercise?: Exercise,
+ *   fix?: string,
+ *   first: number,
+ *   last: number,
+ *   conceals?: boolean,
+ * }} Part
  */
 
 /**
@@ -62,7 +71,9 @@ export function planHandout(scenario, script, sections) {
 
 /**
  * Lists the exercises of each section.
- * @param {Scenario} scenario @param {Parameters<typeof planHandout>[1]} script @returns {Exercise[][]}
+ * @param {Scenario} scenario
+ * @param {Parameters<typeof planHandout>[1]} script
+ * @returns {Exercise[][]}
  */
 function listExercises({ sections }, script) {
   const counts = { Question: 0, Task: 0 }
@@ -81,7 +92,7 @@ function listExercises({ sections }, script) {
 /**
  * Returns the correct answer to an exercise's question as inline Markdown, or null if the handout does not contain it.
  * @param {Exercise} exercise
- * @param {import('../model/journal/journal.js').Journal} journal
+ * @param {Journal} journal
  * @returns {{text: string, explanation: string}|null}
  */
 export function describeAnswer({ question, message }, journal) {

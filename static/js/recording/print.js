@@ -10,9 +10,10 @@ import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 import { describeAnswer, planHandout } from './print-plan.js'
 import { listScriptBranches } from '../app/teaching/script-branches.js'
 
+/** @import { Branch } from '../app/session/branches.js' */
 /** @import { MarkdownSource } from '../components/markdown.js' */
 /** @import { Exercise, Part } from './print-plan.js' */
-/** @typedef {Part & {branch: import('../app/session/branches.js').Branch}} RunPart  A part, with the run that it shows. */
+/** @typedef {Part & {branch: Branch}} RunPart  A part, with the run that it shows. */
 
 /** The printable area that fits on both A4 and Letter paper, in CSS pixels. */
 const PAGE_SIZE = { width: 710, height: 935 }
@@ -79,7 +80,11 @@ class PrintView extends Component {
     return all
   }
 
-  /** Renders the text of an entry in the answer key. @param {RunPart} part @param {boolean} isFirst */
+  /**
+   * Renders the text of an entry in the answer key.
+   * @param {RunPart} part
+   * @param {boolean} isFirst
+   */
   #renderAnswer({ exercise, fix, first, last, branch }, isFirst) {
     const { view } = this.app.store
     const answer = exercise && describeAnswer(exercise, branch.journal)
@@ -128,7 +133,10 @@ class PrintView extends Component {
   }
 }
 
-/** @param {Part} part @param {MarkdownSource} scenario */
+/**
+ * @param {Part} part
+ * @param {MarkdownSource} scenario
+ */
 const renderPage = ({ title, prose = '', exercise, fix }, scenario) =>
   h(
     'section',
@@ -139,14 +147,24 @@ const renderPage = ({ title, prose = '', exercise, fix }, scenario) =>
     renderFix(fix, scenario),
   )
 
-/** @param {string|undefined} fix @param {MarkdownSource} scenario */
+/**
+ * @param {string|undefined} fix
+ * @param {MarkdownSource} scenario
+ */
 const renderFix = (fix, scenario) => fix && [h('h3', null, 'The fix'), renderMarkdown(fix, scenario)]
 
-/** @param {Exercise} exercise @param {MarkdownSource} scenario */
+/**
+ * @param {Exercise} exercise
+ * @param {MarkdownSource} scenario
+ */
 const renderPrompt = ({ label, question, task }, scenario) =>
   h('p', { class: 'print-question' }, `${label}. `, renderInline(question?.prompt ?? task?.goal ?? '', scenario))
 
-/** Renders an exercise without revealing its answer. @param {Exercise} exercise @param {MarkdownSource} scenario */
+/**
+ * Renders an exercise without revealing its answer.
+ * @param {Exercise} exercise
+ * @param {MarkdownSource} scenario
+ */
 function renderExercise(exercise, scenario) {
   const { puzzle, choices = [] } = exercise.question ?? {}
   return [
@@ -161,7 +179,10 @@ function renderExercise(exercise, scenario) {
   ]
 }
 
-/** @param {{text: string, explanation: string}} answer @param {MarkdownSource} scenario */
+/**
+ * @param {{text: string, explanation: string}} answer
+ * @param {MarkdownSource} scenario
+ */
 const renderCorrectAnswer = ({ text, explanation }, scenario) => [
   h('p', null, h('strong', null, 'Answer: '), renderInline(text, scenario)),
   explanation && h('p', null, renderInline(explanation, scenario)),

@@ -19,6 +19,8 @@ import { listScriptBranches, showRun } from '../app/teaching/script-branches.js'
 import '../cluster/tally-view.js'
 
 /** @import { Branch } from '../app/session/branches.js' */
+/** @import { Store, View } from '../app/store.js' */
+/** @import { DiagramModel } from '../diagram/diagram.js' */
 
 class RecordedRun extends Component {
   static watchedKeys = stateKeys(...VIEW_MODEL_KEYS, 'linkError', 'dismissedNotices', 'viewMode', 'panel')
@@ -28,8 +30,9 @@ class RecordedRun extends Component {
   constructor() {
     super()
     this.addEventListener('rp-seek', event => this.app.seek(/** @type {CustomEvent} */ (event).detail.seq))
-    for (const name of ['rp-open-menu', 'rp-action'])
+    for (const name of ['rp-open-menu', 'rp-action']) {
       this.addEventListener(name, () => this.app.showToast(this.app.store.disabledReason))
+    }
   }
 
   disconnectedCallback() {
@@ -37,7 +40,7 @@ class RecordedRun extends Component {
     this.#throttle.stop()
   }
 
-  /** @param {Set<keyof import('../app/store.js').View>} changed */
+  /** @param {Set<keyof View>} changed */
   updateInPlace(changed) {
     return passTimeToViews(this, changed)
   }
@@ -45,7 +48,7 @@ class RecordedRun extends Component {
   render() {
     const { linkError, captions, keyEvents, cursor, viewMode } = this.state
     const { branch } = this.app.store
-    if (linkError)
+    if (linkError) {
       return [
         h(
           'div',
@@ -55,8 +58,10 @@ class RecordedRun extends Component {
           h('p', null, h('a', { href: './', target: '_blank', rel: 'noopener' }, 'Open Raftplay')),
         ),
       ]
-    if (!branch)
+    }
+    if (!branch) {
       return [h('div', { class: 'embed-message', role: 'status' }, h('p', { class: 'muted' }, 'Loading the run…'))]
+    }
     const model = buildViewModel(this.app, branch, cursor, true)
     return [
       renderAuthorNotice(this.app.store),
@@ -90,15 +95,16 @@ class RecordedRun extends Component {
     )
   }
 
-  /** @param {import('../diagram/diagram.js').DiagramModel} model */
+  /** @param {DiagramModel} model */
   #renderViews(model) {
     const { viewMode, keyEvents } = this.state
     const panel = renderPanel(this.app)
     const showsStage = viewMode === 'cluster' && !keyEvents
     const isStageDefined = customElements.get('rp-stage')
     const showsSideCluster = viewMode === 'both' && isStageDefined
-    if (viewMode !== 'diagram' && !isStageDefined)
+    if (viewMode !== 'diagram' && !isStageDefined) {
       void loadComponent('rp-stage').then(loaded => loaded && this.refresh())
+    }
     return h(
       'div',
       { class: 'recorded-views', key: 'views' },
@@ -114,7 +120,10 @@ class RecordedRun extends Component {
     )
   }
 
-  /** Renders the cluster beside the diagram. @param {import('../diagram/diagram.js').DiagramModel} model */
+  /**
+   * Renders the cluster beside the diagram.
+   * @param {DiagramModel} model
+   */
   #renderSideCluster(model) {
     const showsLogs = this.state.page === 'handout' || model.show?.some(item => item !== 'quorums')
     return h(
@@ -125,7 +134,10 @@ class RecordedRun extends Component {
     )
   }
 
-  /** Renders the current section's text, a challenge's goal and the caption of the current event. @param {Branch} branch */
+  /**
+   * Renders the current section's text, a challenge's goal and the caption of the current event.
+   * @param {Branch} branch
+   */
   #renderCaptions({ journal }) {
     const { cursor, playing, captions, scenario, page, heading } = this.state
     const section = currentSection(getSectionStatuses(this.app.store), cursor)
@@ -160,7 +172,10 @@ class RecordedRun extends Component {
 }
 defineComponent('rp-recorded-run', RecordedRun)
 
-/** Renders the buttons that select the views of a recording. @param {import('../app/store.js').Store} store */
+/**
+ * Renders the buttons that select the views of a recording.
+ * @param {Store} store
+ */
 export function renderViewSwitch(store) {
   const { breakpoint, viewMode } = store.view
   const offersBoth = breakpoint !== 'phone' || viewMode === 'both'

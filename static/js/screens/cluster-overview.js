@@ -15,6 +15,8 @@ import { pluralize } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { MenuCommand } from '../app/commands/menu-commands.js' */
+/** @import { IconName } from '../components/icons.js' */
+/** @import { Child } from '../components/vdom.js' */
 
 /**
  * Renders a button that opens the first violation up to the cursor or another problem, or else the model checker.
@@ -31,13 +33,14 @@ export function renderInvariantSummary(app) {
         show: () => app.explainViolation(invariant),
       }
     : findProblem(app)
-  if (problem)
+  if (problem) {
     return h(
       'button',
       { class: 'btn ghost invariant-summary violated', key: 'status', onclick: problem.show },
       icon('deviation'),
       h('span', null, problem.label),
     )
+  }
   // What can be checked for another implementation depends on what its nodes report.
   const isPartial = Boolean(branch && isForeignRun(branch.journal))
   const content = [
@@ -71,7 +74,10 @@ const openNetworkDialog = () => openDialog('rp-network-dialog')
 /** @type {MenuCommand} */
 const HEAL_COMMAND = { label: 'Heal', key: '', disabledReason: '', action: { do: 'heal', keep: true } }
 
-/** Renders the button that sends a suggested command to the leader. @param {App} app */
+/**
+ * Renders the button that sends a suggested command to the leader.
+ * @param {App} app
+ */
 export function renderSendButton(app) {
   const { state, branch } = app.store
   if (!state || !branch) return null
@@ -124,9 +130,9 @@ export function renderClusterActions(app) {
  * Renders a button that runs a command with one click, or says why the command is unavailable.
  * @param {App} app
  * @param {string} classes  The classes of the button, which are also its key.
- * @param {import('../components/icons.js').IconName} iconName
+ * @param {IconName} iconName
  * @param {MenuCommand} command
- * @param {...import('../components/vdom.js').Child} details  The content after the label.
+ * @param {...Child} details  The content after the label.
  */
 function renderClusterCommand(app, classes, iconName, command, ...details) {
   const disabledReason = getDisabledReason(app, command)

@@ -4,7 +4,13 @@ import { h } from '../components/vdom.js'
 import { renderGuideLink, renderGuideLinks } from '../components/guide-links.js'
 import { renderSiteHeader } from '../components/site-header.js'
 
-/** @param {string} title @param {import('../components/vdom.js').Child} text @param {string} command */
+/** @import { Child } from '../components/vdom.js' */
+
+/**
+ * @param {string} title
+ * @param {Child} text
+ * @param {string} command
+ */
 const renderCommand = (title, text, command) => [h('h2', null, title), h('p', null, text), h('pre', null, command)]
 
 export const renderInstructions = () => [

@@ -16,33 +16,48 @@ import { errorMessage } from '../net/api.js'
 import { fetchExperiments, fetchRunLink, playBatch } from '../net/experiments.js'
 import '../share/link-dialog.js'
 
+/** @import { Child } from '../components/vdom.js' */
 /** @import { Shape } from '../diagram/elements.js' */
+/** @import { FormState } from '../experiment/experiment-form.js' */
+/** @import { Experiment } from '../net/experiments.js' */
 
-/** The latest results of each experiment. They outlive the screen, so that Back returns to them. @type {Map<string, ExperimentResults>} */
+/**
+ * The latest results of each experiment. They outlive the screen, so that Back returns to them.
+ * @type {Map<string, ExperimentResults>}
+ */
 const latestResults = new Map()
 
 const WIDE_ONLY = { class: 'experiment-wide' }
 
-/** @param {Shape|string} shape @returns {import('../components/vdom.js').Child} */
+/**
+ * @param {Shape|string} shape
+ * @returns {Child}
+ */
 function renderShape(shape) {
   if (typeof shape === 'string') return shape
   const props = Object.entries(shape.attributes).map(([key, value]) => [key, `${value}`.replace(/^--.*/, 'var($&)')])
   return h(shape.name, Object.fromEntries(props), shape.children.map(renderShape))
 }
 
-/** @param {number} width @param {Shape} shape */
+/**
+ * @param {number} width
+ * @param {Shape} shape
+ */
 const renderSymbol = (width, shape) => h('svg', { width, height: 12, 'aria-hidden': 'true' }, renderShape(shape))
 
 class ExperimentScreen extends Component {
-  /** @type {import('../net/experiments.js').Experiment[]} */
+  /** @type {Experiment[]} */
   #experiments = []
   /** @type {ExperimentResults|undefined} */
   #results
   /** The reason why there is no experiment to show. */
   #error = ''
-  /** @type {import('../experiment/experiment-form.js').FormState} */
+  /** @type {FormState} */
   #form = { texts: {}, added: '' }
-  /** The reason why the server rejected the form, while the previous results are shown. @type {ExperimentResults['problem']|undefined} */
+  /**
+   * The reason why the server rejected the form, while the previous results are shown.
+   * @type {ExperimentResults['problem']|undefined}
+   */
   #rejection
   #chartSize = { width: 956, height: 314 }
   #resizeObserver = new ResizeObserver(([{ target, contentRect }]) => {
@@ -93,7 +108,11 @@ class ExperimentScreen extends Component {
     this.#resizeObserver.observe(/** @type {Element} */ (this.querySelector('.experiment-chart')))
   }
 
-  /** @param {ExperimentResults} results @param {boolean} shouldPlay @param {ExperimentResults['problem']} [rejection] */
+  /**
+   * @param {ExperimentResults} results
+   * @param {boolean} shouldPlay
+   * @param {ExperimentResults['problem']} [rejection]
+   */
   async #show(results, shouldPlay, rejection) {
     const previous = this.#results
     this.#results = results
@@ -106,7 +125,11 @@ class ExperimentScreen extends Component {
     if (results.state === 'failed') /** @type {HTMLElement|null} */ (this.querySelector('[aria-invalid]'))?.focus()
   }
 
-  /** Stops the experiment, or runs the one in the form. A stopped one continues. @param {MouseEvent} event @param {ExperimentResults} shown */
+  /**
+   * Stops the experiment, or runs the one in the form. A stopped one continues.
+   * @param {MouseEvent} event
+   * @param {ExperimentResults} shown
+   */
   #submit(event, shown) {
     event.preventDefault()
     addTypedValue(this.#form, shown.experiment.settings[0])
@@ -118,7 +141,12 @@ class ExperimentScreen extends Component {
     void this.#show(isStop || isSame ? shown : results, !isStop)
   }
 
-  /** @param {ExperimentResults} results @param {number} value @param {number} seed @param {string} summary  Says what the run shows. */
+  /**
+   * @param {ExperimentResults} results
+   * @param {number} value
+   * @param {number} seed
+   * @param {string} summary  Says what the run shows.
+   */
   async #openRun({ experiment, settings, address }, value, seed, summary) {
     try {
       const payload = await fetchRunLink({ experiment: experiment.name, settings, value, seed })
@@ -133,8 +161,9 @@ class ExperimentScreen extends Component {
   render() {
     const results = this.#results
     const header = this.#renderHeader(results)
-    if (results)
+    if (results) {
       return [header, h('main', { class: 'experiment-page' }, this.#renderForm(results), this.#renderResults(results))]
+    }
     const title = h('h1', null, this.#error ? 'Could not open this experiment' : 'Opening the experiment…')
     const error = this.#error && h('p', { class: 'link-error', role: 'alert' }, this.#error)
     return [header, h('main', { class: 'empty' }, title, error)]
@@ -145,7 +174,11 @@ class ExperimentScreen extends Component {
     const links = this.#experiments.map(({ name, title }) =>
       h('a', { href: `#/experiment/${name}`, 'aria-current': name === results?.experiment.name && 'page' }, title),
     )
-    /** @param {string} format @param {string} type @param {() => string} content */
+    /**
+     * @param {string} format
+     * @param {string} type
+     * @param {() => string} content
+     */
     const renderExport = (format, type, content) => {
       const name = `${results?.experiment.name}.${format.toLowerCase()}`
       const onclick = () => download(new Blob([content()], { type }), name)
@@ -222,7 +255,10 @@ class ExperimentScreen extends Component {
     )
   }
 
-  /** @param {ExperimentResults} results @param {ReturnType<ExperimentResults['summarize']>} curves */
+  /**
+   * @param {ExperimentResults} results
+   * @param {ReturnType<ExperimentResults['summarize']>} curves
+   */
   #renderTable(results, curves) {
     const { settings, measure, isShare } = results.experiment
     const names = results.headings

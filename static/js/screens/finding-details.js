@@ -57,7 +57,12 @@ export function renderFindingDetails(finding, selected, isLab, select) {
   )
 }
 
-/** Renders a button for each step. @param {Finding} finding @param {number} selected @param {(step: number) => void} select */
+/**
+ * Renders a button for each step.
+ * @param {Finding} finding
+ * @param {number} selected
+ * @param {(step: number) => void} select
+ */
 export const renderFindingSteps = ({ steps }, selected, select) =>
   renderStepList(
     steps.map(({ text }, i) => ({
@@ -70,7 +75,9 @@ export const renderFindingSteps = ({ steps }, selected, select) =>
 
 /**
  * Renders the messages, variables and output of a step.
- * @param {FindingStep|undefined} step @param {number} number @param {boolean} isLab
+ * @param {FindingStep|undefined} step
+ * @param {number} number
+ * @param {boolean} isLab
  * @param {string} [shownSource]  The position that the panel already shows.
  */
 function renderStep(step, number, isLab, shownSource) {
@@ -103,7 +110,11 @@ function renderStep(step, number, isLab, shownSource) {
   )
 }
 
-/** Renders a button for each step of the exchange that repeats in a stall. @param {FindingStep[]} steps @param {(step: number) => void} select */
+/**
+ * Renders a button for each step of the exchange that repeats in a stall.
+ * @param {FindingStep[]} steps
+ * @param {(step: number) => void} select
+ */
 function renderExchange(steps, select) {
   const items = steps.flatMap(({ repeats, text }, i) =>
     repeats
@@ -124,7 +135,10 @@ const renderFinalState = ({ summary, state, waiting, debug }) =>
     renderDebugOutput(debug),
   )
 
-/** @param {string[]|undefined} lines @param {string} label */
+/**
+ * @param {string[]|undefined} lines
+ * @param {string} label
+ */
 const renderLines = (lines, label) =>
   lines &&
   h(
@@ -137,7 +151,10 @@ const renderLines = (lines, label) =>
 const renderDebugOutput = lines =>
   lines && [h('h4', null, 'Debug output'), h('pre', { class: 'debug-box' }, lines.join('\n'))]
 
-/** @param {Variable[]} variables @param {boolean} inFull */
+/**
+ * @param {Variable[]} variables
+ * @param {boolean} inFull
+ */
 const renderVariables = (variables, inFull) =>
   h(
     'table',

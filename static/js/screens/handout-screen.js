@@ -16,10 +16,12 @@ import '../violation/violation-card.js'
 import './player.js'
 import './presentation-screen.js'
 
+/** @import { App } from '../app/app.js' */
+
 /**
  * Reports whether the player can show a recording. It cannot show a challenge, which needs a server, or a run that
  * stopped before one of its scenario's steps.
- * @param {import('../app/app.js').App} app
+ * @param {App} app
  */
 export function canUsePlayer(app) {
   const { plan } = new PlayerController(app)
@@ -35,8 +37,9 @@ class HandoutScreen extends Component {
 
   constructor() {
     super()
-    for (const name of ['rp-open-menu', 'rp-action', 'rp-select', 'rp-explain'])
+    for (const name of ['rp-open-menu', 'rp-action', 'rp-select', 'rp-explain']) {
       this.addEventListener(name, event => this.#handleStageClick(/** @type {CustomEvent} */ (event)), true)
+    }
   }
 
   /**
@@ -75,7 +78,10 @@ class HandoutScreen extends Component {
     const { app } = this
     const { config, breakpoint } = this.state
     const isPhone = breakpoint === 'phone'
-    /** @param {string} label @param {() => void} onclick */
+    /**
+     * @param {string} label
+     * @param {() => void} onclick
+     */
     const button = (label, onclick) => h('button', { class: 'btn ghost', onclick }, label)
     return h(
       'header',

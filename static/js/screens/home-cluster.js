@@ -11,11 +11,16 @@ import { planPlayback, sampleFrames } from './home-playback.js'
 import '../cluster/cluster.js'
 import '../cluster/tally-view.js'
 
+/** @import { ClusterView } from '../cluster/cluster.js' */
+/** @import { DiagramModel } from '../diagram/diagram.js' */
+/** @import { Config } from '../net/wire.js' */
+/** @import { Frame } from './home-playback.js' */
+
 /** The most time that one animation frame can advance, in milliseconds, so that a hidden tab resumes where it was. */
 const MAX_FRAME_MS = 500
 
 class HomeCluster extends Component {
-  /** @type {{journal: Journal, config: import('../net/wire.js').Config, frames: import('./home-playback.js').Frame[]}|null} */
+  /** @type {{journal: Journal, config: Config, frames: Frame[]}|null} */
   #recording = null
   #failed = false
   /** The position in the loop, in real milliseconds. */
@@ -55,7 +60,9 @@ class HomeCluster extends Component {
     this.refresh()
   }
 
-  /** Advances the recording in every frame, until it is paused or out of view. It does nothing if it is already running. */
+  /**
+   * Advances the recording in every frame, until it is paused or out of view. It does nothing if it is already running.
+   */
   async #animate() {
     if (this.#isAnimating || !this.#recording) return
     this.#isAnimating = true
@@ -70,12 +77,15 @@ class HomeCluster extends Component {
     this.#isAnimating = false
   }
 
-  /** @param {import('./home-playback.js').Frame[]} frames @param {number} ms  The real time that has passed. */
+  /**
+   * @param {Frame[]} frames
+   * @param {number} ms  The real time that has passed.
+   */
   #advance(frames, ms) {
     const shown = sampleFrames(frames, this.#elapsedMs).frame
     this.#elapsedMs += ms
     const { frame, virtualNow } = sampleFrames(frames, this.#elapsedMs)
-    const ring = /** @type {import('../cluster/cluster.js').ClusterView} */ (this.querySelector('rp-cluster'))
+    const ring = /** @type {ClusterView} */ (this.querySelector('rp-cluster'))
     if (frame === shown) ring.showTime({ virtualNow })
     else this.refresh()
   }
@@ -91,7 +101,7 @@ class HomeCluster extends Component {
     if (!this.#recording) return []
     const { journal, config, frames } = this.#recording
     const { frame, virtualNow } = sampleFrames(frames, this.#elapsedMs)
-    /** @type {import('../diagram/diagram.js').DiagramModel} */
+    /** @type {DiagramModel} */
     const model = { journal, config, cursor: frame.cursor, virtualNow, access: 'look' }
     const playing = this.#isPlaying
     return [

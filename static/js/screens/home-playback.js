@@ -7,6 +7,7 @@ import { nodeName, pluralWord } from '../model/text/names.js'
 import { listPendingMessages } from '../model/messages/pending.js'
 import { CANDIDATE, LEADER } from '../model/journal/types.js'
 
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { State } from '../model/journal/types.js' */
 
 /**
@@ -15,8 +16,9 @@ import { CANDIDATE, LEADER } from '../model/journal/types.js'
  *   every running node has the client's value.
  */
 /**
- * @typedef {Narration & {cursor: number, from: number, to: number, startMs: number, endMs: number}} Frame  The state
- *   after event `cursor`. While the real time goes from `startMs` to `endMs`, the simulated time goes from `from` to `to`.
+ * @typedef {Narration & {cursor: number, from: number, to: number, startMs: number, endMs: number}} Frame
+ *   The state after event `cursor`. While the real time goes from `startMs` to `endMs`, the simulated time
+ *   goes from `from` to `to`.
  */
 
 /** The real milliseconds per simulated millisecond while the cluster works toward a majority. */
@@ -28,7 +30,10 @@ const FAST_SCALE = 4
 /** The pause at each outcome and at the end of the recording, in real milliseconds. */
 const HOLD_MS = 1200
 
-/** Returns one frame for each simulated instant of a recording. @param {import('../model/journal/journal.js').Journal} journal */
+/**
+ * Returns one frame for each simulated instant of a recording.
+ * @param {Journal} journal
+ */
 export function planPlayback(journal) {
   /** @type {Frame[]} */
   const frames = []
@@ -71,16 +76,28 @@ export function sampleFrames(frames, elapsedMs) {
 
 const NUMBER_WORDS = ['no', 'one', 'two']
 
-/** Formats a count such as "one more vote". @param {number} n @param {string} one @param {string} many */
+/**
+ * Formats a count such as "one more vote".
+ * @param {number} n
+ * @param {string} one
+ * @param {string} many
+ */
 const formatMissing = (n, one, many) => `${NUMBER_WORDS[n] ?? n} more ${pluralWord(n, one, many)}`
 
-/** Returns the value of x, which is the recording's only key. @param {State['nodes'][number]} node */
+/**
+ * Returns the value of x, which is the recording's only key.
+ * @param {State['nodes'][number]} node
+ */
 function valueOf(node) {
   const [, value] = node.stateMachine[0] ?? []
   return value
 }
 
-/** Describes what the cluster is doing. @param {State} state @returns {Narration} */
+/**
+ * Describes what the cluster is doing.
+ * @param {State} state
+ * @returns {Narration}
+ */
 function narrate(state) {
   const nodes = state.nodes.slice(1)
   const crashed = nodes.find(node => !node.up)
@@ -90,23 +107,26 @@ function narrate(state) {
     const name = nodeName(leader.id)
     const last = leader.log.at(leader.log.lastIndex)
     const value = last && commandOf(last).split(' ').at(-1)
-    if (!value)
+    if (!value) {
       return crashed
         ? { headline: `${name} is the new leader.`, detail: `It still has x = ${valueOf(leader)}.`, settled: true }
         : { headline: `${name} is the leader.`, detail: 'A majority voted for it.', settled: true }
-    if (nodes.every(node => !node.up || valueOf(node) === value))
+    }
+    if (nodes.every(node => !node.up || valueOf(node) === value)) {
       return {
         headline: `Every ${crashed ? 'running ' : ''}node has x = ${value}.`,
         detail: 'The value is replicated.',
         settled: true,
         isReplicated: true,
       }
-    if (valueOf(leader) === value)
+    }
+    if (valueOf(leader) === value) {
       return {
         headline: `A majority has stored x = ${value}.`,
         detail: `${name} applies it and tells the others.`,
         settled: true,
       }
+    }
     const [{ needed, count }] = replicationTallies(leader, leader.log.lastIndex)
     const detail = `${name} needs ${formatMissing(needed - count, 'copy', 'copies')}.`
     return { headline: `A client sets x to ${value}.`, detail }

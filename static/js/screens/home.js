@@ -12,9 +12,11 @@ import { FINAL_TEST, LESSONS } from '../model/teaching/course.js'
 import { serverHref, site } from '../net/site.js'
 import './home-cluster.js'
 
+/** @import { IconName } from '../components/icons.js' */
+
 /**
  * The cards that link to the other screens. Phones show the `short` text instead of the `long` one.
- * @type {{name: string, href: string, symbol: import('../components/icons.js').IconName, long: string, short: string}[]}
+ * @type {{name: string, href: string, symbol: IconName, long: string, short: string}[]}
  */
 const ENTRIES = [
   {
@@ -106,8 +108,9 @@ function chooseNextStep() {
       : { label: 'Finish the course', href: '#/learn', note }
   }
   const href = formatRoute({ page: 'scenario', name: LESSONS[next] })
-  if (!LESSONS.some(name => progress[name]))
+  if (!LESSONS.some(name => progress[name])) {
     return { label: 'Start the first lesson', href, note: 'It takes about five minutes.' }
+  }
   const finished = LESSONS.filter(name => progress[name]?.done).length
   return { label: `Continue with lesson ${next + 1}`, href, note: `${finished} of ${LESSONS.length} finished` }
 }

@@ -5,7 +5,9 @@ import { isSessionMissing } from '../app/session/session.js'
 import { toSentence } from '../model/text/format.js'
 import { serverHref, site } from '../net/site.js'
 
-/** @typedef {import('../app/store.js').View['heading']} Heading */
+/** @import { View } from '../app/store.js' */
+
+/** @typedef {View['heading']} Heading */
 
 /**
  * Renders the placeholder of a run that is opening. A static site shows the simulator's progress below it.
@@ -51,11 +53,12 @@ export function renderLinkStatus(error, heading = null) {
  */
 export function renderConnectionStatus(error, heading = null) {
   if (!error) return renderOpening(site.static ? 'Opening the run…' : 'Connecting…', heading)
-  if (site.static && isSessionMissing(error))
+  if (site.static && isSessionMissing(error)) {
     return renderServerRequired(
       'This run is not in this browser',
       'The link names a session, which exists only in the browser or on the server that created it. Ask the sender to choose Share and send you that link, which contains the whole run.',
     )
+  }
   return h(
     'div',
     { class: 'empty', key: 'ended' },
@@ -70,7 +73,10 @@ export function renderConnectionStatus(error, heading = null) {
   )
 }
 
-/** Renders the reason why the playground could not start a new cluster. @param {string} error */
+/**
+ * Renders the reason why the playground could not start a new cluster.
+ * @param {string} error
+ */
 export function renderStartError(error) {
   return h(
     'div',

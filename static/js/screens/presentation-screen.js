@@ -20,6 +20,7 @@ import '../lesson/question-card.js'
 import '../playground/presentation-bar.js'
 
 /** @import { Branch } from '../app/session/branches.js' */
+/** @import { View } from '../app/store.js' */
 /** @import { DiagramModel as Model } from '../diagram/diagram.js' */
 
 class Presentation extends Component {
@@ -47,7 +48,7 @@ class Presentation extends Component {
     this.#captions.stop()
   }
 
-  /** @param {Set<keyof import('../app/store.js').View>} changed */
+  /** @param {Set<keyof View>} changed */
   updateInPlace(changed) {
     return passTimeToViews(this, changed)
   }
@@ -82,8 +83,9 @@ class Presentation extends Component {
     ]
     const context =
       prose && h('div', { class: 'presentation-context', key: 'context' }, renderMarkdown(prose, scenario))
-    if (open?.question.puzzle)
+    if (open?.question.puzzle) {
       return [header, h('main', { class: 'puzzle-stage', key: 'puzzle', tabindex: 0 }, context, h('rp-question'))]
+    }
     return [
       header,
       this.#renderViews(model),
@@ -122,7 +124,8 @@ class Presentation extends Component {
   /**
    * Renders the caption or the scenario's takeaway, with the challenge's goal. The majority counter stands in for
    * the quorum outlines when there is no ring.
-   * @param {Branch} branch @param {Model} model
+   * @param {Branch} branch
+   * @param {Model} model
    */
   #renderNarration(branch, model) {
     const { store } = this.app
@@ -145,7 +148,10 @@ class Presentation extends Component {
     )
   }
 
-  /** Reports whether an unanswered question is at or after the cursor in the current section. @param {Branch} branch */
+  /**
+   * Reports whether an unanswered question is at or after the cursor in the current section.
+   * @param {Branch} branch
+   */
   #precedesQuestion({ info }) {
     const { cursor, answers } = this.state
     const current = currentSection(getSectionStatuses(this.app.store), cursor)
@@ -155,7 +161,10 @@ class Presentation extends Component {
     )
   }
 
-  /** Renders the caption's first sentence as a headline, and the rest below it. @param {Branch} branch */
+  /**
+   * Renders the caption's first sentence as a headline, and the rest below it.
+   * @param {Branch} branch
+   */
   #renderCaption({ journal, landmarks }) {
     const { cursor, playing, scenario } = this.state
     const caption = this.#captions.captionToShow(journal, cursor, playing)

@@ -39,18 +39,30 @@ const PASTE_ERROR = `Could not paste that text. Paste terms such as 1,1,2, with 
 class PuzzleScreen extends Component {
   static watchedKeys = QUIZ_KEYS
 
-  /** The puzzle being edited, or null if the page cannot read the one in the address. @type {Draft|null} */
+  /**
+   * The puzzle being edited, or null if the page cannot read the one in the address.
+   * @type {Draft|null}
+   */
   #draft = null
-  /** The drafts before each edit. @type {Draft[]} */
+  /**
+   * The drafts before each edit.
+   * @type {Draft[]}
+   */
   #undoStack = []
   #hasSelection = false
   #hidesAnswers = false
   #showsNodeState = false
   /** The leader that the user chose for the repair, or 0 for the server's default. */
   #repairLeader = 0
-  /** The latest answers. They stay on the screen until the next ones arrive. @type {PuzzleAnswers|null} */
+  /**
+   * The latest answers. They stay on the screen until the next ones arrive.
+   * @type {PuzzleAnswers|null}
+   */
   #answers = null
-  /** The reason why the latest request failed. @type {unknown} */
+  /**
+   * The reason why the latest request failed.
+   * @type {unknown}
+   */
   #error
   #solver = new LatestRequest(solvePuzzle, result => this.#showResult(result))
   /** The question that replaces the answers while they are hidden. */
@@ -100,12 +112,16 @@ class PuzzleScreen extends Component {
   }
 
   #flushAddress() {
-    if (this.#isAddressStale && parseRoute(location.hash).page === 'puzzle')
+    if (this.#isAddressStale && parseRoute(location.hash).page === 'puzzle') {
       history.replaceState(null, '', formatPuzzleAddress(this.#text, this.#hidesAnswers))
+    }
     this.#isAddressStale = false
   }
 
-  /** Shows another puzzle, with nothing selected. @param {Puzzle|null} puzzle */
+  /**
+   * Shows another puzzle, with nothing selected.
+   * @param {Puzzle|null} puzzle
+   */
   #load(puzzle) {
     this.#draft = puzzle && placeCursor(puzzle, 0, 0)
     this.#hasSelection = false
@@ -114,7 +130,10 @@ class PuzzleScreen extends Component {
     this.#solve()
   }
 
-  /** Opens a puzzle in a new history entry, so that Back returns to the user's own. @param {Puzzle|null} puzzle */
+  /**
+   * Opens a puzzle in a new history entry, so that Back returns to the user's own.
+   * @param {Puzzle|null} puzzle
+   */
   #open(puzzle) {
     if (!puzzle || !this.#draft) return
     this.#flushAddress()
@@ -123,7 +142,11 @@ class PuzzleScreen extends Component {
     this.#load(puzzle)
   }
 
-  /** Shows a draft, and asks for new answers if its puzzle differs. @param {Draft} draft @param {boolean} [isUndo] */
+  /**
+   * Shows a draft, and asks for new answers if its puzzle differs.
+   * @param {Draft} draft
+   * @param {boolean} [isUndo]
+   */
   #edit(draft, isUndo = false) {
     const [previous, previousText] = [this.#draft, this.#text]
     this.#draft = draft
@@ -134,13 +157,20 @@ class PuzzleScreen extends Component {
     this.#solve()
   }
 
-  /** Moves the cursor without moving the focus. @param {Draft} draft */
+  /**
+   * Moves the cursor without moving the focus.
+   * @param {Draft} draft
+   */
   #select(draft) {
     this.#hasSelection = true
     this.#edit(draft)
   }
 
-  /** Applies an edit from the grid, and moves the focus to its cursor. @param {Draft} draft @param {boolean} [isUndo] */
+  /**
+   * Applies an edit from the grid, and moves the focus to its cursor.
+   * @param {Draft} draft
+   * @param {boolean} [isUndo]
+   */
   #editGrid(draft, isUndo) {
     this.#hasSelection = true
     this.#edit(draft, isUndo)
@@ -156,7 +186,10 @@ class PuzzleScreen extends Component {
     this.#ask(this.#topic)
   }
 
-  /** Asks the user about the puzzle, if its answers are hidden. @param {string} topic */
+  /**
+   * Asks the user about the puzzle, if its answers are hidden.
+   * @param {string} topic
+   */
   #ask(topic) {
     this.#topic = topic
     if (this.#hidesAnswers) this.#quiz.ask({ puzzle: this.#text, ask: topic })
@@ -350,7 +383,11 @@ class PuzzleScreen extends Component {
     )
   }
 
-  /** @param {Draft} draft @param {number} selectedRow @param {PuzzleAnswers|null} answers */
+  /**
+   * @param {Draft} draft
+   * @param {number} selectedRow
+   * @param {PuzzleAnswers|null} answers
+   */
   #renderLogs(draft, selectedRow, answers) {
     const grid = renderLogGrid(draft, selectedRow, answers, {
       edit: next => this.#editGrid(next),

@@ -2,12 +2,19 @@
 
 import { h } from '../components/vdom.js'
 
-/** Renders the note, if there is one. @param {import('../app/store.js').View} view */
+/** @import { View } from '../app/store.js' */
+
+/**
+ * Renders the note, if there is one.
+ * @param {View} view
+ */
 export const renderNote = ({ heading }) => heading?.note && h('p', { class: 'run-note', key: 'note' }, heading.note)
 
 /**
- * Renders the title and the note as a strip, for a top bar that has no room for them. That bar has the title as a hidden heading.
- * @param {import('../app/store.js').View} view @param {string} [title]
+ * Renders the title and the note as a strip, for a top bar that has no room for them. That bar has the
+ * title as a hidden heading.
+ * @param {View} view
+ * @param {string} [title]
  */
 export function renderHeadingStrip(view, title = view.heading?.title) {
   if (!title && !view.heading?.note) return null

@@ -16,6 +16,7 @@ import { currentLocalScenario } from '../app/teaching/local-scenarios.js'
 import { parseRoute } from '../app/navigation/route.js'
 import { site } from '../net/site.js'
 
+/** @import { SiteSection } from '../components/site-header.js' */
 /** @import { Child } from '../components/vdom.js' */
 
 class Screen extends Component {
@@ -36,13 +37,17 @@ class Screen extends Component {
 
   /** The name of the current screen, for the document title. */
   #title = ''
-  /** The screens whose chunks could not be downloaded. @type {Set<string>} */
+  /**
+   * The screens whose chunks could not be downloaded.
+   * @type {Set<string>}
+   */
   #failedScreens = new Set()
 
   refresh() {
     super.refresh()
-    if (!document.body.dataset.classRole)
+    if (!document.body.dataset.classRole) {
       document.title = this.#title ? `${this.#title} · Raftplay` : 'Raftplay: an interactive Raft simulator'
+    }
   }
 
   render() {
@@ -63,7 +68,7 @@ class Screen extends Component {
       const content = this.#renderLazy(site.static ? 'site-teach-page' : 'class-page', 'class-page')
       return this.#renderSitePage('Teach', content, 'Teach')
     }
-    if (site.static)
+    if (site.static) {
       return this.#renderSitePage(
         'Class',
         renderServerRequired(
@@ -71,12 +76,13 @@ class Screen extends Component {
           'To join a class, open the address that your teacher gave you. To teach one, install Raftplay and run its server.',
         ),
       )
+    }
     return this.#renderSitePage('Class', this.#renderLazy('class-page', 'class-page'))
   }
 
   /** Renders the status of a shared link that has not opened. */
   #renderLinkPage() {
-    if (site.static && parseRoute(location.hash).page === 'run')
+    if (site.static && parseRoute(location.hash).page === 'run') {
       return this.#renderSitePage(
         'Shared link',
         renderServerRequired(
@@ -84,6 +90,7 @@ class Screen extends Component {
           'A short link opens only on the server that stores its run. Ask the sender for the full link, which opens anywhere.',
         ),
       )
+    }
     const saved = currentLocalScenario(this.app.store)
     const status = saved?.errors.length
       ? renderScenarioErrorPage(saved)
@@ -94,13 +101,15 @@ class Screen extends Component {
   /** Renders the screen that shows the session's run, or the connection's status until the run has loaded. */
   #renderSession() {
     const { sessionScreen, presenting, connection, connectionError } = this.state
-    if (connection === 'ended' && !this.state.session)
+    if (connection === 'ended' && !this.state.session) {
       return this.#renderSitePage('Playground', renderStartError(connectionError))
-    if (!this.app.store.branch)
+    }
+    if (!this.app.store.branch) {
       return this.#renderSitePage(
         'Playground',
         renderConnectionStatus(connection === 'ended' ? connectionError : '', this.state.heading),
       )
+    }
     return this.#renderScreen(presenting ? 'presentation' : sessionScreen, this.app.store.title || 'Playground')
   }
 
@@ -134,7 +143,7 @@ class Screen extends Component {
    * Renders `content` below the site header.
    * @param {string} title
    * @param {Child} content
-   * @param {import('../components/site-header.js').SiteSection} [section]
+   * @param {SiteSection} [section]
    */
   #renderSitePage(title, content, section) {
     this.#title = title

@@ -18,17 +18,26 @@ export class SimulatorNotice {
   #savesRuns
   /** The live region, which must be in the document before its content changes. */
   #region = document.createElement('div')
-  /** The crash whose message the user has dismissed. @type {object|null} */
+  /**
+   * The crash whose message the user has dismissed.
+   * @type {object|null}
+   */
   #dismissedCrash = null
   #dismissedStorageError = ''
   /** @type {Waiter} */
   #waiter = null
-  /** The progress when the stall timer started, or null if nothing is being downloaded. @type {number|null} */
+  /**
+   * The progress when the stall timer started, or null if nothing is being downloaded.
+   * @type {number|null}
+   */
   #watchedProgress = null
   #stallTimer = 0
   #isStalled = false
 
-  /** @param {WorkerTransport} transport @param {{savesRuns: boolean}} options  A page in a frame does not promise to save runs. */
+  /**
+   * @param {WorkerTransport} transport
+   * @param {{savesRuns: boolean}} options  A page in a frame does not promise to save runs.
+   */
   constructor(transport, { savesRuns }) {
     this.#transport = transport
     this.#savesRuns = savesRuns
@@ -50,14 +59,20 @@ export class SimulatorNotice {
     })
   }
 
-  /** Shows or hides the simulator's progress when no request is waiting for it. @param {Waiter} waiter */
+  /**
+   * Shows or hides the simulator's progress when no request is waiting for it.
+   * @param {Waiter} waiter
+   */
   setWaiter(waiter) {
     if (waiter === this.#waiter) return
     this.#waiter = waiter
     this.#render()
   }
 
-  /** Restarts the stall timer. @param {number|null} progress  Null stops it. */
+  /**
+   * Restarts the stall timer.
+   * @param {number|null} progress  Null stops it.
+   */
   #watchForStall(progress) {
     clearTimeout(this.#stallTimer)
     this.#watchedProgress = progress
@@ -92,8 +107,9 @@ export class SimulatorNotice {
     const { phase, isAwaited, error, etcd, storageError, crash } = this.#transport.status
     const awaitsSimulator = phase !== 'ready' && (isAwaited || this.#waiter)
     if (etcd || awaitsSimulator) {
-      if ((etcd ?? phase) === 'failed')
+      if ((etcd ?? phase) === 'failed') {
         return renderMessage('failed', error, 'Retry', () => void this.#transport.start())
+      }
       if (etcd || !crash || crash === this.#dismissedCrash) return this.#renderProgress()
     }
     if (crash && crash !== this.#dismissedCrash && phase !== 'failed') {
@@ -155,7 +171,12 @@ export class SimulatorNotice {
 /** @param {number} bytes */
 const formatMegabytes = bytes => (bytes / 1e6).toFixed(1)
 
-/** @param {string} key @param {string} text @param {'Retry'|'Dismiss'} label @param {() => void} onclick */
+/**
+ * @param {string} key
+ * @param {string} text
+ * @param {'Retry'|'Dismiss'} label
+ * @param {() => void} onclick
+ */
 const renderMessage = (key, text, label, onclick) =>
   h(
     'div',

@@ -6,6 +6,7 @@ import { labeledField } from '../components/labeled-field.js'
 import { nodeName } from '../model/text/names.js'
 import { STATE_GOAL_GROUP } from './search-text.js'
 
+/** @import { State } from '../model/journal/types.js' */
 /** @import { Goal } from '../model/schema/schema-search.js' */
 /** @import { SearchState } from './search-state.js' */
 
@@ -17,11 +18,13 @@ const CUSTOM_GOAL_OPTION = 'own'
 /**
  * @param {SearchState} searchState
  * @param {Goal[]} goals
- * @param {string} selected  the selected node or log entry, such as "N-1" or "entry 2 of N-1", or '' if nothing is selected
+ * @param {string} selected  the selected node or log entry, such as "N-1" or "entry 2 of N-1", or ''
+ *   if nothing is selected
  */
 export function renderGoalSelector(searchState, goals, selected) {
   const { goal, customGoal } = searchState
-  const all = customGoal || goals.some(({ text }) => text === goal.text) ? goals : [...goals, goal] // Keep the current goal in the list even if it refers to a node that is no longer selected.
+  // Keep the current goal in the list even if it refers to a node that is no longer selected.
+  const all = customGoal || goals.some(({ text }) => text === goal.text) ? goals : [...goals, goal]
   return [
     h(
       'label',
@@ -57,7 +60,7 @@ export function renderGoalSelector(searchState, goals, selected) {
 
 /**
  * Renders the fields that choose the node and the log entry that the suggested goals are about.
- * @param {import('../model/journal/types.js').State} state
+ * @param {State} state
  * @param {number} node
  * @param {number} index  The index of the log entry, or 0 for none.
  * @param {(node: number, index: number) => void} choose

@@ -12,7 +12,10 @@ import { WARNING_TITLES } from '../model/schema/schema.js'
 
 /** @import { App } from '../app/app.js' */
 
-/** Renders the violations and warnings up to the cursor, and the list of everything that is checked. @param {App} app */
+/**
+ * Renders the violations and warnings up to the cursor, and the list of everything that is checked.
+ * @param {App} app
+ */
 export function renderInvariantReport(app) {
   const { branch, view } = app.store
   const violations = branch ? listViolationsThrough(branch, view.cursor) : []

@@ -15,14 +15,18 @@ import { renderSearchResult } from './search-result.js'
 import { parseCommands, listGoalsForNode, getScenarioBugSearch } from './search-text.js'
 import { renderSearchButtons } from './search-buttons.js'
 
+/** @import { State } from '../model/journal/types.js' */
+/** @import { SearchResult } from '../net/search.js' */
+/** @import { SearchState } from './search-state.js' */
+
 class ModelCheckerPanel extends Component {
-  /** @type {import('./search-state.js').SearchState|null} */
+  /** @type {SearchState|null} */
   #subscribedState = null
   #onSearchChange = () => this.refresh()
   /**
    * The search result that the panel last scrolled into view, or true if it last scrolled to the progress message.
    * This prevents scrolling again on every redraw.
-   * @type {import('../net/search.js').SearchResult|boolean}
+   * @type {SearchResult|boolean}
    */
   #lastScrolledTo = false
 
@@ -62,7 +66,7 @@ class ModelCheckerPanel extends Component {
     ]
   }
 
-  /** @param {import('../model/journal/types.js').State} state */
+  /** @param {State} state */
   #renderSearch(state) {
     const searchState = this.#searchState
     const { selection } = this.state
@@ -142,11 +146,20 @@ class ModelCheckerPanel extends Component {
     this.#lastScrolledTo = latest
   }
 
-  /** @param {import('../model/journal/types.js').State} state @param {number} node @param {number} index */
+  /**
+   * @param {State} state
+   * @param {number} node
+   * @param {number} index
+   */
   #renderAdvancedOptions(state, node, index) {
     const searchState = this.#searchState
     const { moves, bounds } = searchState.budgets
-    /** @param {string} label @param {Record<string, any>} target @param {string} name @param {number} [max] */
+    /**
+     * @param {string} label
+     * @param {Record<string, any>} target
+     * @param {string} name
+     * @param {number} [max]
+     */
     const numberField = (label, target, name, max = 15) =>
       h(
         'label',

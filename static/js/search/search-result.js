@@ -18,7 +18,10 @@ import {
 /** @import { Counterexample, SearchProgress, SearchResult } from '../net/search.js' */
 /** @import { SearchState } from './search-state.js' */
 
-/** @param {App} app @param {SearchState} searchState */
+/**
+ * @param {App} app
+ * @param {SearchState} searchState
+ */
 export function renderSearchResult(app, searchState) {
   const { result, failure, progress, running } = searchState
   const wasCanceled = !running && !result && !failure
@@ -37,7 +40,11 @@ export function renderSearchResult(app, searchState) {
   ]
 }
 
-/** @param {App} app @param {SearchState} searchState @param {SearchResult} answer */
+/**
+ * @param {App} app
+ * @param {SearchState} searchState
+ * @param {SearchResult} answer
+ */
 function renderResultCard(app, searchState, answer) {
   const { outcome, heading, text } = describeResult(answer, searchState.goal)
   const { traces, traceIndex } = searchState
@@ -87,7 +94,10 @@ function renderResultCard(app, searchState, answer) {
   )
 }
 
-/** Renders the bounds and assumptions of a search that has started. @param {SearchProgress} progress */
+/**
+ * Renders the bounds and assumptions of a search that has started.
+ * @param {SearchProgress} progress
+ */
 function renderScope({ scope }) {
   return (
     scope && [
@@ -155,7 +165,10 @@ function renderStepExplanations(app, { phases, reasons, stepEnds, actions }, pla
   )
 }
 
-/** @param {SearchProgress} progress @param {SearchResult|null} answer */
+/**
+ * @param {SearchProgress} progress
+ * @param {SearchResult|null} answer
+ */
 function renderDepthHistogram(progress, answer) {
   const widths = computeLogScaleBarWidths(progress.newStatesByDepth)
   const [states, ...otherStats] = formatStats(progress)

@@ -10,12 +10,15 @@ import { getPresetBudgets, isViolationGoal } from './search-text.js'
 import { pluralize } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { SearchProgress, SearchResult } from '../net/search.js' */
+/** @import { Counterexample, SearchProgress, SearchResult } from '../net/search.js' */
 
 /** The default goal, which is a violation of any invariant. */
 export const ANY_VIOLATION = GOALS[0]
 
-/** Returns the current session's search state, creating it if necessary. @type {(app: App) => SearchState} */
+/**
+ * Returns the current session's search state, creating it if necessary.
+ * @type {(app: App) => SearchState}
+ */
 export const getSearchState = sessionScoped(
   app => new SearchState(app),
   searchState => searchState.cancel(),
@@ -26,11 +29,17 @@ export class SearchState {
   goal = ANY_VIOLATION
   /** Whether the goal was typed by the user instead of picked from the list. */
   customGoal = false
-  /** The log entry that the suggested goals are about, if any. @type {{node: number, index: number}|null} */
+  /**
+   * The log entry that the suggested goals are about, if any.
+   * @type {{node: number, index: number}|null}
+   */
   entry = null
   /** Whether the search starts at the current event instead of the start of the run. */
   fromCursor = false
-  /** The name of the selected preset, or '' for custom budgets. @type {string} */
+  /**
+   * The name of the selected preset, or '' for custom budgets.
+   * @type {string}
+   */
   preset = AUTO_SIZE
   budgets = getPresetBudgets(AUTO_SIZE)
   inOrder = false
@@ -44,9 +53,15 @@ export class SearchState {
   playing = false
   /** The index in `traces` of the selected trace. */
   traceIndex = 0
-  /** Maps the index of each replayed trace to the ID of its branch. @type {Map<number, number>} */
+  /**
+   * Maps the index of each replayed trace to the ID of its branch.
+   * @type {Map<number, number>}
+   */
   traceBranches = new Map()
-  /** Callbacks that run after every change. @type {Set<() => void>} */
+  /**
+   * Callbacks that run after every change.
+   * @type {Set<() => void>}
+   */
   listeners = new Set()
 
   #app
@@ -168,7 +183,7 @@ export class SearchState {
     this.notify()
   }
 
-  /** @param {import('../net/search.js').Counterexample} found */
+  /** @param {Counterexample} found */
   async #replayOnBranch(found) {
     const { actions, steps } = found
     const app = this.#app
@@ -191,7 +206,7 @@ export class SearchState {
    * Shows a replayed trace at the event where it reaches the goal. A counterexample opens with the violation card, and
    * any other trace appears side by side with the branch on which the search started.
    * @param {number} branch
-   * @param {import('../net/search.js').Counterexample} found
+   * @param {Counterexample} found
    */
   #showTrace(branch, { goalEvent: event }) {
     const app = this.#app

@@ -4,9 +4,10 @@ import { GOALS, SIZES } from '../model/schema/schema-search.js'
 import { BLANKS } from '../model/schema/schema-steps.js'
 import { nodeName, pluralize, pluralWord } from '../model/text/names.js'
 
-/** @import { Goal } from '../model/schema/schema-search.js' */
 /** @import { State } from '../model/journal/types.js' */
-/** @import { SearchProgress, SearchResult } from '../net/search.js' */
+/** @import { Goal } from '../model/schema/schema-search.js' */
+/** @import { Counterexample, SearchProgress, SearchResult } from '../net/search.js' */
+/** @import { Scenario } from '../net/wire.js' */
 
 /**
  * The heading of the goals that describe a cluster state, such as "{leaders: N-3}", in the model checker's goal list.
@@ -40,7 +41,10 @@ export function listGoalsForNode(state, id, entry = 0) {
   return goals
 }
 
-/** Returns an editable copy of the search limits for a preset, such as "small" or "medium". @param {string} name */
+/**
+ * Returns an editable copy of the search limits for a preset, such as "small" or "medium".
+ * @param {string} name
+ */
 export function getPresetBudgets(name) {
   const { budget, bounds } = structuredClone(SIZES.find(size => size.name === name) ?? SIZES[0])
   return { moves: budget, bounds }
@@ -49,21 +53,28 @@ export function getPresetBudgets(name) {
 /**
  * Returns the model checker goal and limits that find the bug that a scenario demonstrates, or null if the scenario
  * defines none.
- * @param {import('../net/wire.js').Scenario} scenario
+ * @param {Scenario} scenario
  */
 export function getScenarioBugSearch({ search }) {
   const goal = GOALS.find(({ text }) => text === search?.goal)
   return search && goal ? { goal, budgets: structuredClone({ moves: search.budget, bounds: search.bounds }) } : null
 }
 
-/** Splits a semicolon-separated list of client commands. @param {string} text */
+/**
+ * Splits a semicolon-separated list of client commands.
+ * @param {string} text
+ */
 export const parseCommands = text =>
   text
     .split(';')
     .map(command => command.trim())
     .filter(Boolean)
 
-/** Formats a count such as "7,000 states". @param {number} n @param {string} noun */
+/**
+ * Formats a count such as "7,000 states".
+ * @param {number} n
+ * @param {string} noun
+ */
 const formatLargeCount = (n, noun) => `${n.toLocaleString('en')} ${pluralWord(n, noun)}`
 
 /**
@@ -79,7 +90,10 @@ export const formatStats = ({ states, transitions, millis: ms, bytes }) => [
   `${Math.round(bytes / 2 ** 20)} MB`,
 ]
 
-/** Describes the progress of a running search. @param {SearchProgress|null} progress */
+/**
+ * Describes the progress of a running search.
+ * @param {SearchProgress|null} progress
+ */
 export function describeProgress(progress) {
   const { depth = 0, random: chance, position } = progress ?? {}
   if (position) return `Waiting for other searches to finish. Position in the queue: ${position}.`
@@ -88,11 +102,17 @@ export function describeProgress(progress) {
   return `Not found within ${pluralize(depth, 'step')}. Still searching…`
 }
 
-/** Describes how far a canceled search got. @param {SearchProgress} progress */
+/**
+ * Describes how far a canceled search got.
+ * @param {SearchProgress} progress
+ */
 export const describeCanceled = ({ depth, position }) =>
   position ? 'Canceled before the search started.' : `Canceled. Not found within ${pluralize(depth, 'step')}.`
 
-/** Describes the goal that a running search is looking for. @param {Goal} goal */
+/**
+ * Describes the goal that a running search is looking for.
+ * @param {Goal} goal
+ */
 export function describeGoal({ text, label }) {
   const invariants = GOALS.filter(goal => goal.group === GOALS[0].group && goal.text)
   return `Looking for: ${text ? label : `a violation of any of the ${invariants.length} invariants`}.`
@@ -109,7 +129,10 @@ const STOP_REASONS = {
 /** Maps each verdict of a liveness check to the outcome that {@link describeResult} reports. */
 const LIVENESS_OUTCOMES = /** @type {const} */ ({ holds: 'exhausted', violated: 'violated', unknown: 'inconclusive' })
 
-/** Reports whether a goal is the violation of an invariant. @param {Goal} goal */
+/**
+ * Reports whether a goal is the violation of an invariant.
+ * @param {Goal} goal
+ */
 export const isViolationGoal = ({ text }) => GOALS.some(goal => goal.group === GOALS[0].group && goal.text === text)
 
 /**
@@ -129,27 +152,30 @@ export function describeResult(answer, goal) {
       text: stopReason ? `${detail} ${STOP_REASONS[stopReason]}` : detail,
     }
   }
-  if (obstacle?.fix)
+  if (obstacle?.fix) {
     return {
       outcome: 'inconclusive',
       heading: obstacle.heading ?? 'Not possible with these settings',
       text: `${obstacle.reason} ${obstacle.fix}`,
     }
+  }
   if (obstacle) return { outcome: 'exhausted', heading: 'Impossible with any bounds', text: obstacle.reason }
   if (trace) return describeFoundTrace(trace, answer, goal)
   const nothing = isViolationGoal(goal) ? 'No violation' : 'Not found'
-  if (stopReason && answer.scope?.exhausted)
+  if (stopReason && answer.scope?.exhausted) {
     return {
       outcome: 'inconclusive',
       heading: `${nothing} in the exhausted budgets`,
       text: `The model checker widened the budget step by step. It checked the last budget only up to ${pluralize(depth, 'step')}${random ? ' and sampled deeper states at random' : ''}. For a complete answer, choose fixed bounds.`,
     }
-  if (stopReason)
+  }
+  if (stopReason) {
     return {
       outcome: 'inconclusive',
       heading: `${nothing} within ${pluralize(depth, 'step')}`,
       text: `The model checker explored ${formatLargeCount(states, 'state')}${random ? ' exhaustively and sampled deeper states at random' : ''}. ${STOP_REASONS[stopReason]}`,
     }
+  }
   return {
     outcome: 'exhausted',
     heading: `${nothing} within these bounds`,
@@ -159,7 +185,7 @@ export function describeResult(answer, goal) {
 
 /**
  * Describes a search that found a trace.
- * @param {import('../net/search.js').Counterexample} trace
+ * @param {Counterexample} trace
  * @param {SearchResult} answer
  * @param {Goal} goal
  * @returns {ReturnType<typeof describeResult>}
@@ -177,7 +203,11 @@ function describeFoundTrace(trace, answer, goal) {
   return { outcome: 'violated', heading, text }
 }
 
-/** Says whether a trace is the shortest one. @param {import('../net/search.js').Counterexample} found @param {SearchResult} answer */
+/**
+ * Says whether a trace is the shortest one.
+ * @param {Counterexample} found
+ * @param {SearchResult} answer
+ */
 function describeTraceLength({ steps, hasRedundantStep }, { stopReason, depth }) {
   if (steps === 0) return 'No steps are needed.'
   if (stopReason && steps > depth + 1) {

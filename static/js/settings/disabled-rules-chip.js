@@ -86,7 +86,7 @@ class DisabledRulesChip extends RulesChip {
     if (!state || rules.length === 0) return []
     const profile = findDeviatingProfile(rules, config.rules, branch?.info.changedRules)
     if (profile) return [this.#renderProfile(profile)]
-    if (couldRevealAnswer(rules, this.state))
+    if (couldRevealAnswer(rules, this.state)) {
       return [
         renderStaticLabel(
           'A safety rule is off',
@@ -94,6 +94,7 @@ class DisabledRulesChip extends RulesChip {
           icon('deviation'),
         ),
       ]
+    }
     const label = this.renderLabel(rules, 'Safety rules that are off', icon('deviation'))
     if (!this.canChangeRules) return [label]
     const restoreLabel = rules.length > 1 ? `Turn the ${rules.length} rules back on` : 'Turn the rule back on'
@@ -132,14 +133,21 @@ class DisabledRulesChip extends RulesChip {
 }
 defineComponent('rp-disabled-rules', DisabledRulesChip)
 
-/** @param {Child} text @param {string} title @param {Child} symbol */
+/**
+ * @param {Child} text
+ * @param {string} title
+ * @param {Child} symbol
+ */
 function renderStaticLabel(text, title, symbol) {
   return h('span', { class: 'disabled-rules-label', title }, symbol, h('span', null, text))
 }
 
 /**
  * Opens the switch of the only rule, or a menu of the rules.
- * @param {ChangedRule[]} rules @param {number} nodeCount @param {string} title @param {HTMLElement} opener
+ * @param {ChangedRule[]} rules
+ * @param {number} nodeCount
+ * @param {string} title
+ * @param {HTMLElement} opener
  */
 function openRules(rules, nodeCount, title, opener) {
   if (rules.length === 1) return openSwitch(rules[0])
@@ -153,7 +161,8 @@ function openRules(rules, nodeCount, title, opener) {
 
 /**
  * Opens a menu of the cluster's rules that differ from the paper, with the safety rules first.
- * @param {Record<string, boolean>} clusterRules @param {HTMLElement} opener
+ * @param {Record<string, boolean>} clusterRules
+ * @param {HTMLElement} opener
  */
 function openDifferences(clusterRules, opener) {
   const items = RULES.filter(({ name }) => clusterRules[name] !== PROFILES[0].rules[name])
@@ -166,7 +175,10 @@ function openDifferences(clusterRules, opener) {
   openMenu({ title: 'Rules that differ from the Raft paper', opener, items })
 }
 
-/** Opens Settings, or the overrides of the first node that changes the rule. @param {ChangedRule} rule */
+/**
+ * Opens Settings, or the overrides of the first node that changes the rule.
+ * @param {ChangedRule} rule
+ */
 function openSwitch({ name, nodes, isClusterWide }) {
   if (isClusterWide) void openDialog('rp-settings', { query: getRuleTitle(name) })
   else void openDialog('rp-node-config-dialog', { node: nodes[0] })

@@ -6,7 +6,12 @@ import { h } from '../components/vdom.js'
 import { loadComponent } from '../components/lazy.js'
 import { listChangedRules, listDisabledRules } from '../model/rules/disabled-rules.js'
 
-/** Renders the chip, or returns null if every safety rule is on at the cursor. @param {import('../app/store.js').Store} store */
+/** @import { Store } from '../app/store.js' */
+
+/**
+ * Renders the chip, or returns null if every safety rule is on at the cursor.
+ * @param {Store} store
+ */
 export function renderDisabledRules({ config, state }) {
   if (!state || listDisabledRules(config.rules ?? {}, state).length === 0) return null
   void loadComponent('rp-disabled-rules')
@@ -16,7 +21,7 @@ export function renderDisabledRules({ config, state }) {
 /**
  * Lists the rules at the cursor, other than safety rules, that differ from the profile. It omits the rules of a lesson
  * whose questions they could answer, and those of a comparison, which names its rules itself.
- * @param {import('../app/store.js').Store} store
+ * @param {Store} store
  */
 export function listShownChanges({ config, state, branch, view, isComparing }) {
   if (!state || !branch || isComparing) return []
@@ -24,7 +29,10 @@ export function listShownChanges({ config, state, branch, view, isComparing }) {
   return listChangedRules(config.rules ?? {}, branch.info.changedRules ?? {}, state)
 }
 
-/** Renders the chip for those rules, or returns null if there are none. @param {import('../app/store.js').Store} store */
+/**
+ * Renders the chip for those rules, or returns null if there are none.
+ * @param {Store} store
+ */
 export function renderChangedRules(store) {
   if (listShownChanges(store).length === 0) return null
   void loadComponent('rp-changed-rules')

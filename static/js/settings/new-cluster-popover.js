@@ -54,7 +54,10 @@ class NewClusterPopover extends Dialog {
     return explainTooFewNodes(this.#draft, this.#chosenPoint) ? STARTING_POINTS[0] : this.#chosenPoint
   }
 
-  /** @param {string} path @param {SettingValue} value */
+  /**
+   * @param {string} path
+   * @param {SettingValue} value
+   */
   #set(path, value) {
     this.#draft = { ...this.#draft, values: { ...this.#draft.values, [path]: value } }
     this.refresh()
@@ -132,7 +135,11 @@ class NewClusterPopover extends Dialog {
     const [min, max] = getNodeBounds(this.app.store)
     const isAllowed = (/** @type {number} */ count) => Number.isInteger(count) && count >= min && count <= max
     const set = (/** @type {number} */ count) => isAllowed(count) && this.#set('nodes', count)
-    /** @param {'minus'|'plus'} name @param {string} label @param {number} count */
+    /**
+     * @param {'minus'|'plus'} name
+     * @param {string} label
+     * @param {number} count
+     */
     const renderStep = (name, label, count) =>
       h(
         'button',

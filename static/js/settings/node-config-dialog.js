@@ -15,7 +15,10 @@ import { parseNodeOverrides } from '../model/rules/node-config.js'
 class NodeConfigDialog extends Dialog {
   /** @type {NodeOverrides} */
   overrides = {}
-  /** The node's overrides at the time the dialog was opened. @type {NodeOverrides} */
+  /**
+   * The node's overrides at the time the dialog was opened.
+   * @type {NodeOverrides}
+   */
   initialOverrides = {}
 
   connectedCallback() {
@@ -67,7 +70,10 @@ class NodeConfigDialog extends Dialog {
     return { ...draft, overrides: { ...draft.overrides, [nodeName(this.args.node)]: this.overrides } }
   }
 
-  /** Proposes a new run that has the settings that a rule's scenario needs, because they apply to the whole cluster. @param {string} rule */
+  /**
+   * Proposes a new run that has the settings that a rule's scenario needs, because they apply to the whole cluster.
+   * @param {string} rule
+   */
   #continueInSettings(rule) {
     const proposal = meetNeeds(rule, this.#draft)
     this.close()

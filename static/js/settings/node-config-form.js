@@ -10,10 +10,15 @@ import { SIZES } from '../model/schema/schema-rules.js'
 import { percentInput } from './percent.js'
 import './rule-list.js'
 
+/** @import { Draft } from '../app/settings/settings.js' */
 /** @import { NodeOverrides } from '../model/rules/node-config.js' */
 /** @import { Config } from '../net/wire.js' */
+/** @import { RuleListModel } from './rule-list.js' */
 
-/** Returns the cluster-wide values that apply to a node without overrides. @param {Config} config */
+/**
+ * Returns the cluster-wide values that apply to a node without overrides.
+ * @param {Config} config
+ */
 function clusterDefaults(config) {
   const profile = findProfile(config.profile)
   return {
@@ -31,12 +36,12 @@ function clusterDefaults(config) {
  * @param {NodeOverrides} overrides  the node's current overrides
  * @param {Config} config  the cluster's configuration
  * @param {(overrides: NodeOverrides) => void} onChange
- * @param {Pick<import('./rule-list.js').RuleListModel, 'draft'|'onMeetNeeds'>} offer  see the rule list
+ * @param {Pick<RuleListModel, 'draft'|'onMeetNeeds'>} offer  see the rule list
  */
 export function renderNodeConfigForm(overrides, config, onChange, offer) {
   const defaults = clusterDefaults(config)
   const baseline = resolveRules(config)
-  /** @type {import('./rule-list.js').RuleListModel} */
+  /** @type {RuleListModel} */
   const ruleList = { rules: { ...baseline, ...overrides.rules }, baseline, onChange: rules => set({ rules }), ...offer }
   /** @param {Partial<NodeOverrides>} values */
   const set = values => onChange(withoutDefaults({ ...overrides, ...values }, config))
@@ -143,7 +148,8 @@ export function renderNodeConfigForm(overrides, config, onChange, offer) {
 
 /**
  * Renders the "Per-node overrides" section, which has a node selector and the selected node's override fields.
- * @param {import('../app/settings/settings.js').Draft} draft @param {string} chosen  the name of the selected node
+ * @param {Draft} draft
+ * @param {string} chosen  the name of the selected node
  * @param {(values: {selectedNode: string}|{overrides: Record<string, NodeOverrides>}) => void} onChange
  * @param {(rule: string) => void} onMeetNeeds
  */

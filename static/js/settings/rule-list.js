@@ -9,24 +9,33 @@ import { renderSearchField, renderSettingRow, renderSwitch } from '../components
 import { PROFILES, RULE_GROUPS, RULES } from '../model/schema/schema-rules.js'
 import { scoreMatch } from '../model/text/text-search.js'
 
+/** @import { Draft } from '../app/settings/settings.js' */
+
 /** @typedef {(typeof RULES)[number]} Rule */
 /**
  * @typedef {object} RuleListModel
  * @property {Record<string, boolean>} rules  Whether each rule is on.
  * @property {Record<string, boolean>} baseline  The values before the user's changes.
  * @property {(rules: Record<string, boolean>) => void} onChange
- * @property {import('../app/settings/settings.js').Draft} draft  The configuration that the rules are part of.
+ * @property {Draft} draft  The configuration that the rules are part of.
  * @property {(rule: string) => void} onMeetNeeds  Changes the other settings that a rule's scenario needs.
  * @property {string} [query]  The search query. Without it, the list has a search field of its own.
  */
 
-/** Returns the rules of a list that match a search query. @param {RuleListModel} model @param {string} query */
+/**
+ * Returns the rules of a list that match a search query.
+ * @param {RuleListModel} model
+ * @param {string} query
+ */
 export const searchRules = ({ draft, rules, baseline }, query) =>
   listOfferedRules(draft.profile, [rules, baseline]).filter(({ title, summary, name, group, section }) =>
     scoreMatch(query, title, `${summary} ${name} ${group} ${section} rules`),
   )
 
-/** @param {Rule} rule @param {boolean} on */
+/**
+ * @param {Rule} rule
+ * @param {boolean} on
+ */
 const isUnsafe = ({ kind }, on) => kind === 'safety' && !on
 
 /** The number of lists created so far, which keeps their element IDs distinct. */
@@ -37,7 +46,10 @@ class RuleList extends Component {
   #model = { rules: {}, baseline: {}, onChange: () => {}, draft: createDraft({}), onMeetNeeds: () => {} }
   #id = `rules-${++listCount}`
   #ownQuery = ''
-  /** The groups that are expanded when the user is not searching. @type {Set<string>} */
+  /**
+   * The groups that are expanded when the user is not searching.
+   * @type {Set<string>}
+   */
   #expanded = new Set()
 
   /** @param {RuleListModel} model */
@@ -48,8 +60,9 @@ class RuleList extends Component {
 
   connectedCallback() {
     const { rules, baseline } = this.#model
-    for (const rule of RULES)
+    for (const rule of RULES) {
       if (rules[rule.name] !== baseline[rule.name] || isUnsafe(rule, rules[rule.name])) this.#expanded.add(rule.group)
+    }
     super.connectedCallback()
   }
 
@@ -72,7 +85,11 @@ class RuleList extends Component {
     ]
   }
 
-  /** @param {string} group @param {Rule[]} rules @param {string} query */
+  /**
+   * @param {string} group
+   * @param {Rule[]} rules
+   * @param {string} query
+   */
   #renderGroup(group, rules, query) {
     const searching = query.trim() !== ''
     const remember = (/** @type {any} */ event) =>
@@ -100,7 +117,10 @@ class RuleList extends Component {
     return h('span', { class: `small ${unsafe ? 'warn' : 'muted'}` }, unsafe ? `${members.length - on} off` : text)
   }
 
-  /** @param {Rule} rule @param {string} query */
+  /**
+   * @param {Rule} rule
+   * @param {string} query
+   */
   #renderRule(rule, query) {
     const { rules, baseline, onChange } = this.#model
     const { name, title, summary, section, description, whenOff } = rule
@@ -122,7 +142,10 @@ class RuleList extends Component {
     )
   }
 
-  /** Offers the scenario of a disabled safety rule, and the other settings that it needs. @param {string} name */
+  /**
+   * Offers the scenario of a disabled safety rule, and the other settings that it needs.
+   * @param {string} name
+   */
   #renderOffer(name) {
     const { draft, onMeetNeeds } = this.#model
     const unmet = listUnmetNeeds(name, draft)

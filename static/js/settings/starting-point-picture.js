@@ -3,7 +3,10 @@
 import { h } from '../components/vdom.js'
 import { ROLE_ICONS } from '../diagram/node-header.js'
 
-/** @param {string} name  The name of a starting point. @param {number} nodes */
+/**
+ * @param {string} name  The name of a starting point.
+ * @param {number} nodes
+ */
 export const renderStartingPointPicture = (name, nodes) =>
   h(
     'svg',
@@ -11,7 +14,11 @@ export const renderStartingPointPicture = (name, nodes) =>
     name === 'conflicting-logs' ? renderLogs() : renderRing(nodes, name !== 'fresh', name === 'isolated-leader'),
   )
 
-/** @param {number} nodes @param {boolean} hasLeader @param {boolean} isCut */
+/**
+ * @param {number} nodes
+ * @param {boolean} hasLeader
+ * @param {boolean} isCut
+ */
 function renderRing(nodes, hasLeader, isCut) {
   const [ringRadius, radius] = nodes === 1 ? [0, 9] : nodes <= 6 ? [18, 6.5] : [19, 4.2]
   const renderNode = (/** @type {unknown} */ _, /** @type {number} */ i) => {

@@ -6,12 +6,15 @@ import { buildSummary } from '../model/summary/summary.js'
 import { foldProfileChips, listRuleChips, listSettingChips } from './changed-settings.js'
 
 /** @import { ComparedBranch } from '../app/session/compared-runs.js' */
+/** @import { Selection } from '../app/store.js' */
 /** @import { Summary } from '../model/summary/summary.js' */
 
 /**
- * Returns the summary of a branch up to `cursor`, or null if it has none. It never throws, because the ordinary diagram is
- * better than no picture.
- * @param {ComparedBranch} run @param {number} cursor @param {import('../app/store.js').Selection|null} [selection]
+ * Returns the summary of a branch up to `cursor`, or null if it has none. It never throws, because the ordinary diagram
+ * is better than no picture.
+ * @param {ComparedBranch} run
+ * @param {number} cursor
+ * @param {Selection|null} [selection]
  */
 export function summarizeBranch({ branch, journal, config, violations }, cursor, selection) {
   const disabled = listDisabledRules(config.rules ?? {}, journal.at(cursor))
@@ -28,6 +31,10 @@ export function summarizeBranch({ branch, journal, config, violations }, cursor,
   }
 }
 
-/** Lists the unusual rules and settings that a run starts with. Later changes are steps. @param {ComparedBranch} run @param {Summary} summary */
+/**
+ * Lists the unusual rules and settings that a run starts with. Later changes are steps.
+ * @param {ComparedBranch} run
+ * @param {Summary} summary
+ */
 export const listInitialChips = (run, { setupEnd }) =>
   foldProfileChips([...listRuleChips(run, setupEnd), ...listSettingChips(run, setupEnd)], run, setupEnd)

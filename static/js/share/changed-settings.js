@@ -12,20 +12,23 @@ import { formatLinkGroups } from '../model/text/network-text.js'
 /** @import { ComparedBranch } from '../app/session/compared-runs.js' */
 /** @import { ConfigSetting, SettingValue } from '../app/settings/settings.js' */
 /** @import { Chip } from '../export/blocks.js' */
+/** @import { State } from '../model/journal/types.js' */
+/** @import { ChangedRule } from '../model/rules/disabled-rules.js' */
 
 /** The settings that an image shows anyway, or that do not change how Raft behaves. */
 const OMITTED_SETTINGS = ['nodes', 'clients.count', 'seed', 'sendMode']
 
 /**
  * Returns a chip for each rule that is changed after event `seq`.
- * @param {ComparedBranch} run @param {number} seq
- * @param {{disabled: boolean, changed: boolean}} [concealed]  Whether to leave out the names of the safety rules that are
- *   off, and the other changed rules, because they could answer a lesson's question.
+ * @param {ComparedBranch} run
+ * @param {number} seq
+ * @param {{disabled: boolean, changed: boolean}} [concealed]  Whether to leave out the names of the safety rules that
+ *   are off, and the other changed rules, because they could answer a lesson's question.
  * @returns {Chip[]}
  */
 export function listRuleChips({ branch, journal, config }, seq, concealed) {
   const state = journal.at(seq)
-  /** @param {import('../model/rules/disabled-rules.js').ChangedRule} rule */
+  /** @param {ChangedRule} rule */
   const describe = rule => `${summarizeRules([rule], state.nodes.length - 1)}: ${getRuleTitle(rule.name)}`
   const disabled = listDisabledRules(config.rules ?? {}, state).map(describe)
   const changed = listChangedRules(config.rules ?? {}, branch.info.changedRules ?? {}, state).map(describe)
@@ -38,7 +41,10 @@ export function listRuleChips({ branch, journal, config }, seq, concealed) {
 
 /**
  * Replaces the warnings among a run's chips with one chip for its profile, if the profile disables exactly those rules.
- * @param {Chip[]} chips @param {ComparedBranch} run @param {number} seq @returns {Chip[]}
+ * @param {Chip[]} chips
+ * @param {ComparedBranch} run
+ * @param {number} seq
+ * @returns {Chip[]}
  */
 export function foldProfileChips(chips, { branch, journal, config }, seq) {
   const disabled = listDisabledRules(config.rules ?? {}, journal.at(seq))
@@ -48,7 +54,10 @@ export function foldProfileChips(chips, { branch, journal, config }, seq) {
   return [{ text }, ...chips.filter(chip => !chip.isWarning && chip.text !== text)]
 }
 
-/** @param {ConfigSetting} setting @param {SettingValue} value */
+/**
+ * @param {ConfigSetting} setting
+ * @param {SettingValue} value
+ */
 function formatValue({ choices, switchValues, unit, scale = 100 }, value) {
   if (choices) return choices[String(value)] ?? value
   if (switchValues) return value === switchValues[1] ? 'on' : 'off'
@@ -60,7 +69,8 @@ function formatValue({ choices, switchValues, unit, scale = 100 }, value) {
 
 /**
  * Returns a chip for each node that overrides a setting. Its rules have their own chips.
- * @param {import('../model/journal/types.js').State} state @returns {Chip[]}
+ * @param {State} state
+ * @returns {Chip[]}
  */
 function listOverrideChips({ nodes }) {
   return nodes.flatMap(({ id, overrides }) => {
@@ -70,7 +80,11 @@ function listOverrideChips({ nodes }) {
   })
 }
 
-/** Returns one chip for all links that have the same settings of their own. @param {import('../model/journal/types.js').State} state @returns {Chip[]} */
+/**
+ * Returns one chip for all links that have the same settings of their own.
+ * @param {State} state
+ * @returns {Chip[]}
+ */
 function listLinkChips({ nodes }) {
   const links = nodes.flatMap(({ id: from, linkOverrides }) =>
     linkOverrides.map(([to, settings]) => ({ from, to, settings })),
@@ -81,9 +95,11 @@ function listLinkChips({ nodes }) {
 }
 
 /**
- * Returns a chip for the profile, for the overrides, and for each setting that is changed after event `seq`. A setting is
- * unchanged if it has the value that a scenario or a new playground cluster starts with.
- * @param {ComparedBranch} run @param {number} seq @returns {Chip[]}
+ * Returns a chip for the profile, for the overrides, and for each setting that is changed after event `seq`. A setting
+ * is unchanged if it has the value that a scenario or a new playground cluster starts with.
+ * @param {ComparedBranch} run
+ * @param {number} seq
+ * @returns {Chip[]}
  */
 export function listSettingChips({ journal, config }, seq) {
   const { profile, values } = createDraft(getConfigAt(journal, seq, config))

@@ -2,13 +2,13 @@
  * Draws the images of "raftplay export", which runs this module in an interpreter.
  *
  * @typedef {object} ImageRequest  See drawRequest in cmd/internal/render.
- * @property {import('../net/wire.js').BranchInfo[]} branches  The current branch, followed by the compared one, if any.
- * @property {import('../model/journal/types.js').Event[]} [comparedEvents]
+ * @property {BranchInfo[]} branches  The current branch, followed by the compared one, if any.
+ * @property {Event[]} [comparedEvents]
  * @property {number} [section]
  * @property {number} [at]  The cursor. The default is the end of the section or the run.
  * @property {string} [page]  The view of a link, as JSON.
  * @property {string} [defaultTitle]  The title of the scenario, which a slide leaves out.
- * @property {import('../export/slide.js').SlideOptions['only']} [only]
+ * @property {SlideOptions['only']} [only]
  */
 import { getComparedBranches, toComparedBranch } from '../app/session/compared-runs.js'
 import { parseView } from '../app/sharing/shared-view.js'
@@ -17,9 +17,16 @@ import { drawSlide } from '../export/slide.js'
 import { Journal } from '../model/journal/journal.js'
 import { describeSingleRun, drawView, drawViewSummary, hasOwnSubject } from './view-picture.js'
 
+/** @import { SlideOptions } from '../export/slide.js' */
+/** @import { Event } from '../model/journal/types.js' */
+/** @import { BranchInfo } from '../net/wire.js' */
 /** @import { ShownView, Style } from './view-picture.js' */
 
-/** @param {Journal} journal @param {ImageRequest} request @returns {ShownView['runs']} */
+/**
+ * @param {Journal} journal
+ * @param {ImageRequest} request
+ * @returns {ShownView['runs']}
+ */
 function listRuns(journal, { branches: [current, other], comparedEvents = [] }) {
   const branch = /** @type {any} */ ({ info: current, journal })
   if (!other) return [toComparedBranch(branch, {})]

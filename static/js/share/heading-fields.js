@@ -1,8 +1,11 @@
-// The fields in which a sender gives a run a title and says what it shows. The share dialog and the image dialog both have them.
+// The fields in which a sender gives a run a title and says what it shows. The share dialog and the
+// image dialog both have them.
 
 import { HEADING_LIMITS } from '../app/sharing/sharing.js'
 import { labeledField } from '../components/labeled-field.js'
 import { h } from '../components/vdom.js'
+
+/** @import { View } from '../app/store.js' */
 
 /** @typedef {{title: string, note: string}} TypedHeading */
 
@@ -12,10 +15,17 @@ const FIELDS = [
   ['note', 'What does this run show? (optional)'],
 ]
 
-/** Returns the text that the fields start with. @param {import('../app/store.js').View} view @returns {TypedHeading} */
+/**
+ * Returns the text that the fields start with.
+ * @param {View} view
+ * @returns {TypedHeading}
+ */
 export const readTypedHeading = ({ heading }) => ({ title: heading?.title ?? '', note: heading?.note ?? '' })
 
-/** Returns the fields' text as the store keeps it. @param {TypedHeading} typed */
+/**
+ * Returns the fields' text as the store keeps it.
+ * @param {TypedHeading} typed
+ */
 export function toHeading(typed) {
   const [title, note] = [typed.title, typed.note].map(text => text.replace(/\s+/g, ' ').trim() || undefined)
   return { title, note }

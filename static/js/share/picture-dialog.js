@@ -12,7 +12,12 @@ import { readTypedHeading, renderHeadingFields, toHeading } from './heading-fiel
 import { readShownView } from './shown-view.js'
 import { drawView, drawViewSummary, expandToWholeRun, hasOwnSubject } from './view-picture.js'
 
-/** Returns the title and the description of an image as plain text. @param {string} svg */
+/** @import { ShownView } from './view-picture.js' */
+
+/**
+ * Returns the title and the description of an image as plain text.
+ * @param {string} svg
+ */
 function readAltText(svg) {
   const [head = ''] = /<title>[^]*?<\/desc>/.exec(svg) ?? []
   const { children } = new DOMParser().parseFromString(`<svg>${head}</svg>`, 'image/svg+xml').documentElement
@@ -30,7 +35,10 @@ class ImageExportDialog extends Dialog {
   #cachedImage = { key: '', svg: '', why: '', url: '' }
   /** The result of the last clipboard copy, and the cache key of the image that it applies to. */
   #copyStatus = { key: '', words: '' }
-  /** What the page showed when the dialog opened. @type {import('./view-picture.js').ShownView|null} */
+  /**
+   * What the page showed when the dialog opened.
+   * @type {ShownView|null}
+   */
   #shown = null
 
   connectedCallback() {
@@ -77,8 +85,9 @@ class ImageExportDialog extends Dialog {
       const draw = range === 'summary' ? drawViewSummary : drawView
       const shown = { ...this.#shown, note: heading.note, title: heading.title ?? this.state.scenario?.title ?? '' }
       const svg = draw(range === 'whole' ? expandToWholeRun(shown) : shown, { theme })
-      if (format === 'png' && !choosePngScale(parseSvgSize(svg)))
+      if (format === 'png' && !choosePngScale(parseSvgSize(svg))) {
         throw new RangeError('the image is too large for PNG. Choose a shorter range, or use SVG')
+      }
       Object.assign(this.#cachedImage, { svg, url: URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' })) })
     } catch (error) {
       if (!(error instanceof RangeError)) throw error
@@ -132,7 +141,11 @@ class ImageExportDialog extends Dialog {
     ]
   }
 
-  /** @param {'range'|'format'|'theme'} field @param {string} label @param {string[][]} options */
+  /**
+   * @param {'range'|'format'|'theme'} field
+   * @param {string} label
+   * @param {string[][]} options
+   */
   #renderSelect(field, label, options) {
     return labeledField(
       label,

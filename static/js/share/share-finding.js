@@ -8,7 +8,9 @@ import { download } from '../app/sharing/exports.js'
 import { runUrl, shareBase } from '../app/sharing/share-urls.js'
 import { apiFetch, authorization, createSession, errorMessage, exportRun } from '../net/api.js'
 
-/** Its arguments are `link`, the payload of the finding's share link, and `cursor`, the event at which the file opens. */
+/**
+ * Its arguments are `link`, the payload of the finding's share link, and `cursor`, the event at which the file opens.
+ */
 class ShareFindingDialog extends Dialog {
   #status = ''
 

@@ -9,12 +9,16 @@ import { listDisabledRules } from '../model/rules/disabled-rules.js'
 
 /** @import { Store } from '../app/store.js' */
 /** @import { Diagram } from '../diagram/diagram.js' */
-/** @import { ShownView } from './view-picture.js' */
+/** @import { WhyNotChecklist } from '../inspector/why-not.js' */
+/** @import { Pane, ShownView } from './view-picture.js' */
 
 /** The height that a mark must show at an edge of the diagram to count as visible, in pixels. */
 const MIN_VISIBLE_HEIGHT = 3
 
-/** Lists the events whose marks are visible, even in part. @param {Diagram} diagram */
+/**
+ * Lists the events whose marks are visible, even in part.
+ * @param {Diagram} diagram
+ */
 function listVisibleMarks(diagram) {
   const top = diagram.querySelector('.diagram-headers')?.getBoundingClientRect().bottom ?? 0
   const bottom = diagram.querySelector('.diagram-scroll')?.getBoundingClientRect().bottom ?? 0
@@ -25,7 +29,10 @@ function listVisibleMarks(diagram) {
   })
 }
 
-/** @param {string} id @returns {import('./view-picture.js').Pane|undefined} */
+/**
+ * @param {string} id
+ * @returns {Pane|undefined}
+ */
 function readPane(id) {
   const diagram = /** @type {Diagram|null} */ (document.getElementById(id))
   if (!diagram) return undefined
@@ -42,7 +49,8 @@ export const readPanes = () => ['diagram', 'compared-diagram'].map(readPane)
 
 /**
  * Returns the run as far as the player or a presentation shows it, so that an image gives away no answer.
- * @param {ShownView} shown @returns {ShownView}
+ * @param {ShownView} shown
+ * @returns {ShownView}
  */
 function limitToStage(shown) {
   const model = /** @type {Diagram|null} */ (document.querySelector('#diagram, #stage, #cluster'))?.model
@@ -89,9 +97,7 @@ export function readShownView(store, panes = readPanes()) {
     note: view.heading?.note,
     panes,
     explanations: view.violation?.explanation ? [view.violation.explanation] : [],
-    checklist: /** @type {import('../inspector/why-not.js').WhyNotChecklist|null} */ (
-      document.querySelector('rp-why-not')
-    )?.answer,
+    checklist: /** @type {WhyNotChecklist|null} */ (document.querySelector('rp-why-not'))?.answer,
     keyEvents: view.keyEvents,
     hasCaption: view.captions !== 'off',
     concealedRules: {
@@ -105,8 +111,9 @@ export function readShownView(store, panes = readPanes()) {
   const moment = comparison?.shownMoment
   // A comparison names its rules even while a question is open.
   if (store.isComparing) return getComparedBranches(store) && { ...shown, ...moment, concealedRules: undefined }
-  if (moment)
+  if (moment) {
     return { ...shown, ...moment, isFix: true, view: { viewMode: 'cluster' }, lesson: getFixDisplay(view.scenario) }
+  }
   const isPlayground = view.sessionScreen === 'playground' && !view.presenting
   return isPlayground ? { ...shown, hint: branch.info.hint } : limitToStage(shown)
 }

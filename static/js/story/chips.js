@@ -14,10 +14,17 @@ import { listStoryMoments } from '../model/key-moments/story.js'
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { KeyMoment } from '../model/key-moments/key-moments.js' */
 
-/** A label needs the state at its event, and playback asks for the same ones in every frame. @type {WeakMap<KeyMoment, {key: string, chip: Chip}>} */
+/**
+ * A label needs the state at its event, and playback asks for the same ones in every frame.
+ * @type {WeakMap<KeyMoment, {key: string, chip: Chip}>}
+ */
 const chipCache = new WeakMap()
 
-/** @param {Journal} journal @param {KeyMoment} moment @returns {Chip} */
+/**
+ * @param {Journal} journal
+ * @param {KeyMoment} moment
+ * @returns {Chip}
+ */
 export function getChip(journal, moment) {
   const cached = chipCache.get(moment)
   if (cached?.key === hiddenKey()) return cached.chip
@@ -30,7 +37,8 @@ export function getChip(journal, moment) {
 }
 
 /**
- * Returns the chips of the story through event `to`, oldest first. Of adjacent chips that say the same, only the last is listed.
+ * Returns the chips of the story through event `to`, oldest first. Of adjacent chips that say the same,
+ * only the last is listed.
  * @param {Journal} journal
  * @param {number} to
  * @param {Parameters<typeof listStoryMoments>[2]} [options]

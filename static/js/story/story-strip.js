@@ -6,6 +6,8 @@ import { termColor } from '../model/text/format.js'
 import { VISIBLE_MOMENTS } from '../model/key-moments/key-moments.js'
 import { listMomentChips } from './chips.js'
 
+/** @import { App } from '../app/app.js' */
+/** @import { Branch } from '../app/session/branches.js' */
 /** @import { Chip } from './chips.js' */
 
 const DIAMOND = 'M8 3l5 5-5 5-5-5z'
@@ -44,7 +46,10 @@ export function renderStoryStrip({ title, chips, current = chips.length - 1, onS
   const first = Math.max(0, last + 1 - VISIBLE_MOMENTS)
   // The chips that do not fit are left out at the end that is farther from the current one.
   const keepsLatest = current - first >= last - current
-  /** @param {Chip} chip @param {number} index */
+  /**
+   * @param {Chip} chip
+   * @param {number} index
+   */
   const renderChip = (chip, index) => {
     const { seq, kind, label, term = 0 } = chip
     return h(
@@ -90,8 +95,8 @@ export function renderStoryStrip({ title, chips, current = chips.length - 1, onS
 
 /**
  * Renders the latest key moments up to the cursor. It takes constant time, however long the run is.
- * @param {import('../app/app.js').App} app
- * @param {import('../app/session/branches.js').Branch} branch
+ * @param {App} app
+ * @param {Branch} branch
  */
 export function renderStorySoFar(app, { journal, landmarks }) {
   return renderStoryStrip({

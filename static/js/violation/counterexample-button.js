@@ -2,9 +2,11 @@
 
 import { h } from '../components/vdom.js'
 
+/** @import { App } from '../app/app.js' */
+
 /**
  * Renders the button, or returns null if the model checker is disabled on this server or there is no server.
- * @param {import('../app/app.js').App} app
+ * @param {App} app
  */
 export function counterexampleButton(app) {
   const { view, recordingNotice, isRecording } = app.store

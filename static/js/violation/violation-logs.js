@@ -1,10 +1,13 @@
-// Renders the log rows that are the evidence for a violation. Unlike the log table, it can show a log as it was earlier.
+// Renders the log rows that are the evidence for a violation. Unlike the log table, it can show
+// a log as it was earlier.
 
 import { h } from '../components/vdom.js'
 import { buildCommitView, buildLogCell } from '../cluster/log-cell.js'
 import { termColor } from '../model/text/format.js'
 import { indexName, nodeName, termName } from '../model/text/names.js'
 
+/** @import { LogCell } from '../cluster/log-cell.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { LogExcerpt } from '../net/wire.js' */
 
 /**
@@ -22,11 +25,17 @@ export function findConflictIndex([first, second = first]) {
 
 /**
  * Renders one row for each log, and outlines the entries that conflict.
- * @param {LogExcerpt[]} logs @param {import('../model/journal/journal.js').Journal} journal
+ * @param {LogExcerpt[]} logs
+ * @param {Journal} journal
  * @param {number} violation  The event that violates the invariant.
  */
 export function renderLogEvidence(logs, journal, violation) {
-  /** Returns an entry's cell as the log grid showed it at that event. @param {number} id @param {number} seq @param {number} index */
+  /**
+   * Returns an entry's cell as the log grid showed it at that event.
+   * @param {number} id
+   * @param {number} seq
+   * @param {number} index
+   */
   const findCell = (id, seq, index) => {
     const node = seq <= journal.length ? journal.at(seq).nodes[id] : undefined
     return node?.log.at(index) && buildLogCell(node, index, buildCommitView(journal, seq))
@@ -63,15 +72,20 @@ export function renderLogEvidence(logs, journal, violation) {
   )
 }
 
-/** Returns the classes of a cell at the disputed index. @param {number} row @param {number} rowCount */
+/**
+ * Returns the classes of a cell at the disputed index.
+ * @param {number} row
+ * @param {number} rowCount
+ */
 function listMarkClasses(row, rowCount) {
   const joins = [row > 0 && 'log-joins-above', row < rowCount - 1 && 'log-joins-below']
   return ['log-tinted', 'log-violated', ...joins.filter(Boolean)].join(' ')
 }
 
 /**
- * @param {LogExcerpt['entries'][number]|undefined} entry @param {string} mark  The classes of a disputed cell, or ''.
- * @param {import('../cluster/log-cell.js').LogCell} [cell]  The entry's cell, unless a snapshot has replaced the entry.
+ * @param {LogExcerpt['entries'][number]|undefined} entry
+ * @param {string} mark  The classes of a disputed cell, or ''.
+ * @param {LogCell} [cell]  The entry's cell, unless a snapshot has replaced the entry.
  */
 function renderCell(entry, mark, cell) {
   const status = cell ? `, ${cell.statusText}` : ''

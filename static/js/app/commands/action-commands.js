@@ -38,7 +38,11 @@ function flattenMenu(menu) {
   })
 }
 
-/** Adds the name of a command's target to its label. @param {string} label @param {string} target */
+/**
+ * Adds the name of a command's target to its label.
+ * @param {string} label
+ * @param {string} target
+ */
 const nameTarget = (label, target) =>
   TRANSITIVE_LABEL.test(label) ? label.replace(TRANSITIVE_LABEL, `$1 ${target}$2`) : `${target}: ${label}`
 
@@ -65,9 +69,11 @@ export function listActionCommands(app, openDialog) {
     keywords: action?.do ?? dialog,
     disabledReason: getDisabledReason(app, { label, key: '', action, dialog, opens, disabledReason }),
     run: () => {
-      if (action) void app.act(action)
-      else if (dialog) openDialog(`rp-${dialog}-dialog`, target)
-      else {
+      if (action) {
+        void app.act(action)
+      } else if (dialog) {
+        openDialog(`rp-${dialog}-dialog`, target)
+      } else {
         app.select(
           'message' in target
             ? { kind: 'message', id: target.message }

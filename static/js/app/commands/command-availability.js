@@ -1,10 +1,12 @@
-// Decides which commands the user may run, given the session's access level, its limits and the current challenge or task.
+// Decides which commands the user may run, given the session's access level, its limits and the
+// current challenge or task.
 
 import { getGoalRestriction, getChallengeStatus, getTaskStatus } from '../teaching/goal-status.js'
 import { membershipCommands, splitCommands } from './menu-commands.js'
 import { newestLeader } from '../../model/quorum/membership.js'
 import { LEADER } from '../../model/journal/types.js'
 
+/** @import { State } from '../../model/journal/types.js' */
 /** @import { App } from '../app.js' */
 /** @import { MenuCommand } from './menu-commands.js' */
 
@@ -61,7 +63,8 @@ export function getDisabledReason(app, command) {
   if (unsupported) return unsupported
   if (submenu && !disabledReason) {
     const reasons = submenu.map(item => getDisabledReason(app, item))
-    return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0] // A submenu is disabled only if all of its items are disabled.
+    // A submenu is disabled only if all of its items are disabled.
+    return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0]
   }
   return disabledReason || store.disabledReason || getGoalRestriction(store, getVerb(command))
 }
@@ -91,7 +94,11 @@ export function chooseButtons(app, commands, limit) {
   return splitCommands([...ranked, ...commands.filter(({ opens }) => opens)], limit)
 }
 
-/** Returns the commands that change the run, except those that a task or a challenge forbids. @param {App} app @param {MenuCommand[]} commands */
+/**
+ * Returns the commands that change the run, except those that a task or a challenge forbids.
+ * @param {App} app
+ * @param {MenuCommand[]} commands
+ */
 export function listOfferedActions(app, commands) {
   if (getTaskStatus(app.store)) return listTaskCommands(app, commands)
   const status = getChallengeStatus(app.store)
@@ -99,7 +106,11 @@ export function listOfferedActions(app, commands) {
   return commands.filter(command => listAllowedCommands([command], status.allowed).length > 0)
 }
 
-/** Returns the commands of the allowed kinds, including advanced ones. @param {MenuCommand[]} commands @param {{do: string}[]} allowed */
+/**
+ * Returns the commands of the allowed kinds, including advanced ones.
+ * @param {MenuCommand[]} commands
+ * @param {{do: string}[]} allowed
+ */
 function listAllowedCommands(commands, allowed) {
   return commands
     .flatMap(command =>
@@ -108,7 +119,11 @@ function listAllowedCommands(commands, allowed) {
     .filter(command => allowed.some(entry => entry.do === getVerb(command)))
 }
 
-/** Returns the commands that the open task allows. @param {App} app @param {MenuCommand[]} commands */
+/**
+ * Returns the commands that the open task allows.
+ * @param {App} app
+ * @param {MenuCommand[]} commands
+ */
 export function listTaskCommands({ store }, commands) {
   const task = getTaskStatus(store)?.task
   /** @param {MenuCommand} command */
@@ -118,9 +133,10 @@ export function listTaskCommands({ store }, commands) {
 }
 
 /**
- * Returns a node's commands that exist only while a challenge or task allows them. Otherwise only scripts use these actions.
+ * Returns a node's commands that exist only while a challenge or task allows them. Otherwise only
+ * scripts use these actions.
  * @param {App} app
- * @param {import('../../model/journal/types.js').State} state
+ * @param {State} state
  * @param {number} node
  * @returns {MenuCommand[]}
  */
@@ -145,7 +161,11 @@ export function listGoalOnlyCommands({ store }, state, node) {
     }))
 }
 
-/** Returns the commands that change the cluster's membership. @param {App} app @returns {MenuCommand[]} */
+/**
+ * Returns the commands that change the cluster's membership.
+ * @param {App} app
+ * @returns {MenuCommand[]}
+ */
 export function getMembershipCommands({ store: { state, view } }) {
   return state ? membershipCommands(state, Math.min(15, view.limits.nodes || 15)) : []
 }

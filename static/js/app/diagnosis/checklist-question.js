@@ -2,11 +2,15 @@
 
 import { LEADER } from '../../model/journal/types.js'
 
+/** @import { State } from '../../model/journal/types.js' */
+/** @import { WhyTarget } from '../../model/why/causes.js' */
+/** @import { WhyNotQuestion } from '../../net/wire.js' */
+
 /**
  * Returns the question about the next thing that has not happened to a log cell or a node, if there is one.
- * @param {import('../../model/journal/types.js').State} state
- * @param {import('../../model/why/causes.js').WhyTarget} target
- * @returns {import('../../net/wire.js').WhyNotQuestion|undefined}
+ * @param {State} state
+ * @param {WhyTarget} target
+ * @returns {WhyNotQuestion|undefined}
  */
 export function findChecklistQuestion({ nodes }, target) {
   if ('role' in target) {

@@ -4,12 +4,14 @@
 import { parseFault } from '../../model/journal/event-kinds.js'
 import { nodeName } from '../../model/text/names.js'
 
+/** @import { Journal } from '../../model/journal/journal.js' */
 /** @import { KeyEvent, Store } from '../store.js' */
+/** @import { Viewer } from '../viewer.js' */
 
 /**
  * Returns a finding's steps in the form that the diagram draws. The band of a step is on the node's row, although the
  * step can end with a response to the client.
- * @param {import('../../model/journal/journal.js').Journal} journal
+ * @param {Journal} journal
  * @param {{event: number, text: string}[]} steps
  * @param {number} [cause]  The number of the step that most likely went wrong.
  * @returns {KeyEvent[]}
@@ -21,7 +23,11 @@ export const numberSteps = (journal, steps, cause) =>
     return { seq, text, kind: i + 1 === steps.length ? 'violation' : i + 1 === cause ? 'cause' : 'step' }
   })
 
-/** Reports whether an event sends a message or concerns a response to a client. @param {import('../../model/journal/journal.js').Journal} journal @param {number} seq */
+/**
+ * Reports whether an event sends a message or concerns a response to a client.
+ * @param {Journal} journal
+ * @param {number} seq
+ */
 function isOutput(journal, seq) {
   const { kind, messageId } = journal.event(seq)
   return kind === 'send' || (messageId !== undefined && journal.message(messageId).message.type === 'ClientReply')
@@ -37,8 +43,9 @@ export function getFinding({ isFinding, branch, view: { scenario, branches } }) 
   const { steps = [], cause, warning = false } = scenario.finding ?? {}
   const event = steps.at(-1)?.event ?? 0
   let isIntact = event <= branch.journal.length
-  for (let info = branches?.info(branch.info.id); info && isIntact; info = branches?.info(info.parent))
+  for (let info = branches?.info(branch.info.id); info && isIntact; info = branches?.info(info.parent)) {
     isIntact = info.parent ? event > 0 && info.forkPoint >= event : !info.divergence
+  }
   if (!isIntact) return null
   const label = event ? `${warning ? 'Warning' : 'Violation'} in step ${steps.length}` : 'Finding of raftplay check'
   return { label, event, isWarning: warning, steps: numberSteps(branch.journal, steps, cause) }
@@ -59,7 +66,7 @@ export function findStepNumber(store, seq) {
 /**
  * Returns what is wrong with the run apart from its invariants, and a function that shows it. That is the finding, or
  * else the first failure of a node up to the cursor. It returns null if there is neither.
- * @param {import('../viewer.js').Viewer} viewer
+ * @param {Viewer} viewer
  * @returns {{label: string, show: () => void}|null}
  */
 export function findProblem(viewer) {

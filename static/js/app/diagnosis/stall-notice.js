@@ -1,8 +1,10 @@
 // The text of the stall notice, for the page and for its image.
 
+/** @import { ServerHint } from '../../net/wire.js' */
+
 /**
  * Returns the cause of a stall and its remedy, or '' if the hint is not about a stall.
- * @param {import('../../net/wire.js').ServerHint | undefined} hint
+ * @param {ServerHint | undefined} hint
  * @param {boolean} canPressPlay  False during playback and in images.
  */
 export function describeStall(hint, canPressPlay) {

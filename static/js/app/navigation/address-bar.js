@@ -7,12 +7,19 @@ import { isReload } from './last-run.js'
 import { PLAYER_QUERY, currentHash, formatRoute } from './route.js'
 import { SHARED_VIEW_KEYS, captureView, describeDisplay } from '../sharing/shared-view.js'
 
+/** @import { EventsFrame } from '../../net/wire.js' */
+/** @import { Store, View } from '../store.js' */
+/** @import { Position } from './last-run.js' */
+
 /**
  * The value of `history.state.run`. A cursor of 0 is the end of the branch, and `length` is its number of events.
- * @typedef {import('./last-run.js').Position & {session: string, key: string, length: number}} SavedRun
+ * @typedef {Position & {session: string, key: string, length: number}} SavedRun
  */
 
-/** The minimum time between two updates, in milliseconds. Safari limits a page to 100 history updates in 10 seconds, or 30 in older versions. */
+/**
+ * The minimum time between two updates, in milliseconds. Safari limits a page to 100 history updates in 10 seconds,
+ * or 30 in older versions.
+ */
 const MIN_INTERVAL_MS = 400
 
 /** Encoding the link of a long run is slow, so the pause after an update is this many times the update's duration. */
@@ -21,7 +28,7 @@ const IDLE_FACTOR = 10
 /** The limit on that pause per event of the run, so that a busy device cannot cause long pauses in a short run. */
 const MAX_PAUSE_PER_EVENT_MS = 1
 
-/** @type {(keyof import('../store.js').View)[]} */
+/** @type {(keyof View)[]} */
 const WATCHED_KEYS = [
   'session',
   'sessionScreen',
@@ -38,15 +45,24 @@ const WATCHED_KEYS = [
 /** The sessionStorage key that holds the history entry of the page that this tab last unloaded. */
 const UNLOADED_ENTRY_KEY = 'raftplay.unloadedEntry'
 
-/** A JSON replacer for the maps that hold a lesson's answers. @param {string} _key @param {unknown} value */
+/**
+ * A JSON replacer for the maps that hold a lesson's answers.
+ * @param {string} _key
+ * @param {unknown} value
+ */
 const encodeMap = (_key, value) => (value instanceof Map ? { mapEntries: [...value] } : value)
 
-/** The JSON reviver that matches `encodeMap`. @param {string} _key @param {any} value */
+/**
+ * The JSON reviver that matches `encodeMap`.
+ * @param {string} _key
+ * @param {any} value
+ */
 const decodeMap = (_key, value) => (value?.mapEntries ? new Map(value.mapEntries) : value)
 
 /**
- * Keeps the session in the history entry across a reload. If the address changes while a reload waits for the host,
- * Chromium loads the earlier address and discards the entry's state. Call this function before the page reads its route.
+ * Keeps the session in the history entry across a reload. If the address changes while a reload waits for
+ * the host, Chromium loads the earlier address and discards the entry's state. Call this function before
+ * the page reads its route.
  */
 export function preserveEntryAcrossReload() {
   try {
@@ -68,7 +84,7 @@ export function preserveEntryAcrossReload() {
 
 /**
  * Updates the address whenever the run or its view changes, without adding history entries.
- * @param {import('../store.js').Store} store
+ * @param {Store} store
  * @param {() => void} applyRoute  Opens the page of the current history entry.
  */
 export function syncAddressBar(store, applyRoute) {
@@ -112,7 +128,8 @@ export function syncAddressBar(store, applyRoute) {
 }
 
 /**
- * Returns the time to wait before the next update, in milliseconds. @internal
+ * Returns the time to wait before the next update, in milliseconds.
+ * @internal
  * @param {number} elapsedMs  How long the last update took.
  * @param {number} events  The length of the run.
  */
@@ -122,7 +139,7 @@ export const pauseAfterUpdate = (elapsedMs, events) =>
 /**
  * Reports whether the run has loaded and the history entry belongs to its session. The entry of a lesson does not,
  * because it keeps the address #/scenario/NAME.
- * @param {import('../store.js').Store} store
+ * @param {Store} store
  */
 function showsSession(store) {
   const { branch } = store
@@ -130,7 +147,10 @@ function showsSession(store) {
   return ownsHistoryEntry(store)
 }
 
-/** Reports whether the history entry belongs to the connected session. @param {import('../store.js').Store} store */
+/**
+ * Reports whether the history entry belongs to the connected session.
+ * @param {Store} store
+ */
 function ownsHistoryEntry({ view: { page, connection, session, key } }) {
   if (page !== 'session' || connection !== 'open') return false
   return currentHash() === formatRoute({ page: 'session', session, key })
@@ -139,7 +159,7 @@ function ownsHistoryEntry({ view: { page, connection, session, key } }) {
 /**
  * Moves the history entry to the current branch if its own branch has been discarded. This cannot wait for the next
  * link, because a reload treats a missing branch as one that the browser failed to store, and abandons the session.
- * @param {import('../store.js').Store} store
+ * @param {Store} store
  */
 function leaveDiscardedBranch(store) {
   /** @type {SavedRun|undefined} */
@@ -156,8 +176,8 @@ let aheadWrites = 0
 /**
  * Writes the address for a change that the page has requested but not shown yet. If the browser cannot store the
  * session, the link is the only copy of the run that survives a reload, so it must not lag behind the screen.
- * @param {import('../store.js').Store} store
- * @param {import('../../net/wire.js').EventsFrame} frame  The first events of the change.
+ * @param {Store} store
+ * @param {EventsFrame} frame  The first events of the change.
  */
 export async function writeAddressAhead(store, { branch, from, events }) {
   const { session, key, pendingRequests, comparedBranch, heading } = store.view
@@ -169,7 +189,7 @@ export async function writeAddressAhead(store, { branch, from, events }) {
   replaceEntry({ session, key, branch, comparedBranch, heading, cursor: 0, length }, hash)
 }
 
-/** @param {import('../store.js').Store} store */
+/** @param {Store} store */
 async function writeAddress(store) {
   const { session, key, branch, comparedBranch, heading } = store.view
   const cursor = Math.min(store.view.cursor, store.branch?.storedLength ?? 0)
@@ -189,7 +209,9 @@ async function writeAddress(store) {
 
 /**
  * Returns the URL fragment of a link to a branch of the open session.
- * @param {import('../store.js').Store} store @param {number} branch @param {number} cursor
+ * @param {Store} store
+ * @param {number} branch
+ * @param {number} cursor
  */
 async function createAddress(store, branch, cursor) {
   const { session, key, sessionScreen, scenario, comparedBranch, heading } = store.view
@@ -202,7 +224,10 @@ async function createAddress(store, branch, cursor) {
   return formatRoute({ page: 'link', payload: link }) + query
 }
 
-/** @param {SavedRun|undefined} run @param {string} hash */
+/**
+ * @param {SavedRun|undefined} run
+ * @param {string} hash
+ */
 function replaceEntry(run, hash) {
   try {
     history.replaceState({ ...history.state, run }, '', hash)

@@ -3,10 +3,15 @@
 
 import { formatBranchQuery, formatRoute } from './route.js'
 
-/** @type {(keyof import('../store.js').View)[]} */
+/** @import { Store, View } from '../store.js' */
+
+/** @type {(keyof View)[]} */
 const WATCHED_KEYS = ['branches', 'branch', 'comparedBranch', 'sessionScreen']
 
-/** Writes both branches to the address, if it is that of the open session. @param {import('../store.js').Store} store */
+/**
+ * Writes both branches to the address, if it is that of the open session.
+ * @param {Store} store
+ */
 export function writeBranchAddress({ view, shownSession }) {
   const [route, query] = location.hash.split('?')
   if (!shownSession || route !== formatRoute({ page: 'session', session: view.session, key: view.key })) return
@@ -16,7 +21,10 @@ export function writeBranchAddress({ view, shownSession }) {
   if (hash !== location.hash) history.replaceState(history.state, '', hash)
 }
 
-/** Updates the address whenever either branch changes, without adding history entries. @param {import('../store.js').Store} store */
+/**
+ * Updates the address whenever either branch changes, without adding history entries.
+ * @param {Store} store
+ */
 export function keepBranchesInAddress(store) {
   store.subscribe(changed => {
     if (WATCHED_KEYS.some(key => changed.has(key))) writeBranchAddress(store)

@@ -2,11 +2,17 @@
 
 /** @import { Diagram } from '../../diagram/diagram.js' */
 
-/** @typedef {Pick<Diagram, 'zoom'|'expandedFolds'> & {top: number}} DiagramScroll  `top` is in pixels from the first event. */
+/**
+ * @typedef {Pick<Diagram, 'zoom'|'expandedFolds'> & {top: number}} DiagramScroll  `top` is in
+ *   pixels from the first event.
+ */
 
 const findDiagram = () => /** @type {Diagram|null} */ (document.querySelector('#view > #diagram'))
 
-/** Returns the scroll position, or null if the diagram is not on screen. @returns {DiagramScroll|null} */
+/**
+ * Returns the scroll position, or null if the diagram is not on screen.
+ * @returns {DiagramScroll|null}
+ */
 export function readDiagramScroll() {
   const diagram = findDiagram()
   const scroller = diagram?.querySelector('.diagram-scroll')
@@ -14,7 +20,10 @@ export function readDiagramScroll() {
   return { top: scroller.scrollTop - diagram.offset, zoom: diagram.zoom, expandedFolds: diagram.expandedFolds }
 }
 
-/** Scrolls a diagram that has just been created, once it has drawn itself. @param {DiagramScroll} scroll */
+/**
+ * Scrolls a diagram that has just been created, once it has drawn itself.
+ * @param {DiagramScroll} scroll
+ */
 export function restoreDiagramScroll({ top, zoom, expandedFolds }) {
   const diagram = findDiagram()
   if (!diagram) return

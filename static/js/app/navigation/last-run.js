@@ -1,24 +1,33 @@
-// Remembers where the user left each run, so that a reload, the Back button and the link to the playground return there.
+// Remembers where the user left each run, so that a reload, the Back button and the link to the
+// playground return there.
+
+/** @import { SharedView } from '../sharing/shared-view.js' */
+/** @import { Store, View } from '../store.js' */
 
 /**
  * @typedef {object} Position
  * @property {number} branch
  * @property {number} cursor  It is 0 at the end of the branch.
  * @property {number} [comparedBranch]
- * @property {import('../store.js').View['heading']} [heading]
- * @property {import('../sharing/shared-view.js').SharedView} [view]  It is set if the summary or a shared violation is open.
+ * @property {View['heading']} [heading]
+ * @property {SharedView} [view]  It is set if the summary or a shared violation is open.
  */
 
-/** The position in each session that this tab has left. @type {Map<string, Position>} */
+/**
+ * The position in each session that this tab has left.
+ * @type {Map<string, Position>}
+ */
 const positions = new Map()
 
-/** Returns the sessionStorage key of the last run. Each tab has its own run, and so does each site on a shared origin. */
+/**
+ * Returns the sessionStorage key of the last run. Each tab has its own run, and so does each site on a shared origin.
+ */
 const getStorageKey = () => `raftplay.lastRun:${location.pathname}`
 
 /**
  * Records the position in the open run. If it is the user's own cluster, rather than a scenario or another person's
  * session, it also becomes the last run.
- * @param {import('../store.js').Store} store
+ * @param {Store} store
  */
 export function rememberRun({ view, atEnd, shownSession: session }) {
   if (!session || view.sessionScreen !== 'playground') return
@@ -26,8 +35,9 @@ export function rememberRun({ view, atEnd, shownSession: session }) {
   /** @type {Position} */
   const position = { branch, cursor: atEnd || view.playing ? 0 : view.cursor, comparedBranch, heading }
   if (panel === 'summary') position.view = { panel, selection: selection ?? undefined }
-  if (view.isSharedViolation)
+  if (view.isSharedViolation) {
     position.view = { panel, invariant: view.violation?.invariant, showsAllEvents: !view.keyEvents }
+  }
   positions.set(session, position)
   if (view.scenario || view.access !== 'act') return
   try {
@@ -47,8 +57,9 @@ const POSITIONS_KEY = 'raftplay.positions'
  */
 export function keepPositionsAcrossReload(rememberOpenRun) {
   try {
-    for (const [session, position] of JSON.parse(sessionStorage.getItem(POSITIONS_KEY) ?? '[]'))
+    for (const [session, position] of JSON.parse(sessionStorage.getItem(POSITIONS_KEY) ?? '[]')) {
       positions.set(session, position)
+    }
     sessionStorage.removeItem(POSITIONS_KEY) // If this page crashes, the stored positions would be outdated.
   } catch {
     // If storage is blocked, the address decides where a run opens.
@@ -63,7 +74,10 @@ export function keepPositionsAcrossReload(rememberOpenRun) {
   })
 }
 
-/** Returns the position at which the user left a session, if they did. @param {string} session */
+/**
+ * Returns the position at which the user left a session, if they did.
+ * @param {string} session
+ */
 export const findPosition = session => positions.get(session)
 
 /** Reports whether this page was loaded by a reload. */
@@ -72,7 +86,10 @@ export const isReload = () =>
     .getEntriesByType('navigation')
     .some(entry => /** @type {PerformanceNavigationTiming} */ (entry).type === 'reload')
 
-/** Returns this tab's last playground run, or null if it has none. @returns {Position & {session: string, key: string}|null} */
+/**
+ * Returns this tab's last playground run, or null if it has none.
+ * @returns {Position & {session: string, key: string}|null}
+ */
 export function loadLastRun() {
   try {
     return JSON.parse(sessionStorage.getItem(getStorageKey()) ?? 'null')

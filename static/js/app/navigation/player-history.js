@@ -6,6 +6,8 @@ import { currentLocalScenario } from '../teaching/local-scenarios.js'
 import { loadProgressEpoch } from '../teaching/progress.js'
 import { isValidAnswer } from '../teaching/questions.js'
 
+/** @import { Scenario } from '../../net/wire.js' */
+/** @import { Store, View } from '../store.js' */
 /** @import { Answer } from '../teaching/questions.js' */
 
 /**
@@ -19,7 +21,7 @@ import { isValidAnswer } from '../teaching/questions.js'
  * @property {ReadonlyMap<string, Answer|null>} answers
  * @property {ReadonlyMap<string, Answer[]>} [wrongAnswers]
  * @property {number} revealedHints
- * @property {import('../store.js').View['taskHint']} [taskHint]
+ * @property {View['taskHint']} [taskHint]
  * @property {number} branch
  * @property {number} cursor
  */
@@ -42,7 +44,10 @@ const findScenarioHash = name => Object.entries(site.static?.scenarioHashes ?? {
  */
 export const canResumeSession = saved => Boolean(saved.key) && saved.scenarioHash === findScenarioHash(saved.scenario)
 
-/** @param {import('../store.js').Store} store @param {string} hash  The entry's new URL fragment. */
+/**
+ * @param {Store} store
+ * @param {string} hash  The entry's new URL fragment.
+ */
 export function savePlayerPosition(store, hash) {
   const { session, key, scenario, playerStep, answers, wrongAnswers, revealedHints, branch, cursor } = store.view
   if (!scenario || playerStep === null) return
@@ -82,8 +87,8 @@ const serialize = position =>
 
 /**
  * Returns the saved position in `scenario`, without the answers that an edit to its file has made invalid.
- * @param {import('../../net/wire.js').Scenario|null} scenario
- * @returns {PlayerPosition & Pick<import('../store.js').View, 'wrongAnswers'>|null}
+ * @param {Scenario|null} scenario
+ * @returns {PlayerPosition & Pick<View, 'wrongAnswers'>|null}
  */
 export function loadPlayerPosition(scenario) {
   const saved = readHistoryPosition()

@@ -18,8 +18,9 @@
 import { CAPTION_LEVELS } from '../settings/prefs.js'
 
 /**
- * @typedef {{page: 'session', session: string, key: string}|{page: 'link', payload: string}|{page: 'run', id: string}|
- *   {page: 'scenario'|'experiment', name: string}|{page: 'learn'|'write'|'debug'|'puzzle'|'playground'|'new'|'class'|'home'}} Route
+ * @typedef {{page: 'session', session: string, key: string} | {page: 'link', payload: string} |
+ *   {page: 'run', id: string} | {page: 'scenario' | 'experiment', name: string} | {page: 'learn' | 'write' | 'debug' |
+ *   'puzzle' | 'playground' | 'new' | 'class' | 'home'}} Route
  */
 
 /**
@@ -35,18 +36,29 @@ function queryParam(url, name, allowed) {
   return allowed.find(option => option === value)
 }
 
-/** Returns the view mode that a URL selects, if any. @param {string} url */
+/**
+ * Returns the view mode that a URL selects, if any.
+ * @param {string} url
+ */
 export const parseViewMode = url => queryParam(url, 'view', /** @type {const} */ (['both', 'cluster', 'diagram']))
 
-/** Returns the caption level that a URL selects, if any. @param {string} url */
+/**
+ * Returns the caption level that a URL selects, if any.
+ * @param {string} url
+ */
 export const parseCaptions = url => queryParam(url, 'captions', CAPTION_LEVELS)
 
-/** Returns the part of a scenario that a URL names, or ''. @param {string} url */
+/**
+ * Returns the part of a scenario that a URL names, or ''.
+ * @param {string} url
+ */
 export const parsePart = url => new URLSearchParams(url.split('?')[1]).get('part') ?? ''
 
 /**
  * Returns the URL fragment of a part of a catalog scenario.
- * @param {string} name @param {string} part  The part's ID or title. @param {string} [query]  A query whose other parameters are kept.
+ * @param {string} name
+ * @param {string} part  The part's ID or title.
+ * @param {string} [query]  A query whose other parameters are kept.
  */
 export function formatPartUrl(name, part, query) {
   const params = new URLSearchParams(query)
@@ -56,7 +68,11 @@ export function formatPartUrl(name, part, query) {
 
 /** @typedef {{branch: number, comparedBranch: number}} ShownBranches */
 
-/** Returns the branches that a session's URL names, or null if it names none. @param {string} url @returns {ShownBranches|null} */
+/**
+ * Returns the branches that a session's URL names, or null if it names none.
+ * @param {string} url
+ * @returns {ShownBranches|null}
+ */
 export function parseBranchQuery(url) {
   const params = new URLSearchParams(url.split('?')[1])
   const [branch, comparedBranch] = ['branch', 'compare'].map(name => Number(params.get(name)) || 0)
@@ -80,7 +96,10 @@ export function formatBranchQuery({ branch, comparedBranch }, query) {
 /** The query with which a link to a user's own scenario opens in the player. */
 export const PLAYER_QUERY = '?view=player'
 
-/** Reports whether a URL asks for the player. @param {string} url */
+/**
+ * Reports whether a URL asks for the player.
+ * @param {string} url
+ */
 export const selectsPlayer = url => Boolean(queryParam(url, 'view', ['player']))
 
 /**
@@ -94,10 +113,16 @@ export function currentHash() {
   return location.hash.startsWith('#/s/') ? location.hash.split('?')[0] : omitPart(location.hash)
 }
 
-/** Returns a URL fragment without a scenario's query, which changes whenever the reader moves to another part. @param {string} hash */
+/**
+ * Returns a URL fragment without a scenario's query, which changes whenever the reader moves to another part.
+ * @param {string} hash
+ */
 export const omitPart = hash => (hash.startsWith('#/scenario/') ? hash.split('?')[0] : hash)
 
-/** @param {string} hash @returns {Route} */
+/**
+ * @param {string} hash
+ * @returns {Route}
+ */
 export function parseRoute(hash) {
   const [page, ...rest] = hash.replace(/^#\/?/, '').split('?')[0].split('/')
   switch (page) {
@@ -137,7 +162,10 @@ export function safeDecode(text) {
   }
 }
 
-/** @param {Route} route @returns {string} */
+/**
+ * @param {Route} route
+ * @returns {string}
+ */
 export function formatRoute(route) {
   if (route.page === 'session') return `#/s/${route.session}/${route.key}`
   if (route.page === 'link') return `#/r/${route.payload}`

@@ -15,11 +15,17 @@ export class Landmarks {
   #length = 0
   /** The last event of the cluster's startup. The cursor never moves before this event. */
   start = 0
-  /** The last event of each step, in ascending order. The step buttons move between these events. @type {number[]} */
+  /**
+   * The last event of each step, in ascending order. The step buttons move between these events.
+   * @type {number[]}
+   */
   stops = []
   /** The first event in which one node receives a message from another, or Infinity. */
   firstDelivery = Infinity
-  /** The events at which a node crashed. @type {number[]} */
+  /**
+   * The events at which a node crashed.
+   * @type {number[]}
+   */
   crashes = []
   /** @type {SectionMark[]} */
   sections = []
@@ -30,19 +36,31 @@ export class Landmarks {
   keyEvents
   /** The number of command results that clients have received. */
   responseCount = 0
-  /** The events at which a client asked to set x to a higher number than before. @type {number[]} */
+  /**
+   * The events at which a client asked to set x to a higher number than before.
+   * @type {number[]}
+   */
   #writeEvents = []
-  /** The number in each of those requests. @type {number[]} */
+  /**
+   * The number in each of those requests.
+   * @type {number[]}
+   */
   #writeValues = []
 
-  /** Indexes the events that were appended to the journal since the last call. @param {Journal} journal */
+  /**
+   * Indexes the events that were appended to the journal since the last call.
+   * @param {Journal} journal
+   */
   extend(journal) {
     for (let seq = this.#length + 1; seq <= journal.length; seq++) this.#indexEvent(journal.event(seq), journal)
     this.#length = journal.length
     this.keyEvents = getCaptionIndex(journal)
   }
 
-  /** @param {Event} event @param {Journal} journal */
+  /**
+   * @param {Event} event
+   * @param {Journal} journal
+   */
   #indexEvent(event, journal) {
     const seq = event.seq
     if (event.kind === 'start') this.start = seq
@@ -52,8 +70,9 @@ export class Landmarks {
 
     if (stopsNode(event)) this.crashes.push(seq)
     if (event.kind === 'section') this.sections.push({ seq, title: event.text ?? '' })
-    if (event.kind === 'client-request' && event.messageId)
+    if (event.kind === 'client-request' && event.messageId) {
       this.#indexRequest(seq, journal.message(event.messageId).message.text ?? '')
+    }
     if (event.kind === 'handle' && event.messageId) {
       const { message } = journal.message(event.messageId)
       if (message.type === 'ClientReply' && message.status === 'result') this.responseCount++
@@ -61,7 +80,10 @@ export class Landmarks {
     }
   }
 
-  /** @param {number} seq @param {string} command */
+  /**
+   * @param {number} seq
+   * @param {string} command
+   */
   #indexRequest(seq, command) {
     const value = Number(/^set x (\d{1,9})$/.exec(command)?.[1] ?? 0)
     if (value <= (this.#writeValues.at(-1) ?? 0)) return
@@ -69,7 +91,10 @@ export class Landmarks {
     this.#writeValues.push(value)
   }
 
-  /** Returns a command that sets x to a higher number than any request up to event `seq` has. @param {number} seq */
+  /**
+   * Returns a command that sets x to a higher number than any request up to event `seq` has.
+   * @param {number} seq
+   */
   suggestCommand(seq) {
     return `set x ${(this.#writeValues[upperBound(this.#writeEvents, seq) - 1] ?? 0) + 1}`
   }

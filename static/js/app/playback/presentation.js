@@ -18,7 +18,11 @@ import { findNextRun, findScriptBranch, isOnScriptBranch, showRun } from '../tea
  */
 const [BASE_WINDOW_WIDTH_PX, BASE_WINDOW_HEIGHT_PX] = [860, 490]
 
-/** Enters or leaves presentation mode. @param {Viewer} app @param {boolean} presenting */
+/**
+ * Enters or leaves presentation mode.
+ * @param {Viewer} app
+ * @param {boolean} presenting
+ */
 export function setPresenting({ store }, presenting) {
   const root = document.documentElement
   root.toggleAttribute('data-presentation', presenting)
@@ -51,7 +55,10 @@ export function getPresentedView(store) {
     : 'both'
 }
 
-/** Presents the next of the three views. @param {Store} store */
+/**
+ * Presents the next of the three views.
+ * @param {Store} store
+ */
 export function switchPresentedView(store) {
   const next = /** @type {const} */ ({ cluster: 'both', both: 'diagram', diagram: 'cluster' })[getPresentedView(store)]
   store.set({ presentedView: next, viewMode: next })
@@ -80,9 +87,11 @@ export function advancePresentation(app) {
   const { playing, cursor, pickedAnswer } = store.view
   const question = playing ? null : getQuestionAtCursor(store)
   const task = getTaskStatus(store)
-  if (question) submitAnswer(store, question, pickedAnswer)
-  else if (findNextRun(store)) void showRun(app, findNextRun(store))
-  else if (task && !isOnScriptBranch(store.view)) {
+  if (question) {
+    submitAnswer(store, question, pickedAnswer)
+  } else if (findNextRun(store)) {
+    void showRun(app, findNextRun(store))
+  } else if (task && !isOnScriptBranch(store.view)) {
     store.set({ branch: findScriptBranch(store.view) })
     app.seek(task.start)
     app.togglePlay()
@@ -96,5 +105,7 @@ export function advancePresentation(app) {
   } else if (playing && !store.branch?.info.script) {
     app.playback.pause()
     if (!store.disabledReason) void (/** @type {App} */ (app).skipToNextChange()) // Only an App can extend a run.
-  } else if (!playing && !isScenarioFinished(store)) app.togglePlay()
+  } else if (!playing && !isScenarioFinished(store)) {
+    app.togglePlay()
+  }
 }

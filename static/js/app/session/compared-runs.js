@@ -4,13 +4,19 @@ import { findFirstDifference } from '../../model/comparison/divergence.js'
 import { alignCursor, runsTimers } from '../../model/comparison/alignment.js'
 import { Landmarks } from '../playback/landmarks.js'
 
-/** @import { Branch } from './branches.js' */
+/** @import { JudgedRun } from '../../model/comparison/verdict.js' */
+/** @import { Config } from '../../net/wire.js' */
 /** @import { Store } from '../store.js' */
+/** @import { Branch } from './branches.js' */
 
 /**
- * @typedef {import('../../model/comparison/verdict.js').JudgedRun & {branch: Branch, config: import('../../net/wire.js').Config, ownLength: number} & Pick<Branch['info'], 'stopReason'|'skipped'|'redirects'>} ComparedBranch
- *   `stopReason` says why a replay stopped early. Beside a replay that ends later, `journal` and `branch` are a longer
- *   copy of the original run, of which the user's branch has only the first `ownLength` events.
+ * @typedef {JudgedRun & {
+ *   branch: Branch,
+ *   config: Config,
+ *   ownLength: number,
+ * } & Pick<Branch['info'], 'stopReason'|'skipped'|'redirects'>} ComparedBranch `stopReason` says why a replay stopped
+ *   early. Beside a replay that ends later, `journal` and `branch` are a longer copy of the original run, of which the
+ *   user's branch has only the first `ownLength` events.
  */
 
 /**
@@ -39,7 +45,8 @@ const listShifts = lineage => lineage.map(({ info }) => info.shifts ?? [])
 
 /**
  * Returns the run below a stack of two or more what-ifs, if it has loaded.
- * @param {Branch[]} lineage  A branch and its ancestors. @param {ComparedBranch['config']} sessionConfig
+ * @param {Branch[]} lineage  A branch and its ancestors.
+ * @param {ComparedBranch['config']} sessionConfig
  */
 function findBaseline(lineage, sessionConfig) {
   const depth = lineage.findIndex(({ info }) => !info.whatIf)
@@ -49,13 +56,18 @@ function findBaseline(lineage, sessionConfig) {
   return { ...run, shifts: listShifts(lineage.slice(depth)) }
 }
 
-/** For each replay, the longer copy of its parent. The views cache their work for each journal. @type {WeakMap<Branch, Branch>} */
+/**
+ * For each replay, the longer copy of its parent. The views cache their work for each journal.
+ * @type {WeakMap<Branch, Branch>}
+ */
 const longerCopies = new WeakMap()
 
 /**
  * Returns a copy of a branch that lasts as long as its replay. If `replay` is any other branch, or needs no such copy,
  * it returns the branch itself.
- * @param {Branch} original @param {Branch} replay @returns {Branch}
+ * @param {Branch} original
+ * @param {Branch} replay
+ * @returns {Branch}
  */
 function extendOriginal(original, replay) {
   const { parent, continuation } = replay.info
@@ -73,7 +85,9 @@ function extendOriginal(original, replay) {
 
 /**
  * Returns a branch in the form that comparisons use, without the values that align it with another one.
- * @param {Branch} branch @param {ComparedBranch['config']} sessionConfig @returns {ComparedBranch}
+ * @param {Branch} branch
+ * @param {ComparedBranch['config']} sessionConfig
+ * @returns {ComparedBranch}
  */
 export function toComparedBranch(branch, sessionConfig) {
   const { violations = [], config = sessionConfig, stopReason } = branch.info
@@ -88,13 +102,20 @@ export function toComparedBranch(branch, sessionConfig) {
   }
 }
 
-/** Returns the cursors of both branches. @param {Store} store @param {ComparedBranch[]} runs */
+/**
+ * Returns the cursors of both branches.
+ * @param {Store} store
+ * @param {ComparedBranch[]} runs
+ */
 export function getComparedCursors({ view }, [current, other]) {
   const cursor = Math.min(view.cursor, current.journal.length)
   return [cursor, alignCursor(current, cursor, other, view.clock ?? 0)]
 }
 
-/** For each pair of journals, the first event that was not found to be equal. @type {WeakMap<object, WeakMap<object, number>>} */
+/**
+ * For each pair of journals, the first event that was not found to be equal.
+ * @type {WeakMap<object, WeakMap<object, number>>}
+ */
 const searchStarts = new WeakMap()
 
 /**

@@ -5,8 +5,10 @@ import { LiveConnection, RequestRejectedError } from '../../net/live.js'
 import { Branches } from './branches.js'
 import { LiveRun } from '../playback/live-run.js'
 
-/** @import { DoneFrame, Frame, WelcomeFrame } from '../../net/wire.js' */
+/** @import { Event } from '../../model/journal/types.js' */
+/** @import { BranchInfo, DoneFrame, Frame, WelcomeFrame } from '../../net/wire.js' */
 /** @import { Store } from '../store.js' */
+/** @import { Branch } from './branches.js' */
 
 /** The minimum interval between redraws while a long run is still loading, in milliseconds. */
 const REDRAW_INTERVAL_MS = 1000
@@ -20,13 +22,17 @@ const LIMIT_CODES = ['limit-reached', 'rate-limited']
 /** The error codes after which a playing run repeats its request, so that the user need not be told. */
 const TRANSIENT_CODES = ['stale', 'offline']
 
-/** Reports whether a connection ended because its session does not exist. @param {string} connectionError */
+/**
+ * Reports whether a connection ended because its session does not exist.
+ * @param {string} connectionError
+ */
 export const isSessionMissing = connectionError => connectionError.startsWith('session not found')
 
 /**
- * Returns the branch to show first. A session that starts in a later run of a scenario leaves the earlier ones empty, so
- * the first run that has begun replaces an empty default branch.
- * @param {number} branch @param {import('../../net/wire.js').BranchInfo[]} branches
+ * Returns the branch to show first. A session that starts in a later run of a scenario leaves the earlier ones empty,
+ * so the first run that has begun replaces an empty default branch.
+ * @param {number} branch
+ * @param {BranchInfo[]} branches
  */
 function skipEmptyRuns(branch, branches) {
   if (branch !== 1 || branches.some(({ parent }) => parent === 1)) return branch
@@ -52,11 +58,16 @@ export class Session {
   /** Whether the server lost changes, in which case the next connection replaces all events. */
   #rolledBack = false
   #isStopped = false
-  /** Releases the requests that wait while a recording plays. @type {(isConnected: boolean) => void} */
+  /**
+   * Releases the requests that wait while a recording plays.
+   * @type {(isConnected: boolean) => void}
+   */
   #endPreview = () => {}
 
   /**
-   * @param {Store} store @param {string} id @param {string} key
+   * @param {Store} store
+   * @param {string} id
+   * @param {string} key
    * @param {(text: string, tone?: 'plain'|'warn') => void} showToast Shows a message to the user.
    * @param {number} [startAt] The event to show first, or 0 for the end of the run.
    */
@@ -70,19 +81,26 @@ export class Session {
 
   /**
    * Lets the run in the store play from a recording until `attach` has connected it to a session.
-   * @param {import('../../model/journal/types.js').Event[]} events  The events that follow those in the store.
+   * @param {Event[]} events  The events that follow those in the store.
    */
   useRecording(events) {
     this.liveRun.useRecording(events, new Promise(resolve => (this.#endPreview = resolve)))
   }
 
-  /** Connects to the session that continues a recording. @param {string} id @param {string} key */
+  /**
+   * Connects to the session that continues a recording.
+   * @param {string} id
+   * @param {string} key
+   */
   attach(id, key) {
     this.live = this.#createConnection(id, key)
     this.live.start()
   }
 
-  /** @param {string} id @param {string} key */
+  /**
+   * @param {string} id
+   * @param {string} key
+   */
   #createConnection(id, key) {
     const store = this.#store
     return new LiveConnection({
@@ -113,14 +131,21 @@ export class Session {
     this.live.stop()
   }
 
-  /** Handles a frame from the server. @param {Frame} frame */
+  /**
+   * Handles a frame from the server.
+   * @param {Frame} frame
+   */
   receive(frame) {
     const { view } = this.#store
-    if (frame.type === 'welcome') this.#handleWelcome(frame)
-    else if (frame.type === 'history') this.#history = frame.history
-    else if (frame.type === 'scenario') this.#store.set({ scenario: frame.scenario })
-    else if (frame.type === 'viewers') this.#store.set({ viewers: frame.count })
-    else if (frame.type === 'branch') {
+    if (frame.type === 'welcome') {
+      this.#handleWelcome(frame)
+    } else if (frame.type === 'history') {
+      this.#history = frame.history
+    } else if (frame.type === 'scenario') {
+      this.#store.set({ scenario: frame.scenario })
+    } else if (frame.type === 'viewers') {
+      this.#store.set({ viewers: frame.count })
+    } else if (frame.type === 'branch') {
       if (frame.branch.discarded) this.#removeBranches(id => id === frame.branch.id)
       else view.branches?.update(frame.branch)
       this.#updateStore()
@@ -128,7 +153,8 @@ export class Session {
       const before = view.branches?.get(frame.branch)
       if (view.branches && !view.branches.append(frame.branch, frame.from, frame.events)) this.live.resync()
       const branch = view.branches?.get(frame.branch)
-      if (before && branch !== before) this.#store.set({ cursor: Math.min(view.cursor, this.#store.length) }) // Unsaved events were replaced.
+      // Unsaved events were replaced.
+      if (before && branch !== before) this.#store.set({ cursor: Math.min(view.cursor, this.#store.length) })
       this.#updateStoreThrottled(branch)
     }
     this.#updateBacklogNotice()
@@ -146,15 +172,19 @@ export class Session {
     this.#store.set({ isCatchingUp: false })
   }
 
-  /** Forgets discarded what-ifs, and leaves them if they are on screen. @param {(id: number) => boolean} isGone */
+  /**
+   * Forgets discarded what-ifs, and leaves them if they are on screen.
+   * @param {(id: number) => boolean} isGone
+   */
   #removeBranches(isGone) {
     const { branches, branch, comparedBranch } = this.#store.view
     let shown = branch
     // The first branch is never discarded. It also stands in for a parent that is already forgotten.
     while (shown > 1 && (isGone(shown) || !branches?.info(shown))) shown = branches?.info(shown)?.parent ?? 1
     branches?.remove(isGone)
-    if (isGone(branch))
+    if (isGone(branch)) {
       this.#store.set({ branch: shown, followEnd: true, selection: null, explanation: null, keyEvents: null })
+    }
     if (isGone(branch) || isGone(comparedBranch)) this.#store.set({ comparedBranch: 0 })
   }
 
@@ -199,13 +229,18 @@ export class Session {
       heading: this.#store.view.heading ?? { title: welcome.title, note: welcome.note },
     })
     this.#chooseBranches(welcome.branches, !existing)
-    if (!welcome.scenario && this.#store.view.sessionScreen === 'player')
+    if (!welcome.scenario && this.#store.view.sessionScreen === 'player') {
       this.#store.set({ sessionScreen: 'playground' })
+    }
     this.#updateStore()
     if (isStale) this.live.resync() // The local events may be stale, so request all of them again.
   }
 
-  /** Makes the store refer only to branches that the session has. @param {import('../../net/wire.js').BranchInfo[]} infos @param {boolean} isFirstWelcome */
+  /**
+   * Makes the store refer only to branches that the session has.
+   * @param {BranchInfo[]} infos
+   * @param {boolean} isFirstWelcome
+   */
   #chooseBranches(infos, isFirstWelcome) {
     const has = (/** @type {number} */ id) => infos.some(info => info.id === id)
     // Fall back to main if the branch in the URL or the saved position does not exist.
@@ -217,7 +252,7 @@ export class Session {
 
   /**
    * Updates the store after a branch gained events. Updates are throttled until the branch has fully loaded.
-   * @param {import('./branches.js').Branch|undefined} branch
+   * @param {Branch|undefined} branch
    */
   #updateStoreThrottled(branch) {
     const wait =
@@ -270,9 +305,11 @@ export class Session {
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error
       if (this.#isStopped) return null // The user has left, and the store may describe another session.
-      if ((frame.do === 'act' || isAutomatic) && LIMIT_CODES.includes(error.code))
+      if ((frame.do === 'act' || isAutomatic) && LIMIT_CODES.includes(error.code)) {
         this.#store.set({ limitNotice: error.message })
-      else if (!isAutomatic || !TRANSIENT_CODES.includes(error.code)) this.#showToast(error.message, 'warn')
+      } else if (!isAutomatic || !TRANSIENT_CODES.includes(error.code)) {
+        this.#showToast(error.message, 'warn')
+      }
       return null
     } finally {
       if (!this.#isStopped) this.#store.set({ pendingRequests: this.#store.view.pendingRequests - 1 })

@@ -19,19 +19,31 @@ import { getRuleTitle } from './restore-rules.js'
 /** The node that gets a slow clock. */
 const SLOW_NODE = 'N-1'
 
-/** @param {Need} need @param {unknown} value */
+/**
+ * @param {Need} need
+ * @param {unknown} value
+ */
 const isInRange = ({ min = 0, max = Infinity }, value) => Number(value) >= min && Number(value) <= max
 
 /** @param {Need} need */
 const describeRange = ({ min, max }) => (max ? `${max}` : `at least ${min}`)
 
-/** Returns the draft with the setting at `path` clamped to the need's minimum and maximum. @param {Draft} draft @param {string} path @param {Need} need */
+/**
+ * Returns the draft with the setting at `path` clamped to the need's minimum and maximum.
+ * @param {Draft} draft
+ * @param {string} path
+ * @param {Need} need
+ */
 function moveIntoRange(draft, path, need) {
   if (isInRange(need, draft.values[path])) return draft
   return { ...draft, values: { ...draft.values, [path]: need.min ?? 0 } }
 }
 
-/** Applies `change` to the overrides of each node. @param {Draft} draft @param {(overrides: NodeOverrides) => NodeOverrides} change */
+/**
+ * Applies `change` to the overrides of each node.
+ * @param {Draft} draft
+ * @param {(overrides: NodeOverrides) => NodeOverrides} change
+ */
 function mapOverrides(draft, change) {
   const entries = Object.entries(draft.overrides).map(([node, overrides]) => [node, change(overrides)])
   return {
@@ -40,13 +52,21 @@ function mapOverrides(draft, change) {
   }
 }
 
-/** Returns the overrides without the one for `rule`. @param {NodeOverrides} overrides @param {string} rule @returns {NodeOverrides} */
+/**
+ * Returns the overrides without the one for `rule`.
+ * @param {NodeOverrides} overrides
+ * @param {string} rule
+ * @returns {NodeOverrides}
+ */
 function omitRule({ rules = {}, ...others }, rule) {
   const kept = Object.entries(rules).filter(([name]) => name !== rule)
   return kept.length > 0 ? { ...others, rules: Object.fromEntries(kept) } : others
 }
 
-/** @param {boolean} on @returns {NeedHandler} */
+/**
+ * @param {boolean} on
+ * @returns {NeedHandler}
+ */
 const createRuleHandler = on => ({
   describe: ({ rule = '' }) => `“${getRuleTitle(rule)}” turned ${on ? 'on' : 'off'}`,
   isMet: ({ rule = '' }, draft) =>
@@ -88,27 +108,46 @@ const HANDLERS = {
   },
 }
 
-/** @param {Need} need @param {Draft} draft */
+/**
+ * @param {Need} need
+ * @param {Draft} draft
+ */
 const isMet = (need, draft) => HANDLERS[need.kind].isMet(need, draft)
 
-/** Returns a phrase such as "at least 5 nodes and a batch size of 1". @param {Need[]} needs */
+/**
+ * Returns a phrase such as "at least 5 nodes and a batch size of 1".
+ * @param {Need[]} needs
+ */
 const describeNeeds = needs => formatList(needs.map(need => HANDLERS[need.kind].describe(need)))
 
-/** A rule's scenario turns the rule off for the whole cluster. @param {string} rule @returns {Need} */
+/**
+ * A rule's scenario turns the rule off for the whole cluster.
+ * @param {string} rule
+ * @returns {Need}
+ */
 const offEverywhere = rule => ({ kind: 'ruleOff', rule })
 
-/** Lists what a draft lacks to reproduce the scenario of a rule. @param {string} rule @param {Draft} draft */
+/**
+ * Lists what a draft lacks to reproduce the scenario of a rule.
+ * @param {string} rule
+ * @param {Draft} draft
+ */
 export const listUnmetNeeds = (rule, draft) =>
   [offEverywhere(rule), ...(NEEDS[rule] ?? [])].filter(need => !isMet(need, draft))
 
-/** Returns a copy of the draft that can reproduce the scenario of a rule. @param {string} rule @param {Draft} draft */
+/**
+ * Returns a copy of the draft that can reproduce the scenario of a rule.
+ * @param {string} rule
+ * @param {Draft} draft
+ */
 export const meetNeeds = (rule, draft) =>
   listUnmetNeeds(rule, draft).reduce((result, need) => HANDLERS[need.kind].meet(need, result), draft)
 
 /**
  * Says what a draft lacks to reproduce the scenario of a rule, or that it lacks nothing. The result is '' if turning
  * off the rule is always enough.
- * @param {string} rule @param {Draft} draft
+ * @param {string} rule
+ * @param {Draft} draft
  */
 export function explainNeeds(rule, draft) {
   const needs = NEEDS[rule] ?? []

@@ -7,7 +7,10 @@ import { CONFIG_SETTINGS, OWN_IMPLEMENTATION, applyProfile, createDraft, getBoun
 /** @import { Draft } from './settings.js' */
 /** @import { Store } from '../store.js' */
 
-/** Returns the least and the greatest size of a new cluster. @param {Store} store */
+/**
+ * Returns the least and the greatest size of a new cluster.
+ * @param {Store} store
+ */
 export const getNodeBounds = ({ view }) =>
   getBounds(CONFIG_SETTINGS.filter(({ path }) => path === 'nodes')[0], view.limits)
 
@@ -41,13 +44,20 @@ export function createClusterDraft(store, nodes) {
   return applyPlaygroundProfile(draft, current.profile ?? draft.profile, limits)
 }
 
-/** Describes the majority of a cluster and the number of failures that it tolerates. @param {number} nodes */
+/**
+ * Describes the majority of a cluster and the number of failures that it tolerates.
+ * @param {number} nodes
+ */
 export function describeMajority(nodes) {
   const majority = Math.floor(nodes / 2) + 1
   const spare = nodes - majority
   return `A majority is ${majority}, so ${spare > 0 ? pluralize(spare, 'node') : 'no node'} can fail.`
 }
 
-/** Returns the reason why a draft cannot use a starting point, or ''. @param {Draft} draft @param {{minNodes: number}} point */
+/**
+ * Returns the reason why a draft cannot use a starting point, or ''.
+ * @param {Draft} draft
+ * @param {{minNodes: number}} point
+ */
 export const explainTooFewNodes = ({ values }, { minNodes }) =>
   Number(values.nodes) < minNodes ? `This starting point needs at least ${minNodes} nodes.` : ''

@@ -1,6 +1,7 @@
 // Persists user preferences (theme, captions and hints) and what the user has tried in localStorage.
 
-/** @import { Store } from '../store.js' */
+/** @import { Activity } from '../diagnosis/suggestions.js' */
+/** @import { Captions, Store } from '../store.js' */
 
 /** @typedef {'auto'|'light'|'dark'} Theme */
 
@@ -9,7 +10,10 @@ const HINTS_KEY = 'raftplay.hints'
 const TRIED_KEY = 'raftplay.tried'
 const CAPTIONS_KEY = 'raftplay.captions'
 
-/** @param {unknown} name @returns {Theme} */
+/**
+ * @param {unknown} name
+ * @returns {Theme}
+ */
 export function parseTheme(name) {
   return name === 'light' || name === 'dark' ? name : 'auto'
 }
@@ -23,7 +27,10 @@ export const DARK_MEDIA = { auto: '(prefers-color-scheme: dark)', light: 'not al
 /** The levels of detail of the caption. */
 export const CAPTION_LEVELS = /** @type {const} */ (['short', 'full', 'off'])
 
-/** Loads the saved preferences and applies them to the store and the document. @param {Store} store */
+/**
+ * Loads the saved preferences and applies them to the store and the document.
+ * @param {Store} store
+ */
 export function loadPrefs(store) {
   applyTheme(store, loadTheme())
   const captions = CAPTION_LEVELS.find(level => level === loadItem(CAPTIONS_KEY)) ?? 'short'
@@ -34,7 +41,8 @@ const loadTried = () => loadItem(TRIED_KEY)?.split(' ') ?? []
 
 /**
  * Remembers that the user has tried something, so that the playground stops suggesting it.
- * @param {Store} store @param {import('../diagnosis/suggestions.js').Activity} activity
+ * @param {Store} store
+ * @param {Activity} activity
  */
 export function markTried(store, activity) {
   if (store.view.tried.includes(activity)) return
@@ -43,19 +51,31 @@ export function markTried(store, activity) {
   store.set({ tried })
 }
 
-/** Saves and applies the caption level. @param {Store} store @param {import('../store.js').Captions} captions */
+/**
+ * Saves and applies the caption level.
+ * @param {Store} store
+ * @param {Captions} captions
+ */
 export function setCaptions(store, captions) {
   saveItem(CAPTIONS_KEY, captions)
   store.set({ captions })
 }
 
-/** Saves and applies a theme. @param {Store} store @param {Theme} theme */
+/**
+ * Saves and applies a theme.
+ * @param {Store} store
+ * @param {Theme} theme
+ */
 export function setTheme(store, theme) {
   saveItem(THEME_KEY, theme)
   applyTheme(store, theme)
 }
 
-/** Applies a theme without saving it. @param {Store} store @param {Theme} theme */
+/**
+ * Applies a theme without saving it.
+ * @param {Store} store
+ * @param {Theme} theme
+ */
 export function applyTheme(store, theme) {
   const root = document.documentElement
   if (theme === 'auto') delete root.dataset.theme
@@ -65,13 +85,19 @@ export function applyTheme(store, theme) {
   store.set({ theme })
 }
 
-/** @param {Store} store @param {boolean} hints */
+/**
+ * @param {Store} store
+ * @param {boolean} hints
+ */
 export function setHints(store, hints) {
   saveItem(HINTS_KEY, hints ? 'on' : 'off')
   store.set({ hints })
 }
 
-/** Holds values that could not be written to localStorage, until the page is closed. @type {Map<string, string>} */
+/**
+ * Holds values that could not be written to localStorage, until the page is closed.
+ * @type {Map<string, string>}
+ */
 const fallbackStorage = new Map()
 
 /** Reports whether this tab shows a teacher the student's view of a class. */
@@ -83,7 +109,11 @@ export const isPreviewTab = () => globalThis.location?.search === '?preview'
  */
 const getStorage = () => (isPreviewTab() ? sessionStorage : localStorage)
 
-/** Returns the value saved under `name`, or null if there is none. @param {string} name @returns {string|null} */
+/**
+ * Returns the value saved under `name`, or null if there is none.
+ * @param {string} name
+ * @returns {string|null}
+ */
 export function loadItem(name) {
   try {
     return fallbackStorage.get(name) ?? getStorage().getItem(name)
@@ -92,7 +122,11 @@ export function loadItem(name) {
   }
 }
 
-/** Returns the JSON value saved under `name`, or null if it is missing or invalid. @param {string} name @returns {any} */
+/**
+ * Returns the JSON value saved under `name`, or null if it is missing or invalid.
+ * @param {string} name
+ * @returns {any}
+ */
 export function loadJSON(name) {
   try {
     return JSON.parse(loadItem(name) ?? 'null')

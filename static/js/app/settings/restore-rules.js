@@ -12,12 +12,15 @@ import { findScriptBranch } from '../teaching/script-branches.js'
 /** @import { App } from '../app.js' */
 /** @import { View } from '../store.js' */
 
-/** Returns the title of a rule. @param {string} name */
+/**
+ * Returns the title of a rule.
+ * @param {string} name
+ */
 export const getRuleTitle = name => RULES.find(rule => rule.name === name)?.title ?? name
 
 /**
- * Returns a label such as "Rule off", "Rule off on N-2", "3 rules on" or "2 rules changed". It names nodes only if every
- * rule is changed on exactly those nodes.
+ * Returns a label such as "Rule off", "Rule off on N-2", "3 rules on" or "2 rules changed". It names nodes only if
+ * every rule is changed on exactly those nodes.
  * @param {ChangedRule[]} rules
  * @param {number} nodeCount  The size of the cluster.
  */
@@ -59,7 +62,8 @@ export function couldRevealAnswer(rules, view) {
 }
 
 /**
- * Returns the actions that remove the overrides that turn off the named rules. A node keeps its other overrides. @internal
+ * Returns the actions that remove the overrides that turn off the named rules. A node keeps its other overrides.
+ * @internal
  * @param {string[]} names
  * @param {State} state
  * @returns {Action[]}

@@ -38,7 +38,11 @@ export async function downloadExport(app, format, cursor) {
   }
 }
 
-/** Saves a blob as a downloaded file with the given name. @param {Blob} content @param {string} name */
+/**
+ * Saves a blob as a downloaded file with the given name.
+ * @param {Blob} content
+ * @param {string} name
+ */
 export function download(content, name) {
   const url = URL.createObjectURL(content)
   const link = document.createElement('a')

@@ -72,7 +72,10 @@ async function inflate(bytes) {
   return new Uint8Array(await new Blob(chunks).arrayBuffer())
 }
 
-/** Returns the fields whose values are byte strings, by field number. @param {Uint8Array<ArrayBuffer>} bytes */
+/**
+ * Returns the fields whose values are byte strings, by field number.
+ * @param {Uint8Array<ArrayBuffer>} bytes
+ */
 function readByteFields(bytes) {
   /** @type {Map<number, Uint8Array>} */
   const fields = new Map()
@@ -84,7 +87,11 @@ function readByteFields(bytes) {
   return fields
 }
 
-/** Returns a field's text, or '' if it is too long or unsafe to show. @param {Uint8Array|undefined} bytes @param {number} limit */
+/**
+ * Returns a field's text, or '' if it is too long or unsafe to show.
+ * @param {Uint8Array|undefined} bytes
+ * @param {number} limit
+ */
 function decodeLine(bytes, limit) {
   const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes)
   return [...text].length > limit || UNSAFE_TEXT.test(text) ? '' : text

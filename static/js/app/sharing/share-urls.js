@@ -3,7 +3,8 @@
 import { site } from '../../net/site.js'
 import { PLAYER_QUERY, formatBranchQuery, formatRoute } from '../navigation/route.js'
 
-/** @import { ViewMode } from '../store.js' */
+/** @import { ShownBranches } from '../navigation/route.js' */
+/** @import { View, ViewMode } from '../store.js' */
 
 /** Some chat applications truncate URLs that are longer than this many characters. */
 export const MAX_SAFE_URL_LENGTH = 2000
@@ -14,7 +15,10 @@ export const MAX_QR_URL_LENGTH = 1000
 /** The width of an embed in pixels. The frame shrinks in a narrower page. */
 const EMBED_WIDTH = 800
 
-/** @param {string} hostname @returns {boolean} Whether the host name is reachable only from this machine. */
+/**
+ * @param {string} hostname
+ * @returns {boolean} Whether the host name is reachable only from this machine.
+ */
 export const isLocalhost = hostname => /^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\])$/.test(hostname)
 
 /**
@@ -42,7 +46,10 @@ export const canEmbed = () => Boolean(site.publicURL) || !site.static?.singleFil
 /** Reports whether there is a server on which others can follow a run live. */
 export const canShareLive = () => !site.static || Boolean(site.serverURL)
 
-/** Returns a URL as it is shown for typing, without its scheme. @param {string} url */
+/**
+ * Returns a URL as it is shown for typing, without its scheme.
+ * @param {string} url
+ */
 export const withoutScheme = url => url.replace(/^https?:\/\//, '')
 
 /**
@@ -55,7 +62,12 @@ export function runUrl(base, payload, opensInPlayer = false) {
   return new URL(formatRoute({ page: 'link', payload }) + (opensInPlayer ? PLAYER_QUERY : ''), base).href
 }
 
-/** @param {string} base @param {string} id @param {boolean} [opensInPlayer] @returns {string} */
+/**
+ * @param {string} base
+ * @param {string} id
+ * @param {boolean} [opensInPlayer]
+ * @returns {string}
+ */
 export function shortUrl(base, id, opensInPlayer = false) {
   return new URL(`s/${id}${opensInPlayer ? PLAYER_QUERY : ''}`, base).href
 }
@@ -64,7 +76,7 @@ export function shortUrl(base, id, opensInPlayer = false) {
  * @param {string} base
  * @param {string} session
  * @param {string} key
- * @param {import('../navigation/route.js').ShownBranches} branches
+ * @param {ShownBranches} branches
  * @returns {string} The URL of a live session. The key determines whether the recipient can act or only watch.
  */
 export function sessionUrl(base, session, key, branches) {
@@ -73,10 +85,15 @@ export function sessionUrl(base, session, key, branches) {
 
 /**
  * Display options of an embed. The URL always names the view, and omits other options that have their default value.
- * @typedef {{theme?: 'auto'|'light'|'dark', viewMode?: ViewMode, captions?: import('../store.js').View['captions']}} EmbedOptions
+ * @typedef {{theme?: 'auto'|'light'|'dark', viewMode?: ViewMode, captions?: View['captions']}} EmbedOptions
  */
 
-/** @param {string} base @param {{link: string}|{run: string}} source @param {EmbedOptions} [look] @returns {string} */
+/**
+ * @param {string} base
+ * @param {{link: string}|{run: string}} source
+ * @param {EmbedOptions} [look]
+ * @returns {string}
+ */
 export function embedUrl(base, source, { theme = 'auto', viewMode = 'both', captions = 'short' } = {}) {
   const params = [
     theme !== 'auto' && `theme=${theme}`,

@@ -4,18 +4,29 @@
 import { loadJSON, saveItem } from '../settings/prefs.js'
 
 /** @import { BranchInfo } from '../../net/wire.js' */
+/** @import { View } from '../store.js' */
 
 const STORAGE_KEY = 'raftplay.borrowed-moves'
 /** The maximum number of branches to remember. The oldest are dropped first. */
 const MAX_BRANCHES = 200
 
-/** @param {string} session @param {number} branch */
+/**
+ * @param {string} session
+ * @param {number} branch
+ */
 const formatBranchKey = (session, branch) => `${session}/${branch}`
 
-/** Returns the last borrowed event of each branch, oldest branch first. @returns {Record<string, number>} */
+/**
+ * Returns the last borrowed event of each branch, oldest branch first.
+ * @returns {Record<string, number>}
+ */
 const loadBorrowed = () => loadJSON(STORAGE_KEY) ?? {}
 
-/** Records that the user did not make the moves that a branch has so far. @param {string} session @param {BranchInfo} info */
+/**
+ * Records that the user did not make the moves that a branch has so far.
+ * @param {string} session
+ * @param {BranchInfo} info
+ */
 export function markBorrowed(session, { id, length }) {
   const borrowed = loadBorrowed()
   const key = formatBranchKey(session, id)
@@ -26,7 +37,8 @@ export function markBorrowed(session, { id, length }) {
 
 /**
  * Reports whether an event of the displayed branch is borrowed. The branch may have inherited it from an ancestor.
- * @param {import('../store.js').View} view @param {number} event
+ * @param {View} view
+ * @param {number} event
  */
 export function isBorrowed({ session, branches, branch }, event) {
   let origin = branches?.info(branch)

@@ -1,24 +1,32 @@
 /**
  * Determines what a scenario's `hide`, `show` and `highlight` keys ask for at the cursor.
  *
- * @typedef {Required<Pick<DiagramModel, 'show'|'highlights'|'lessonKey'|'needsRing'|'hidesValues'|'hidesUnset'|'usesQuorums'|'narratesCommits'>> & {hide: string[]}} Display
+ * @typedef {Required<Pick<DiagramModel, 'show' | 'highlights' | 'lessonKey' | 'needsRing' | 'hidesValues' |
+ *   'hidesUnset' | 'usesQuorums' | 'narratesCommits'>> & {hide: string[]}} Display
  */
 
 import { isLesson } from './scenario-kind.js'
 import { findScriptBranch, listBranchSections } from './script-branches.js'
 
 /** @import { DiagramModel } from '../../diagram/diagram.js' */
+/** @import { Scenario } from '../../net/wire.js' */
+/** @import { Store } from '../store.js' */
 
-/** Returns the first key that a scenario's steps write, or x. @param {import('../../net/wire.js').Scenario} scenario */
+/**
+ * Returns the first key that a scenario's steps write, or x.
+ * @param {Scenario} scenario
+ */
 const findFirstKey = ({ sections }) =>
   sections.flatMap(({ steps }) => steps.flatMap(({ text }) => /\bset (\w+) /.exec(text)?.[1] ?? []))[0] ?? 'x'
 
-/** @param {import('../../net/wire.js').Scenario['sections'][number]['steps'][number]} step */
+/** @param {Scenario['sections'][number]['steps'][number]} step */
 const isAnsweredOnRing = ({ task, question }) => (question ? !question.choices && !question.puzzle : task)
 
 /**
- * Reports whether a section's text, questions or goals mention a key other than as part of a command, such as `set x 1`.
- * @param {import('../../net/wire.js').Scenario['sections'][number] | undefined} section @param {string} key
+ * Reports whether a section's text, questions or goals mention a key other than as part of a
+ * command, such as `set x 1`.
+ * @param {Scenario['sections'][number] | undefined} section
+ * @param {string} key
  */
 function mentionsKey(section, key) {
   const prompts =
@@ -32,7 +40,8 @@ function mentionsKey(section, key) {
 
 /**
  * Reports whether a section or the next one has a puzzle, which asks what the logs alone prove.
- * @param {import('../../net/wire.js').Scenario['sections']} sections @param {number} index
+ * @param {Scenario['sections']} sections
+ * @param {number} index
  */
 const leadsToPuzzle = (sections, index) =>
   sections.slice(index, index + 2).some(({ steps }) => steps.some(({ question }) => question?.puzzle))
@@ -53,7 +62,10 @@ const PLAIN_DISPLAY = {
   narratesCommits: false,
 }
 
-/** @param {import('../store.js').Store} store @returns {Display} a display with empty lists in the playground, which ignores these keys */
+/**
+ * @param {Store} store
+ * @returns {Display} a display with empty lists in the playground, which ignores these keys
+ */
 export function getDisplay({ view, branch, isRecording }) {
   const isPlayground = view.sessionScreen === 'playground' && !view.presenting && !isRecording
   const { scenario } = view
@@ -83,7 +95,7 @@ export function getDisplay({ view, branch, isRecording }) {
 
 /**
  * Returns what both runs of a scenario's fix add to their logs. They have no ring, so they leave out its outlines.
- * @param {import('../../net/wire.js').Scenario | null} scenario
+ * @param {Scenario | null} scenario
  * @returns {Pick<Display, 'show'|'highlights'>}
  */
 export function getFixDisplay(scenario) {

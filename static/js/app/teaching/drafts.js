@@ -35,14 +35,20 @@ sections:
 `
 
 /**
- * @typedef {{text: string, savedAt?: number, lessons?: string[]}} Draft  `savedAt` is in milliseconds since the Unix epoch.
- *   `lessons` names the lessons of classes that the draft was assigned as.
+ * @typedef {{text: string, savedAt?: number, lessons?: string[]}} Draft  `savedAt` is in milliseconds since the Unix
+ *   epoch. `lessons` names the lessons of classes that the draft was assigned as.
  */
 
-/** Reports whether a scenario is stored with a class instead of being in the catalog. @param {string} name */
+/**
+ * Reports whether a scenario is stored with a class instead of being in the catalog.
+ * @param {string} name
+ */
 export const isStoredLesson = name => name.startsWith('class-lesson-')
 
-/** Returns the drafts, starting with the one that was used last. @returns {Draft[]} */
+/**
+ * Returns the drafts, starting with the one that was used last.
+ * @returns {Draft[]}
+ */
 const loadDrafts = () => loadJSON(DRAFTS_KEY) ?? []
 
 /** Returns the drafts that hold the author's work, with their titles. */
@@ -60,7 +66,9 @@ export const loadDraft = () => loadDrafts()[0]?.text || SCENARIO_TEMPLATE
 /**
  * Replaces the draft `old` with `text`, or deletes it if `text` is ''. A draft is identified by its text, so if another
  * tab has changed `old` in the meantime, both versions are kept.
- * @param {string} old @param {string} text @param {Partial<Draft>} [changes]  other fields to set
+ * @param {string} old
+ * @param {string} text
+ * @param {Partial<Draft>} [changes]  other fields to set
  */
 export function saveDraft(old, text, changes) {
   const drafts = loadDrafts()
@@ -71,7 +79,10 @@ export function saveDraft(old, text, changes) {
   saveItem(DRAFTS_KEY, JSON.stringify(drafts))
 }
 
-/** Opens `text` in the editor, and adds it to the drafts unless it is one of them. @param {string} text */
+/**
+ * Opens `text` in the editor, and adds it to the drafts unless it is one of them.
+ * @param {string} text
+ */
 export function openInEditor(text) {
   saveDraft(text, text)
   navigate({ page: 'write' })
@@ -93,7 +104,10 @@ export const loadRecorder = () => loadJSON(RECORDER_KEY)
 /** @param {Recorder|null} recorder */
 export const saveRecorder = recorder => saveItem(RECORDER_KEY, JSON.stringify(recorder))
 
-/** Returns the recorder that the open run belongs to, if any. @param {App} app */
+/**
+ * Returns the recorder that the open run belongs to, if any.
+ * @param {App} app
+ */
 export function findRecorder({ store: { view }, startClassRun }) {
   const recorder = loadRecorder()
   return recorder && (recorder.session ? recorder.session === view.session : !view.scenario && !startClassRun)
@@ -107,7 +121,11 @@ export function recordNewScenario() {
   navigate({ page: 'new' })
 }
 
-/** Returns to the editor with the current branch. @param {App} app @param {Recorder} recorder */
+/**
+ * Returns to the editor with the current branch.
+ * @param {App} app
+ * @param {Recorder} recorder
+ */
 export const finishRecorder = (app, recorder) =>
   fetchAndOpenInEditor(app, async () => {
     const run = await exportScenario(app)
@@ -124,19 +142,30 @@ async function exportScenario(app) {
   return (await api.exportRun(session, key, { format: 'scenario', branch })).text()
 }
 
-/** Converts the current branch to a scenario and opens it in the editor. @param {App} app */
+/**
+ * Converts the current branch to a scenario and opens it in the editor.
+ * @param {App} app
+ */
 export async function saveAsScenario(app) {
-  if (app.store.view.scenario)
+  if (app.store.view.scenario) {
     app.showToast('The new scenario contains this run’s actions, but not the original scenario’s expectations.')
+  }
   await fetchAndOpenInEditor(app, () => exportScenario(app))
 }
 
-/** Opens a copy of a catalog scenario in the editor. @param {App} app @param {string} name */
+/**
+ * Opens a copy of a catalog scenario in the editor.
+ * @param {App} app
+ * @param {string} name
+ */
 export async function editScenarioCopy(app, name) {
   await fetchAndOpenInEditor(app, () => api.fetchScenarioSource(name))
 }
 
-/** @param {App} app @param {() => Promise<string>} fetchSource */
+/**
+ * @param {App} app
+ * @param {() => Promise<string>} fetchSource
+ */
 async function fetchAndOpenInEditor(app, fetchSource) {
   const originalHash = currentHash()
   try {
@@ -147,7 +176,10 @@ async function fetchAndOpenInEditor(app, fetchSource) {
   }
 }
 
-/** Reports whether the open scenario is in the catalog, and the user can switch to the editor. @param {App} app */
+/**
+ * Reports whether the open scenario is in the catalog, and the user can switch to the editor.
+ * @param {App} app
+ */
 export function canEditScenarioCopy({ store: { view }, playerHost }) {
   if (!view.scenario || playerHost) return false
   return isInCatalog(view) && !isStoredLesson(view.scenario.name)

@@ -4,9 +4,13 @@
 import { FINAL_TEST, PASS_MARK } from '../../model/teaching/course.js'
 
 /** @import { Scenario } from '../../net/wire.js' */
-/** @typedef {Pick<import('../store.js').View, 'answers'|'wrongAnswers'>} Answers */
+/** @import { View } from '../store.js' */
+/** @typedef {Pick<View, 'answers'|'wrongAnswers'>} Answers */
 
-/** Lists the exercises in order, each with its key and the title of its section. @param {Scenario} scenario */
+/**
+ * Lists the exercises in order, each with its key and the title of its section.
+ * @param {Scenario} scenario
+ */
 export const listExercises = ({ sections }) =>
   sections.flatMap(({ title, steps }, section) =>
     steps.flatMap(({ question, task }, step) =>
@@ -16,8 +20,8 @@ export const listExercises = ({ sections }) =>
 
 /**
  * Reports for each exercise whether the reader has done it in the open run. A question needs an answer, which may be
- * wrong, so revealing or skipping it is not enough. In the final test, revealing it counts as a wrong answer, because the
- * attempt could otherwise never end.
+ * wrong, so revealing or skipping it is not enough. In the final test, revealing it counts as a wrong answer, because
+ * the attempt could otherwise never end.
  * @param {Scenario} scenario
  * @param {Answers} view
  * @param {string} [solvedTask]  The key of a task that the reader has solved but not left yet.
@@ -29,7 +33,11 @@ export const checkExercises = (scenario, { answers, wrongAnswers }, solvedTask) 
     return Boolean(answers.get(key) ?? wrongAnswers.get(key)?.length)
   })
 
-/** Reports whether a scenario has no pass mark, or enough of the reader's first answers are correct. @param {Scenario} scenario @param {Answers} view */
+/**
+ * Reports whether a scenario has no pass mark, or enough of the reader's first answers are correct.
+ * @param {Scenario} scenario
+ * @param {Answers} view
+ */
 export function meetsPassMark(scenario, { answers, wrongAnswers }) {
   if (scenario.name !== FINAL_TEST) return true
   const correct = listExercises(scenario).filter(({ key }) => answers.get(key) && !wrongAnswers.get(key)?.length)
@@ -37,8 +45,8 @@ export function meetsPassMark(scenario, { answers, wrongAnswers }) {
 }
 
 /**
- * Returns the positions of the exercises that earn credit in the open run. Those of the final test earn it only together,
- * once the reader has done them all and has passed.
+ * Returns the positions of the exercises that earn credit in the open run. Those of the final test earn it only
+ * together, once the reader has done them all and has passed.
  * @param {Scenario} scenario
  * @param {Answers} view
  * @param {string} [solvedTask]  The key of a task that the reader has solved but not left yet.

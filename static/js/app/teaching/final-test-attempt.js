@@ -5,8 +5,12 @@ import { listExercises } from './exercises.js'
 import { readProgress, recordTestAttempt } from './progress.js'
 
 /** @import { Store, View } from '../store.js' */
+/** @import { Answer } from './questions.js' */
 
-/** Reports whether the final test is open in a run of the reader's own. @param {View} view */
+/**
+ * Reports whether the final test is open in a run of the reader's own.
+ * @param {View} view
+ */
 export const isTakingTest = ({ scenario, access }) => scenario?.name === FINAL_TEST && access === 'act'
 
 const readAttempt = () => readProgress().progress[FINAL_TEST]?.testAttempt ?? {}
@@ -28,7 +32,7 @@ function identifyExercises({ scenario }) {
  * Adds an answer to the saved attempt. It does nothing outside the test, whose questions are all multiple choice.
  * @param {View} view
  * @param {string} key  The key of the question or task.
- * @param {import('./questions.js').Answer|null} answer  Null if the answer was revealed or the task is finished.
+ * @param {Answer|null} answer  Null if the answer was revealed or the task is finished.
  */
 export function saveTestAnswer(view, key, answer) {
   const exercise = isTakingTest(view) && identifyExercises(view).find(exercise => exercise.key === key)
@@ -39,7 +43,10 @@ export function saveTestAnswer(view, key, answer) {
   if (!earlier.includes(choice)) recordTestAttempt(FINAL_TEST, { ...attempt, [exercise.id]: [...earlier, choice] })
 }
 
-/** Replaces the open run's answers with those of the saved attempt. It does nothing outside the test. @param {Store} store */
+/**
+ * Replaces the open run's answers with those of the saved attempt. It does nothing outside the test.
+ * @param {Store} store
+ */
 export function restoreTestAttempt(store) {
   if (!isTakingTest(store.view)) return
   const attempt = readAttempt()

@@ -29,7 +29,12 @@ import { findScriptBranch, isOnScriptBranch } from './script-branches.js'
  * @typedef {GoalStatus & {task: Task}} TaskStatus
  */
 
-/** @param {Task} task @param {Partial<Attempt>} attempt @param {number} cursor @returns {GoalStatus} */
+/**
+ * @param {Task} task
+ * @param {Partial<Attempt>} attempt
+ * @param {number} cursor
+ * @returns {GoalStatus}
+ */
 function computeGoalStatus({ goal, conditions, allowed }, attempt, cursor) {
   const { start = 0, userActions = [], solvedAt = 0, deadEndAt = Infinity } = attempt
   const actions = userActions.filter(action => action.event <= cursor)
@@ -51,11 +56,18 @@ function computeGoalStatus({ goal, conditions, allowed }, attempt, cursor) {
   }
 }
 
-/** Returns the task that starts after event `seq`, if the script has reached one. @param {Store['view']} view @param {number} [seq] */
+/**
+ * Returns the task that starts after event `seq`, if the script has reached one.
+ * @param {Store['view']} view
+ * @param {number} [seq]
+ */
 export const findTaskAt = (view, seq) =>
   view.branches?.info(findScriptBranch(view))?.script?.tasks?.find(({ event }) => event === seq)
 
-/** @param {Store} store @returns {ChallengeStatus|null} */
+/**
+ * @param {Store} store
+ * @returns {ChallengeStatus|null}
+ */
 export function getChallengeStatus({ branch, challenge, view }) {
   if (!challenge || !branch) return null
   const { cursor } = view
@@ -73,7 +85,8 @@ export function getChallengeStatus({ branch, challenge, view }) {
 
 /**
  * Returns the status of the task that is being attempted, or null if there is none. In the player, `view.openTask`
- * identifies the task. A presentation and a class have no steps, so they use the task at the cursor. The playground has no tasks.
+ * identifies the task. A presentation and a class have no steps, so they use the task at the cursor. The
+ * playground has no tasks.
  * @param {Store} store
  * @returns {TaskStatus|null}
  */
@@ -92,7 +105,10 @@ export function getTaskStatus({ branch, view }) {
   return { ...computeGoalStatus(task, attempt ?? untouched, cursor), task }
 }
 
-/** Returns the number of moves that it took to solve the challenge. @param {ChallengeStatus} status */
+/**
+ * Returns the number of moves that it took to solve the challenge.
+ * @param {ChallengeStatus} status
+ */
 export const countSolutionMoves = ({ actions, solvedAt }) => actions.filter(({ event }) => event <= solvedAt).length
 
 /**
@@ -113,7 +129,8 @@ export function getGoalRestriction(store, verb) {
   const { allowed = [], start = 0, actions = [] } = task ?? getChallengeStatus(store) ?? {}
   if (!start) return ''
   if (task?.solvedAt) return 'the goal is already reached'
-  if (verb === 'run' && actions.at(-1)?.do === verb) return '' // Repeated "Deliver all" actions count as one action, so they do not use up the limit.
+  // Repeated "Deliver all" actions count as one action, so they do not use up the limit.
+  if (verb === 'run' && actions.at(-1)?.do === verb) return ''
   const kind = task ? 'task' : 'challenge'
   const allowance = allowed.find(entry => entry.do === verb)
   if (!allowance) return `not allowed in this ${kind}`

@@ -5,7 +5,8 @@
 import { branchesFromRecording } from '../session/branches.js'
 import { listBranchSections } from './script-branches.js'
 
-/** @import { PlayedRun } from '../../net/wire.js' */
+/** @import { PlayedRun, ReachedTask, ScenarioCard } from '../../net/wire.js' */
+/** @import { View } from '../store.js' */
 
 /** @typedef {{section: number, step: number}} Position  A step of a scenario, as in ScriptProgress. */
 
@@ -13,14 +14,14 @@ import { listBranchSections } from './script-branches.js'
  * A lesson that has no session yet. As in a session, its run holds only the events that the player has asked for.
  * It covers only the first run, so a section that starts over waits for the session.
  * @typedef {object} LessonPreview
- * @property {Pick<import('../store.js').View, 'branches'|'config'|'scenario'|'cursor'>} view
+ * @property {Pick<View, 'branches'|'config'|'scenario'|'cursor'>} view
  * @property {Position} position  How far the session must play the scenario to catch up.
  * @property {() => boolean} advance  Plays to the next question, task or end of a section. Returns false at the end.
  */
 
 /**
  * Returns the script's position at the start of a task. A task's step counts as played only after its solution.
- * @param {import('../../net/wire.js').ReachedTask} task
+ * @param {ReachedTask} task
  */
 const findTaskStart = task => ({ ...task, step: task.step - 1 })
 
@@ -34,8 +35,9 @@ function listPauses({ scenario, steps: played = [], questions = [], tasks = [] }
   for (const [i, { title, steps }] of (scenario ? listBranchSections(scenario, 1) : []).entries()) {
     const section = i + 1
     const stops = [...questions, ...tasks.map(findTaskStart)].filter(stop => stop.section === section)
-    for (const { step, event } of stops.sort((a, b) => a.step - b.step))
+    for (const { step, event } of stops.sort((a, b) => a.step - b.step)) {
       if (step < steps.length) pauses.push({ section, step, events: event })
+    }
     events = played.findLast(step => step.section === section)?.events ?? events + (title ? 1 : 0)
     if (title || steps.length > 0) pauses.push({ section, step: steps.length, events })
   }
@@ -45,7 +47,7 @@ function listPauses({ scenario, steps: played = [], questions = [], tasks = [] }
 /**
  * Returns a preview that is positioned before the first step of a recording.
  * @param {PlayedRun} recording
- * @param {import('../../net/wire.js').ScenarioCard} card  The catalog's entry. A recording lacks its name and position.
+ * @param {ScenarioCard} card  The catalog's entry. A recording lacks its name and position.
  * @returns {LessonPreview|null}  Null if the scenario has errors.
  */
 export function buildLessonPreview(recording, { name, lessonNumber, local }) {

@@ -40,7 +40,11 @@ function hasOnlyScriptedActions({ view, branch }) {
   return script?.section === 0 || script?.events === length
 }
 
-/** Reloads the open scenario if its file has changed and is valid. @param {App} app @param {LocalScenario[]} before */
+/**
+ * Reloads the open scenario if its file has changed and is valid.
+ * @param {App} app
+ * @param {LocalScenario[]} before
+ */
 function reloadIfChanged(app, before) {
   const { store } = app
   const current = currentLocalScenario(store)
@@ -48,8 +52,9 @@ function reloadIfChanged(app, before) {
     !current ||
     current.errors.length > 0 ||
     before.find(scenario => scenario.name === current.name)?.contentHash === current.contentHash
-  )
+  ) {
     return
+  }
   if (store.view.page === 'link') void app.openLink({ scenario: current.name })
   else if (hasOnlyScriptedActions(store)) void restartScenario(app, current)
   else app.showToast(`${current.file} was saved. This run is unchanged; reopen the scenario to see the new version.`)

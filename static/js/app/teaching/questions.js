@@ -4,8 +4,8 @@ import { nodeName } from '../../model/text/names.js'
 import { isInCatalog, recordAnswer } from './progress.js'
 import { saveTestAnswer } from './final-test-attempt.js'
 
-/** @import { Question, Scenario } from '../../net/wire.js' */
-/** @import { Store } from '../store.js' */
+/** @import { Question, Scenario, ScenarioStep, ScriptProgress } from '../../net/wire.js' */
+/** @import { Selection, Store, View } from '../store.js' */
 
 /** @typedef {{choice: number}|{node: number}|{message: number}} Answer */
 /**
@@ -18,7 +18,8 @@ import { saveTestAnswer } from './final-test-attempt.js'
  * @property {number} number  The question's position among the scenario's questions, starting at 1.
  */
 /**
- * @typedef {{right: boolean, text: string, explanation: string}} Verdict  The result of checking an answer. `text` describes the answer that was given.
+ * @typedef {{right: boolean, text: string, explanation: string}} Verdict  The result of checking an answer. `text`
+ *   describes the answer that was given.
  */
 
 /**
@@ -27,13 +28,20 @@ import { saveTestAnswer } from './final-test-attempt.js'
  */
 export const isAnswerable = ({ choices, node, message }) => Boolean(choices || node || message)
 
-/** @param {Scenario} scenario @param {string} key @returns {import('../../net/wire.js').ScenarioStep|undefined} */
+/**
+ * @param {Scenario} scenario
+ * @param {string} key
+ * @returns {ScenarioStep|undefined}
+ */
 function findInScenario(scenario, key) {
   const [section, step] = key.split('.').map(Number)
   return scenario.sections[section - 1]?.steps[step - 1]
 }
 
-/** Lists a scenario's questions in order, each with its key. @param {Scenario} scenario */
+/**
+ * Lists a scenario's questions in order, each with its key.
+ * @param {Scenario} scenario
+ */
 const listQuestions = ({ sections }) =>
   sections.flatMap(({ steps }, section) =>
     steps.flatMap(({ question }, i) => (question ? [{ key: `${section + 1}.${i + 1}`, question }] : [])),
@@ -42,7 +50,7 @@ const listQuestions = ({ sections }) =>
 /**
  * Returns the question with the given key, or null if the script has not reached it or its answer is hidden.
  * @param {Scenario|null} scenario
- * @param {import('../../net/wire.js').ScriptProgress|undefined} script
+ * @param {ScriptProgress|undefined} script
  * @param {string} key
  * @returns {OpenQuestion|null}
  */
@@ -61,17 +69,27 @@ export function getQuestion(scenario, script, key) {
   }
 }
 
-/** Reports whether the teacher has asked the class a question. @param {import('../store.js').View} view @param {string} key */
+/**
+ * Reports whether the teacher has asked the class a question.
+ * @param {View} view
+ * @param {string} key
+ */
 export const isAskedInClass = ({ askedInClass, session }, key) =>
   !!askedInClass &&
   askedInClass.session === session &&
   askedInClass.steps.some(({ section, step }) => `${section}.${step}` === key)
 
-/** Reports whether the lesson asks a question at the cursor, even if this page does not have it. @param {Store} store */
+/**
+ * Reports whether the lesson asks a question at the cursor, even if this page does not have it.
+ * @param {Store} store
+ */
 export const isAtQuestion = ({ branch, view }) =>
   Boolean(branch?.info.script?.questions?.some(({ event }) => event === view.cursor))
 
-/** Returns the question at the cursor, answered or not, unless a class has taken it over. @param {Store} store */
+/**
+ * Returns the question at the cursor, answered or not, unless a class has taken it over.
+ * @param {Store} store
+ */
 export function findQuestionAtCursor({ branch, view }) {
   const script = branch?.info.script
   const asked = script?.questions?.findLast(position => position.event === view.cursor)
@@ -79,7 +97,10 @@ export function findQuestionAtCursor({ branch, view }) {
   return key && !isAskedInClass(view, key) ? getQuestion(view.scenario, script, key) : null
 }
 
-/** Returns the unanswered question at the cursor, or null if there is none. @param {Store} store */
+/**
+ * Returns the unanswered question at the cursor, or null if there is none.
+ * @param {Store} store
+ */
 export function getQuestionAtCursor(store) {
   const open = findQuestionAtCursor(store)
   return open && !store.view.answers.has(open.key) ? open : null
@@ -100,7 +121,7 @@ export function isValidAnswer(scenario, key, answer) {
 
 /**
  * Reports whether the reader has already checked `answer` and found it wrong.
- * @param {import('../store.js').View} view
+ * @param {View} view
  * @param {string} key  The question's key.
  * @param {Answer|null} answer
  */
@@ -111,7 +132,8 @@ export const isRuledOut = ({ wrongAnswers }, key, answer) =>
  * Checks an answer. Only the first answer to a question is saved as progress. A wrong answer leaves the question open.
  * @param {Store} store
  * @param {OpenQuestion} open
- * @param {Answer|null} answer  The reader's answer. Null, or an answer that is already ruled out, reveals the correct one.
+ * @param {Answer|null} answer  The reader's answer. Null, or an answer that is already ruled out,
+ *   reveals the correct one.
  */
 export function submitAnswer(store, open, answer) {
   const { scenario, answers, wrongAnswers } = store.view
@@ -120,9 +142,11 @@ export function submitAnswer(store, open, answer) {
   const right = Boolean(isNew && checkAnswer(open, answer).right)
   if (isNew && scenario && isInCatalog(store.view)) recordAnswer(scenario.name, open.number, right)
   saveTestAnswer(store.view, key, isNew ? answer : null)
-  if (isNew && !right)
+  if (isNew && !right) {
     store.set({ wrongAnswers: new Map([...wrongAnswers, [key, [...(wrongAnswers.get(key) ?? []), answer]]]) })
-  else store.set({ answers: new Map([...answers, [key, right ? answer : null]]), pickedAnswer: null })
+  } else {
+    store.set({ answers: new Map([...answers, [key, right ? answer : null]]), pickedAnswer: null })
+  }
 }
 
 /**
@@ -141,7 +165,7 @@ export function answerFromClick({ question, message }, { kind, id = 0, action })
 /**
  * Returns the node or message that an answer picks on the stage, or null if it picks neither.
  * @param {Answer|null} answer
- * @returns {import('../store.js').Selection|null}
+ * @returns {Selection|null}
  */
 export function selectionFromAnswer(answer) {
   if (!answer || 'choice' in answer) return null
@@ -167,7 +191,10 @@ export function checkAnswer({ question, message }, answer, to = 0) {
   return { right, text, explanation: right ? why : (incorrect[nodeId] ?? incorrectDefault) }
 }
 
-/** @param {Pick<OpenQuestion, 'question'|'message'>} open @returns {Answer} */
+/**
+ * @param {Pick<OpenQuestion, 'question'|'message'>} open
+ * @returns {Answer}
+ */
 export function findCorrectAnswer({ question: { choices, node }, message }) {
   if (choices) return { choice: choices.findIndex(option => option.correct) }
   return node ? { node } : { message }
@@ -175,7 +202,7 @@ export function findCorrectAnswer({ question: { choices, node }, message }) {
 
 /**
  * Reports whether the scenario has a question that neither the user nor the user's class has been through.
- * @param {import('../store.js').View} view
+ * @param {View} view
  */
 export function hasOpenQuestion(view) {
   const { scenario, answers } = view

@@ -2,7 +2,7 @@
 
 import { findScriptBranch, findSectionBranch, listBranchSections } from './script-branches.js'
 
-/** @import { ScenarioSection } from '../../net/wire.js' */
+/** @import { ExpectResult, Scenario, ScenarioSection, ScriptProgress } from '../../net/wire.js' */
 /** @import { Store } from '../store.js' */
 
 /** @typedef {{text: string, state: 'pending'|'passed'|'failed', seq: number, failureReason: string}} Expectation */
@@ -18,19 +18,27 @@ import { findScriptBranch, findSectionBranch, listBranchSections } from './scrip
  * @property {Expectation[]} expectations
  */
 
-/** Returns the goal of the scenario's challenge, or '' until the cursor has reached the end of a lesson that precedes it. @param {Store} store */
+/**
+ * Returns the goal of the scenario's challenge, or '' until the cursor has reached the end of a
+ * lesson that precedes it.
+ * @param {Store} store
+ */
 export function getGoalAtCursor({ branch, view: { scenario, cursor } }) {
   const { goal = '', followsLesson } = scenario?.challenge ?? {}
   return followsLesson && !(branch?.info.script?.done && cursor >= (branch.info.attempt?.start ?? Infinity)) ? '' : goal
 }
 
-/** @param {Pick<Store, 'branch'|'view'>} store @returns {SectionStatus[]} */
+/**
+ * @param {Pick<Store, 'branch'|'view'>} store
+ * @returns {SectionStatus[]}
+ */
 export function getSectionStatuses(store) {
   const { branch, view } = store
   if (!view.scenario || !branch) return []
   const script = branch.info.script
   const titled = branch.landmarks.sections
-  // Only a titled section has an event of its own. The top-level steps begin with the run, whether or not they are setup.
+  // Only a titled section has an event of its own. The top-level steps begin with the run,
+  // whether or not they are setup.
   const hasBegun = Boolean(script?.section || titled.length)
   const { scenario } = view
   const run = findScriptBranch({ branches: view.branches, branch: branch.info.id })
@@ -65,7 +73,9 @@ export function getSectionStatuses(store) {
 
 /**
  * Reports whether the script has played every step of a section that has started.
- * @param {import('../../net/wire.js').ScriptProgress|null|undefined} script @param {ScenarioSection} section @param {number} number
+ * @param {ScriptProgress|null|undefined} script
+ * @param {ScenarioSection} section
+ * @param {number} number
  */
 function hasPlayedSection(script, section, number) {
   if (!script) return false
@@ -73,8 +83,11 @@ function hasPlayedSection(script, section, number) {
 }
 
 /**
- * @param {ScenarioSection} section @param {number} number
- * @param {import('../../net/wire.js').ExpectResult[]} results @param {number} cursor @returns {Expectation[]}
+ * @param {ScenarioSection} section
+ * @param {number} number
+ * @param {ExpectResult[]} results
+ * @param {number} cursor
+ * @returns {Expectation[]}
  */
 function getExpectationStatuses(section, number, results, cursor) {
   return section.steps.flatMap(
@@ -112,7 +125,7 @@ export function currentSection(sections, cursor) {
 /**
  * Returns the first group of nodes that a scenario's script will partition or isolate. A lesson puts these nodes at
  * the top of the ring before it starts, so that the partition line is horizontal and no node moves when it appears.
- * @param {import('../../net/wire.js').Scenario} scenario
+ * @param {Scenario} scenario
  * @param {number} [run]  The ID of the script's branch.
  * @returns {number[]} the node IDs, or an empty array if the script has no partition
  */

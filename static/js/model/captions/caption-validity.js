@@ -10,16 +10,28 @@ import { isClient } from '../journal/types.js'
 /** @import { Field } from '../schema/schema.js' */
 /** @import { Event } from '../journal/types.js' */
 
-/** The fields that any caption about a node may state or rely on. @type {Field[]} */
+/**
+ * The fields that any caption about a node may state or rely on.
+ * @type {Field[]}
+ */
 const STATUS_FIELDS = ['role', 'term', 'votedFor', 'up', 'paused', 'logTruncatedTo']
 
-/** The fields that the caption of an election or a commit does not depend on, but other captions may. @type {Field[]} */
+/**
+ * The fields that the caption of an election or a commit does not depend on, but other captions may.
+ * @type {Field[]}
+ */
 const PROGRESS_FIELDS = ['leader', 'granted', 'commitIndex', 'snapshotIndex', 'voters', 'oldVoters', 'learners']
 
-/** @param {Event} event @param {Field[]} fields */
+/**
+ * @param {Event} event
+ * @param {Field[]} fields
+ */
 const changesAny = (event, fields) => fields.some(field => changedValue(event, field) !== undefined)
 
-/** Reports whether a leader wins an election or commits an entry. @param {Event} event */
+/**
+ * Reports whether a leader wins an election or commits an entry.
+ * @param {Event} event
+ */
 export const reachesQuorum = event => Boolean(event.notes?.some(([name]) => /^(elected|committed)/.test(name)))
 
 /**
@@ -42,13 +54,22 @@ export function outdatesCaption(later, captioned, journal) {
   return isAtSender && !reachesQuorum(captioned) && changesAny(later, STATUS_FIELDS)
 }
 
-/** Reports whether the split vote that a caption mentions is over. @param {Event} later @param {Event} captioned @param {Journal} journal */
+/**
+ * Reports whether the split vote that a caption mentions is over.
+ * @param {Event} later
+ * @param {Event} captioned
+ * @param {Journal} journal
+ */
 export function endsSplitVote(later, captioned, journal) {
   const split = (later.changes || later.links) && findOwnSplitVote(captioned, journal)
   return Boolean(split) && findSplitVote(journal, later.seq) !== split
 }
 
-/** Like `outdatesCaption`, for two events at the same node. @param {Event} later @param {Event} captioned */
+/**
+ * Like `outdatesCaption`, for two events at the same node.
+ * @param {Event} later
+ * @param {Event} captioned
+ */
 function outdatesOwnCaption(later, captioned) {
   if (changesAny(later, STATUS_FIELDS)) return true
   if (hasNote(captioned, 'awaiting-flush') && later.kind === 'flush') return true

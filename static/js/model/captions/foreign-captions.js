@@ -2,7 +2,7 @@
  * Writes the captions for a run of another Raft implementation. Its nodes record no reasons for their decisions, so a
  * caption states only the input and the observed effects.
  *
- * @typedef {[part: import('../journal/reported-state.js').StatePart, verb: string, object: string]} Effect
+ * @typedef {[part: StatePart, verb: string, object: string]} Effect
  */
 import { findWipeBeforeFault } from '../history/backtrack.js'
 import { classifyCommit } from '../history/commits.js'
@@ -16,12 +16,19 @@ import { changedValue } from '../journal/state.js'
 import { LEADER, isClient } from '../journal/types.js'
 
 /** @import { Journal } from '../journal/journal.js' */
-/** @import { Event } from '../journal/types.js' */
+/** @import { StatePart } from '../journal/reported-state.js' */
+/** @import { Event, NodeState } from '../journal/types.js' */
+/** @import { Field } from '../schema/schema.js' */
+/** @import { Weight } from './caption-templates.js' */
 
 /** Matches the kinds of event in which a node's own code runs. */
 const STEP_KINDS = /^(handle|timeout|heartbeat|tick|loss-report|crash|restart|compact|transfer|fault)$/
 
-/** Reports whether another implementation's code ran in an event. @param {Event} event @param {Journal} journal */
+/**
+ * Reports whether another implementation's code ran in an event.
+ * @param {Event} event
+ * @param {Journal} journal
+ */
 export const isForeignStep = (event, journal) =>
   isForeignRun(journal) && STEP_KINDS.test(event.kind) && !isClient(event.node ?? 0)
 
@@ -29,7 +36,7 @@ export const isForeignStep = (event, journal) =>
  * Rates the importance of a step's caption, from 0 for a step that changes nothing to 2 for a key event.
  * @param {Event} event  a foreign step
  * @param {Journal} journal
- * @returns {import('./caption-templates.js').Weight}
+ * @returns {Weight}
  */
 export function weighForeignStep(event, journal) {
   const isAcknowledgment =
@@ -77,9 +84,14 @@ export function describeForeignStep(event, journal) {
   return effects.length > 0 ? `${input}. It ${formatList(effects)}.` : `${input}.`
 }
 
-/** @param {Event} event @param {import('../journal/types.js').NodeState} node  the node after the event @param {string} commitCause @returns {Effect[]} */
+/**
+ * @param {Event} event
+ * @param {NodeState} node  the node after the event
+ * @param {string} commitCause
+ * @returns {Effect[]}
+ */
 function listEffects(event, node, commitCause) {
-  const changed = (/** @type {import('../schema/schema.js').Field} */ field) => changedValue(event, field) !== undefined
+  const changed = (/** @type {Field} */ field) => changedValue(event, field) !== undefined
   const { lastIndex, snapshotIndex } = node.log
   const firstNew = lastIndex - (event.entries?.length ?? 0) + 1
   /** @type {[applies: unknown, ...Effect][]} */
@@ -110,12 +122,16 @@ function listEffects(event, node, commitCause) {
   ]
   /** @type {Effect[]} */
   const shown = effects.filter(([applies, part]) => applies && !isHiddenField(part)).map(([, ...effect]) => effect)
-  if (commitCause && isHidden('commits'))
+  if (commitCause && isHidden('commits')) {
     shown.push(['commit', 'learn', `that it may apply its log through entry ${node.commitIndex}`])
+  }
   return shown
 }
 
-/** @param {Event} event @returns {string[]} a phrase for each type of message that the event created */
+/**
+ * @param {Event} event
+ * @returns {string[]} a phrase for each type of message that the event created
+ */
 function describeSentMessages({ newMessages: created = [] }) {
   /** @type {Map<string, Set<number>>} */
   const receivers = new Map()

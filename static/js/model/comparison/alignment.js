@@ -8,8 +8,8 @@
  * @property {Journal} journal
  * @property {[original: number, replayed: number][][]} shifts  The `shifts` of the run's branch and of each of its
  *   ancestors, in that order.
- * @property {boolean} [ignoresTime]  Whether to treat all events as simultaneous. With manual timers, time depends only on
- *   how the user delivered the messages.
+ * @property {boolean} [ignoresTime]  Whether to treat all events as simultaneous. With manual timers, time depends only
+ *   on how the user delivered the messages.
  */
 import { changedValue } from '../journal/state.js'
 
@@ -31,7 +31,11 @@ const findOriginalAction = ({ journal, shifts }, seq) =>
     journal.event(seq).action ?? 0,
   )
 
-/** @param {ComparedRun} run @param {number} seq  An event from 1 to the run's length. @returns {Moment} */
+/**
+ * @param {ComparedRun} run
+ * @param {number} seq  An event from 1 to the run's length.
+ * @returns {Moment}
+ */
 export function momentOf(run, seq) {
   const { time = 0, move = 0 } = run.journal.event(seq)
   const action = findOriginalAction(run, seq)
@@ -43,7 +47,11 @@ export function momentOf(run, seq) {
   return [0, action, earlierMoves ? earlierMoves + (move || 1) : move]
 }
 
-/** Returns the last event before the action that produced event `seq`, or 0. @param {Journal} journal @param {number} seq */
+/**
+ * Returns the last event before the action that produced event `seq`, or 0.
+ * @param {Journal} journal
+ * @param {number} seq
+ */
 function findEndOfPreviousAction(journal, seq) {
   const { action = 0 } = journal.event(seq)
   let [low, high] = [0, seq - 1]
@@ -55,10 +63,16 @@ function findEndOfPreviousAction(journal, seq) {
   return low
 }
 
-/** For each journal, the last event that is known to precede the start of the timers. @type {WeakMap<Journal, number>} */
+/**
+ * For each journal, the last event that is known to precede the start of the timers.
+ * @type {WeakMap<Journal, number>}
+ */
 const untimedLengths = new WeakMap()
 
-/** Reports whether the timers run at any point of a run. @param {Journal} journal */
+/**
+ * Reports whether the timers run at any point of a run.
+ * @param {Journal} journal
+ */
 export function runsTimers(journal) {
   let seq = untimedLengths.get(journal) ?? 0
   while (seq < journal.length && !changedValue(journal.event(seq + 1), 'timers')) seq++
@@ -66,14 +80,22 @@ export function runsTimers(journal) {
   return seq < journal.length
 }
 
-/** @param {Moment} a @param {Moment} b @returns {number} a negative number if `a` is earlier, and 0 if they are equal */
+/**
+ * @param {Moment} a
+ * @param {Moment} b
+ * @returns {number} a negative number if `a` is earlier, and 0 if they are equal
+ */
 export function compareMoments(a, b) {
   const [time, action, move] = a
   const [otherTime, otherAction, otherMove] = b
   return time - otherTime || action - otherAction || move - otherMove
 }
 
-/** @param {ComparedRun} run @param {Moment} moment @returns {number} the last event at or before the moment, or 0 */
+/**
+ * @param {ComparedRun} run
+ * @param {Moment} moment
+ * @returns {number} the last event at or before the moment, or 0
+ */
 export function findEventAtMoment(run, moment) {
   let [low, high] = [0, run.journal.length]
   while (low < high) {
@@ -87,7 +109,9 @@ export function findEventAtMoment(run, moment) {
 /**
  * Finds the event in one run that corresponds to a cursor in another. If the cursor completes its action or its
  * millisecond, so does the result.
- * @param {ComparedRun} from @param {number} cursor @param {ComparedRun} to
+ * @param {ComparedRun} from
+ * @param {number} cursor
+ * @param {ComparedRun} to
  * @param {number} [now]  The time on screen, if playback has moved it past the event at the cursor.
  * @returns {number} the last event in `to` that is not later than the cursor
  */

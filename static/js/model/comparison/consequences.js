@@ -14,7 +14,8 @@ const CONSEQUENCE_MS = 500
 /**
  * Returns the last of an event's immediate consequences. They end when the user acts again, and do not include events
  * that only repeat a pattern. If the run is almost over, the result is its end.
- * @param {Journal} journal @param {number} seq
+ * @param {Journal} journal
+ * @param {number} seq
  */
 function findLastConsequence(journal, seq) {
   if (seq + MAX_CONSEQUENCES >= journal.length) return journal.length

@@ -3,12 +3,13 @@
 import { changedValue } from '../journal/state.js'
 
 /** @import { Journal } from '../journal/journal.js' */
+/** @import { Event } from '../journal/types.js' */
 
 /**
  * @param {Journal} journal
  * @param {number} node
  * @param {number} upTo
- * @param {(e: import('../journal/types.js').Event) => boolean} predicate
+ * @param {(e: Event) => boolean} predicate
  * @returns {number} the sequence number of the node's last event at or before `upTo` that satisfies `predicate`, or
  *   0 if there is none
  */
@@ -22,9 +23,9 @@ export function findLastEvent(journal, node, upTo, predicate) {
 
 /**
  * @param {Journal} journal
- * @param {import('../journal/types.js').Event} event
- * @returns {number} the latest event that wiped the disk of the node whose code fails in `event`, or 0 if there is none or
- *   `event` is not a fault
+ * @param {Event} event
+ * @returns {number} the latest event that wiped the disk of the node whose code fails in `event`, or 0 if there is none
+ *   or `event` is not a fault
  */
 export const findWipeBeforeFault = (journal, event) =>
   event.kind === 'fault' ? findLastEvent(journal, event.node ?? 0, event.seq, ({ kind }) => kind === 'wipe') : 0
@@ -33,7 +34,7 @@ export const findWipeBeforeFault = (journal, event) =>
  * @param {Journal} journal
  * @param {number} node
  * @param {number} upTo
- * @param {(e: import('../journal/types.js').Event) => number|undefined} value  returns the tracked value, such as the commit
+ * @param {(e: Event) => number|undefined} value  returns the tracked value, such as the commit
  *   index, that an event sets, or undefined if the event does not change it
  * @param {number} min
  * @returns {number} the sequence number of the event that raised the tracked value to `min` or higher, or 0 if the

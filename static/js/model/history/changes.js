@@ -2,8 +2,9 @@
  * Classifies events by what they change. Folding and "Skip to next change" both use this classification.
  */
 
-/** @import { Field } from '../schema/schema.js' */
+/** @import { Journal } from '../journal/journal.js' */
 /** @import { Event } from '../journal/types.js' */
+/** @import { Field } from '../schema/schema.js' */
 
 /**
  * The fields that record timers, the delivery of messages, and which nodes were heard from. They change all the time
@@ -54,7 +55,7 @@ export function changesState(event) {
 
 /**
  * Reports whether the last event only records that time passed after the previous one, as it does after Pause.
- * @param {import('../journal/journal.js').Journal} journal  A journal with at least one event.
+ * @param {Journal} journal  A journal with at least one event.
  */
 export function endsWithPause(journal) {
   const { kind, node, move } = journal.event(journal.length)

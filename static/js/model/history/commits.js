@@ -6,10 +6,15 @@ import { LEADER } from '../journal/types.js'
 
 /** @import { Event } from '../journal/types.js' */
 
-/** Matches the kinds of event that load or overwrite a node's state, so that its changes are not the node's decisions. */
+/**
+ * Matches the kinds of event that load or overwrite a node's state, so that its changes are not the node's decisions.
+ */
 const RESET_KINDS = /^(start|add-node|crash|fault|restart|wipe|edit)$/
 
-/** Reports whether an event's state changes come from the disk or the user instead of the protocol. @param {Event} event */
+/**
+ * Reports whether an event's state changes come from the disk or the user instead of the protocol.
+ * @param {Event} event
+ */
 export const resetsState = event => RESET_KINDS.test(event.kind)
 
 /**

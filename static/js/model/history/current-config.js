@@ -2,9 +2,14 @@
 
 import { changedValue } from '../journal/state.js'
 
+/** @import { Journal } from '../journal/journal.js' */
 /** @import { Event } from '../journal/types.js' */
+/** @import { Field } from '../schema/schema.js' */
 
-/** @param {Event} event @param {import('../schema/schema.js').Field} field */
+/**
+ * @param {Event} event
+ * @param {Field} field
+ */
 const read = (event, field) => changedValue(event, field) ?? 0
 
 /** @param {Event} event */
@@ -23,7 +28,7 @@ const readTimers = event => ({
 
 /**
  * @template {{timers?: object}} Config
- * @param {import('../journal/journal.js').Journal} journal
+ * @param {Journal} journal
  * @param {number} seq
  * @param {Config} config  The configuration with which the run started.
  * @returns {Config} the configuration with the network and timer settings after event `seq`

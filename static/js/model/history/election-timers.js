@@ -2,7 +2,8 @@
  * Computes the state of each node's election timer, which the ring draws as an arc and the diagram as a bar.
  *
  * @typedef {object} NodeTimer
- * @property {number} ringDuration  The node's longest possible timeout, which a full arc or bar represents, in milliseconds.
+ * @property {number} ringDuration  The node's longest possible timeout, which a full arc or bar
+ *   represents, in milliseconds.
  * @property {number} timeout  The duration that the timer was set to, in milliseconds.
  * @property {number} due  The virtual time at which the timer fires, in milliseconds.
  * @property {number} [frozenAt]  The virtual time at which the node's clock was frozen, if it is.
@@ -15,6 +16,7 @@ import { getConfigAt } from './current-config.js'
 
 /** @import { Journal } from '../journal/journal.js' */
 /** @import { NodeState, State } from '../journal/types.js' */
+/** @import { Field } from '../schema/schema.js' */
 
 /** The simulator's default range of election timeouts, in milliseconds. */
 const DEFAULT_ELECTION_TIMEOUT = [150, 300]
@@ -23,8 +25,9 @@ const DEFAULT_ELECTION_TIMEOUT = [150, 300]
  * @param {Journal} journal
  * @param {State} state
  * @param {{timers?: {electionTimeout?: [number, number]}}} [config]
- * @returns {(NodeTimer | null)[]} each node's timer, indexed by node ID. It is null for a leader, for a node whose timer is
- *   not running, and for another implementation, which does not report its timer. All are null if timers are hidden.
+ * @returns {(NodeTimer | null)[]} each node's timer, indexed by node ID. It is null for a leader, for a node
+ *   whose timer is not running, and for another implementation, which does not report its timer. All are
+ *   null if timers are hidden.
  */
 export function computeTimers(journal, state, config = {}) {
   const { timers } = getConfigAt(journal, state.seq, config)
@@ -57,7 +60,7 @@ const lastSearches = new WeakMap()
  * @param {Journal} journal
  * @param {State} state
  * @param {NodeState} node
- * @param {import('../schema/schema.js').Field} field
+ * @param {Field} field
  * @returns {number} the virtual time at which the node's field last changed, in milliseconds
  */
 function findChangeTime(journal, state, node, field) {
@@ -83,5 +86,9 @@ function findChangeTime(journal, state, node, field) {
 export const remainingTime = ({ due, timeout, frozenAt }, now) =>
   Math.max(0, Math.min(timeout, due - (frozenAt ?? now)))
 
-/** @param {NodeTimer | null} timer @param {number} now @returns {number} the filled part of the timer's bar, from 0 to 1 */
+/**
+ * @param {NodeTimer | null} timer
+ * @param {number} now
+ * @returns {number} the filled part of the timer's bar, from 0 to 1
+ */
 export const remainingFraction = (timer, now) => (timer ? remainingTime(timer, now) / timer.ringDuration : 0)

@@ -3,9 +3,14 @@
  * to response, and time runs downward in rows. A client gets one column for each request that it has outstanding at
  * the same time.
  *
- * @typedef {import('./requests.js').ClientRequest & {client: number, column: number, top: number, bottom: number, violating: boolean}} Operation
- *   A client request and its position in the layout. `top` and `bottom` are zero-based rows. `violating` is true if
- *   the request is part of a linearizability violation.
+ * @typedef {ClientRequest & {
+ *   client: number,
+ *   column: number,
+ *   top: number,
+ *   bottom: number,
+ *   violating: boolean,
+ * }} Operation A client request and its position in the layout. `top` and `bottom` are zero-based rows. `violating` is
+ *   true if the request is part of a linearizability violation.
  * @typedef {{client: number, column: number, columns: number}} ClientLane
  * @typedef {{lines: ClientLane[], operations: Operation[], rows: number, omitted: number}} ClientHistory  The
  *   layout of the clients' operations. `omitted` is the number of older operations that are not shown.
@@ -15,6 +20,7 @@ import { listClientRequests } from './requests.js'
 import { CLIENT } from '../journal/types.js'
 
 /** @import { Journal } from '../journal/journal.js' */
+/** @import { ClientRequest } from './requests.js' */
 
 /** The number of recent operations that are shown. */
 const MAX_OPERATIONS = 40
@@ -42,7 +48,10 @@ export function layoutHistory(journal, upTo, clients, autoRetry, violatingEvents
   const operations = []
   let column = 0
   for (let client = CLIENT; client < CLIENT + clients; client++) {
-    /** For each of the client's columns, the first row in which it is free. @type {number[]} */
+    /**
+     * For each of the client's columns, the first row in which it is free.
+     * @type {number[]}
+     */
     const free = [0]
     for (const request of shown.filter(({ serial }) => CLIENT + (serial >>> 24) === client)) {
       const [top, bottom] = [boundaries.indexOf(request.sentSeqs[0]), boundaries.indexOf(request.endedSeq || Infinity)]

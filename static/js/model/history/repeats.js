@@ -6,8 +6,9 @@
  * concerns a message that a repeat created. The only changes that a repeat may make are those of a failed election.
  * A *round* is a repeated expiry and the events that it causes. It is identified by the expiry's sequence number.
  *
- * @typedef {'heartbeats'|'elections'|'preVotes'|'retries'|'arrivals'|'lost'|'held'|'changes'} Tally  A kind of repeat.
- *   `arrivals` are the events that handle, lose or hold a message, and `changes` those that change a term, vote or role.
+ * @typedef {'heartbeats'|'elections'|'preVotes'|'retries'|'arrivals'|'lost'|'held'|'changes'} Tally  A kind
+ *   of repeat. `arrivals` are the events that handle, lose or hold a message, and `changes` those that
+ *   change a term, vote or role.
  */
 import { upperBound } from '../binary-search.js'
 import { changesState } from './changes.js'
@@ -78,7 +79,10 @@ export class RepeatIndex {
   #rounds = [0]
   /** @type {Map<number, number[]>} The results of `listRevealedRounds`, by event. */
   #revealedRounds = new Map()
-  /** @type {{round: number, inFlight: number}[]} Each node's latest round of votes or pre-votes, and the number of its messages in flight. */
+  /**
+   * @type {{round: number, inFlight: number}[]} Each node's latest round of votes or pre-votes, and the number of
+   *   its messages in flight.
+   */
   #openRounds = []
   /** @type {Record<Tally, number[]>} The sequence numbers of the repeats of each kind. */
   #tallies = { heartbeats: [], elections: [], preVotes: [], retries: [], arrivals: [], lost: [], held: [], changes: [] }
@@ -99,12 +103,18 @@ export class RepeatIndex {
     for (let seq = this.#isRepeat.length; seq <= this.#journal.length; seq++) this.#add(this.#journal.event(seq))
   }
 
-  /** @param {number} seq @returns {boolean} whether the event is a repeat */
+  /**
+   * @param {number} seq
+   * @returns {boolean} whether the event is a repeat
+   */
   has(seq) {
     return this.#isRepeat[seq]
   }
 
-  /** @param {number} seq @returns {number} the round to which the event belongs, or 0 */
+  /**
+   * @param {number} seq
+   * @returns {number} the round to which the event belongs, or 0
+   */
   roundOf(seq) {
     return this.#rounds[seq]
   }
@@ -112,13 +122,19 @@ export class RepeatIndex {
   /**
    * Returns the rounds that a summary of the repeats before an event must leave out. They are the round that succeeds
    * in the event, and the elections that the event interrupts, because those may still be won.
-   * @param {number} seq @returns {number[]}
+   * @param {number} seq
+   * @returns {number[]}
    */
   listRevealedRounds(seq) {
     return this.#revealedRounds.get(seq) ?? []
   }
 
-  /** @param {Tally} tally @param {number} first @param {number} last @returns {number} the number of such repeats in the inclusive range */
+  /**
+   * @param {Tally} tally
+   * @param {number} first
+   * @param {number} last
+   * @returns {number} the number of such repeats in the inclusive range
+   */
   count(tally, first, last) {
     return countInRange(this.#tallies[tally], first, last)
   }
@@ -146,21 +162,29 @@ export class RepeatIndex {
     this.#trackState(event, node)
   }
 
-  /** @param {Event} event @param {NodeHistory} node */
+  /**
+   * @param {Event} event
+   * @param {NodeHistory} node
+   */
   #trackState(event, node) {
     node.term = changedValue(event, 'term') ?? node.term
     node.role = changedValue(event, 'role') ?? node.role
     node.hasTimedOut ||= event.kind === 'timeout'
     if (changesState(event)) node.lastChange = event.seq
-    if (event.kind === 'start' || event.kind === 'clock')
+    if (event.kind === 'start' || event.kind === 'clock') {
       this.#timersRun = Boolean(changedValue(event, 'timers') ?? this.#timersRun)
+    }
     const isElected = changedValue(event, 'role') === LEADER
     if (isElected) this.#leaderTerm = node.term
-    if (isElected || changesConnectivity(event))
+    if (isElected || changesConnectivity(event)) {
       for (const other of this.nodes) Object.assign(other, { baseTerm: other.term, hasTimedOut: false })
+    }
   }
 
-  /** @param {Event} event @param {NodeHistory} node  The history of the event's node before the event. */
+  /**
+   * @param {Event} event
+   * @param {NodeHistory} node  The history of the event's node before the event.
+   */
   #findRound(event, node) {
     if (startsRound(event)) return this.has(event.seq) ? event.seq : 0
     const cause =
@@ -177,7 +201,10 @@ export class RepeatIndex {
     if (open?.round === round) open.inFlight += (event.newMessages?.length ?? 0) - Number(ARRIVAL_KINDS.has(event.kind))
   }
 
-  /** @param {Event} event  An event that is not a repeat. @param {boolean} hasEffect */
+  /**
+   * @param {Event} event  An event that is not a repeat.
+   * @param {boolean} hasEffect
+   */
   #revealRounds(event, hasEffect) {
     // A node with a changed rule can reject a candidate forever, and each of those elections still fails.
     const rejectsAgain =
@@ -199,8 +226,9 @@ export class RepeatIndex {
       // Votes go one way or the other in every failed election.
       if (!isReply(message) || messageFamily(message) === 'vote') continue
       const key = `${message.from} ${message.to} ${message.type}`
-      if (message.ok || isResult(message)) this.#rejecting.delete(key)
-      else if (!this.#rejecting.has(key)) {
+      if (message.ok || isResult(message)) {
+        this.#rejecting.delete(key)
+      } else if (!this.#rejecting.has(key)) {
         this.#rejecting.add(key)
         isNew = true
       }
@@ -208,11 +236,15 @@ export class RepeatIndex {
     return isNew
   }
 
-  /** @param {Event} event @param {NodeHistory} node  The history of the event's node before the event. */
+  /**
+   * @param {Event} event
+   * @param {NodeHistory} node  The history of the event's node before the event.
+   */
   #continuesPattern(event, node) {
     const journal = this.#journal
-    if (event.kind === 'clock')
+    if (event.kind === 'clock') {
       return !event.node && !event.text && (event.time ?? 0) > (journal.event(event.seq - 1)?.time ?? 0)
+    }
     const isAutomatic = event.move !== undefined
     // While the timers run, a manual action is the user's intervention. Otherwise, it is how a scenario fires a timer.
     if (this.#timersRun && !isAutomatic) return false
@@ -224,7 +256,10 @@ export class RepeatIndex {
     return isMessageEvent && event.messageId !== undefined && this.has(journal.message(event.messageId).createdSeq)
   }
 
-  /** @param {Event} event @param {NodeHistory} node */
+  /**
+   * @param {Event} event
+   * @param {NodeHistory} node
+   */
   #isRepeatedTimeout(event, node) {
     const term = changedValue(event, 'term')
     if (term === undefined) return node.hasTimedOut || !event.newMessages
@@ -238,7 +273,8 @@ export class RepeatIndex {
 
   /**
    * Reports whether the event changes nothing, apart from the terms, votes and roles in a failed election.
-   * @param {Event} event @param {NodeHistory} node
+   * @param {Event} event
+   * @param {NodeHistory} node
    */
   #changesNothing(event, node) {
     if (event.changes?.some(([field]) => ADVANCING_FIELDS.has(field)) || event.newMessages?.some(isResult)) return false
@@ -249,7 +285,10 @@ export class RepeatIndex {
     return !changesState({ ...event, changes: event.changes?.filter(([field]) => !ELECTION_FIELDS.has(field)) })
   }
 
-  /** @param {Event} event  A repeat. @param {NodeHistory} node */
+  /**
+   * @param {Event} event  A repeat.
+   * @param {NodeHistory} node
+   */
   #tally(event, node) {
     const tallies = this.#tallies
     const changesTerm = changedValue(event, 'term') !== undefined
@@ -260,35 +299,52 @@ export class RepeatIndex {
     if (event.kind === 'timeout' && changesTerm) {
       tallies.elections.push(event.seq)
       node.elections.push(event.seq)
-    } else if (event.kind === 'timeout' && event.newMessages?.some(message => message.type === 'PreVote'))
+    } else if (event.kind === 'timeout' && event.newMessages?.some(message => message.type === 'PreVote')) {
       tallies.preVotes.push(event.seq)
+    }
     if (changesState(event)) tallies.changes.push(event.seq)
     if (changesTerm || changedValue(event, 'role') !== undefined) node.changes.push(event.seq)
     if (event.kind !== 'duplicate' && event.newMessages?.some(isReply)) node.replies.push(event.seq)
     if (event.kind === 'heartbeat') this.#tallyHeartbeat(event, node)
   }
 
-  /** @param {Event} event @param {NodeHistory} node */
+  /**
+   * @param {Event} event
+   * @param {NodeHistory} node
+   */
   #tallyHeartbeat(event, node) {
     this.#tallies.heartbeats.push(event.seq)
     node.heartbeats.push(event.seq)
-    for (const id of new Set(event.newMessages?.map(message => message.to)))
-      (this.#node(id).requests[event.node ?? 0] ??= []).push(event.seq)
+    for (const id of new Set(event.newMessages?.map(message => message.to))) {
+      ;(this.#node(id).requests[event.node ?? 0] ??= []).push(event.seq)
+    }
   }
 }
 
-/** Reports whether a timer starts the event, so that it can begin a round of repeats. @param {Event} event */
+/**
+ * Reports whether a timer starts the event, so that it can begin a round of repeats.
+ * @param {Event} event
+ */
 export const startsRound = event =>
   event.kind === 'heartbeat' || event.kind === 'timeout' || event.kind === 'client-request'
 
-/** Reports whether a message gives a client the result of its command. @param {Message} message */
+/**
+ * Reports whether a message gives a client the result of its command.
+ * @param {Message} message
+ */
 const isResult = message => message.status === 'result'
 
-/** @param {number[]} events  Ascending sequence numbers. @param {number} first @param {number} last */
+/**
+ * @param {number[]} events  Ascending sequence numbers.
+ * @param {number} first
+ * @param {number} last
+ */
 export const countInRange = (events, first, last) => upperBound(events, last) - upperBound(events, first - 1)
 
 /**
- * @param {number[]} events  Ascending sequence numbers. @param {number} first @param {number} last
+ * @param {number[]} events  Ascending sequence numbers.
+ * @param {number} first
+ * @param {number} last
  * @returns {number} the last of the events in the inclusive range, or 0 if there is none
  */
 export function findLastInRange(events, first, last) {
@@ -299,7 +355,10 @@ export function findLastInRange(events, first, last) {
 /** @type {WeakMap<Journal, RepeatIndex>} */
 const indexCache = new WeakMap()
 
-/** @param {Journal} journal @returns {RepeatIndex} the journal's cached index of repeats, brought up to date */
+/**
+ * @param {Journal} journal
+ * @returns {RepeatIndex} the journal's cached index of repeats, brought up to date
+ */
 export function getRepeatIndex(journal) {
   const index = indexCache.get(journal) ?? new RepeatIndex(journal)
   indexCache.set(journal, index)
@@ -307,7 +366,10 @@ export function getRepeatIndex(journal) {
   return index
 }
 
-/** Reports whether an event changes a link, or starts, stops, pauses or resumes a node. @param {Event} event */
+/**
+ * Reports whether an event changes a link, or starts, stops, pauses or resumes a node.
+ * @param {Event} event
+ */
 function changesConnectivity(event) {
   return Boolean(event.links) || changedValue(event, 'up') !== undefined || changedValue(event, 'paused') !== undefined
 }

@@ -10,7 +10,8 @@
  *   it is still waiting
  * @property {string} response  the text of the response, or '' if there is none. Unless the response is a result, the
  *   text says whether the request was not applied or its outcome is unknown.
- * @property {boolean} mayBeApplied  whether the command may have been applied, or may be later, as far as the client knows
+ * @property {boolean} mayBeApplied  whether the command may have been applied, or may be later, as
+ *   far as the client knows
  * @property {boolean} succeeded  whether the response is a result, as opposed to a redirect, retry or rejection
  */
 import { isClient } from '../journal/types.js'
@@ -18,6 +19,8 @@ import { parseNodeOverrides } from '../rules/node-config.js'
 import { messageText } from '../text/format.js'
 
 /** @import { Journal } from '../journal/journal.js' */
+/** @import { State } from '../journal/types.js' */
+/** @import { Message } from '../schema/schema.js' */
 
 /**
  * @param {Journal} journal
@@ -32,7 +35,11 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
   const all = new Map()
   /** @param {number} [id] */
   const message = id => journal.message(id ?? 0).message
-  /** Ends the request that a response answers. @param {import('../schema/schema.js').Message} response @param {number} seq */
+  /**
+   * Ends the request that a response answers.
+   * @param {Message} response
+   * @param {number} seq
+   */
   const receive = (response, seq) => {
     const request = all.get(response.serial ?? 0)
     const willRetry = autoRetry && (response.status === 'redirect' || response.status === 'retry')
@@ -53,7 +60,7 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
       const { from, serial = 0, to, text = '' } = message(event.messageId)
       const before = all.get(serial)
       const sent = [...(before?.sentSeqs ?? []), seq]
-      if (!client || from === client)
+      if (!client || from === client) {
         all.set(serial, {
           serial,
           command: text,
@@ -64,6 +71,7 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
           succeeded: false,
           mayBeApplied: true,
         })
+      }
     } else if (event.kind === 'abandon') {
       const request = all.get(message(journal.event(event.causeSeq ?? 0).messageId).serial ?? 0)
       if (request) request.endedSeq = seq
@@ -74,15 +82,19 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
   return [...all.values()]
 }
 
-/** Reports whether a command changes the state machine. @param {string} command */
+/**
+ * Reports whether a command changes the state machine.
+ * @param {string} command
+ */
 export const isWrite = command => /^(set|add|delete) /.test(command)
 
 /**
- * Explains how a retry could apply a write twice. It returns '' if the write was not applied or every node detects duplicates.
- * Until the client has a result, only "Why not?" judges a particular retry, by trying it (see raft/why/checklist/harm.go).
+ * Explains how a retry could apply a write twice. It returns '' if the write was not applied or every node detects
+ * duplicates. Until the client has a result, only "Why not?" judges a particular retry, by trying it (see
+ * raft/why/checklist/harm.go).
  * @param {ClientRequest} request
  * @param {Record<string, boolean>|undefined} clusterRules
- * @param {import('../journal/types.js').State} state
+ * @param {State} state
  * @returns {string} a sentence, or '' if a retry is safe
  */
 export function describeRetryRisk({ command, mayBeApplied, succeeded }, clusterRules, state) {

@@ -2,7 +2,8 @@
  * Records which log entries are committed. An entry counts as committed once a leader's commitIndex has reached it in
  * that leader's log. A different entry at the same index in another log does not count as committed.
  *
- * @typedef {(log: Log, index: number) => boolean} CommitTest  Reports whether the entry at `index` of `log` is committed.
+ * @typedef {(log: Log, index: number) => boolean} CommitTest  Reports whether the entry at `index`
+ *   of `log` is committed.
  * @typedef {'known' | 'unaware' | 'uncommitted'} CommitStatus  Whether an entry is committed and its node knows it, is
  *   committed without the node knowing, or is not committed.
  */
@@ -24,14 +25,21 @@ const COMMIT_EVIDENCE = STATE_PARTS.role | STATE_PARTS.commit | STATE_PARTS.log
  */
 export const knownCommitIndex = node => (!node.up ? 0 : isUnknown(node, 'commit') ? node.lastApplied : node.commitIndex)
 
-/** @param {NodeState} node @param {number} index @param {CommitTest} isCommitted @returns {CommitStatus} */
+/**
+ * @param {NodeState} node
+ * @param {number} index
+ * @param {CommitTest} isCommitted
+ * @returns {CommitStatus}
+ */
 export const getCommitStatus = (node, index, isCommitted) =>
   !isCommitted(node.log, index) ? 'uncommitted' : index <= knownCommitIndex(node) ? 'known' : 'unaware'
 
 /**
  * Narrows a test to the entries that one of the nodes still knows to be committed. It reveals nothing that the nodes'
  * own commit indexes do not show.
- * @param {CommitTest} isCommitted @param {NodeState[]} nodes @returns {CommitTest}
+ * @param {CommitTest} isCommitted
+ * @param {NodeState[]} nodes
+ * @returns {CommitTest}
  */
 export const limitToKnownCommits = (isCommitted, nodes) => (log, index) =>
   isCommitted(log, index) &&
@@ -51,12 +59,22 @@ export class CommitHistory {
    * @type {{index: number, term: number, seq: number}[]}
    */
   #snapshots = []
-  /** For each node, the index through which its current log is already recorded. @type {number[]} */
+  /**
+   * For each node, the index through which its current log is already recorded.
+   * @type {number[]}
+   */
   #recordedThrough = []
-  /** For each leader, its term and log after its latest event. @type {({term: number, log: Log} | undefined)[]} */
+  /**
+   * For each leader, its term and log after its latest event.
+   * @type {({term: number, log: Log} | undefined)[]}
+   */
   #leaders = []
 
-  /** Records the entries that an event committed. @param {Event} event @param {State} state  The state after the event. */
+  /**
+   * Records the entries that an event committed.
+   * @param {Event} event
+   * @param {State} state  The state after the event.
+   */
   track(event, state) {
     const node = event.node && state.nodes[event.node]
     if (!node) return
@@ -82,16 +100,24 @@ export class CommitHistory {
 
   /**
    * Records that event `seq` committed the entries after index `recorded`, through index `through`.
-   * @param {import('./log.js').Log} log
-   * @param {import('./log.js').Log} compacted  An earlier version of `log`, which has the entries that the event compacted.
-   * @param {number} recorded @param {number} through @param {number} seq
+   * @param {Log} log
+   * @param {Log} compacted  An earlier version of `log`, which has the entries that the event compacted.
+   * @param {number} recorded
+   * @param {number} through
+   * @param {number} seq
    */
   #recordEntries(log, compacted, recorded, through, seq) {
-    for (let index = Math.max(recorded + 1, Math.min(compacted.firstIndex, log.firstIndex)); index <= through; index++)
+    for (
+      let index = Math.max(recorded + 1, Math.min(compacted.firstIndex, log.firstIndex));
+      index <= through;
+      index++
+    ) {
       this.#record(index, log.at(index) ?? compacted.at(index), seq)
+    }
     const { snapshotIndex: index, snapshotTerm: term } = log
-    if (index > recorded && !this.#entries.get(index)?.some(({ entry }) => entry.term === term))
+    if (index > recorded && !this.#entries.get(index)?.some(({ entry }) => entry.term === term)) {
       this.#snapshots.push({ index, term, seq })
+    }
   }
 
   /** @param {NodeState} node */
@@ -99,14 +125,22 @@ export class CommitHistory {
     this.#leaders[id] = up && role === LEADER ? { term, log: log.clone() } : undefined
   }
 
-  /** @param {number} index @param {Entry | undefined} entry @param {number} seq */
+  /**
+   * @param {number} index
+   * @param {Entry | undefined} entry
+   * @param {number} seq
+   */
   #record(index, entry, seq) {
     const known = this.#entries.get(index) ?? []
-    if (entry && !known.some(other => isSameEntry(other.entry, entry)))
+    if (entry && !known.some(other => isSameEntry(other.entry, entry))) {
       this.#entries.set(index, [...known, { entry, seq }])
+    }
   }
 
-  /** @param {number} seq @returns {CommitTest} a test for the entries that were committed by event `seq` */
+  /**
+   * @param {number} seq
+   * @returns {CommitTest} a test for the entries that were committed by event `seq`
+   */
   at(seq) {
     return (log, index) =>
       this.#entries.get(index)?.some(known => known.seq <= seq && isSameEntry(known.entry, log.at(index))) ||
@@ -114,7 +148,10 @@ export class CommitHistory {
       this.#snapshots.some(known => known.seq <= seq && known.index >= index && log.term(known.index) === known.term)
   }
 
-  /** @param {State} state @returns {CommitHistory} a copy of the history up to that state, for a branch that forks there */
+  /**
+   * @param {State} state
+   * @returns {CommitHistory} a copy of the history up to that state, for a branch that forks there
+   */
   prefix(state) {
     const copy = new CommitHistory()
     const isEarlier = (/** @type {{seq: number}} */ { seq }) => seq <= state.seq

@@ -1,19 +1,28 @@
 // Exhaustiveness check for switches over event kinds. Calling throwUnknownKind in the default case turns a missing
 // kind into a type error.
 
-/** @param {never} kind @returns {never} */
+/** @import { Journal } from './journal.js' */
+/** @import { Event } from './types.js' */
+
+/**
+ * @param {never} kind
+ * @returns {never}
+ */
 export function throwUnknownKind(kind) {
   throw new Error(`unknown event kind: ${kind}`)
 }
 
-/** Reports whether a node crashes or fails in an event. @param {import('./types.js').Event} event */
+/**
+ * Reports whether a node crashes or fails in an event.
+ * @param {Event} event
+ */
 export const stopsNode = event => event.kind === 'crash' || event.kind === 'fault'
 
 /**
  * Returns an event without its change of role if the node's code fails in it. The journal records a stopped node as a
  * follower, but the node did not step down.
- * @param {import('./types.js').Event} event
- * @param {import('./journal.js').Journal} journal
+ * @param {Event} event
+ * @param {Journal} journal
  */
 export function omitRoleOfFault(event, journal) {
   const next = journal.event(event.seq + 1)
@@ -23,8 +32,9 @@ export function omitRoleOfFault(event, journal) {
 }
 
 /**
- * @param {import('./types.js').Event} e  a fault
- * @returns {{kind: string, message: string}} the kind of fault, such as "panic", and its message, or '' if that is private
+ * @param {Event} e  a fault
+ * @returns {{kind: string, message: string}} the kind of fault, such as "panic", and its message,
+ *   or '' if that is private
  */
 export function parseFault({ text = '' }) {
   const [kind] = text.split(': ')

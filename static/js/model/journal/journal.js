@@ -11,9 +11,15 @@
  * @property {number} endedSeq  the event in which the message was handled, lost or dropped
  * @property {'handle'|'lose'|'drop'|''} outcome
  *
- * @typedef {{seq: number, term: number, allVoters: number, learners: number, forced: boolean, index?: number}} Membership
- *   `index` is the index of the leader's uncommitted configuration entry, if it had one. During joint consensus,
- *   `allVoters` holds both the old and the new voters.
+ * @typedef {{
+ *   seq: number,
+ *   term: number,
+ *   allVoters: number,
+ *   learners: number,
+ *   forced: boolean,
+ *   index?: number,
+ * }} Membership `index` is the index of the leader's uncommitted configuration entry, if it had one. During joint
+ *   consensus, `allVoters` holds both the old and the new voters.
  */
 import { CommitHistory } from './commit-history.js'
 import { isForcedConfiguration } from './notes.js'
@@ -70,22 +76,35 @@ export class Journal {
     return this.#events.length
   }
 
-  /** @param {number} seq a sequence number from 1 to the journal's length @returns {Event} */
+  /**
+   * @param {number} seq a sequence number from 1 to the journal's length
+   * @returns {Event}
+   */
   event(seq) {
     return this.#events[seq - 1]
   }
 
-  /** @param {number} [after] @param {number} [upTo] @returns {Event[]} the events from `after` + 1 through `upTo` */
+  /**
+   * @param {number} [after]
+   * @param {number} [upTo]
+   * @returns {Event[]} the events from `after` + 1 through `upTo`
+   */
   events(after = 0, upTo = this.length) {
     return this.#events.slice(after, upTo)
   }
 
-  /** @param {number} id @returns {MessageLifecycle} */
+  /**
+   * @param {number} id
+   * @returns {MessageLifecycle}
+   */
   message(id) {
     return this.#lifecycles[id - 1]
   }
 
-  /** Appends events to the journal. It throws if they do not continue the sequence. @param {Event[]} events */
+  /**
+   * Appends events to the journal. It throws if they do not continue the sequence.
+   * @param {Event[]} events
+   */
   append(events) {
     for (const event of events) {
       applyEvent(this.#latestState, event)
@@ -151,7 +170,8 @@ export class Journal {
   /**
    * Returns the cluster's membership over a range of events. `allVoters` and `learners` are bitsets in
    * which bit i represents node i. `forced` marks a configuration that was imposed outside the protocol.
-   * @param {number} from  the first event of the range @param {number} [to]  the last event of the range
+   * @param {number} from  the first event of the range
+   * @param {number} [to]  the last event of the range
    * @returns {Membership[]} the membership at `from`, followed by every change
    *   through `to`
    */
@@ -160,12 +180,18 @@ export class Journal {
     return this.#membershipHistory.slice(first).filter(membership => membership.seq <= to)
   }
 
-  /** Returns the events through `seq` that changed the cluster-wide network or timer settings. @param {number} seq */
+  /**
+   * Returns the events through `seq` that changed the cluster-wide network or timer settings.
+   * @param {number} seq
+   */
   settingChanges(seq) {
     return this.#settingChanges.filter(event => event.seq <= seq)
   }
 
-  /** Returns a test for the entries that were committed by event `seq`. @param {number} seq */
+  /**
+   * Returns a test for the entries that were committed by event `seq`.
+   * @param {number} seq
+   */
   commitsAt(seq) {
     return this.#commits.at(seq)
   }
@@ -180,8 +206,9 @@ export class Journal {
     let from = this.#snapshots[Math.floor(seq / SNAPSHOT_INTERVAL) - 1]
     for (const state of this.#stateCache) if (state.seq <= seq && (!from || state.seq > from.seq)) from = state
     let state
-    if (seq === this.length) state = cloneState(this.#latestState)
-    else {
+    if (seq === this.length) {
+      state = cloneState(this.#latestState)
+    } else {
       state = from ? cloneState(from) : newState(this.#initialNodeCount)
       while (state.seq < seq) applyEvent(state, this.#events[state.seq])
     }
@@ -189,7 +216,10 @@ export class Journal {
     return state
   }
 
-  /** @param {number} length @returns {Journal} a new journal with the first `length` events, for a branch that forks there */
+  /**
+   * @param {number} length
+   * @returns {Journal} a new journal with the first `length` events, for a branch that forks there
+   */
   prefix(length) {
     const branch = new Journal(this.#initialNodeCount)
     branch.#latestState = cloneState(this.at(length))

@@ -8,7 +8,8 @@
  */
 export class Log {
   /**
-   * @type {Entry[]} the array that stores the entries; it is shared with clones, so it may extend past the end of this log
+   * @type {Entry[]} the array that stores the entries; it is shared with clones, so it may extend
+   *   past the end of this log
    */
   #backingArray = []
   /** This log's entries are the half-open range [#from, #to) of the backing array. */
@@ -50,7 +51,10 @@ export class Log {
       : undefined
   }
 
-  /** @param {number} index @returns {number} the term of the entry at `index`, or 0 if it is unknown */
+  /**
+   * @param {number} index
+   * @returns {number} the term of the entry at `index`, or 0 if it is unknown
+   */
   term(index) {
     return index === this.snapshotIndex ? this.snapshotTerm : (this.at(index)?.term ?? 0)
   }
@@ -86,7 +90,9 @@ export class Log {
       this.#backingArray = []
       this.#from = 0
       this.#to = 0
-    } else this.#from += to - this.snapshotIndex
+    } else {
+      this.#from += to - this.snapshotIndex
+    }
     this.snapshotIndex = to
   }
 
@@ -98,8 +104,9 @@ export class Log {
   /** @param {Entry[]} entries */
   append(entries) {
     for (const entry of entries) {
-      if (this.#to < this.#backingArray.length && this.#backingArray[this.#to] !== entry)
+      if (this.#to < this.#backingArray.length && this.#backingArray[this.#to] !== entry) {
         this.#backingArray = this.#backingArray.slice(0, this.#to)
+      }
       if (this.#to === this.#backingArray.length) this.#backingArray.push(entry)
       this.#to++
     }

@@ -2,7 +2,10 @@
 
 /** @import { Event } from './types.js' */
 
-/** @param {Event} event @param {string} name */
+/**
+ * @param {Event} event
+ * @param {string} name
+ */
 export const hasNote = (event, name) => event.notes?.some(([other]) => other === name) ?? false
 
 /**
@@ -12,5 +15,8 @@ export const hasNote = (event, name) => event.notes?.some(([other]) => other ===
  */
 export const findNoteArgs = (event, name) => event.notes?.find(([other]) => other === name)?.slice(1)
 
-/** @param {Event} event @returns {boolean} whether the event forces a configuration on its node */
+/**
+ * @param {Event} event
+ * @returns {boolean} whether the event forces a configuration on its node
+ */
 export const isForcedConfiguration = event => hasNote(event, 'configuration-forced')

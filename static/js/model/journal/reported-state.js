@@ -1,10 +1,13 @@
 /**
  * Determines which parts of a node's state another Raft implementation has reported. It mirrors raft/foreign.go.
  *
- * @typedef {Pick<import('./types.js').NodeState, 'unknown'|'inferred'>} ReportedParts
+ * @typedef {Pick<NodeState, 'unknown'|'inferred'>} ReportedParts
  * @typedef {keyof typeof STATE_PARTS} StatePart
  */
 import { changedValue } from './state.js'
+
+/** @import { Journal } from './journal.js' */
+/** @import { Event, NodeState } from './types.js' */
 
 /** The bit of each part in a node's `unknown` and `inferred` fields. */
 export const STATE_PARTS = {
@@ -21,10 +24,18 @@ export const STATE_PARTS = {
 /** The placeholder for an unknown value where there is no room for a word. */
 export const UNKNOWN_SYMBOL = '?'
 
-/** Reports whether there is no value for a part of a node's state. @param {ReportedParts} node @param {StatePart} part */
+/**
+ * Reports whether there is no value for a part of a node's state.
+ * @param {ReportedParts} node
+ * @param {StatePart} part
+ */
 export const isUnknown = (node, part) => (node.unknown & STATE_PARTS[part]) !== 0
 
-/** Reports whether a part of a node's state is only a guess. @param {ReportedParts} node @param {StatePart} part */
+/**
+ * Reports whether a part of a node's state is only a guess.
+ * @param {ReportedParts} node
+ * @param {StatePart} part
+ */
 export const isInferred = (node, part) => (node.inferred & STATE_PARTS[part]) !== 0
 
 /**
@@ -45,10 +56,16 @@ export const qualifyValue = (node, part, value) => (isUnknown(node, part) ? 'unk
 export const markValue = (node, part, value) =>
   isUnknown(node, part) ? UNKNOWN_SYMBOL : `${isInferred(node, part) ? '~' : ''}${value}`
 
-/** @param {ReportedParts & {term: number}} node @returns {string} the node's term, or "?" */
+/**
+ * @param {ReportedParts & {term: number}} node
+ * @returns {string} the node's term, or "?"
+ */
 export const formatTerm = node => (isUnknown(node, 'term') ? UNKNOWN_SYMBOL : `${node.term}`)
 
-/** The names of the parts in a sentence. @type {Record<StatePart, string>} */
+/**
+ * The names of the parts in a sentence.
+ * @type {Record<StatePart, string>}
+ */
 const PART_NAMES = {
   role: 'non-leader roles',
   term: 'terms',
@@ -61,13 +78,14 @@ const PART_NAMES = {
 }
 
 /**
- * The parts that are inferred in the first `length` events of each journal, and those of them that belong to running nodes.
- * @type {WeakMap<import('./journal.js').Journal, {length: number, inferred: number, whileUp: number}>}
+ * The parts that are inferred in the first `length` events of each journal, and those of them that
+ * belong to running nodes.
+ * @type {WeakMap<Journal, {length: number, inferred: number, whileUp: number}>}
  */
 const scans = new WeakMap()
 
 /**
- * @param {import('./journal.js').Journal} journal
+ * @param {Journal} journal
  * @returns {string} a sentence that names each part that is a guess anywhere in the run, or '' if there is none
  */
 export function describeInferredParts(journal) {
@@ -86,16 +104,22 @@ export function describeInferredParts(journal) {
   return `Inferred, and possibly wrong: ${names.join(', ')}.`
 }
 
-/** Reports whether a leader has itself reported how far its log is replicated and committed. @param {ReportedParts} node */
+/**
+ * Reports whether a leader has itself reported how far its log is replicated and committed.
+ * @param {ReportedParts} node
+ */
 export const knowsReplication = node =>
   !((node.unknown | node.inferred) & (STATE_PARTS.log | STATE_PARTS.commit | STATE_PARTS.progress))
 
-/** Reports whether the nodes of a run are not Raftplay's own. @param {import('./journal.js').Journal} journal */
+/**
+ * Reports whether the nodes of a run are not Raftplay's own.
+ * @param {Journal} journal
+ */
 export const isForeignRun = journal => journal.length > 0 && Boolean(changedValue(journal.event(1), 'foreign'))
 
 /**
- * @param {import('./types.js').Event} event
- * @param {import('./journal.js').Journal} journal
+ * @param {Event} event
+ * @param {Journal} journal
  * @returns {ReportedParts} the unknown and inferred parts of the event's node after the event. Looking up the state is
  *   slow, so it is skipped for Raftplay's own nodes, which report everything.
  */
@@ -103,13 +127,18 @@ export const findReportedParts = (event, journal) =>
   (isForeignRun(journal) && journal.at(event.seq).nodes[event.node ?? 0]) || { unknown: 0, inferred: 0 }
 
 /**
- * Reports whether a running node hides its log or commit index after an event, so that some invariants cannot be checked.
- * @param {import('./journal.js').Journal} journal @param {number} seq
+ * Reports whether a running node hides its log or commit index after an event, so that some
+ * invariants cannot be checked.
+ * @param {Journal} journal
+ * @param {number} seq
  */
 export const hidesState = (journal, seq) =>
   isForeignRun(journal) &&
   journal.at(seq).nodes.some(node => node.up && (node.unknown | node.inferred) & (STATE_PARTS.log | STATE_PARTS.commit))
 
-/** Returns the last index that a snapshot of the node can cover. @param {import('./types.js').NodeState} node */
+/**
+ * Returns the last index that a snapshot of the node can cover.
+ * @param {NodeState} node
+ */
 export const lastCompactableIndex = node =>
   isUnknown(node, 'log') || isInferred(node, 'log') ? node.lastApplied : Math.min(node.lastApplied, node.log.lastIndex)

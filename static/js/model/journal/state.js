@@ -10,7 +10,10 @@ import { FREE, HELD, HELD_AT_LINK, isClient } from './types.js'
 /** @import { Field } from '../schema/schema.js' */
 /** @import { Event, NodeState, Packet, State } from './types.js' */
 
-/** @param {number} nodes @returns {State} the state of a cluster with nodes 1 to `nodes` before its first event */
+/**
+ * @param {number} nodes
+ * @returns {State} the state of a cluster with nodes 1 to `nodes` before its first event
+ */
 export function newState(nodes) {
   const voters = 2 ** (nodes + 1) - 2
   const nodeStates = Array.from({ length: nodes + 1 }, (_, id) => newNode(id, id && voters))
@@ -74,11 +77,14 @@ export function changedPeerValue(event, field, peer) {
  * @param {State} state
  * @param {number} id
  * @param {number} [firstNode]  the ID of the node whose inbox and outbox are searched first
- * @returns {{queue: Packet[], position: number, outbox: boolean} | null} the queue and position of pending message `id`,
- *   or null if it is not pending
+ * @returns {{queue: Packet[], position: number, outbox: boolean} | null} the queue and position of pending message
+ *   `id`, or null if it is not pending
  */
 function findPacket(state, id, firstNode = 0) {
-  /** @param {Packet[]} queue @param {boolean} outbox */
+  /**
+   * @param {Packet[]} queue
+   * @param {boolean} outbox
+   */
   const searchQueue = (queue, outbox) => {
     // Most events concern a recent message.
     for (let i = queue.length - 1; i >= 0; i--) if (queue[i].message.id === id) return { queue, position: i, outbox }
@@ -91,23 +97,36 @@ function findPacket(state, id, firstNode = 0) {
   return found ?? searchQueue(state.clientInbox, false)
 }
 
-/** @param {State} state @param {number} to */
+/**
+ * @param {State} state
+ * @param {number} to
+ */
 const getInbox = (state, to) => (isClient(to) ? state.clientInbox : state.nodes[to].inbox)
 
-/** @param {State} state @param {Event} event */
+/**
+ * @param {State} state
+ * @param {Event} event
+ */
 function requirePacket(state, event) {
   const found = findPacket(state, event.messageId ?? 0, event.node)
   if (!found) throw new Error(`event ${event.seq} moves message m${event.messageId}, which is not pending`)
   return found
 }
 
-/** @param {State} state @param {Event} event @returns {Packet} the event's message, after removing it from its queue */
+/**
+ * @param {State} state
+ * @param {Event} event
+ * @returns {Packet} the event's message, after removing it from its queue
+ */
 function removePacket(state, event) {
   const { queue, position } = requirePacket(state, event)
   return queue.splice(position, 1)[0]
 }
 
-/** @param {State} state @param {Event} event */
+/**
+ * @param {State} state
+ * @param {Event} event
+ */
 function moveMessage(state, event) {
   switch (event.kind) {
     case 'send': {
@@ -135,13 +154,15 @@ function moveMessage(state, event) {
       break
     }
     case 'client-request':
-      for (const message of event.newMessages ?? [])
+      for (const message of event.newMessages ?? []) {
         getInbox(state, message.to).push({ message, due: changedValue(event, 'due') ?? 0, hold: FREE })
+      }
       break
     case 'duplicate': {
       const { queue, position } = requirePacket(state, event)
-      for (const message of event.newMessages ?? [])
+      for (const message of event.newMessages ?? []) {
         queue.push({ message, due: changedValue(event, 'due') ?? 0, hold: queue[position].hold })
+      }
       break
     }
     case 'start':
@@ -175,7 +196,11 @@ function moveMessage(state, event) {
   }
 }
 
-/** @param {Packet} packet @param {Event} event @returns {Packet} the packet after the event has held, delayed or released it */
+/**
+ * @param {Packet} packet
+ * @param {Event} event
+ * @returns {Packet} the packet after the event has held, delayed or released it
+ */
 function withHoldStatus(packet, event) {
   const due = changedValue(event, 'due')
   if (event.kind === 'hold-at-link') return { ...packet, hold: HELD_AT_LINK }
@@ -184,10 +209,14 @@ function withHoldStatus(packet, event) {
     : { ...packet, hold: FREE, due: due ?? 0 }
 }
 
-/** @param {NodeState} node @param {Event} event */
+/**
+ * @param {NodeState} node
+ * @param {Event} event
+ */
 function applyNodeChanges(node, event) {
-  if (event.kind === 'start' || event.kind === 'add-node' || event.kind === 'configure')
+  if (event.kind === 'start' || event.kind === 'add-node' || event.kind === 'configure') {
     node.overrides = event.text ?? ''
+  }
   for (const [field, value, peer] of event.changes ?? []) {
     switch (field) {
       case 'nextIndex':
@@ -264,7 +293,11 @@ export function applyEvent(state, event) {
 /** The length of arrays indexed by node ID: one slot for each of up to 15 nodes, plus the unused slot 0. */
 const NODE_SLOTS = 16
 
-/** @param {number} id @param {number} voters  the node's initial configuration, as a bitset @returns {NodeState} */
+/**
+ * @param {number} id
+ * @param {number} voters  the node's initial configuration, as a bitset
+ * @returns {NodeState}
+ */
 export function newNode(id, voters) {
   return {
     id,
@@ -341,7 +374,11 @@ function applyResponseWrites(responses, writes) {
   return [...all].sort(([a], [b]) => a - b)
 }
 
-/** Compares strings by code point, which matches Go's ordering by UTF-8 bytes. @param {string} a @param {string} b */
+/**
+ * Compares strings by code point, which matches Go's ordering by UTF-8 bytes.
+ * @param {string} a
+ * @param {string} b
+ */
 function compareCodePoints(a, b) {
   const x = Array.from(a, char => char.codePointAt(0) ?? 0)
   const y = Array.from(b, char => char.codePointAt(0) ?? 0)

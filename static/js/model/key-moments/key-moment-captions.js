@@ -14,7 +14,8 @@ import { changedValue } from '../journal/state.js'
 
 /**
  * Returns one or two sentences that describe the cluster at the end of a key moment.
- * @param {Journal} journal @param {KeyMoment} moment
+ * @param {Journal} journal
+ * @param {KeyMoment} moment
  * @returns {string}
  */
 export function captionKeyMoment(journal, moment) {
@@ -27,10 +28,16 @@ export function captionKeyMoment(journal, moment) {
   return captionOf(journal, seq)?.text ?? ''
 }
 
-/** @param {number[]} ids @returns {string} the distinct names, in order */
+/**
+ * @param {number[]} ids
+ * @returns {string} the distinct names, in order
+ */
 const listNames = ids => formatList([...new Set(ids)].sort((a, b) => a - b).map(endpointName))
 
-/** @param {Journal} journal @param {KeyMoment} loss */
+/**
+ * @param {Journal} journal
+ * @param {KeyMoment} loss
+ */
 function captionLoss(journal, loss) {
   const dropped = listDropped(journal, loss)
   const route = `from ${listNames(dropped.map(message => message.from))} to ${listNames(dropped.map(message => message.to))}`
@@ -40,7 +47,10 @@ function captionLoss(journal, loss) {
   return `The network loses ${dropped.length} messages${hasOneEnd ? ` ${route}` : ''}.`
 }
 
-/** @param {Journal} journal @param {KeyMoment} defeat */
+/**
+ * @param {Journal} journal
+ * @param {KeyMoment} defeat
+ */
 function captionDefeat(journal, defeat) {
   const { givesUp, isPreVote, tallies, contest, votes } = analyzeDefeat(journal, defeat)
   const name = nodeName(defeat.node)
@@ -61,7 +71,8 @@ function captionDefeat(journal, defeat) {
 
 /**
  * Lists the nodes that received none of the copies of a candidate's latest request for their votes.
- * @param {Journal} journal @param {KeyMoment} defeat
+ * @param {Journal} journal
+ * @param {KeyMoment} defeat
  */
 function listUnreached(journal, { node, seq }) {
   const requests = []

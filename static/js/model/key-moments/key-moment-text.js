@@ -13,12 +13,13 @@ import { findLostEntries } from '../history/lost-entries.js'
 import { findSplitVote } from '../history/split-votes.js'
 
 /** @import { Journal } from '../journal/journal.js' */
-/** @import { KeyMoment } from './key-moments.js' */
 /** @import { Event, State } from '../journal/types.js' */
+/** @import { Kind } from '../schema/schema.js' */
+/** @import { KeyMoment } from './key-moments.js' */
 
 /**
  * The labels of the events that need no state to describe them. {at} is the node's name.
- * @type {Partial<Record<import('../schema/schema.js').Kind, string>>}
+ * @type {Partial<Record<Kind, string>>}
  */
 const EVENT_LABELS = {
   crash: '{at} crashes',
@@ -43,7 +44,10 @@ const EVENT_LABELS = {
 /** The longest command that a label quotes, in characters. */
 const MAX_COMMAND_LENGTH = 20
 
-/** Returns a label for an event, or undefined if its kind has none. @param {Event} event */
+/**
+ * Returns a label for an event, or undefined if its kind has none.
+ * @param {Event} event
+ */
 export function labelEvent(event) {
   const label =
     event.kind === 'timeout' && isForcedElection(event) ? '{at} is told to campaign' : EVENT_LABELS[event.kind]
@@ -52,7 +56,8 @@ export function labelEvent(event) {
 
 /**
  * Returns a label such as "N-2 wins term 3". It gives no reasons, so it can be shown beside a question.
- * @param {Journal} journal @param {KeyMoment} moment
+ * @param {Journal} journal
+ * @param {KeyMoment} moment
  * @returns {string}
  */
 export function labelKeyMoment(journal, moment) {
@@ -100,7 +105,10 @@ function labelCampaigns({ candidates, count }) {
   return `${names} ${candidates.length > 1 ? 'campaign' : 'campaigns'} ${count} times`
 }
 
-/** @param {Event} event @param {Journal} journal */
+/**
+ * @param {Event} event
+ * @param {Journal} journal
+ */
 function nameLostEntries(event, journal) {
   const { indexes, commands } = findLostEntries(event, journal)
   if (commands.length > 1) return `${commands.length} commands`
@@ -108,7 +116,10 @@ function nameLostEntries(event, journal) {
   return indexes.length > 1 ? `${indexes.length} entries` : `entry ${indexes[0]}`
 }
 
-/** @param {State} state @returns {number[][]} the sender and the receiver of each link that is cut */
+/**
+ * @param {State} state
+ * @returns {number[][]} the sender and the receiver of each link that is cut
+ */
 function listCutLinks(state) {
   const ids = state.nodes.slice(1).map(({ id }) => id)
   return ids.flatMap(from => ids.filter(to => linkStatus(state, from, to)).map(to => [from, to]))
@@ -128,15 +139,21 @@ function labelPartition(state) {
   return `${links[0].map(nodeName).join(links.length > 1 ? ' ⇄ ' : ' → ')} is cut`
 }
 
-/** Returns the messages that a loss drops. @param {Journal} journal @param {KeyMoment} loss */
+/**
+ * Returns the messages that a loss drops.
+ * @param {Journal} journal
+ * @param {KeyMoment} loss
+ */
 export const listDropped = (journal, { first, seq }) =>
   journal
     .events(first - 1, seq)
     .flatMap(({ kind, messageId = 0 }) => (kind === 'drop' ? [journal.message(messageId).message] : []))
 
 /**
- * Returns the state of a candidate at its defeat. If it became a follower in that event, its votes are those that it had before.
- * @param {Journal} journal @param {KeyMoment} defeat
+ * Returns the state of a candidate at its defeat. If it became a follower in that event, its votes are
+ * those that it had before.
+ * @param {Journal} journal
+ * @param {KeyMoment} defeat
  */
 export function analyzeDefeat(journal, { node, seq }) {
   const event = journal.event(seq)
@@ -149,7 +166,10 @@ export function analyzeDefeat(journal, { node, seq }) {
   return { givesUp, isRefused, isPreVote, tallies, contest, votes: isPreVote ? 'pre-votes' : 'votes' }
 }
 
-/** @param {Journal} journal @param {KeyMoment} defeat */
+/**
+ * @param {Journal} journal
+ * @param {KeyMoment} defeat
+ */
 function labelDefeat(journal, defeat) {
   const name = nodeName(defeat.node)
   const { givesUp, isRefused, tallies, contest, votes } = analyzeDefeat(journal, defeat)
@@ -158,7 +178,10 @@ function labelDefeat(journal, defeat) {
   return `${name} gets ${tallies[0].count} of ${tallies[0].voters.length} ${votes}`
 }
 
-/** @param {Journal} journal @param {KeyMoment} commit */
+/**
+ * @param {Journal} journal
+ * @param {KeyMoment} commit
+ */
 function labelCommit(journal, { node, seq, indexes: { first, last } = { first: 0, last: 0 } }) {
   const range = first < last ? `entries ${first}–${last}` : `entry ${last}`
   if (!isHidden('commits')) return `${capitalize(range)} ${first < last ? 'commit' : 'commits'}`

@@ -1,6 +1,6 @@
 /**
- * Condenses a run's key moments into a story, in which repeated moments are merged. A node that is cut off can start any
- * number of elections, which would otherwise push the partition out of the story strip.
+ * Condenses a run's key moments into a story, in which repeated moments are merged. A node that is cut off can start
+ * any number of elections, which would otherwise push the partition out of the story strip.
  *
  * A story is a linked list of key moments, from the latest to the first. A merged moment has the last event of
  * its latest part, and the first event of its earliest part.
@@ -19,7 +19,11 @@ const isSingleCampaign = ({ kind }) => kind === 'timeout' || kind === 'defeat'
 /** @param {KeyMoment} moment */
 const isCampaign = moment => isSingleCampaign(moment) || moment.kind === 'campaigns'
 
-/** @param {KeyMoment} earlier @param {KeyMoment} later @param {Journal} journal */
+/**
+ * @param {KeyMoment} earlier
+ * @param {KeyMoment} later
+ * @param {Journal} journal
+ */
 function isAlike(earlier, later, journal) {
   if (isCampaign(later)) return isCampaign(earlier)
   if (earlier.kind !== later.kind) return false
@@ -33,7 +37,11 @@ function isAlike(earlier, later, journal) {
   return (kind === 'delay' || kind === 'duplicate') && journal.event(earlier.seq).kind === kind
 }
 
-/** @param {KeyMoment} later @param {KeyMoment} earlier @returns {KeyMoment} */
+/**
+ * @param {KeyMoment} later
+ * @param {KeyMoment} earlier
+ * @returns {KeyMoment}
+ */
 const merge = (later, earlier) => ({
   ...later,
   first: Math.min(earlier.first, later.first),
@@ -42,7 +50,11 @@ const merge = (later, earlier) => ({
   indexes: earlier.indexes && later.indexes && { first: earlier.indexes.first, last: later.indexes.last },
 })
 
-/** Removes the elections that a split vote consists of from the end of a story. @param {KeyMoment | undefined} story @param {KeyMoment} split */
+/**
+ * Removes the elections that a split vote consists of from the end of a story.
+ * @param {KeyMoment | undefined} story
+ * @param {KeyMoment} split
+ */
 function omitCampaigns(story, split) {
   /** @param {KeyMoment} moment */
   const isPart = moment => isSingleCampaign(moment) && split.candidates.includes(moment.node)
@@ -52,14 +64,18 @@ function omitCampaigns(story, split) {
 
 /**
  * Returns a story with one more moment. It does not modify `story`.
- * @param {KeyMoment | undefined} story @param {KeyMoment} moment @param {Journal} journal @returns {KeyMoment}
+ * @param {KeyMoment | undefined} story
+ * @param {KeyMoment} moment
+ * @param {Journal} journal
+ * @returns {KeyMoment}
  */
 function extendStory(story, moment, journal) {
   if (moment.kind === 'split') story = omitCampaigns(story, moment)
-  if (!CONCURRENT_KINDS.has(moment.kind))
+  if (!CONCURRENT_KINDS.has(moment.kind)) {
     return story && isAlike(story, moment, journal)
       ? { ...merge(moment, story), previous: story.previous }
       : { ...moment, previous: story }
+  }
   const recent = []
   let rest = story
   for (; rest && CONCURRENT_KINDS.has(rest.kind); rest = rest.previous) recent.push(rest)
@@ -72,10 +88,17 @@ function extendStory(story, moment, journal) {
   return { ...merged, kind: isCampaign(moment) ? 'campaigns' : moment.kind, previous: rest }
 }
 
-/** The story of the whole run through each key moment. @type {WeakMap<KeyMoment, KeyMoment>} */
+/**
+ * The story of the whole run through each key moment.
+ * @type {WeakMap<KeyMoment, KeyMoment>}
+ */
 const storyCache = new WeakMap()
 
-/** Returns the story through event `to`. It takes constant time for each key moment that is new. @param {Journal} journal @param {number} to */
+/**
+ * Returns the story through event `to`. It takes constant time for each key moment that is new.
+ * @param {Journal} journal
+ * @param {number} to
+ */
 function getStory(journal, to) {
   const added = []
   let known = findLatestMoment(journal, to)
@@ -90,7 +113,9 @@ function getStory(journal, to) {
 
 /**
  * Lists the moments of the story through event `to`, oldest first. The parameters are those of `listKeyMoments`.
- * @param {Journal} journal @param {number} to @param {{after?: number, limit?: number}} [options]
+ * @param {Journal} journal
+ * @param {number} to
+ * @param {{after?: number, limit?: number}} [options]
  * @returns {KeyMoment[]}
  */
 export function listStoryMoments(journal, to, { after = 0, limit = Infinity } = {}) {

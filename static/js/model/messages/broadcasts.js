@@ -4,12 +4,16 @@ import { HELD_AT_LINK } from '../journal/types.js'
 
 /** @import { Journal } from '../journal/journal.js' */
 
-/** Returns "both" or a phrase such as "all 4". @param {number} count */
+/**
+ * Returns "both" or a phrase such as "all 4".
+ * @param {number} count
+ */
 export const quantifyAll = count => (count === 2 ? 'both' : `all ${count}`)
 
 /**
  * Returns the IDs of the messages of one type that a node created in the same event as message `id`, including `id`.
- * @param {Journal} journal @param {number} id
+ * @param {Journal} journal
+ * @param {number} id
  */
 export function listBroadcast(journal, id) {
   const { message, createdSeq } = journal.message(id)
@@ -20,8 +24,10 @@ export function listBroadcast(journal, id) {
 }
 
 /**
- * Reports whether an event is the first one of an action or of an automatic move. A branch can start only before such an event.
- * @param {Journal} journal @param {number} seq
+ * Reports whether an event is the first one of an action or of an automatic move. A branch can start
+ * only before such an event.
+ * @param {Journal} journal
+ * @param {number} seq
  */
 export function startsStep(journal, seq) {
   const [previous, event] = [journal.event(seq - 1), journal.event(seq)]
@@ -31,7 +37,8 @@ export function startsStep(journal, seq) {
 /**
  * Reports whether all messages of a broadcast could have been delayed just before the first of them ended. A message
  * cannot be delayed while it is in an outbox or a cut link holds it.
- * @param {Journal} journal @param {number[]} ids  At least one of these messages must have ended.
+ * @param {Journal} journal
+ * @param {number[]} ids  At least one of these messages must have ended.
  */
 export function canDelayAll(journal, ids) {
   const first = Math.min(...ids.map(id => journal.message(id).endedSeq || Infinity))

@@ -23,17 +23,27 @@ const INTEREST = { heartbeat: 0, routine: 1, pending: 2, rejection: 3, overwrite
 /** The number of events before the cursor that are searched, which bounds the work in a long run. */
 const SEARCHED_EVENTS = 1000
 
-/** @param {Journal} journal @param {Event} event @returns {boolean} whether a node handled a comparable request in `event` */
+/**
+ * @param {Journal} journal
+ * @param {Event} event
+ * @returns {boolean} whether a node handled a comparable request in `event`
+ */
 const deliversComparable = (journal, event) =>
   event.kind === 'handle' && isComparable(journal.message(event.messageId ?? 0).message)
 
-/** @param {Journal} journal @param {number} cursor @returns {Event[]} the events through `cursor`, newest first */
+/**
+ * @param {Journal} journal
+ * @param {number} cursor
+ * @returns {Event[]} the events through `cursor`, newest first
+ */
 const listRecentEvents = (journal, cursor) => journal.events(Math.max(0, cursor - SEARCHED_EVENTS), cursor).reverse()
 
 /**
  * Reports whether a later action has sent a node another request. If that request was lost, the earlier verdict would
  * look like its outcome.
- * @param {Event[]} events @param {number} node @param {Candidate} delivery
+ * @param {Event[]} events
+ * @param {number} node
+ * @param {Candidate} delivery
  */
 const hasNewerRequest = (events, node, { action }) =>
   events.some(
@@ -41,7 +51,10 @@ const hasNewerRequest = (events, node, { action }) =>
       (event.action ?? 0) > action && event.newMessages?.some(message => message.to === node && isComparable(message)),
   )
 
-/** @param {Journal} journal @param {Event} event  The delivery of a comparable request. */
+/**
+ * @param {Journal} journal
+ * @param {Event} event  The delivery of a comparable request.
+ */
 function rateDelivery(journal, event) {
   const { message } = journal.message(event.messageId ?? 0)
   const installsSnapshot = message.type === 'InstallSnapshot' && changedValue(event, 'snapshotIndex') !== undefined
@@ -76,7 +89,9 @@ function chooseDelivery(journal, steps, current) {
 }
 
 /**
- * @param {Journal} journal @param {NodeState} node @param {Highlight[]} highlights
+ * @param {Journal} journal
+ * @param {NodeState} node
+ * @param {Highlight[]} highlights
  * @returns {Candidate | undefined} the request that would arrive next, of the highlighted ones if there are any
  */
 function choosePending(journal, node, highlights) {
@@ -95,8 +110,9 @@ function choosePending(journal, node, highlights) {
  * is summarized by its rejections and deletions, because its last messages are routine.
  * @param {Journal} journal
  * @param {number} cursor
- * @param {{focused?: number, prefersPending?: boolean, highlights?: Highlight[]}} [options]  `focused` is the ID of a message
- *   that takes precedence. `prefersPending` makes any pending request replace an earlier verdict, as a question about it needs.
+ * @param {{focused?: number, prefersPending?: boolean, highlights?: Highlight[]}} [options]  `focused` is the ID of a
+ *   message that takes precedence. `prefersPending` makes any pending request replace an earlier verdict, as a
+ *   question about it needs.
  * @returns {LogComparison[]}
  */
 export function listComparisons(journal, cursor, { focused = 0, prefersPending = false, highlights = [] } = {}) {

@@ -5,8 +5,10 @@ import { entryChips } from './message-notation.js'
 import { nodeName } from '../text/names.js'
 import { FREE } from '../journal/types.js'
 
+/** @import { PendingMessage } from './pending.js' */
+
 /**
- * @param {Pick<import('./pending.js').PendingMessage, 'message'|'hold'|'outbox'>[]} messages
+ * @param {Pick<PendingMessage, 'message'|'hold'|'outbox'>[]} messages
  * @returns {{id: number, name: string, detail: string}[]} one choice for each message, oldest first. No two are equal.
  *   An example is the name "AppendEntries #2–3" with the detail "N-1 → N-2, newer".
  */
@@ -32,7 +34,10 @@ export function listMessageChoices(messages) {
   })
 }
 
-/** @param {number} index  The message's position among the `count` messages on its link, oldest first. @param {number} count */
+/**
+ * @param {number} index  The message's position among the `count` messages on its link, oldest first.
+ * @param {number} count
+ */
 function describeAge(index, count) {
   if (count <= 2) return count === 1 ? '' : ['older', 'newer'][index]
   return index === 0 ? 'oldest' : index === count - 1 ? 'newest' : `${index + 1} of ${count}`

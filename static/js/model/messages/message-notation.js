@@ -23,7 +23,11 @@ export const OUTCOME_ICONS = {
   rejected: 'm-3.3 3.3a4.6 4.6 0 0 0 6.6 -6.6a4.6 4.6 0 0 0 -6.6 6.6l6.6 -6.6',
 }
 
-/** @param {number} first @param {number} last @returns {string} a range of indexes, such as "4" or "4–9" */
+/**
+ * @param {number} first
+ * @param {number} last
+ * @returns {string} a range of indexes, such as "4" or "4–9"
+ */
 export const formatIndexRange = (first, last) => (first === last ? `${last}` : `${first}–${last}`)
 
 /**
@@ -35,16 +39,19 @@ export const formatIndexRange = (first, last) => (first === last ? `${last}` : `
  */
 export function entryChips(message, limit = 3) {
   const isWholeSnapshot = message.type === 'InstallSnapshot' && message.done && !message.offset
-  if (isWholeSnapshot && message.lastLogIndex)
+  if (isWholeSnapshot && message.lastLogIndex) {
     return [{ text: `#${formatIndexRange(1, message.lastLogIndex)}`, term: 0, command: '' }]
+  }
   if (!message.entries || isUnknownField(message, 'prevLogIndex')) return []
   /** @type {{first: number, last: number, term: number, command: string}[]} */
   const ranges = []
   for (const [i, entry] of message.entries.entries()) {
     const [index, previous] = [(message.prevLogIndex ?? 0) + 1 + i, ranges.at(-1)]
-    if (message.entries.length > limit && previous?.term === entry.term)
+    if (message.entries.length > limit && previous?.term === entry.term) {
       Object.assign(previous, { last: index, command: '' })
-    else ranges.push({ first: index, last: index, term: entry.term, command: formatEntry(entry) })
+    } else {
+      ranges.push({ first: index, last: index, term: entry.term, command: formatEntry(entry) })
+    }
   }
   if (ranges.length > limit) {
     const oldest = ranges.splice(0, ranges.length - limit + 1)
@@ -86,8 +93,8 @@ function describeNotation(message) {
 }
 
 /**
- * Returns the accessible name of a pending message's button. It ends with the command, the entries or the outcome, which
- * other users see on the message's label.
+ * Returns the accessible name of a pending message's button. It ends with the command, the entries or the outcome,
+ * which other users see on the message's label.
  * @param {{message: Message, hold: number, outbox?: boolean}} pending
  */
 export function nameMessageButton(pending) {

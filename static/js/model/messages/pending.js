@@ -20,7 +20,8 @@ import { nodeName } from '../text/names.js'
 
 /**
  * @param {State} state
- * @returns {PendingMessage[]} all pending messages: node inboxes, then client responses, then outboxes, each in queue order
+ * @returns {PendingMessage[]} all pending messages: node inboxes, then client responses, then
+ *   outboxes, each in queue order
  */
 export function listPendingMessages(state) {
   return [
@@ -73,7 +74,9 @@ function toPendingMessage(state, packet, at, position, outbox) {
 
 /**
  * Returns how far a message has traveled at virtual time `now`.
- * @param {{sent: number, due: number}} flight  the send and arrival times, in virtual ms @param {number} now @param {boolean} [reducedMotion]  whether
+ * @param {{sent: number, due: number}} flight  the send and arrival times, in virtual ms
+ * @param {number} now
+ * @param {boolean} [reducedMotion]  whether
  *   the user prefers reduced motion, in which case the message is drawn halfway until it has almost arrived
  * @returns {number} the fraction of the trip completed, from 0 to 1
  */

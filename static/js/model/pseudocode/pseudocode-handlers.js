@@ -7,7 +7,10 @@ import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../journal/types.js'
 /** @import { Handler, Statement } from './pseudocode.js' */
 /** @import { Variables } from './pseudocode-values.js' */
 
-/** The notes about the consequences of sending, storing and applying entries and of stepping down. They select no branch. */
+/**
+ * The notes about the consequences of sending, storing and applying entries and of stepping
+ * down. They select no branch.
+ */
 export const SIDE_EFFECT_NOTES = [
   ...['entry-queued', 'snapshot-needed', 'retained-entries-sent', 'timeout-now', 'awaiting-flush'],
   ...['responded', 'duplicate-request', 'registered', 'session-expired', 'already-acknowledged', 'no-session'],
@@ -27,11 +30,17 @@ const isMajority = tally => tally.length > 0 && tally.every(([count, of]) => 2 *
 /** @param {Variables} v */
 const describeMajority = v => (v.voterSets.length > 1 ? 'both majorities' : 'a majority')
 
-/** @param {Variables} v @returns {string} the action that rejects a request */
+/**
+ * @param {Variables} v
+ * @returns {string} the action that rejects a request
+ */
 const reject = v =>
   v.rules.strictTimerReset || v.role === LEADER ? 'reject' : 'reset the election timer anyway and reject'
 
-/** @param {Variables} v @returns {string} what an AppendEntries carries */
+/**
+ * @param {Variables} v
+ * @returns {string} what an AppendEntries carries
+ */
 const describeRequest = ({ entries: { length }, message, lastSent }) =>
   length > 1 ? `entries ${message.prevLogIndex + 1}–${lastSent}` : length ? `entry ${lastSent}` : 'the heartbeat'
 
@@ -60,7 +69,12 @@ const ADOPT_TERM_OF_REPLY = {
       : 'Why does {id:node} step down?',
 }
 
-/** @param {number} role @param {string} name @param {string} note @returns {Statement} */
+/**
+ * @param {number} role
+ * @param {string} name
+ * @param {string} note
+ * @returns {Statement}
+ */
 const ignoreReplyUnless = (role, name, note) => ({
   if: `role {role:role} ≠ ${name}`,
   do: 'ignore [the reply|it]',
@@ -70,7 +84,11 @@ const ignoreReplyUnless = (role, name, note) => ({
   question: 'Why does {id:node} ignore the reply?',
 })
 
-/** @param {string} rule @param {string} note @returns {Statement} */
+/**
+ * @param {string} rule
+ * @param {string} note
+ * @returns {Statement}
+ */
 const ignoreOldReply = (rule, note) => ({
   when: v => v.rules[rule],
   if: 'term {message.term} < currentTerm {currentTerm}',
@@ -83,7 +101,10 @@ const ignoreOldReply = (rule, note) => ({
 
 // Elections.
 
-/** No note gives a vote count with duplicates during joint consensus. @param {Variables} v */
+/**
+ * No note gives a vote count with duplicates during joint consensus.
+ * @param {Variables} v
+ */
 const hasUnknownVoteCount = v => !v.rules.countsVotersOnce && v.before.oldVoters
 
 /** @type {Statement} */
@@ -224,7 +245,10 @@ function compareLogs(note, rejection) {
   ]
 }
 
-/** @param {Variables} v @returns the entries that a voter compares */
+/**
+ * @param {Variables} v
+ * @returns the entries that a voter compares
+ */
 function lastEntries(v) {
   const index = v.rules.voteComparesCommitIndex ? v.commitIndex : v.log.lastIndex
   return v.rules.voteComparesLogs ? v.compareWithSender(index, v.message.lastLogIndex, v.message.lastLogTerm) : []
@@ -325,7 +349,10 @@ const REQUEST_VOTE = [
   },
 ]
 
-/** @param {string} vote  the name of what the candidate asked for @returns {Statement[]} */
+/**
+ * @param {string} vote  the name of what the candidate asked for
+ * @returns {Statement[]}
+ */
 const countVote = vote => [
   {
     if: `the ${vote} was rejected`,
@@ -405,13 +432,19 @@ const REQUEST_VOTE_REPLY = [
 
 // Replication and commitment.
 
-/** @param {Variables} v @returns the entries of the consistency check */
+/**
+ * @param {Variables} v
+ * @returns the entries of the consistency check
+ */
 const previousEntries = v =>
   v.rules.checksPrevLog
     ? v.compareWithSender(v.message.prevLogIndex, v.message.prevLogIndex, v.message.prevLogTerm)
     : []
 
-/** @param {Variables} v @param {number} index */
+/**
+ * @param {Variables} v
+ * @param {number} index
+ */
 const deleteFrom = (v, index) => v.log.truncate(Math.min(v.log.lastIndex, Math.max(index - 1, v.log.snapshotIndex)))
 
 const REJECT_ENTRIES = {
@@ -422,7 +455,10 @@ const REJECT_ENTRIES = {
 /** @param {Variables} v */
 const whyAccepted = v => `Why does {id:node} accept ${describeRequest(v)}?`
 
-/** @param {Variables} v @returns {string} what a follower does about an entry that conflicts with the leader's */
+/**
+ * @param {Variables} v
+ * @returns {string} what a follower does about an entry that conflicts with the leader's
+ */
 function describeRepair({ rules }) {
   if (!rules.truncatesConflicts) return 'keep it anyway'
   return rules.truncatesTail
@@ -559,7 +595,10 @@ const APPEND_ENTRIES = [
   },
 ]
 
-/** @param {Variables} v @returns {boolean} whether the node's log has a configuration entry that it has not committed */
+/**
+ * @param {Variables} v
+ * @returns {boolean} whether the node's log has a configuration entry that it has not committed
+ */
 const isReconfiguring = v => v.log.slice(v.commitIndex + 1).some(entry => entry.kind === 'members')
 
 /** @type {Statement} */
@@ -570,7 +609,10 @@ const COMMIT = {
   compares: v => v.replicasOf(v.majorityIndex),
 }
 
-/** The leader's commit rule (§5.3, §5.4.2). @type {Statement[]} */
+/**
+ * The leader's commit rule (§5.3, §5.4.2).
+ * @type {Statement[]}
+ */
 const ADVANCE_COMMIT = [
   {
     do: v =>
@@ -612,17 +654,24 @@ function describeRetry(v) {
   if (v.rules.retriesFromLastLog) return 'retry with a single entry[ {retryIndex}|]'
   const summary = v.rules.fastBackup ? 'skip back a whole term and retry' : 'lower nextIndex and retry'
   if (v.retryIndex >= v.nextIndex) return `[retry from index {retryIndex}|${summary}]`
-  if (!v.rules.fastBackup || !v.message.conflictIndex)
+  if (!v.rules.fastBackup || !v.message.conflictIndex) {
     return `[lower nextIndex {nextIndex} to {retryIndex} and retry|${summary}]`
+  }
   return `[skip back ${v.message.conflictTerm ? 'over term {message.conflictTerm}' : 'to its log’s end'} and retry from {retryIndex}|${summary}]`
 }
 
-/** @param {Variables} v @returns {boolean} whether the leader takes a reply to cover more entries than it does */
+/**
+ * @param {Variables} v
+ * @returns {boolean} whether the leader takes a reply to cover more entries than it does
+ */
 const assumesMatch = v =>
   !v.rules.matchIndexFromRequest &&
   v.log.lastIndex > Math.max(v.message.matchIndex, v.before.matchIndex[v.message.from] ?? 0)
 
-/** @param {Variables} v @returns {boolean} whether the leader handles a successful reply like raftengine */
+/**
+ * @param {Variables} v
+ * @returns {boolean} whether the leader handles a successful reply like raftengine
+ */
 const isOptimistic = v => v.rules.optimisticNextIndex && !assumesMatch(v)
 
 const IGNORE_REJECTION = {
@@ -834,13 +883,20 @@ const HEARTBEAT_TIMEOUT = [
   { do: 'put commitIndex {commitIndex} in every AppendEntries' },
 ]
 
-/** @param {string} what @param {Statement[]} statements @returns {Handler} */
+/**
+ * @param {string} what
+ * @param {Statement[]} statements
+ * @returns {Handler}
+ */
 const onMessage = (what, statements) => ({
   subtitle: `{id:node} receives ${what} from {message.from:node}`,
   statements,
 })
 
-/** The handlers, keyed by the type of the message or by the kind of the event. @type {Record<string, Handler|undefined>} */
+/**
+ * The handlers, keyed by the type of the message or by the kind of the event.
+ * @type {Record<string, Handler|undefined>}
+ */
 export const HANDLERS = {
   timeout: {
     subtitle: v =>

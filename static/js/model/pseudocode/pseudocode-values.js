@@ -7,6 +7,7 @@ import { parseNodeOverrides } from '../rules/node-config.js'
 
 /** @import { Journal } from '../journal/journal.js' */
 /** @import { Entry, Event } from '../journal/types.js' */
+/** @import { Message } from '../schema/schema.js' */
 
 /** @typedef {{node: number, index: number}} LogPosition */
 
@@ -31,7 +32,11 @@ const EMPTY_MESSAGE = {
  * pseudocode updates those that later lines read. Sets of nodes are bitsets.
  */
 export class Variables {
-  /** @param {Journal} journal @param {Event} event @param {Record<string, boolean>} rules  the cluster-wide rules */
+  /**
+   * @param {Journal} journal
+   * @param {Event} event
+   * @param {Record<string, boolean>} rules  the cluster-wide rules
+   */
   constructor(journal, event, rules) {
     this.event = event
     this.id = event.node ?? 0
@@ -55,7 +60,10 @@ export class Variables {
     this.log = this.before.log.clone()
   }
 
-  /** @param {...string} names @returns {number[]|undefined} the arguments of the first note with one of the names */
+  /**
+   * @param {...string} names
+   * @returns {number[]|undefined} the arguments of the first note with one of the names
+   */
   note(...names) {
     return this.event.notes
       ?.find(([name]) => names.includes(name))
@@ -77,12 +85,17 @@ export class Variables {
     return oldVoters && this.rules.needsBothMajorities ? [oldVoters, voters] : [voters]
   }
 
-  /** @param {number} set @returns {[count: number, of: number][]} how many voters of each group are in `set` */
+  /**
+   * @param {number} set
+   * @returns {[count: number, of: number][]} how many voters of each group are in `set`
+   */
   tally(set) {
     return this.voterSets.map(voters => [countNodes(set & voters), countNodes(voters)])
   }
 
-  /** The tally of votes. A count that includes duplicates is not part of the journal's state, so it comes from a note. */
+  /**
+   * The tally of votes. A count that includes duplicates is not part of the journal's state, so it comes from a note.
+   */
   get voteTally() {
     const [counted, , of] = this.note('votes-miscounted') ?? []
     return counted ? [[counted, of]] : this.tally(this.votes)
@@ -153,7 +166,10 @@ export class Variables {
     return Math.max(this.matchIndex + 1, Math.min(this.rules.fastBackup ? hinted : this.nextIndex - 1, prevLogIndex))
   }
 
-  /** The index that each voter has reached, in descending order for each group. The leader counts only what is on its disk. */
+  /**
+   * The index that each voter has reached, in descending order for each group. The leader counts
+   * only what is on its disk.
+   */
   get reached() {
     const own = Math.min(this.log.lastIndex, this.after.unflushedWrites ? this.after.diskLastIndex : Infinity)
     return this.voterSets.map(voters =>
@@ -214,14 +230,20 @@ export class Variables {
     return this.followers & ~this.needSnapshot & ~this.needEntries
   }
 
-  /** @param {number} from @param {number} to  the bounds of nextIndex, inclusive */
+  /**
+   * @param {number} from
+   * @param {number} to  the bounds of nextIndex, inclusive
+   */
   #followersWithNextIndex(from, to) {
     if (this.rules.emptyHeartbeats) return 0
     const isInRange = (/** @type {number} */ id) => from <= this.before.nextIndex[id] && this.before.nextIndex[id] <= to
     return nodeIdsInSet(this.followers).reduce((set, id) => (isInRange(id) ? set | (1 << id) : set), 0)
   }
 
-  /** @param {(message: import('../schema/schema.js').Message) => unknown} matches @returns {number} the receivers of the event's matching messages */
+  /**
+   * @param {(message: Message) => unknown} matches
+   * @returns {number} the receivers of the event's matching messages
+   */
   receiversOf(matches) {
     return (this.event.newMessages ?? []).reduce(
       (set, message) => (matches(message) ? set | (1 << message.to) : set),
@@ -232,7 +254,9 @@ export class Variables {
   /**
    * Returns this node's entry at `index`, and the sender's entry that the message describes, unless the sender has
    * replaced it since.
-   * @param {number} index @param {number} senderIndex @param {number} senderTerm
+   * @param {number} index
+   * @param {number} senderIndex
+   * @param {number} senderTerm
    * @returns {LogPosition[]}
    */
   compareWithSender(index, senderIndex, senderTerm) {
@@ -240,7 +264,10 @@ export class Variables {
     return [{ node: this.id, index }, ...(isUnchanged ? [{ node: this.message.from, index: senderIndex }] : [])]
   }
 
-  /** @param {number} index @returns {LogPosition[]} the copies of an entry that the leader knows of */
+  /**
+   * @param {number} index
+   * @returns {LogPosition[]} the copies of an entry that the leader knows of
+   */
   replicasOf(index) {
     return nodeIdsInSet(this.before.voters | this.before.oldVoters)
       .filter(node => node === this.id || this.match[node] >= index)

@@ -3,9 +3,13 @@
  * consensus there is one tally for each configuration (§6).
  *
  * @typedef {'yes'|'pending'|'no'} VoterStatus
- * @typedef {{group: ''|'old voters'|'new voters', needed: number, count: number, voters: {id: number, status: VoterStatus}[]}} QuorumTally
- *   A count of the nodes that agree, toward a majority. `voters` lists the nodes that agreed first, then those that
- *   have not replied, then those that refused.
+ * @typedef {{
+ *   group: ''|'old voters'|'new voters',
+ *   needed: number,
+ *   count: number,
+ *   voters: {id: number, status: VoterStatus}[],
+ * }} QuorumTally A count of the nodes that agree, toward a majority. `voters` lists the nodes that agreed first, then
+ *   those that have not replied, then those that refused.
  */
 
 import { getVoterSets, majoritySize, countNodes } from './membership.js'
@@ -13,7 +17,7 @@ import { nodeIdsInSet } from '../text/names.js'
 import { changedValue } from '../journal/state.js'
 
 /** @import { Journal } from '../journal/journal.js' */
-/** @import { NodeState } from '../journal/types.js' */
+/** @import { Event, NodeState, Note } from '../journal/types.js' */
 
 /** @type {VoterStatus[]} */
 const STATUS_ORDER = ['yes', 'pending', 'no']
@@ -42,7 +46,9 @@ export function tallyQuorums(node, yes, no = 0) {
 /**
  * Reports whether a log that ends at `lastIndex` and `lastTerm` is up to date enough for a vote from `voter` (§5.4.1).
  * It mirrors isUpToDate in raft/election.go.
- * @param {number} lastIndex @param {number} lastTerm @param {NodeState} voter
+ * @param {number} lastIndex
+ * @param {number} lastTerm
+ * @param {NodeState} voter
  * @param {Record<string, boolean>} [rules]  the voter's rules, which default to the paper's
  */
 export function isUpToDate(lastIndex, lastTerm, { log, commitIndex }, rules = {}) {
@@ -54,7 +60,7 @@ export function isUpToDate(lastIndex, lastTerm, { log, commitIndex }, rules = {}
 
 /**
  * The tallies of each past election, keyed by the winning event, because computing them replays part of the journal.
- * @type {WeakMap<import('../journal/types.js').Event, QuorumTally[]>}
+ * @type {WeakMap<Event, QuorumTally[]>}
  */
 const electionCache = new WeakMap()
 
@@ -71,11 +77,15 @@ export function electionTallies(journal, elected) {
   return tallies
 }
 
-/** @param {Journal} journal @param {import('../journal/types.js').Event} event  the event in which a node became leader */
+/**
+ * @param {Journal} journal
+ * @param {Event} event  the event in which a node became leader
+ */
 function tallyWinningVotes(journal, event) {
   const { node = 0, messageId } = event
   const before = journal.at(event.seq - 1).nodes[node]
-  if (changedValue(event, 'term')) return tallyQuorums(before, 1 << node) // The node won as soon as it became a candidate.
+  // The node won as soon as it became a candidate.
+  if (changedValue(event, 'term')) return tallyQuorums(before, 1 << node)
   const last = messageId ? journal.message(messageId).message : undefined
   return tallyQuorums(before, before.granted | (1 << node) | (last?.ok ? 1 << last.from : 0), before.rejected)
 }
@@ -103,8 +113,8 @@ export const MAJORITY_COMMIT_NOTES = ['committed', 'committed-old-term']
  * Returns the replication tallies at the moment of a leader's decision about an entry. The state after the event
  * does not show them, because a commit can make the leader switch its configuration or step down.
  * @param {Journal} journal
- * @param {import('../journal/types.js').Event} event
- * @param {import('../journal/types.js').Note} decision  the note of `event` that records the decision; its first argument is the
+ * @param {Event} event
+ * @param {Note} decision  the note of `event` that records the decision; its first argument is the
  *   entry's index
  * @returns {QuorumTally[]}
  */
@@ -123,15 +133,25 @@ export function commitTallies(journal, event, decision) {
   return replicationTallies(leader, Number(index))
 }
 
-/** @param {QuorumTally[]} tallies @returns {number[]} the voters that agreed, in ascending order */
+/**
+ * @param {QuorumTally[]} tallies
+ * @returns {number[]} the voters that agreed, in ascending order
+ */
 export const listSupporters = tallies =>
   listVoters(tallies.map(tally => ({ ...tally, voters: tally.voters.filter(({ status }) => status === 'yes') })))
 
-/** @param {QuorumTally[]} tallies @returns {number[]} the old and the new voters, in ascending order */
+/**
+ * @param {QuorumTally[]} tallies
+ * @returns {number[]} the old and the new voters, in ascending order
+ */
 export const listVoters = tallies =>
   [...new Set(tallies.flatMap(({ voters }) => voters.map(({ id }) => id)))].sort((a, b) => a - b)
 
-/** @param {QuorumTally[]} tallies @param {number} id @returns {boolean} whether node `id` is the only voter */
+/**
+ * @param {QuorumTally[]} tallies
+ * @param {number} id
+ * @returns {boolean} whether node `id` is the only voter
+ */
 export const isSoleVoter = (tallies, id) => tallies.every(({ voters }) => voters.every(voter => voter.id === id))
 
 /**

@@ -7,10 +7,16 @@ import { LEADER } from '../journal/types.js'
 
 /** @import { NodeState, State } from '../journal/types.js' */
 
-/** @param {number} set @returns {number} the number of nodes in the set */
+/**
+ * @param {number} set
+ * @returns {number} the number of nodes in the set
+ */
 export const countNodes = set => nodeIdsInSet(set).length
 
-/** @param {{id: number}[]} nodes @returns {number} */
+/**
+ * @param {{id: number}[]} nodes
+ * @returns {number}
+ */
 export const toNodeSet = nodes => nodes.reduce((set, node) => set | (1 << node.id), 0)
 
 /**
@@ -20,9 +26,15 @@ export const toNodeSet = nodes => nodes.reduce((set, node) => set | (1 << node.i
  */
 export const getVoterSets = ({ oldVoters, voters }) => [oldVoters, voters].filter(Boolean)
 
-/** @param {number} voters @returns {number} the number of nodes that form a majority of `voters` */
+/**
+ * @param {number} voters
+ * @returns {number} the number of nodes that form a majority of `voters`
+ */
 export const majoritySize = voters => Math.floor(countNodes(voters) / 2) + 1
 
-/** @param {State} state @returns {NodeState|undefined} the leader with the highest term among the nodes that are up */
+/**
+ * @param {State} state
+ * @returns {NodeState|undefined} the leader with the highest term among the nodes that are up
+ */
 export const newestLeader = state =>
   state.nodes.filter(node => node.up && node.role === LEADER).sort((a, b) => b.term - a.term)[0]

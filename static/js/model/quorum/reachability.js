@@ -12,7 +12,8 @@ export const isRunning = node => node.up && !node.paused
 /**
  * @param {State} state
  * @param {number} id
- * @returns {number[]} the IDs of the other nodes that can receive the node's requests and reply, or none if it is down or paused
+ * @returns {number[]} the IDs of the other nodes that can receive the node's requests and reply, or none
+ *   if it is down or paused
  */
 export function listResponders(state, id) {
   /** @param {Packet} packet */

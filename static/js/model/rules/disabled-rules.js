@@ -1,8 +1,10 @@
-// Finds the safety rules that are off in a run, and the other rules that differ from its profile. The first screen needs this module, so it does not import the table of
-// rules.
+// Finds the safety rules that are off in a run, and the other rules that differ from its profile. The first screen
+// needs this module, so it does not import the table of rules.
 
 import { parseNodeOverrides } from './node-config.js'
 import { SAFETY_RULES } from '../schema/schema-safety.js'
+
+/** @import { State } from '../journal/types.js' */
 
 /**
  * A rule that does not have its usual value on at least one node.
@@ -16,7 +18,7 @@ import { SAFETY_RULES } from '../schema/schema-safety.js'
 /**
  * Lists the safety rules that are off in a state.
  * @param {Record<string, boolean>} clusterRules  The rules in the run's configuration.
- * @param {import('../journal/types.js').State} state
+ * @param {State} state
  * @returns {ChangedRule[]}
  */
 export function listDisabledRules(clusterRules, state) {
@@ -28,7 +30,7 @@ export function listDisabledRules(clusterRules, state) {
  * Lists the rules, other than safety rules, that differ from the profile on at least one node in a state.
  * @param {Record<string, boolean>} clusterRules
  * @param {Record<string, boolean>} changedRules  The cluster's rules that differ from the profile.
- * @param {import('../journal/types.js').State} state
+ * @param {State} state
  * @returns {ChangedRule[]}
  */
 export function listChangedRules(clusterRules, changedRules, state) {
@@ -40,12 +42,14 @@ export function listChangedRules(clusterRules, changedRules, state) {
     .filter(rule => rule.nodes.length > 0)
 }
 
-/** @param {import('../journal/types.js').State} state */
+/** @param {State} state */
 const listOverrides = state =>
   state.nodes.slice(1).map(({ id, overrides }) => ({ id, overrides: parseNodeOverrides(overrides).rules ?? {} }))
 
 /**
- * @param {string} name @param {boolean} isOn @param {Record<string, boolean>} clusterRules
+ * @param {string} name
+ * @param {boolean} isOn
+ * @param {Record<string, boolean>} clusterRules
  * @param {ReturnType<typeof listOverrides>} nodes
  * @returns {ChangedRule}
  */

@@ -28,15 +28,25 @@ export const FINAL_TEST = listNames('test')[0]
 /** The number of correct first answers that passes the final test. */
 export const PASS_MARK = 12
 
-/** @param {CourseItem[]} items @param {string} name */
+/**
+ * @param {CourseItem[]} items
+ * @param {string} name
+ */
 const findSuccessor = (items, name) => items.find((_, i) => items[i - 1]?.name === name)
 
-/** Returns the item of a kind that follows the named one, if there is one. @param {string} name @param {CourseItem['kind']} kind */
+/**
+ * Returns the item of a kind that follows the named one, if there is one.
+ * @param {string} name
+ * @param {CourseItem['kind']} kind
+ */
 export const findNextOfKind = (name, kind) =>
   findSuccessor(
     ITEMS.filter(item => item.kind === kind),
     name,
   )
 
-/** Returns the item after the named one on the path or, after a challenge, the next challenge. @param {string} name */
+/**
+ * Returns the item after the named one on the path or, after a challenge, the next challenge.
+ * @param {string} name
+ */
 export const findNextItem = name => findSuccessor(PATH, name) ?? findNextOfKind(name, 'challenge')

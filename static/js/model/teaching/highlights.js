@@ -1,11 +1,23 @@
 // Finds the nodes and messages that a section's `highlight` key marks, from which each view chooses its subject.
 
-/** @typedef {{node?: number, index?: number, from?: number, to?: number}} Highlight  A node, an entry of a node's log, or pending messages. */
+/** @import { Message } from '../schema/schema.js' */
 
-/** Returns the IDs of the nodes that are marked as a whole. @param {Highlight[]} highlights */
+/**
+ * @typedef {{node?: number, index?: number, from?: number, to?: number}} Highlight  A node, an entry of a node's
+ *   log, or pending messages.
+ */
+
+/**
+ * Returns the IDs of the nodes that are marked as a whole.
+ * @param {Highlight[]} highlights
+ */
 export const listHighlightedNodes = highlights => highlights.flatMap(({ node, index }) => (node && !index ? node : []))
 
-/** Reports whether a message is marked. @param {import('../schema/schema.js').Message} message @param {Highlight[]} highlights */
+/**
+ * Reports whether a message is marked.
+ * @param {Message} message
+ * @param {Highlight[]} highlights
+ */
 export const isHighlighted = (message, highlights) =>
   highlights.some(
     ({ node, from = message.from, to = message.to }) => !node && from === message.from && to === message.to,
@@ -15,7 +27,9 @@ export const isHighlighted = (message, highlights) =>
  * Returns the items that belong to a section's highlighted nodes, or all items if none does. Highlighting only entries
  * selects no nodes, because an entry stands for all of its copies.
  * @template T
- * @param {T[]} items @param {Highlight[]} highlights @param {(item: T) => number} nodeOf
+ * @param {T[]} items
+ * @param {Highlight[]} highlights
+ * @param {(item: T) => number} nodeOf
  */
 export function focusOnNodes(items, highlights, nodeOf) {
   if (highlights.every(({ index }) => index)) return items
@@ -27,8 +41,9 @@ export function focusOnNodes(items, highlights, nodeOf) {
 /**
  * Returns the items whose messages a section is about. These are the marked messages, or else those for a node that the
  * section names, or else those from one. The result follows the order of the highlights, and may be empty.
- * @template {{message: import('../schema/schema.js').Message}} T
- * @param {T[]} items @param {Highlight[]} highlights
+ * @template {{message: Message}} T
+ * @param {T[]} items
+ * @param {Highlight[]} highlights
  * @returns {T[]}
  */
 export function focusOnMessages(items, highlights) {

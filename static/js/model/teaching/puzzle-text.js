@@ -14,7 +14,11 @@
 const LOG = /^(-|_|(([1-9]\d*|_),)*[1-9]\d*)$/
 const SETTING = /^(terms|commits|leader|crashed)=((?:\d{1,3}|_)(?:,(?:\d{1,3}|_))*)$/
 
-/** Returns the puzzle that `text` describes, or null if its syntax is wrong. @param {string} text @returns {Puzzle|null} */
+/**
+ * Returns the puzzle that `text` describes, or null if its syntax is wrong.
+ * @param {string} text
+ * @returns {Puzzle|null}
+ */
 export function parsePuzzle(text) {
   const words = text.split(/[\s/]+/).filter(Boolean)
   const logs = words
@@ -42,9 +46,15 @@ export function parsePuzzle(text) {
   }
 }
 
-/** Returns the text form of a puzzle. @param {Puzzle} puzzle */
+/**
+ * Returns the text form of a puzzle.
+ * @param {Puzzle} puzzle
+ */
 export function formatPuzzle({ logs, unspecified, terms, commits, leader, crashed }) {
-  /** @param {string} name @param {number[]} values */
+  /**
+   * @param {string} name
+   * @param {number[]} values
+   */
   const perNode = (name, values) => values.some(Boolean) && `${name}=${values.map(value => value || '_')}`
   return [
     ...logs.map((log, i) => (unspecified[i] ? '_' : log.map(term => term || '_').join() || '-')),
@@ -57,7 +67,11 @@ export function formatPuzzle({ logs, unspecified, terms, commits, leader, crashe
     .join(' ')
 }
 
-/** Returns what a puzzle gives about a node besides its log, such as "leader, term 3". @param {Puzzle} puzzle @param {number} row */
+/**
+ * Returns what a puzzle gives about a node besides its log, such as "leader, term 3".
+ * @param {Puzzle} puzzle
+ * @param {number} row
+ */
 export const describeNodeState = ({ terms, commits, leader, crashed }, row) =>
   [
     leader === row + 1 && 'leader',

@@ -210,7 +210,10 @@ export const GLOSSARY = [
   },
 ]
 
-/** Maps every name and alias to its glossary entry. @type {Map<string, GlossaryEntry>} */
+/**
+ * Maps every name and alias to its glossary entry.
+ * @type {Map<string, GlossaryEntry>}
+ */
 const ENTRIES_BY_PHRASE = new Map(
   GLOSSARY.flatMap(term => [term.name, ...(term.aliases ?? [])].map(form => [form, term])),
 )
@@ -227,7 +230,8 @@ const TERM_PATTERN = new RegExp(
 /**
  * Splits a text around the first occurrence of each glossary term.
  * @param {string} text
- * @param {Set<GlossaryEntry>} [seen]  terms to skip because they were found earlier; newly found terms are added to the set
+ * @param {Set<GlossaryEntry>} [seen]  terms to skip because they were found earlier; newly found
+ *   terms are added to the set
  * @returns {(string|{text: string, term: GlossaryEntry})[]} the text as a sequence of plain strings and matched terms
  */
 export function findGlossaryTerms(text, seen = new Set()) {

@@ -15,9 +15,15 @@ const LITERAL = [
 const WHOLE_LITERAL = new RegExp(`^(?:${LITERAL}|(?:get|delete|fail|(?:set|add) \\S+) \\S+)$`)
 const LITERAL_IN_TEXT = new RegExp(`\\b(${LITERAL})`)
 
-/** Reports whether the only child of an element is a literal. @param {unknown[]} children */
+/**
+ * Reports whether the only child of an element is a literal.
+ * @param {unknown[]} children
+ */
 export const isLiteral = children =>
   children.length === 1 && typeof children[0] === 'string' && WHOLE_LITERAL.test(children[0])
 
-/** @param {string} text @returns {string[]} the parts of `text`, in which the literals have the odd indexes */
+/**
+ * @param {string} text
+ * @returns {string[]} the parts of `text`, in which the literals have the odd indexes
+ */
 export const splitAtLiterals = text => text.split(LITERAL_IN_TEXT)

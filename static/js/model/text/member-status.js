@@ -2,12 +2,15 @@
 
 import { FOLLOWER } from '../journal/types.js'
 
+/** @import { Journal } from '../journal/journal.js' */
 /** @import { NodeState, State } from '../journal/types.js' */
 
 /**
  * Returns the status of a follower that is not a voter.
- * @param {import('../journal/journal.js').Journal} journal @param {State} state  the cluster state at some event of
- *   `journal` @param {NodeState} node
+ * @param {Journal} journal
+ * @param {State} state  the cluster state at some event of
+ *   `journal`
+ * @param {NodeState} node
  * @returns {''|'catching up'|'learner'|'new node'|'leaving'|'removed, unaware'|'left the cluster'} the status, or '' if
  *   the node is a voter or not a follower. A node is leaving until the entry that removes it is committed, and then
  *   unaware for as long as its own configuration includes it.

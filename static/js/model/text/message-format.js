@@ -6,9 +6,12 @@ import { UNKNOWN_SYMBOL } from '../journal/reported-state.js'
 import { MESSAGES, MESSAGE_FIELDS, MESSAGE_FIELD_NUMBERS } from '../schema/schema.js'
 import { selectWording } from '../teaching/hidden.js'
 
-/** @import { Message } from '../schema/schema.js' */
+/** @import { Message, MessageForm } from '../schema/schema.js' */
 
-/** @param {Message} message @returns {import('../schema/schema.js').MessageForm} */
+/**
+ * @param {Message} message
+ * @returns {MessageForm}
+ */
 export function findMessageFormat(message) {
   const form = MESSAGES[message.type].forms.find(({ when }) => !when || matchesCondition(when, message))
   if (!form) throw new Error(`no display format matches this message of type ${message.type}`)
@@ -27,9 +30,9 @@ export const isUnknownField = (message, key) =>
 
 /**
  * Returns a format that uses another implementation's own name for a message, and states nothing that is unknown.
- * @param {import('../schema/schema.js').MessageForm} form  the format of the equivalent message in Figure 2
+ * @param {MessageForm} form  the format of the equivalent message in Figure 2
  * @param {Message} message
- * @returns {import('../schema/schema.js').MessageForm}
+ * @returns {MessageForm}
  */
 function adaptToForeignMessage(form, message) {
   const { name: standardName, family, fields } = MESSAGES[message.type]
@@ -61,7 +64,8 @@ const fieldValue = (message, key) => /** @type {Record<string, any>} */ (message
 /**
  * @param {string} when
  * @param {Message} message
- * @returns {boolean} whether the message satisfies every space-separated condition in `when`, each of which is "key", "!key", "?key" or "key=value"
+ * @returns {boolean} whether the message satisfies every space-separated condition in `when`, each of which is "key",
+ *   "!key", "?key" or "key=value"
  */
 function matchesCondition(when, message) {
   return when.split(' ').every(condition => {
@@ -72,8 +76,8 @@ function matchesCondition(when, message) {
 }
 
 /**
- * @param {string} template  text with placeholders: {term} is a field's value, {ok yes|no} chooses by a flag,
- *   {entries entry|entries} is a count with its noun, and {text 24} is text truncated to 24 characters. It can have optional
+ * @param {string} template  text with placeholders: {term} is a field's value, {ok yes|no} chooses by a flag, {entries
+ *   entry|entries} is a count with its noun, and {text 24} is text truncated to 24 characters. It can have optional
  *   parts (see selectWording).
  * @param {Message} message
  * @returns {string}
@@ -93,8 +97,9 @@ export function formatMessageTemplate(template, message) {
 function formatField(message, key, format = '') {
   const value = fieldValue(message, key)
   const [first, second] = format.split('|')
-  if (isUnknownField(message, key))
+  if (isUnknownField(message, key)) {
     return MESSAGE_FIELDS[key] === 'entries' && second !== undefined ? `${UNKNOWN_SYMBOL} ${second}` : UNKNOWN_SYMBOL
+  }
   switch (MESSAGE_FIELDS[key]) {
     case 'entries':
       return formatEntryCount(value, first, second)
@@ -118,13 +123,21 @@ function formatField(message, key, format = '') {
   }
 }
 
-/** @param {unknown[]|undefined} entries @param {string} singular @param {string} [plural]  If it is omitted, so is the noun. */
+/**
+ * @param {unknown[]|undefined} entries
+ * @param {string} singular
+ * @param {string} [plural]  If it is omitted, so is the noun.
+ */
 function formatEntryCount(entries, singular, plural) {
   const count = entries?.length ?? 0
   return plural === undefined ? `${count}` : pluralize(count, singular, plural)
 }
 
-/** @param {string} text @param {number} width  The most characters to keep, including the ellipsis. @returns {string} */
+/**
+ * @param {string} text
+ * @param {number} width  The most characters to keep, including the ellipsis.
+ * @returns {string}
+ */
 export function truncate(text, width) {
   const chars = Array.from(text)
   return chars.length > width
@@ -135,7 +148,10 @@ export function truncate(text, width) {
     : text
 }
 
-/** Display formats for fields that are not plain numbers, keyed by the field's unit. @type {Record<string, string>} */
+/**
+ * Display formats for fields that are not plain numbers, keyed by the field's unit.
+ * @type {Record<string, string>}
+ */
 const FIELD_FORMATS = { flag: 'true|false', entries: 'entry|entries' }
 
 /**

@@ -33,8 +33,9 @@ export function partitionGroups(state) {
   for (const id of ids) {
     if (groups.some(group => group.includes(id))) continue
     const group = [id]
-    for (const a of group)
+    for (const a of group) {
       group.push(...ids.filter(b => !group.includes(b) && !(linkStatus(state, a, b) && linkStatus(state, b, a))))
+    }
     groups.push(group.sort((a, b) => a - b))
   }
   return groups
@@ -45,7 +46,10 @@ export function partitionGroups(state) {
  * @returns {string} a list such as "between N-1 and N-2, from N-1 to N-3", which names each pair of nodes once
  */
 function formatLinks(links) {
-  /** @param {number} from @param {number} to */
+  /**
+   * @param {number} from
+   * @param {number} to
+   */
   const hasReverse = (from, to) => links.some(([a, b]) => a === to && b === from)
   return links
     .filter(([a, b]) => a < b || !hasReverse(a, b))
@@ -65,12 +69,15 @@ export function describeNetwork(state) {
   const groups = partitionGroups(state)
   const within = [...lost, ...held].filter(([a, b]) => groups.some(group => group.includes(a) && group.includes(b)))
   const parts = []
-  if (groups.length > 1)
+  if (groups.length > 1) {
     parts.push(`partitioned into ${formatList(groups.map(group => `{${group.map(nodeName).join(', ')}}`))}`)
+  }
   if (within.length > 0) parts.push(`cut ${formatLinks(within)}`)
-  if (lost.length === 0 || held.length === 0)
+  if (lost.length === 0 || held.length === 0) {
     parts.push(`messages on cut links are ${held.length > 0 ? 'held' : 'dropped'}`)
-  else parts.push(`messages are held ${formatLinks(held)} and dropped on the other cut links`)
+  } else {
+    parts.push(`messages are held ${formatLinks(held)} and dropped on the other cut links`)
+  }
   return parts.join('; ')
 }
 

@@ -1,6 +1,10 @@
 // Matches a search query against the names of commands and settings.
 
-/** Splits text into lowercase words and numbers, so that "N-2" and "n2" are equal. @param {string} text @returns {string[]} */
+/**
+ * Splits text into lowercase words and numbers, so that "N-2" and "n2" are equal.
+ * @param {string} text
+ * @returns {string[]}
+ */
 export const splitWords = text => text.toLowerCase().match(/\d+(\.\d+)*|\p{L}+/gu) ?? []
 
 /**

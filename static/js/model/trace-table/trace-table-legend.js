@@ -2,12 +2,17 @@
 
 import { LEGEND } from '../schema/schema-legend.js'
 
+/** @import { TraceTable } from './trace-table.js' */
+
 /**
- * @param {import('./trace-table.js').TraceTable} table
+ * @param {TraceTable} table
  * @returns {typeof LEGEND} the legend's columns, each with the entries for the abbreviations that occur in the table
  */
 export function traceTableLegend({ rows }) {
-  /** @param {string[]} cells @param {RegExp} pattern */
+  /**
+   * @param {string[]} cells
+   * @param {RegExp} pattern
+   */
   const findAll = (cells, pattern) => new Set(cells.join(' ').match(pattern))
   const roles = rows.flatMap(row => row.roles)
   const deltas = rows.flatMap(row => row.deltas)

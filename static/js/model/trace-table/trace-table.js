@@ -11,7 +11,14 @@
  *
  * @typedef {{title: string, first: number, nodes: number, omitted: boolean, rows: TraceRow[]}} TraceTable  The trace
  *   table of one section. `nodes` is the number of nodes that have columns. An omitted table has no rows.
- * @typedef {{term: number, lastTerm: number, last: number, commit: number, unknown: number, inferred: number}} NodeSummary
+ * @typedef {{
+ *   term: number,
+ *   lastTerm: number,
+ *   last: number,
+ *   commit: number,
+ *   unknown: number,
+ *   inferred: number,
+ * }} NodeSummary
  */
 import { findMinorityNodes } from '../quorum/minorities.js'
 import { markValue } from '../journal/reported-state.js'
@@ -21,6 +28,7 @@ import { EVENTS, ROLES } from '../schema/schema.js'
 import { formatMessageTemplate, findMessageFormat } from '../text/message-format.js'
 
 /** @import { Journal } from '../journal/journal.js' */
+/** @import { StatePart } from '../journal/reported-state.js' */
 /** @import { Event } from '../journal/types.js' */
 
 /** Builds the trace tables of a journal incrementally as the journal grows. */
@@ -34,14 +42,21 @@ export class TraceTableBuilder {
      * them.
      */
     this.recorded = cloneState(this.state)
-    /** For each node, whether the table currently shows it as partitioned from a majority. @type {boolean[]} */
+    /**
+     * For each node, whether the table currently shows it as partitioned from a majority.
+     * @type {boolean[]}
+     */
     this.minority = this.state.nodes.map(() => false)
-    /** Each node's role label. @type {string[]} */
+    /**
+     * Each node's role label.
+     * @type {string[]}
+     */
     this.roles = this.state.nodes.map(() => '')
     /** @type {TraceTable[]} */
     this.tables = []
     /**
-     * @type {NodeSummary[] | null} each node's term and log position in the previous row, or null at the start of a section
+     * @type {NodeSummary[] | null} each node's term and log position in the previous row, or null at
+     *   the start of a section
      */
     this.previous = null
   }
@@ -78,14 +93,16 @@ export class TraceTableBuilder {
     const before = this.roles[node]
     applyEvent(this.state, event)
     this.state.nodes.forEach((state, id) => {
-      if (event.kind !== 'crash' || id !== node) this.roles[id] = markValue(state, 'role', ROLES[state.role].table) // A CRASH row shows the role before the crash.
+      // A CRASH row shows the role before the crash.
+      if (event.kind !== 'crash' || id !== node) this.roles[id] = markValue(state, 'role', ROLES[state.role].table)
     })
     if (event.unrecorded) return
     if (event.kind === 'network') this.addNetworkRows(event)
     const [at, op] = this.describeOperation(event)
     if (op) this.addRow(event, at, op)
     const role = this.roles[node]
-    const manual = !event.move // A role change caused by a timer gets no row of its own, and appears in the next row instead.
+    // A role change caused by a timer gets no row of its own, and appears in the next row instead.
+    const manual = !event.move
     const isManualTimeout = manual && event.kind === 'timeout'
     const isManualStepDown = manual && event.kind === 'stepdown'
     const showsRoleChange = event.kind === 'handle' || isManualTimeout || isManualStepDown
@@ -131,20 +148,26 @@ export class TraceTableBuilder {
 
   /**
    * @param {Event} event
-   * @returns {[number, string]} the node and the operation text of the event's row; the text is '' if the event has no row
+   * @returns {[number, string]} the node and the operation text of the event's row; the text is ''
+   *   if the event has no row
    */
   describeOperation(event) {
     const at = event.node ?? 0
     if (event.kind !== 'send' && event.kind !== 'handle') return [at, EVENTS[event.kind].row]
     const { message } = this.journal.message(event.messageId ?? 0)
     const { sent, handled, atSender } = findMessageFormat(message).row
-    if (event.kind === 'send' && !isClient(message.to) && linkStatus(this.recorded, message.from, message.to))
-      return [at, ''] // a message sent on a cut link gets no row
+    if (event.kind === 'send' && !isClient(message.to) && linkStatus(this.recorded, message.from, message.to)) {
+      return [at, '']
+    } // a message sent on a cut link gets no row
     if (event.kind === 'send') return [at, formatMessageTemplate(sent, message)]
     return [atSender ? message.from : at, formatMessageTemplate(handled, message)]
   }
 
-  /** @param {Event} event @param {number} node @param {string} op */
+  /**
+   * @param {Event} event
+   * @param {number} node
+   * @param {string} op
+   */
   addRow(event, node, op) {
     const table = this.tables[this.tables.length - 1]
     if (table.omitted) return
@@ -189,7 +212,7 @@ export class TraceTableBuilder {
 
 /**
  * The abbreviation, source field and part of the state of each value that the table tracks.
- * @type {[short: string, field: keyof NodeSummary, part: import('../journal/reported-state.js').StatePart][]}
+ * @type {[short: string, field: keyof NodeSummary, part: StatePart][]}
  */
 const DELTA_FIELDS = [
   ['t', 'term', 'term'],
@@ -198,7 +221,10 @@ const DELTA_FIELDS = [
   ['ci', 'commit', 'commit'],
 ]
 
-/** @param {NodeSummary} before @param {NodeSummary} after */
+/**
+ * @param {NodeSummary} before
+ * @param {NodeSummary} after
+ */
 const formatDelta = (before, after) =>
   DELTA_FIELDS.flatMap(([short, field, part]) =>
     before[field] === after[field] ? [] : `${short}-${markValue(after, part, after[field])}`,

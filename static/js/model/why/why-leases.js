@@ -68,8 +68,9 @@ function explainEarlyVote(journal, voter, elected, holder) {
   const name = nodeName(voter)
   const message = event.messageId ? journal.message(event.messageId).message : undefined
   if (isForcedElection(event)) return `${name} was told to start an election before its election timeout had elapsed`
-  if (event.kind === 'timeout' && wasFiredEarly(journal, event))
+  if (event.kind === 'timeout' && wasFiredEarly(journal, event)) {
     return `The user fired ${name}’s election timer before its election timeout had elapsed, which a lease assumes cannot happen`
+  }
   if (message?.type !== 'RequestVote' || seq !== voted) return ''
   const during =
     (event.time ?? 0) < journal.at(seq).nodes[holder].leaseUntil

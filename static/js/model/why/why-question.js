@@ -5,10 +5,13 @@ import { nodeName } from '../text/names.js'
 import { formatTerm, isUnknown } from '../journal/reported-state.js'
 import { LEADER } from '../journal/types.js'
 
+/** @import { NodeState, State } from '../journal/types.js' */
+/** @import { WhyTarget } from './causes.js' */
+
 /**
  * Returns a question such as "Why is N-2 in term 3?".
- * @param {import('../journal/types.js').State|undefined} state  The state in which the question is asked. It must have the target's node.
- * @param {import('./causes.js').WhyTarget} target
+ * @param {State|undefined} state  The state in which the question is asked. It must have the target's node.
+ * @param {WhyTarget} target
  */
 export function phraseWhyQuestion(state, target) {
   const nodes = state?.nodes ?? []
@@ -17,13 +20,14 @@ export function phraseWhyQuestion(state, target) {
   if ('vote' in target) return `Why did ${nodeName(target.vote)} vote for ${nodeName(nodes[target.vote].votedFor)}?`
   if ('term' in target) return `Why is ${nodeName(target.term)} in term ${nodes[target.term].term}?`
   if ('role' in target) return `Why is ${nodeName(target.role)} ${phraseRole(nodes[target.role])}?`
-  if (target.index > nodes[target.entry].log.lastIndex)
+  if (target.index > nodes[target.entry].log.lastIndex) {
     return `Why doesn’t ${nodeName(target.entry)} have entry ${target.index}?`
+  }
   const isCompacted = target.index <= nodes[target.entry].log.snapshotIndex
   return `Why does ${nodeName(target.entry)} have ${isCompacted ? 'a snapshot through index' : 'entry'} ${target.index}?`
 }
 
-/** @param {import('../journal/types.js').NodeState} node */
+/** @param {NodeState} node */
 function phraseRole(node) {
   if (isUnknown(node, 'role')) return 'not the leader'
   if (!node.up) return 'down'
