@@ -68,6 +68,7 @@ chromiumTest(
     const title = await app.page.locator('h1').textContent()
     assert.notEqual(title, firstTitle)
     assert.equal(await notice(app).textContent(), '', 'the second step is recorded too')
+    await app.primaryButton.focus() // A new player would move the focus to its heading.
     release()
     await app.waitForConnection()
     await app.waitForStep()
