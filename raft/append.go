@@ -29,21 +29,20 @@ func (n *Node) handleAppendEntries(m *Message) {
 		return
 	}
 
-	// Steps 3 and 4 of AppendEntries in Figure 2: delete conflicting entries and append the new
-	// ones.
+	// 3. and 4. Delete any conflicting entries, and append the new ones (§5.3).
 	n.appendNewEntries(m)
 
 	// 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new
 	// entry). Later entries may be left over from an earlier leader (§5.3).
 	lastNew := m.PrevLogIndex + Index(len(m.Entries))
-	limit := n.Log.LastIndex()
-	if n.Rules.ClampsCommit {
-		limit = min(limit, lastNew)
-	}
 	oldCommit := n.CommitIndex
-	if to := min(m.LeaderCommit, limit); to > n.CommitIndex && !n.raftengineDefersCommit(m) {
-		n.CommitIndex = to
-		n.recordNote(NoteCommitLearned, uint64(to), uint64(m.LeaderCommit))
+	newCommit := min(m.LeaderCommit, n.Log.LastIndex())
+	if n.Rules.ClampsCommit {
+		newCommit = min(newCommit, lastNew)
+	}
+	if newCommit > oldCommit && !n.raftengineDefersCommit(m) {
+		n.CommitIndex = newCommit
+		n.recordNote(NoteCommitLearned, uint64(newCommit), uint64(m.LeaderCommit))
 	}
 	n.applyCommitted()
 	n.checkRemoval(m, oldCommit)
@@ -59,8 +58,21 @@ func (n *Node) acceptAppend(m *Message, matched Index) {
 	if !n.Rules.ReportsMatchedOnly {
 		matched = n.Log.LastIndex()
 	}
-	n.send(Message{Type: AppendEntriesReply, To: m.From, Term: n.CurrentTerm, OK: true,
-		PrevLogIndex: m.PrevLogIndex, MatchIndex: matched, Round: m.Round, Incarnation: m.Incarnation, Wipes: n.wipes, Confirm: m.Confirm})
+
+	n.send(Message{
+		Type:       AppendEntriesReply,
+		To:         m.From,
+		Term:       n.CurrentTerm,
+		OK:         true,
+		MatchIndex: matched,
+		Wipes:      n.wipes,
+
+		// The reply echoes these fields, so that the leader can tell which request it answers.
+		PrevLogIndex: m.PrevLogIndex,
+		Round:        m.Round,
+		Incarnation:  m.Incarnation,
+		Confirm:      m.Confirm,
+	})
 	n.retryReadIndex(m)
 }
 
@@ -80,14 +92,16 @@ func (n *Node) followSender(m *Message) bool {
 		return false
 	}
 	n.learnMembership(m)
-	// A candidate that hears from the leader of its term becomes a follower (§5.2).
+
+	if n.Role != Follower {
+		// A candidate that hears from the leader of its term becomes a follower (§5.2).
+		n.noteBecomingFollower(NoteLeaderRecognized, uint64(m.From), uint64(m.Term))
+	}
 	if n.Role != Follower || n.Leader != m.From {
-		if n.Role != Follower {
-			n.noteBecomingFollower(NoteLeaderRecognized, uint64(m.From), uint64(m.Term))
-		}
 		n.becomeFollower(n.CurrentTerm, m.From)
 	}
 	n.raftengineTakeDeferredSnapshot()
+
 	n.ContactUntil = n.now + n.minElectionTimeout
 	n.out.Election = Restart
 	return true
@@ -106,78 +120,115 @@ func (n *Node) logMatchesAt(i Index, t Term) bool {
 // appendNewEntries adds the entries in m to the log and resolves conflicts (Figure 2, AppendEntries
 // steps 3 and 4).
 func (n *Node) appendNewEntries(m *Message) {
-	at := m.PrevLogIndex + 1
-	// AppendEntries is idempotent, so a follower skips entries that are already in its log (§5.5).
 	if !n.Rules.KeepsMatchingEntries {
-		n.truncateUnsafely(at)
+		n.truncateUnsafely(m.PrevLogIndex + 1)
 	}
-	existing, added := 0, 0
-	for k, e := range m.Entries {
-		i := at + Index(k)
-		if i < n.Log.FirstIndex() {
-			existing++ // The snapshot already covers this entry.
+	existing, added := n.mergeEntries(m.PrevLogIndex+1, m.Entries)
+	n.noteAppendOutcome(m, existing, added)
+
+	// The entries that were added or deleted may include a configuration (§6).
+	n.reconfigure()
+}
+
+// mergeEntries stores entries in the log, starting at index first. It returns the number of entries
+// that it skipped because the log already had them, and the number that it added at the end.
+func (n *Node) mergeEntries(first Index, entries []Entry) (existing, added int) {
+	for offset, e := range entries {
+		index := first + Index(offset)
+		localTerm, isOccupied := n.Log.Term(index)
+
+		// AppendEntries is idempotent, so a follower skips the entries that it already has (§5.5).
+		isInSnapshot := index < n.Log.FirstIndex()
+		isInLog := isOccupied && localTerm == e.Term
+		if isInSnapshot || isInLog {
+			existing++
 			continue
 		}
-		if localTerm, known := n.Log.Term(i); known {
-			if localTerm == e.Term {
-				existing++
-				continue
-			}
+
+		// 3. If an existing entry conflicts with a new one, delete the existing entry and all that
+		// follow it (§5.3). Two rules can each turn off a part of this step.
+		remaining := entries[offset:]
+		if isOccupied {
 			if !n.Rules.TruncatesConflicts {
-				n.recordNote(NoteConflictIgnored, uint64(i), uint64(localTerm), uint64(e.Term))
+				n.recordNote(NoteConflictIgnored, uint64(index), uint64(localTerm), uint64(e.Term))
 				continue
 			}
 			if !n.Rules.TruncatesTail {
-				n.recordNote(NoteConflictReplaced, uint64(i), uint64(localTerm), uint64(e.Term))
-				added = int(at) + len(m.Entries) - 1 - int(n.Log.LastIndex())
-				n.Log.Replace(i, m.Entries[k:])
-				break
+				n.recordNote(NoteConflictReplaced, uint64(index), uint64(localTerm), uint64(e.Term))
+				oldLast := n.Log.LastIndex()
+				n.Log.Replace(index, remaining)
+				return existing, int(n.Log.LastIndex() - oldLast)
 			}
-			// 3. If an existing entry conflicts with a new one, delete the existing
-			// entry and all that follow it (§5.3)
-			n.recordNote(NoteConflict, uint64(i), uint64(localTerm), uint64(e.Term))
-			n.Log.TruncateFrom(i)
+			n.recordNote(NoteConflict, uint64(index), uint64(localTerm), uint64(e.Term))
+			n.Log.TruncateFrom(index)
 		}
-		// 4. Append any new entries not already in the log
-		added = len(m.Entries) - k
-		n.Log.Append(m.Entries[k:]...)
-		break
+
+		// 4. Append any new entries not already in the log.
+		n.Log.Append(remaining...)
+		return existing, len(remaining)
 	}
+	return existing, 0
+}
+
+// noteAppendOutcome adds a note that says what the AppendEntries m did to the log. existing and added
+// are the results of [Node.mergeEntries].
+func (n *Node) noteAppendOutcome(m *Message, existing, added int) {
 	switch {
 	case added > 0:
 		n.recordNote(NoteStored, uint64(added), uint64(n.Log.LastIndex()))
-	case existing < len(m.Entries): // The notes about the conflicts say what happened.
+	case existing < len(m.Entries):
+		// The notes about the conflicts already say what happened.
 	case existing > 0:
-		n.recordNote(NoteAlreadyStored, uint64(existing), uint64(m.PrevLogIndex)+uint64(len(m.Entries)))
+		lastSent := m.PrevLogIndex + Index(len(m.Entries))
+		n.recordNote(NoteAlreadyStored, uint64(existing), uint64(lastSent))
 	case n.logMatchesAt(m.PrevLogIndex, m.PrevLogTerm):
 		n.recordNote(NoteHeartbeatReceived, uint64(m.From), uint64(m.PrevLogIndex))
 	default:
+		// A heartbeat that does not match the log gets here only if the rule checksPrevLog is off.
 		n.recordNote(NoteHeartbeatUnchecked, uint64(m.From), uint64(m.PrevLogIndex))
 	}
-	n.reconfigure()
 }
 
 // truncateUnsafely removes the entries from index i on, whether or not they conflict. It is called
 // only when a rule is set to deviate from Raft.
 func (n *Node) truncateUnsafely(i Index) {
-	if last := n.Log.LastIndex(); i <= last {
-		if first := max(i, n.Log.FirstIndex()); first <= last { // The entries in the snapshot remain.
-			n.recordNote(NoteLogTruncated, uint64(first), uint64(last))
-		}
-		n.Log.TruncateFrom(i)
-		n.reconfigure()
+	last := n.Log.LastIndex()
+	if i > last {
+		return
 	}
+
+	firstRemoved := max(i, n.Log.FirstIndex()) // The entries in the snapshot remain.
+	if firstRemoved <= last {
+		n.recordNote(NoteLogTruncated, uint64(firstRemoved), uint64(last))
+	}
+	n.Log.TruncateFrom(i)
+	n.reconfigure()
 }
 
 // rejectAppend replies false to the AppendEntries m. The reply includes the hints that the leader
 // needs to lower nextIndex (§5.3). stale means that m was rejected for its term, not for a log
 // mismatch.
 func (n *Node) rejectAppend(m *Message, stale bool) {
-	reply := Message{Type: AppendEntriesReply, To: m.From, Term: n.CurrentTerm, Stale: stale,
-		PrevLogIndex: m.PrevLogIndex, LastLogIndex: n.Log.LastIndex(), Probe: m.Probe, Round: m.Round, Incarnation: m.Incarnation, Wipes: n.wipes, Confirm: m.Confirm}
+	reply := Message{
+		Type:         AppendEntriesReply,
+		To:           m.From,
+		Term:         n.CurrentTerm,
+		Stale:        stale,
+		LastLogIndex: n.Log.LastIndex(),
+		Wipes:        n.wipes,
+
+		// The reply echoes these fields, so that the leader can tell which request it answers.
+		PrevLogIndex: m.PrevLogIndex,
+		Probe:        m.Probe,
+		Round:        m.Round,
+		Incarnation:  m.Incarnation,
+		Confirm:      m.Confirm,
+	}
+
 	if n.Rules.FastBackup {
-		if t, known := n.Log.Term(m.PrevLogIndex); known {
-			reply.ConflictTerm, reply.ConflictIndex = t, n.Log.FirstIndexOfTerm(m.PrevLogIndex)
+		if localTerm, known := n.Log.Term(m.PrevLogIndex); known {
+			reply.ConflictTerm = localTerm
+			reply.ConflictIndex = n.Log.FirstIndexOfTerm(m.PrevLogIndex)
 		} else {
 			reply.ConflictIndex = n.Log.LastIndex() + 1
 		}

@@ -12,7 +12,9 @@ func (n *Node) handleClientRequest(m *Message) {
 		n.redirectClient(m.Serial, !m.Resent)
 		return
 	}
-	if m.Resent && n.Change.Request == m.Serial { // The response to the pending change will answer this attempt too.
+
+	if m.Resent && n.Change.Request == m.Serial {
+		// The response to the pending membership change will answer this attempt too.
 		n.Change.Resent = true
 	}
 	if n.isBlockedByTransfer() {
@@ -20,29 +22,54 @@ func (n *Node) handleClientRequest(m *Message) {
 		n.respondToClient(m.Serial, Message{Status: Retry, NotApplied: !m.Resent})
 		return
 	}
-	change, changesMembership := n.Configuration.parseMembershipCommand(m.Text)
-	// Other commands are deduplicated again when they are applied, but a configuration takes effect
-	// as soon as it is appended.
-	if n.Rules.ExactlyOnce || n.Rules.Sessions && changesMembership {
+
+	if change, ok := n.Configuration.parseMembershipCommand(m.Text); ok {
+		n.handleMembershipCommand(m, change)
+		return
+	}
+	n.proposeCommand(m)
+}
+
+// proposeCommand appends the state machine command in the client request m to the leader's log. With
+// the rule exactlyOnce, a request that was already applied gets its cached result instead (§8).
+func (n *Node) proposeCommand(m *Message) {
+	if n.Rules.ExactlyOnce {
 		if result, done := n.StateMachine.CachedResult(m.Serial); done {
-			n.recordNote(NoteDuplicateRequest, uint64(m.Serial))
-			n.respondToClient(m.Serial, Message{Status: Result, Text: result})
+			n.respondToDuplicate(m.Serial, result)
 			return
 		}
 	}
-	switch {
-	case !changesMembership:
-		e := Entry{Term: n.CurrentTerm, Kind: CommandEntry, Serial: m.Serial, Command: m.Text}
-		if n.Rules.DiscardsResponses {
-			e.Ack = m.Ack
+
+	entry := Entry{Term: n.CurrentTerm, Kind: CommandEntry, Serial: m.Serial, Command: m.Text}
+	if n.Rules.DiscardsResponses {
+		entry.Ack = m.Ack
+	}
+	n.propose(entry)
+}
+
+// handleMembershipCommand starts the change that the client request m asks for, unless m may be a
+// duplicate. Other commands are deduplicated when they are applied, but that would be too late for a
+// configuration, which takes effect as soon as it is appended.
+func (n *Node) handleMembershipCommand(m *Message, change membershipRequest) {
+	if n.Rules.ExactlyOnce || n.Rules.Sessions {
+		if result, done := n.StateMachine.CachedResult(m.Serial); done {
+			n.respondToDuplicate(m.Serial, result)
+			return
 		}
-		n.propose(e)
-	case n.StateMachine.isAcknowledged(m.Serial):
+	}
+	if n.StateMachine.isAcknowledged(m.Serial) {
 		n.recordNote(NoteAlreadyAcknowledged, uint64(m.Serial))
 		n.respondToClient(m.Serial, Message{Status: Rejected, Text: Acknowledged})
-	default:
-		n.changeMembership(m, change)
+		return
 	}
+
+	n.changeMembership(m, change)
+}
+
+// respondToDuplicate repeats the result of a request that has already been applied.
+func (n *Node) respondToDuplicate(request RequestID, result string) {
+	n.recordNote(NoteDuplicateRequest, uint64(request))
+	n.respondToClient(request, Message{Status: Result, Text: result})
 }
 
 // redirectClient redirects the client to the known leader, or asks it to retry if there is none.
@@ -59,7 +86,10 @@ func (n *Node) redirectClient(request RequestID, notApplied bool) {
 
 // respondToClient sends m to the client as the response to request.
 func (n *Node) respondToClient(request RequestID, m Message) {
-	m.Type, m.To, m.Term, m.Serial = ClientReply, request.Client(), n.CurrentTerm, request
+	m.Type = ClientReply
+	m.To = request.Client()
+	m.Term = n.CurrentTerm
+	m.Serial = request
 	n.send(m)
 }
 
@@ -71,17 +101,27 @@ func (n *Node) failPendingRequests(leaderTerm Term, change PendingMembershipChan
 	if !n.Rules.FailPendingOnStepDown {
 		return
 	}
+
 	fail := func(request RequestID, notApplied bool) {
-		if request != 0 && request != inherited {
+		hasWaitingClient := request != 0 && request != inherited
+		if hasWaitingClient {
 			n.recordNote(NoteDeposed, uint64(request))
 			n.redirectClient(request, notApplied)
 		}
 	}
+
+	// The change is not in the log yet, so only an earlier attempt can have been applied.
 	fail(change.Request, !change.Resent)
-	if config, from := n.Log.Configuration(); config.Old != 0 && from <= n.LastApplied {
-		fail(n.StateMachine.jointRequest, false) // A leadership transfer kept the leader from finishing the change.
+
+	// If the latest configuration is joint although it has been applied, then a leadership transfer
+	// kept the leader from finishing the change.
+	config, configIndex := n.Log.Configuration()
+	if config.Old != 0 && configIndex <= n.LastApplied {
+		fail(n.StateMachine.jointRequest, false)
 	}
-	for i := max(n.LastApplied+1, n.Log.FirstIndex()); i <= n.Log.LastIndex(); i++ {
+
+	firstUnapplied := max(n.LastApplied+1, n.Log.FirstIndex())
+	for i := firstUnapplied; i <= n.Log.LastIndex(); i++ {
 		if e := n.Log.Entry(i); e.Term == leaderTerm {
 			fail(e.Serial, false)
 		}

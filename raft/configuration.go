@@ -67,15 +67,17 @@ func majorityIndex(voters NodeSet, reached *[MaxNodes + 1]Index) Index {
 
 // nthHighestIndex returns the nth highest index among the voters, counting from 0.
 func nthHighestIndex(voters NodeSet, reached *[MaxNodes + 1]Index, nth int) Index {
-	var sorted [MaxNodes + 1]Index // The indexes are sorted in descending order.
-	n := 0
+	// This is an insertion sort in descending order, in an array that needs no allocation.
+	var sorted [MaxNodes + 1]Index
+	count := 0
 	for id := voters.Next(None); id != None; id = voters.Next(id) {
-		i := n
-		for ; i > 0 && sorted[i-1] < reached[id]; i-- {
-			sorted[i] = sorted[i-1]
+		slot := count
+		for slot > 0 && sorted[slot-1] < reached[id] {
+			sorted[slot] = sorted[slot-1]
+			slot--
 		}
-		sorted[i] = reached[id]
-		n++
+		sorted[slot] = reached[id]
+		count++
 	}
 	return sorted[nth]
 }
@@ -104,18 +106,18 @@ func formatNodes(s NodeSet) string { return strings.ReplaceAll(s.String(), ", ",
 
 // parseConfiguration parses the output of [Configuration.String]. It skips words that are not node
 // names, because users can edit log entries.
-func parseConfiguration(text string) (c Configuration) {
-	text, learners, _ := strings.Cut(text, learnersSeparator)
-	if old, voters, joint := strings.Cut(text, jointSeparator); joint {
-		c.Old, text = parseNodes(old), voters
+func parseConfiguration(text string) Configuration {
+	voters, learners, _ := strings.Cut(text, learnersSeparator)
+	if oldVoters, newVoters, isJoint := strings.Cut(voters, jointSeparator); isJoint {
+		return Configuration{Old: parseNodes(oldVoters), Voters: parseNodes(newVoters), Learners: parseNodes(learners)}
 	}
-	c.Voters, c.Learners = parseNodes(text), parseNodes(learners)
-	return c
+	return Configuration{Voters: parseNodes(voters), Learners: parseNodes(learners)}
 }
 
 // ConfigurationOf returns the configuration stored in e, which must be a [ConfigurationEntry].
 func ConfigurationOf(e Entry) Configuration { return parseConfiguration(e.Command) }
 
+// parseNodes returns the nodes that a space-separated list names. It skips any other word.
 func parseNodes(text string) (s NodeSet) {
 	for name := range strings.FieldsSeq(text) {
 		if id, ok := ParseNodeID(name); ok {

@@ -8,11 +8,17 @@ const deviationNoteBase = 128
 // Raft protocol.
 func deviationNoteKinds() []NoteKind {
 	var kinds []NoteKind
-	for _, d := range RuleList {
-		if d.CorrectAction != "" {
-			kinds = append(kinds, NoteKind{d.DeviationNote(), "deviation-" + d.Name,
-				d.deviatingSetting() + ": Raft would have " + d.CorrectAction, d.Section, Explains | Deviates})
+	for _, rule := range RuleList {
+		if rule.CorrectAction == "" { // Raft allows both settings.
+			continue
 		}
+		kinds = append(kinds, NoteKind{
+			Code:    rule.DeviationNote(),
+			Name:    "deviation-" + rule.Name,
+			Text:    rule.deviatingSetting() + ": Raft would have " + rule.CorrectAction,
+			Section: rule.Section,
+			Flags:   Explains | Deviates,
+		})
 	}
 	return kinds
 }

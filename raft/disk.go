@@ -1,6 +1,9 @@
 package raft
 
-import "slices"
+import (
+	"math"
+	"slices"
+)
 
 // persistentState is the state that Figure 2 requires on stable storage.
 type persistentState struct {
@@ -33,11 +36,13 @@ func (n *Node) persist() {
 	if len(n.writes) > 0 {
 		last = &n.writes[len(n.writes)-1].persistentState
 	}
+
 	logChanged := last.log.Digest() != n.Log.Digest() || last.log.snapshot.LastIndex != n.Log.snapshot.LastIndex
 	changed := last.term != n.CurrentTerm || last.vote != n.VotedFor || logChanged
 	if changed {
 		n.writes = append(n.writes, pendingWrite{persistentState: n.capturePersistentState()})
 	}
+
 	if len(n.writes) > 0 && len(n.out.Messages) > 0 {
 		n.holdMessages(changed)
 	}
@@ -45,7 +50,7 @@ func (n *Node) persist() {
 }
 
 func (n *Node) capturePersistentState() persistentState {
-	return persistentState{n.CurrentTerm, n.VotedFor, n.Log.Clone()}
+	return persistentState{term: n.CurrentTerm, vote: n.VotedFor, log: n.Log.Clone()}
 }
 
 // markPersisted records the current persistent state as flushed and discards any pending writes.
@@ -56,12 +61,14 @@ func (n *Node) markPersisted() {
 }
 
 // holdMessages moves the outgoing messages that depend on unflushed state from the output to the
-// last pending write. isNew reports whether the current input has queued that write.
-func (n *Node) holdMessages(isNew bool) {
+// last pending write. isNewWrite reports whether the current input has queued that write.
+func (n *Node) holdMessages(isNewWrite bool) {
+	// Filter in place. Abandoning the buffer would leave each message in the journal with a whole block.
+	ready := n.out.Messages[:0]
 	var held []Message
-	ready := n.out.Messages[:0] // Abandoning the buffer would leave each message in the journal with a whole block.
 	for i, m := range n.out.Messages {
-		if i >= n.released && n.needsFlush(&m) {
+		wasReleased := i < n.released // The message has already waited for its write.
+		if !wasReleased && n.needsFlush(&m) {
 			held = append(held, m)
 		} else {
 			ready = append(ready, m)
@@ -72,11 +79,13 @@ func (n *Node) holdMessages(isNew bool) {
 	}
 	n.recordNote(NoteAwaitingFlush, uint64(len(held)))
 	n.out.Messages = ready
-	if !isNew { // Clones of the node share the earlier writes.
+
+	// Clones of the node share the earlier writes and their messages, so neither may change in place.
+	if !isNewWrite {
 		n.writes = slices.Clone(n.writes)
 	}
 	last := &n.writes[len(n.writes)-1]
-	last.held = append(last.held[:len(last.held):len(last.held)], held...)
+	last.held = append(slices.Clip(last.held), held...)
 }
 
 // HeldMessages returns the messages that wait for a pending write, oldest first.
@@ -92,12 +101,19 @@ func (n *Node) HeldMessages() []Message {
 // reports.
 func (n *Node) needsFlush(m *Message) bool {
 	switch m.Type {
-	case RequestVote, RequestVoteReply:
-		return (m.OK || m.Type == RequestVote) && n.Rules.VotesAfterFlush
+	case RequestVote:
+		return n.Rules.VotesAfterFlush
+	case RequestVoteReply:
+		return m.OK && n.Rules.VotesAfterFlush
 	case AppendEntriesReply, InstallSnapshotReply:
 		return m.OK && n.Rules.AcksAfterFlush
-	case AppendEntries: // "the leader can write to its disk in parallel with replicating" (diss. §10.2.1)
-		return m.PrevLogIndex+Index(len(m.Entries)) > n.durableIndex() && len(m.Entries) > 0 && !n.Rules.ParallelLeaderWrite
+	case AppendEntries:
+		// "the leader can write to its disk in parallel with replicating" (diss. §10.2.1)
+		if n.Rules.ParallelLeaderWrite || len(m.Entries) == 0 {
+			return false
+		}
+		lastSent := m.PrevLogIndex + Index(len(m.Entries))
+		return lastSent > n.durableIndex()
 	}
 	return false
 }
@@ -107,10 +123,14 @@ func (n *Node) durableIndex() Index {
 	if !n.slowDisk {
 		return n.Log.LastIndex()
 	}
+
+	// The disk may still hold entries that were replaced in memory, so search backward for the last
+	// index at which the two logs agree. An unknown term means that the snapshot on disk covers it.
 	i := min(n.disk.log.LastIndex(), n.Log.LastIndex())
 	for ; i >= n.Log.FirstIndex(); i-- {
-		inMemory, _ := n.Log.Term(i)
-		if onDisk, known := n.disk.log.Term(i); !known || inMemory == onDisk {
+		termInMemory, _ := n.Log.Term(i)
+		termOnDisk, known := n.disk.log.Term(i)
+		if !known || termInMemory == termOnDisk {
 			break
 		}
 	}
@@ -126,29 +146,42 @@ func (n *Node) Flush(now int64, position int) {
 		n.recordNote(NoteNothingToFlush)
 		return
 	}
-	n.writes = slices.Clone(n.writes)
-	n.writes[position].done = true
-	overtaken := position
-	if !n.Rules.AcksInOrder {
-		n.releaseMessages(&n.writes[position])
-	}
-	for len(n.writes) > 0 && n.writes[0].done {
-		n.releaseMessages(&n.writes[0])
-		n.disk = n.writes[0].persistentState
-		n.writes = n.writes[1:]
-		overtaken = 0
-	}
-	if n.recordNote(NoteFlushed, uint64(len(n.writes))); overtaken > 0 {
-		n.recordNote(NoteFlushedOutOfOrder, uint64(overtaken))
-	}
+	n.completeWrite(position)
+
+	// A leader's own entries and a candidate's own vote may have been waiting for the disk.
+	isTermOnDisk := n.disk.term == n.CurrentTerm
 	switch {
 	case n.Role == Leader:
 		n.advanceCommit()
-	case n.Role == Candidate && n.disk.term == n.CurrentTerm && n.hasWonElection():
+	case n.Role == Candidate && isTermOnDisk && n.hasWonElection():
 		n.becomeLeader()
 	}
 }
 
+// completeWrite marks the pending write at position as flushed, and sends the messages that no longer
+// have to wait.
+func (n *Node) completeWrite(position int) {
+	n.writes = slices.Clone(n.writes) // Clones of the node share the queue.
+	n.writes[position].done = true
+	isOutOfOrder := !n.writes[0].done
+	if !n.Rules.AcksInOrder {
+		n.releaseMessages(&n.writes[position])
+	}
+
+	// A write survives a crash only once all earlier writes are flushed too.
+	for len(n.writes) > 0 && n.writes[0].done {
+		n.releaseMessages(&n.writes[0])
+		n.disk = n.writes[0].persistentState
+		n.writes = n.writes[1:]
+	}
+
+	n.recordNote(NoteFlushed, uint64(len(n.writes)))
+	if isOutOfOrder {
+		n.recordNote(NoteFlushedOutOfOrder, uint64(position))
+	}
+}
+
+// releaseMessages sends the messages that were waiting for w.
 func (n *Node) releaseMessages(w *pendingWrite) {
 	for _, m := range w.held {
 		n.send(m)
@@ -163,26 +196,41 @@ func (n *Node) losePendingWrites(flushed int) {
 	if !n.slowDisk {
 		return
 	}
-	if flushed = min(flushed, len(n.writes)); flushed > 0 {
+
+	flushed = min(flushed, len(n.writes))
+	if flushed > 0 {
 		n.disk = n.writes[flushed-1].persistentState
 	}
 	if lost := len(n.writes) - flushed; lost > 0 {
 		n.recordNote(NoteWritesLost, uint64(lost))
-		intact := n.durableIndex()
-		if n.disk.log.snapshot.LastIndex != n.Log.snapshot.LastIndex {
-			intact = 0
-		}
-		n.Log = n.disk.log.Clone()
-		n.Log.markChanged(intact + 1)
-		n.CurrentTerm, n.VotedFor = n.disk.term, n.disk.vote
+		n.revertToDisk()
 	}
 	n.writes = nil
+}
+
+// revertToDisk replaces the node's term, vote and log with those on its slow disk.
+func (n *Node) revertToDisk() {
+	firstChanged := n.durableIndex() + 1
+	losesSnapshot := n.disk.log.snapshot.LastIndex != n.Log.snapshot.LastIndex
+	if losesSnapshot {
+		firstChanged = 1
+	}
+
+	n.Log = n.disk.log.Clone()
+	n.Log.markChanged(firstChanged)
+	n.CurrentTerm = n.disk.term
+	n.VotedFor = n.disk.vote
 }
 
 // updateDiskStatus recomputes the observable field n.Disk.
 func (n *Node) updateDiskStatus() {
 	n.Disk = Disk{}
 	if waiting := len(n.writes); waiting > 0 {
-		n.Disk = Disk{uint8(min(waiting, 255)), n.disk.term, n.disk.vote, n.durableIndex()}
+		n.Disk = Disk{
+			Writes:    uint8(min(waiting, math.MaxUint8)),
+			Term:      n.disk.term,
+			VotedFor:  n.disk.vote,
+			LastIndex: n.durableIndex(),
+		}
 	}
 }

@@ -12,6 +12,7 @@ func (n *Node) campaign(forced bool) {
 		return
 	}
 	if n.hasOutdatedConfiguration() {
+		// A node that lacks a committed entry must not win (§5.4.1), so it waits for a leader.
 		if index := n.committedConfig.index; index == unknownIndex {
 			n.recordNote(NoteConfigurationUnknown)
 		} else {
@@ -20,54 +21,68 @@ func (n *Node) campaign(forced bool) {
 		n.out.Election = Restart
 		return
 	}
+
 	n.ContactUntil = 0 // The node has given up on its leader.
+
 	// The target of a leadership transfer skips the pre-vote and starts "a new election,
 	// incrementing its term" (diss. §3.10).
-	if n.Rules.PreVote && (!forced || n.raftenginePreVotesWhenForced()) {
+	skipsPreVote := forced && !n.raftenginePreVotesWhenForced()
+	switch {
+	case n.Rules.PreVote && !skipsPreVote:
 		n.becomePreCandidate(forced)
-		return
-	}
-	if forced {
-		n.becomeCandidate(true, NoteForcedElection)
-	} else {
-		n.becomeCandidate(false, NoteElectionStarted)
+	case forced:
+		n.becomeCandidate(forced, NoteForcedElection)
+	default:
+		n.becomeCandidate(forced, NoteElectionStarted)
 	}
 }
 
-// becomePreCandidate requests pre-votes for the next term without incrementing currentTerm.
+// becomePreCandidate requests pre-votes for the next term without incrementing currentTerm. forced
+// means that the election was requested and not caused by a timeout.
 func (n *Node) becomePreCandidate(forced bool) {
 	n.resetRoleState()
-	n.Role, n.Leader = PreCandidate, None
-	n.Granted, n.Forced = SetOf(n.ID), forced
+	n.Role = PreCandidate
+	n.Leader = None
+	n.Granted = SetOf(n.ID)
+	n.Forced = forced
 	n.out.Election = Restart
+
+	nextTerm := n.CurrentTerm + 1
 	if forced {
-		n.recordNote(NoteForcedPreVote, uint64(n.CurrentTerm+1))
+		n.recordNote(NoteForcedPreVote, uint64(nextTerm))
 	} else {
-		n.recordNote(NotePreVoteStarted, uint64(n.CurrentTerm+1))
+		n.recordNote(NotePreVoteStarted, uint64(nextTerm))
 	}
-	if n.hasWonElection() {
+
+	if n.hasWonElection() { // A sole voter is its own majority.
 		n.becomeCandidate(forced, NotePreVoteWon)
 		return
 	}
 	n.noteOwnVote()
-	n.requestVotes(PreVote, n.CurrentTerm+1)
+	n.requestVotes(PreVote, nextTerm)
 }
 
 // becomeCandidate starts an election. It increments currentTerm, votes for itself, resets the
 // election timer and sends RequestVote to all other voters (Figure 2, candidates). reason is the note
-// that says why the election starts.
+// that says why the election starts, and forced means that it bypasses leader stickiness.
 func (n *Node) becomeCandidate(forced bool, reason NoteCode) {
 	n.resetRoleState()
-	n.Role, n.Leader = Candidate, None
+	n.Role = Candidate
+	n.Leader = None
+	n.Forced = forced
+
 	n.CurrentTerm++
 	if !n.raftengineKeepsOldVote(Candidate) {
 		n.VotedFor = n.ID
 	}
-	n.Granted, n.Forced = SetOf(n.ID), forced
+	n.Granted = SetOf(n.ID)
 	n.out.Election = Restart
 	n.recordNote(reason, uint64(n.CurrentTerm))
 	n.noteOwnVote()
-	if n.hasWonElection() && !(n.slowDisk && n.Rules.VotesAfterFlush) { // On a slow disk, the node's own vote must be flushed first.
+
+	// A sole voter wins at once, unless its own vote must be flushed first. Flush then checks again.
+	awaitsFlush := n.slowDisk && n.Rules.VotesAfterFlush
+	if n.hasWonElection() && !awaitsFlush {
 		n.becomeLeader()
 		return
 	}
@@ -81,7 +96,8 @@ func (n *Node) noteOwnVote() {
 	}
 }
 
-func (n *Node) requestVotes(kind MessageType, t Term) {
+// requestVotes asks all other voters for their votes in term. kind is RequestVote or PreVote.
+func (n *Node) requestVotes(kind MessageType, term Term) {
 	// "The RPC includes information about the candidate's log" (§5.4.1). The term is that of the
 	// last entry, which may be lower than currentTerm.
 	lastTerm := n.Log.LastTerm()
@@ -92,39 +108,56 @@ func (n *Node) requestVotes(kind MessageType, t Term) {
 	if kind == PreVote {
 		configIndex = n.committedConfig.index
 	}
+
 	voters := n.Configuration.AllVoters().Without(n.ID)
 	for id := voters.Next(None); id != None; id = voters.Next(id) {
-		n.send(Message{Type: kind, To: id, Term: t, Forced: n.Forced, Incarnation: n.wipes, ConfigIndex: configIndex,
-			LastLogIndex: n.Log.LastIndex(), LastLogTerm: lastTerm})
+		n.send(Message{
+			Type:         kind,
+			To:           id,
+			Term:         term,
+			LastLogIndex: n.Log.LastIndex(),
+			LastLogTerm:  lastTerm,
+			Forced:       n.Forced,
+			Incarnation:  n.wipes,
+			ConfigIndex:  configIndex,
+		})
 	}
 }
 
 // hasWonElection reports whether the node has received enough votes to win (§5.2).
 func (n *Node) hasWonElection() bool {
-	if n.quorumConfig().IsQuorum(n.Granted) { // "If votes received from majority of servers: become leader" (Figure 2, candidates)
+	// "If votes received from majority of servers: become leader" (Figure 2, candidates)
+	if n.quorumConfig().IsQuorum(n.Granted) {
 		return true
 	}
+
 	// A node can win without a majority only if a safety rule is off.
 	if !n.Rules.ElectionNeedsMajority && n.Role == Candidate {
 		return true
 	}
-	return !n.Rules.CountsVotersOnce && 2*(1+int(n.Votes)) > n.Configuration.Voters.Len()
+	votesWithDuplicates := int(n.Votes) + 1 // Votes omits the node's own vote.
+	return !n.Rules.CountsVotersOnce && 2*votesWithDuplicates > n.Configuration.Voters.Len()
 }
 
-// recordVote counts a granted vote and reports whether the node has now won.
-func (n *Node) recordVote(from NodeID) bool {
+// recordVote counts a granted vote.
+func (n *Node) recordVote(from NodeID) {
 	n.Granted = n.Granted.With(from)
-	if !n.Rules.CountsVotersOnce { // The Votes counter cannot overflow, because the election ends long before it reaches 255.
+	if !n.Rules.CountsVotersOnce {
+		// The counter cannot overflow, because the election ends long before it reaches 255.
 		n.Votes++
 	}
 	n.noteVoteTally()
-	return n.hasWonElection()
 }
 
 // noteVoteTally adds a note with the current vote tally.
 func (n *Node) noteVoteTally() {
 	voters := n.Configuration.Voters
-	if counted, granted := 1+int(n.Votes), (n.Granted & voters).Len(); !n.Rules.CountsVotersOnce && counted > granted && n.Configuration.Old == 0 {
+	granted := (n.Granted & voters).Len()
+	counted := int(n.Votes) + 1 // Votes includes duplicates, but omits the node's own vote.
+
+	isMiscounted := !n.Rules.CountsVotersOnce && counted > granted
+	isJoint := n.Configuration.Old != 0
+	if isMiscounted && !isJoint {
 		n.recordNote(NoteVotesMiscounted, uint64(counted), uint64(granted), uint64(voters.Len()))
 		return
 	}
@@ -134,12 +167,16 @@ func (n *Node) noteVoteTally() {
 // recordTally adds a note that says how many voters of c are in set. It uses the code joint during
 // joint consensus, when the old and the new voters are counted separately, and simple otherwise.
 func (n *Node) recordTally(simple, joint NoteCode, c Configuration, set NodeSet) {
-	count, of := uint64((set & c.Voters).Len()), uint64(c.Voters.Len())
+	count := uint64((set & c.Voters).Len())
+	total := uint64(c.Voters.Len())
 	if c.Old == 0 {
-		n.recordNote(simple, count, of)
+		n.recordNote(simple, count, total)
 		return
 	}
-	n.recordNote(joint, uint64((set & c.Old).Len()), uint64(c.Old.Len()), count, of)
+
+	oldCount := uint64((set & c.Old).Len())
+	oldTotal := uint64(c.Old.Len())
+	n.recordNote(joint, oldCount, oldTotal, count, total)
 }
 
 // isUpToDate reports whether the log of the candidate that sent m is at least as up to date as this
@@ -165,24 +202,38 @@ func (n *Node) noteLogComparison(code NoteCode, m *Message) {
 // handlePreVote replies whether this node would vote for the sender in the proposed term (diss.
 // §9.6). It does not change the node's term or vote.
 func (n *Node) handlePreVote(m *Message) {
-	reply := Message{Type: PreVoteReply, To: m.From, Term: n.CurrentTerm, Incarnation: m.Incarnation, ConfigIndex: m.ConfigIndex}
+	reply := Message{
+		Type:        PreVoteReply,
+		To:          m.From,
+		Term:        n.CurrentTerm,
+		Incarnation: m.Incarnation,
+		ConfigIndex: m.ConfigIndex,
+	}
+
+	// Only a forced election may depose a working leader (diss. §4.2.3). Every case but the last
+	// rejects the request, so their order decides only which reason is recorded.
+	protectsLeader := !m.Forced
 	switch {
 	case m.Term <= n.CurrentTerm:
 		n.recordNote(NotePreVoteStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
-	case !m.Forced && n.Role == Leader:
+	case protectsLeader && n.Role == Leader:
 		n.recordNote(NotePreVoteToLeader, uint64(n.CurrentTerm))
-	case !m.Forced && n.raftengineSticksToLeader():
+	case protectsLeader && n.raftengineSticksToLeader():
 		n.recordNote(NotePreVoteLeaderKnown, uint64(n.Leader))
-	case !m.Forced && n.hasActiveLeader() && n.Leader == None:
-		n.recordNote(NotePreVoteLeaseGuard, uint64(n.ContactUntil))
-	case !m.Forced && n.hasActiveLeader():
-		n.recordNote(NotePreVoteLeaderActive, uint64(n.Leader), uint64(n.ContactUntil))
+	case protectsLeader && n.hasActiveLeader():
+		if n.Leader == None { // The node has forgotten the leader, whose lease may still be valid.
+			n.recordNote(NotePreVoteLeaseGuard, uint64(n.ContactUntil))
+		} else {
+			n.recordNote(NotePreVoteLeaderActive, uint64(n.Leader), uint64(n.ContactUntil))
+		}
 	case !n.isUpToDate(m):
 		n.noteLogComparison(NotePreVoteLogBehind, m)
 	default:
-		reply.OK, reply.Term = true, m.Term
+		reply.OK = true
+		reply.Term = m.Term // The sender counts only the pre-votes for the term that it proposes.
 		n.noteLogComparison(NotePreVoteGranted, m)
 	}
+
 	if !reply.OK && !n.Rules.TermInPreVoteReply {
 		reply.Term = 0
 	}
@@ -193,48 +244,53 @@ func (n *Node) handlePreVote(m *Message) {
 // late reply from an earlier round for the same term also counts. That is safe because a pre-vote
 // is not a promise, and at worst it causes an unnecessary election.
 func (n *Node) handlePreVoteReply(m *Message) {
+	// A granted pre-vote carries the proposed term, so only a rejection can reveal a higher term.
 	if !m.OK {
 		n.maybeStepDown(m)
 	}
+
+	proposedTerm := n.CurrentTerm + 1
 	switch {
 	case n.Role != PreCandidate:
 		n.recordNote(NotePreVoteLate, uint64(n.CurrentTerm))
-	case m.OK && m.Term != n.CurrentTerm+1:
-		n.recordNote(NotePreVoteOldTerm, uint64(m.Term), uint64(n.CurrentTerm+1))
+	case m.OK && m.Term != proposedTerm:
+		n.recordNote(NotePreVoteOldTerm, uint64(m.Term), uint64(proposedTerm))
 	case m.Incarnation != n.wipes:
+		// The voter judged a log that this node no longer has.
 		n.recordNote(NoteReplyBeforeWipe, uint64(m.From))
-	case m.ConfigIndex != n.committedConfig.index: // The voter may have been removed and added again since it replied.
+	case m.ConfigIndex != n.committedConfig.index:
+		// The voter may have been removed and added again since it replied.
 		n.recordNote(NotePreVoteOldConfiguration, uint64(m.From))
 	case !m.OK:
 		n.Rejected = n.Rejected.With(m.From)
 		n.noteVoteTally()
-	case n.recordVote(m.From):
-		n.becomeCandidate(n.Forced, NotePreVoteWon)
+	default:
+		n.recordVote(m.From)
+		if n.hasWonElection() {
+			n.becomeCandidate(n.Forced, NotePreVoteWon)
+		}
 	}
 }
 
 // handleRequestVote implements the receiver side of RequestVote (Figure 2).
 func (n *Node) handleRequestVote(m *Message) {
+	// A node with an active leader neither updates its term nor grants its vote (§6, diss. §4.2.3).
 	if n.Rules.LeaderStickiness && !m.Forced && n.hasActiveLeader() {
-		// A node with an active leader neither updates its term nor grants its vote (§6, diss.
-		// §4.2.3).
-		switch {
-		case n.Role == Leader:
-			n.recordNote(NoteVoteRequestToLeader, uint64(n.CurrentTerm))
-		case n.Leader == None:
-			n.recordNote(NoteVoteLeaseGuard, uint64(n.ContactUntil))
-		default:
-			n.recordNote(NoteVoteLeaderActive, uint64(n.Leader), uint64(n.ContactUntil))
-		}
+		n.noteVoteRequestIgnored()
 		return
 	}
-	if n.maybeStepDown(m); n.raftengineHasStopped() {
+
+	n.maybeStepDown(m)
+	if n.raftengineHasStopped() {
 		return
 	}
+
 	reply := Message{Type: RequestVoteReply, To: m.From, Term: n.CurrentTerm, Incarnation: m.Incarnation}
-	alreadyVoted := n.VotedFor != None && (n.VotedFor != m.From || n.raftengineRejectsRepeatVote())
+	mayRepeatVote := n.VotedFor == m.From && !n.raftengineRejectsRepeatVote()
+	alreadyVoted := n.VotedFor != None && !mayRepeatVote
 	switch {
-	case m.Term < n.CurrentTerm: // 1. Reply false if term < currentTerm (§5.1)
+	case m.Term < n.CurrentTerm:
+		// 1. Reply false if term < currentTerm (§5.1).
 		n.recordNote(NoteVoteStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
 	case alreadyVoted && n.Rules.VotesOncePerTerm:
 		// "at most one candidate in a given term, on a first-come-first-served basis" (§5.2)
@@ -243,16 +299,32 @@ func (n *Node) handleRequestVote(m *Message) {
 		n.recordNote(NoteVoteNotFollower, uint64(n.CurrentTerm))
 	case !n.isUpToDate(m):
 		n.noteLogComparison(NoteVoteLogBehind, m)
-	default: // 2. votedFor is null or candidateId, and the log is up to date (§5.2, §5.4)
+	default:
+		// 2. If votedFor is null or candidateId, and the log is up to date, grant the vote (§5.2, §5.4).
 		n.VotedFor = m.From
 		reply.OK = true
-		n.out.Election = Restart // "without receiving AppendEntries RPC from current leader or granting vote to candidate" (Figure 2, followers)
 		n.noteLogComparison(NoteVoteGranted, m)
 	}
-	if !reply.OK {
+
+	// Granting a vote resets the election timer (Figure 2, followers).
+	if reply.OK {
+		n.out.Election = Restart
+	} else {
 		n.maybeResetElectionTimer()
 	}
 	n.send(reply)
+}
+
+// noteVoteRequestIgnored adds a note that says why leader stickiness makes the node ignore a RequestVote.
+func (n *Node) noteVoteRequestIgnored() {
+	switch {
+	case n.Role == Leader:
+		n.recordNote(NoteVoteRequestToLeader, uint64(n.CurrentTerm))
+	case n.Leader == None: // The node has forgotten the leader, whose lease may still be valid.
+		n.recordNote(NoteVoteLeaseGuard, uint64(n.ContactUntil))
+	default:
+		n.recordNote(NoteVoteLeaderActive, uint64(n.Leader), uint64(n.ContactUntil))
+	}
 }
 
 // handleRequestVoteReply counts a vote. The node becomes leader once it has votes from a majority
@@ -270,46 +342,70 @@ func (n *Node) handleRequestVoteReply(m *Message) {
 	case !m.OK:
 		n.Rejected = n.Rejected.With(m.From)
 		n.noteVoteTally()
-	case n.recordVote(m.From):
-		n.becomeLeader()
+	default:
+		n.recordVote(m.From)
+		if n.hasWonElection() {
+			n.becomeLeader()
+		}
 	}
 }
 
 // becomeLeader makes the node the leader. It initializes nextIndex and matchIndex (Figure 2),
 // appends the term's no-op entry (§8) and sends AppendEntries to all followers (§5.2).
 func (n *Node) becomeLeader() {
-	quorum := n.Configuration.IsQuorum(n.Granted)
-	n.resetRoleState()
-	n.Role, n.Leader = Leader, n.ID
-	n.FirstIncarnation = n.chooseFirstIncarnation()
-	n.Active = SetOf(n.ID)
-	n.out.Heartbeat, n.out.Election = Restart, Stop
-	if n.Rules.CheckQuorum {
-		n.out.Election = Restart
-	}
-	if quorum {
+	// This note needs the votes, which resetRoleState clears.
+	if n.Configuration.IsQuorum(n.Granted) {
 		n.recordNote(NoteElected, uint64(n.CurrentTerm))
 	} else {
 		n.recordNote(NoteElectedWithoutQuorum, uint64(n.CurrentTerm))
 	}
+
+	n.resetRoleState()
+	n.Role = Leader
+	n.Leader = n.ID
+	n.FirstIncarnation = n.chooseFirstIncarnation()
+	n.Active = SetOf(n.ID)
+
+	n.out.Heartbeat = Restart
+	n.out.Election = Stop
+	if n.Rules.CheckQuorum { // The election timer schedules the quorum checks (diss. §6.2).
+		n.out.Election = Restart
+	}
+
 	// Leader Append-Only: "a leader never overwrites or deletes entries in its log" (§5.3).
 	if !n.Rules.LeaderAppendOnly {
 		n.truncateUnsafely(n.CommitIndex + 1)
 	}
-	for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
-		n.Progress[id], n.Replication[id] = Progress{NextIndex: n.Log.LastIndex() + 1}, ReplicationState{}
+
+	peers := n.peers()
+	for id := peers.Next(None); id != None; id = peers.Next(id) {
+		n.Progress[id] = Progress{NextIndex: n.Log.LastIndex() + 1}
+		n.Replication[id] = ReplicationState{}
 	}
-	if config, from := n.Log.Configuration(); config.Old != 0 && n.Rules.RespondsOnlyIfAsked {
-		if n.Inherited = n.StateMachine.jointRequest; from > n.LastApplied {
-			n.Inherited = n.Log.Entry(from).Serial
-		}
-	}
+	n.inheritJointRequest()
 	n.raftengineRestoreProgress()
+
 	if n.Rules.LeaderNoOp {
 		n.propose(Entry{Term: n.CurrentTerm, Kind: NoOpEntry})
 		return
 	}
 	n.sendHeartbeats()
+}
+
+// inheritJointRequest sets [State.Inherited] on a leader that was elected during joint consensus.
+func (n *Node) inheritJointRequest() {
+	config, configIndex := n.Log.Configuration()
+	isJoint := config.Old != 0
+	if !isJoint || !n.Rules.RespondsOnlyIfAsked {
+		return
+	}
+
+	if configIndex > n.LastApplied {
+		n.Inherited = n.Log.Entry(configIndex).Serial
+	} else {
+		// An applied entry may have been compacted, but the state machine remembers its request.
+		n.Inherited = n.StateMachine.jointRequest
+	}
 }
 
 // checkQuorum makes a leader step down if it has not heard from a majority since the last check
@@ -319,12 +415,14 @@ func (n *Node) checkQuorum() {
 		n.recordNote(NoteAlreadyLeader)
 		return
 	}
+
 	heard := n.Active
 	if !n.quorumConfig().IsQuorum(heard) {
 		n.becomeFollower(n.CurrentTerm, None)
 		n.recordTally(NoteQuorumLost, NoteJointQuorumLost, n.Configuration, heard)
 		return
 	}
+
 	n.Active = SetOf(n.ID)
 	n.out.Election = Restart
 	n.recordTally(NoteQuorumHeld, NoteJointQuorumHeld, n.Configuration, heard)

@@ -14,25 +14,37 @@ import (
 // lease whose bound has changed.
 func (n *Node) Configure(now int64, o Options) {
 	n.beginStep(now)
-	rules := o.Rules
-	if n.Role == Leader && rules.CheckQuorum != n.Rules.CheckQuorum {
-		switch {
-		case rules.CheckQuorum:
+
+	// A leader uses its election timer for the quorum checks.
+	if n.Role == Leader && o.Rules.CheckQuorum != n.Rules.CheckQuorum {
+		// The timer must also keep running if it is the deadline of a leadership transfer or a catch-up round.
+		hasOtherDeadline := n.TransferTarget != None || n.raftengineHasLoadingDeadline()
+		if o.Rules.CheckQuorum {
 			n.out.Election = Restart
-		case n.TransferTarget == None && !n.raftengineHasLoadingDeadline():
-			// During a leadership transfer, the timer keeps running so that it can abort the transfer.
+		} else if !hasOtherDeadline {
 			n.out.Election = Stop
 		}
 	}
-	n.Rules, n.Deviations, n.minElectionTimeout = rules, deviatingRules(rules), o.MinElectionTimeout
+
+	n.Rules = o.Rules
+	n.Deviations = deviatingRules(o.Rules)
+	n.minElectionTimeout = o.MinElectionTimeout
 	n.recordNote(NoteConfigured)
-	if o.LeaseTimeout == n.leaseTimeout {
-		return
+
+	if o.LeaseTimeout != n.leaseTimeout {
+		n.changeLeaseTimeout(o.LeaseTimeout)
 	}
-	if n.leaseTimeout = o.LeaseTimeout; n.Role == Leader {
-		n.LeaseUntil, n.FirstLeaseRound = 0, n.ReadRound+1
+}
+
+// changeLeaseTimeout replaces the node's [Options.LeaseTimeout].
+func (n *Node) changeLeaseTimeout(timeout int64) {
+	n.leaseTimeout = timeout
+	if n.Role == Leader {
+		// The current lease and the heartbeat round in progress both started under the old timeout.
+		n.LeaseUntil = 0
+		n.FirstLeaseRound = n.ReadRound + 1
 	}
-	if rules.LeaseReads {
+	if n.Rules.LeaseReads {
 		n.recordNote(NoteLeaseBound, uint64(n.leaseDuration()))
 	}
 }
@@ -56,28 +68,46 @@ func (n *Node) Resume(now, pausedFor int64) {
 func (n *Node) Crash(flushed int) {
 	n.beginStep(n.now)
 	n.losePendingWrites(flushed)
-	disk := Visible{ID: n.ID, CurrentTerm: n.CurrentTerm, VotedFor: n.VotedFor}
+
 	if !n.Rules.PersistsTerm {
-		disk.CurrentTerm = 0
+		n.CurrentTerm = 0
 	}
 	if !n.Rules.PersistsVote {
-		disk.VotedFor = None
+		n.VotedFor = None
 	}
 	if !n.Rules.PersistsLog {
 		n.Log.TruncateFrom(n.Log.FirstIndex())
 		n.Log.discardRetained()
 		n.committedConfig = committedConfiguration{}
 	}
-	// Entries covered by the snapshot are committed and applied (§7).
-	snapshot := n.Log.Snapshot()
-	disk.CommitIndex, disk.LastApplied = max(snapshot.LastIndex, n.raftenginePersistedCommit()), snapshot.LastIndex
-	n.State, n.StateMachine, n.incomingSnapshot = State{Visible: disk}, snapshot.StateMachine.Clone(), Snapshot{}
-	n.membershipRequestState, n.deferredSnapshot, n.keptProgress = membershipRequestState{}, 0, nil
-	n.reads, n.admission, n.StateMachine.responsesEvicted = nil, admission{}, true
-	n.Configuration = n.activeConfiguration()
+	n.resetVolatileState()
 	n.markPersisted()
+
 	n.out.Election, n.out.Heartbeat = Stop, Stop
 	n.recordNote(NoteCrashed)
+}
+
+// resetVolatileState makes the node a follower whose state derives only from what it has persisted.
+func (n *Node) resetVolatileState() {
+	// Entries covered by the snapshot are committed and applied (§7).
+	snapshot := n.Log.Snapshot()
+	n.State = State{Visible: Visible{
+		ID:          n.ID,
+		CurrentTerm: n.CurrentTerm,
+		VotedFor:    n.VotedFor,
+		CommitIndex: max(snapshot.LastIndex, n.raftenginePersistedCommit()),
+		LastApplied: snapshot.LastIndex,
+	}}
+	n.Configuration = n.activeConfiguration()
+	n.StateMachine = snapshot.StateMachine.Clone()
+	n.StateMachine.responsesEvicted = true
+
+	n.reads = nil
+	n.incomingSnapshot = Snapshot{}
+	n.admission = admission{}
+	n.membershipRequestState = membershipRequestState{}
+	n.deferredSnapshot = 0
+	n.keptProgress = nil
 }
 
 // Boot restarts the node after a crash: "when servers start up, they begin as followers" (§5.2).
@@ -96,13 +126,20 @@ func (n *Node) Boot(now int64) {
 // would when replacing a disk. The node then starts no election until it has heard from a leader.
 func (n *Node) Wipe(reconfigured bool) {
 	n.beginStep(n.now)
+
+	// These two fields outlive the wipe, so that the node can recognize replies to its earlier requests.
+	n.wipes++
+	n.wipedTerm = max(n.wipedTerm, n.CurrentTerm)
+
 	n.Log.Wipe()
-	n.wipes, n.wipedTerm = n.wipes+1, max(n.wipedTerm, n.CurrentTerm)
-	if n.committedConfig = (committedConfiguration{}); reconfigured {
+	n.committedConfig = committedConfiguration{}
+	if reconfigured {
 		n.committedConfig.index = unknownIndex
 	}
-	n.State, n.StateMachine = State{Visible: Visible{ID: n.ID}}, StateMachine{}
+	n.State = State{Visible: Visible{ID: n.ID}}
+	n.StateMachine = StateMachine{}
 	n.Configuration = n.activeConfiguration()
+
 	n.markPersisted()
 	n.recordNote(NoteWiped)
 }
@@ -151,8 +188,13 @@ func (e EditedEntry) Validate() error {
 	case CommandEntry:
 		return CheckCommand(e.Command)
 	case ConfigurationEntry:
-		if c := ConfigurationOf(entry); c.Voters == 0 || c.Voters&c.Learners != 0 || c.String() != entry.Command {
-			return fmt.Errorf("invalid configuration %.100q: list each node once and in order, as in \"members N-1 N-2\" or \"members N-1 N-2 learners N-3\"", e.Command)
+		// The parser skips words that it does not understand, so the text must survive a round trip.
+		config := ConfigurationOf(entry)
+		isCanonical := config.String() == entry.Command
+		hasVotingLearner := config.Voters&config.Learners != 0
+		if config.Voters == 0 || hasVotingLearner || !isCanonical {
+			return fmt.Errorf("invalid configuration %.100q: list each node once and in order, "+
+				`as in "members N-1 N-2" or "members N-1 N-2 learners N-3"`, e.Command)
 		}
 	case NoOpEntry:
 	}
@@ -164,20 +206,45 @@ func (e EditedEntry) Validate() error {
 // leader stem from the previous configuration.
 func (n *Node) ApplyEdit(e Edit) {
 	n.beginStep(n.now)
-	forcesConfiguration := slices.ContainsFunc(e.Append, func(e EditedEntry) bool { return e.Entry().Kind == ConfigurationEntry })
+
+	forcesConfiguration := slices.ContainsFunc(e.Append, func(edited EditedEntry) bool {
+		return edited.Entry().Kind == ConfigurationEntry
+	})
 	if forcesConfiguration {
 		n.becomeFollower(n.CurrentTerm, None)
-		n.Leader, n.out.Election = None, Restart
-		if !n.Rules.LeaseReads { // With lease reads, the node must keep refusing to vote until the lease expires.
-			n.ContactUntil = 0
-		}
+		n.forgetLeader()
+		n.out.Election = Restart
 	}
+
+	n.editPersistentState(e)
+	n.reconfigure()
+	if e.Commit > 0 {
+		n.commitSilently(e.Commit)
+	}
+
+	// An edit queues behind any pending writes, but an operator writes a forced configuration straight
+	// to the disk.
+	if len(n.writes) == 0 || forcesConfiguration {
+		n.markPersisted()
+	}
+
+	if forcesConfiguration {
+		config, _ := n.Log.Configuration()
+		n.recordNote(NoteConfigurationForced, uint64(config.Voters))
+		return
+	}
+	n.recordNote(NoteEdited)
+}
+
+// editPersistentState makes the changes in e to the term, the vote and the log.
+func (n *Node) editPersistentState(e Edit) {
 	if e.Term != nil {
 		n.CurrentTerm = *e.Term
 	}
 	if e.Vote != nil {
 		n.VotedFor = *e.Vote
 	}
+
 	if e.TruncateFrom > 0 || len(e.Append) > 0 {
 		n.committedConfig = committedConfiguration{} // The index may not apply to the edited log.
 	}
@@ -187,21 +254,15 @@ func (n *Node) ApplyEdit(e Edit) {
 	for _, entry := range e.Append {
 		n.Log.Append(entry.Entry())
 	}
-	n.reconfigure()
-	if e.Commit > 0 {
-		n.CommitIndex = e.Commit
-		notes := len(n.out.Notes)
-		n.applyCommitted()
-		// An edit sends nothing, even if it commits an entry that a client is waiting for.
-		n.out.Messages, n.out.Notes = n.out.Messages[:0], n.out.Notes[:notes]
-	}
-	if len(n.writes) == 0 || forcesConfiguration { // An operator writes a forced configuration straight to the disk.
-		n.markPersisted()
-	}
-	if forcesConfiguration {
-		config, _ := n.Log.Configuration()
-		n.recordNote(NoteConfigurationForced, uint64(config.Voters))
-		return
-	}
-	n.recordNote(NoteEdited)
+}
+
+// commitSilently commits and applies the log through index for an edit. It adds no notes and drops all
+// outgoing messages, because an edit sends nothing, even if a client is waiting for one of the entries.
+func (n *Node) commitSilently(index Index) {
+	earlierNotes := len(n.out.Notes)
+	n.CommitIndex = index
+	n.applyCommitted()
+
+	n.out.Messages = n.out.Messages[:0]
+	n.out.Notes = n.out.Notes[:earlierNotes]
 }

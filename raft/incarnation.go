@@ -38,11 +38,12 @@ func (n *Node) hasOutdatedConfiguration() bool {
 // case if the entry that took its vote away may be uncommitted, because the node's log can then be
 // the only one that is up to date enough to win (diss. §4.2.2).
 func (n *Node) mayBeNeeded() bool {
-	_, from := n.Log.Configuration()
-	if from <= max(n.CommitIndex, n.committedConfig.index) {
+	_, configIndex := n.Log.Configuration()
+	isCommitted := configIndex <= max(n.CommitIndex, n.committedConfig.index)
+	if isCommitted {
 		return false
 	}
-	previous, _ := n.Log.configurationAt(from - 1)
+	previous, _ := n.Log.configurationAt(configIndex - 1)
 	return previous.AllVoters().Has(n.ID)
 }
 
@@ -68,7 +69,8 @@ func (n *Node) incarnationOf(id NodeID) uint16 {
 // sendToFollower fills in the fields that tell a follower about its membership, and sends the
 // leader's request m.
 func (n *Node) sendToFollower(m Message) {
-	m.Incarnation, m.ConfigIndex = n.incarnationOf(m.To), n.committedConfig.index
+	m.Incarnation = n.incarnationOf(m.To)
+	m.ConfigIndex = n.committedConfig.index
 	m.Removed = n.Removed.Has(m.To) && n.Log.configIndex <= m.ConfigIndex
 	n.send(m)
 }
@@ -86,10 +88,12 @@ func (n *Node) ignoreEarlierIncarnation(m *Message) bool {
 // learnMembership records what the leader's request m says about the node's membership.
 func (n *Node) learnMembership(m *Message) {
 	if m.Incarnation != 0 {
-		n.admission = admission{m.Term, m.Incarnation}
+		n.admission = admission{term: m.Term, incarnation: m.Incarnation}
 	}
-	if known := &n.committedConfig; m.ConfigIndex > known.index || known.index == unknownIndex {
-		*known = committedConfiguration{m.ConfigIndex, m.Term}
+
+	knownIndex := n.committedConfig.index
+	if m.ConfigIndex > knownIndex || knownIndex == unknownIndex {
+		n.committedConfig = committedConfiguration{index: m.ConfigIndex, term: m.Term}
 	}
 }
 
@@ -112,9 +116,12 @@ func (n *Node) checkRemoval(m *Message, oldCommit Index) {
 	}
 }
 
-// incarnationDigest folds the state that this file maintains into the hash h.
+// incarnationDigest folds the node's committed configuration, wipes and admission into the hash h.
 func (n *Node) incarnationDigest(h uint64) uint64 {
-	h = Mix(Mix(h, uint64(n.committedConfig.index)), uint64(n.wipedTerm)<<16|uint64(n.wipes))
+	h = Mix(h, uint64(n.committedConfig.index))
+	h = Mix(h, uint64(n.wipedTerm)<<16|uint64(n.wipes))
+
+	// Only forgetDiscardedConfiguration reads the term, and only under this condition.
 	if n.hasOutdatedConfiguration() {
 		h = Mix(h, uint64(n.committedConfig.term))
 	}

@@ -29,26 +29,37 @@ func newLog(first Configuration) Log {
 // and machine must be the state machine after applying it. Up to retain of the covered entries stay
 // available to [Log.entriesToSend].
 func (l *Log) Compact(to Index, machine StateMachine, retain int) {
+	// These steps read the covered entries, so they must precede their removal.
 	l.retain(to, retain)
 	term, _ := l.Term(to)
 	config, _ := l.configurationAt(to)
-	n := to - l.snapshot.LastIndex
-	covered := l.digests[n-1]
-	l.entries, l.digests = l.entries[n:], l.digests[n:]
-	l.snapshot = Snapshot{LastIndex: to, LastTerm: term, Digest: covered, StateMachine: machine.Clone(), Configuration: config}
+	covered := to - l.snapshot.LastIndex
+	l.snapshot = Snapshot{
+		LastIndex:     to,
+		LastTerm:      term,
+		Digest:        l.digests[covered-1],
+		StateMachine:  machine.Clone(),
+		Configuration: config,
+	}
+
+	l.entries = l.entries[covered:]
+	l.digests = l.digests[covered:]
 	if l.configIndex <= to {
-		l.configIndex = 0
+		l.configIndex = 0 // The latest configuration now comes from the snapshot.
 	}
 }
 
 // retain prepares a snapshot through index to by saving up to count entries that end at that index.
 func (l *Log) retain(to Index, count int) {
-	count = min(count, int(to-l.firstRetainedIndex())+1)
-	if count == 0 {
+	available := int(to-l.firstRetainedIndex()) + 1
+	count = min(count, available)
+	if count == 0 { // entriesToSend would take 0 to mean no limit.
 		l.discardRetained()
 		return
 	}
-	l.retained, l.termBeforeRetained = l.entriesToSend(to+1-Index(count), count)
+
+	first := to + 1 - Index(count)
+	l.retained, l.termBeforeRetained = l.entriesToSend(first, count)
 }
 
 func (l *Log) discardRetained() { l.retained, l.termBeforeRetained = nil, 0 }
@@ -66,28 +77,37 @@ func (l *Log) entriesToSend(i Index, limit int) (entries []Entry, prevTerm Term)
 		prevTerm, _ = l.Term(i - 1)
 		return l.Slice(i, limit), prevTerm
 	}
-	at := int(i - l.firstRetainedIndex())
-	if prevTerm = l.termBeforeRetained; at > 0 {
-		prevTerm = l.retained[at-1].Term
+
+	offset := int(i - l.firstRetainedIndex())
+	prevTerm = l.termBeforeRetained
+	if offset > 0 {
+		prevTerm = l.retained[offset-1].Term
 	}
-	if entries = l.retained[at:]; limit > 0 && len(entries) >= limit {
-		return entries[:limit:limit], prevTerm
+
+	retained := l.retained[offset:]
+	if limit > 0 && len(retained) >= limit {
+		return slices.Clip(retained[:limit]), prevTerm
 	}
-	return slices.Concat(entries, l.Slice(l.FirstIndex(), max(limit-len(entries), 0))), prevTerm
+
+	// The result continues after the snapshot. A limit of 0 stays 0, which selects all entries.
+	remainingLimit := max(limit-len(retained), 0)
+	return slices.Concat(retained, l.Slice(l.FirstIndex(), remainingLimit)), prevTerm
 }
 
 // Install replaces the log with a snapshot received from another node. If keepSuffix is true, the
 // entries after the snapshot's last index are retained.
 func (l *Log) Install(s Snapshot, keepSuffix bool) {
-	if keepSuffix && s.LastIndex < l.LastIndex() {
-		n := s.LastIndex - l.snapshot.LastIndex
-		l.entries, l.digests = l.entries[n:], l.digests[n:]
+	hasSuffix := s.LastIndex < l.LastIndex()
+	if hasSuffix && keepSuffix {
+		covered := s.LastIndex - l.snapshot.LastIndex
+		l.entries, l.digests = l.entries[covered:], l.digests[covered:]
 	} else {
-		if s.LastIndex < l.LastIndex() {
+		if hasSuffix {
 			l.markChanged(s.LastIndex + 1)
 		}
 		l.entries, l.digests = nil, nil
 	}
+
 	l.snapshot = s
 	l.discardRetained()
 	l.config, l.configIndex = l.configurationAt(l.LastIndex())
@@ -143,17 +163,17 @@ func (l *Log) Term(i Index) (t Term, known bool) {
 // Entry returns the entry at i, which must be between FirstIndex and LastIndex.
 func (l *Log) Entry(i Index) Entry { return l.entries[i-l.snapshot.LastIndex-1] }
 
-// Slice returns up to max entries starting at index i, or all of them if max is 0. The caller must
-// not modify the result.
-func (l *Log) Slice(i Index, max int) []Entry {
+// Slice returns up to limit entries starting at index i, or all of them if limit is 0. The index must
+// be at least FirstIndex. The caller must not modify the result.
+func (l *Log) Slice(i Index, limit int) []Entry {
 	if i > l.LastIndex() {
 		return nil
 	}
-	s := l.entries[i-l.snapshot.LastIndex-1:]
-	if max > 0 && len(s) > max {
-		s = s[:max]
+	entries := l.entries[i-l.snapshot.LastIndex-1:]
+	if limit > 0 && len(entries) > limit {
+		entries = entries[:limit]
 	}
-	return s[:len(s):len(s)]
+	return entries[:len(entries):len(entries)] // Appending to the result must not overwrite the log.
 }
 
 // Append adds entries to the end of the log.
@@ -161,15 +181,18 @@ func (l *Log) Append(entries ...Entry) {
 	if len(entries) == 0 {
 		return
 	}
-	at := l.LastIndex() + 1
-	l.markChanged(at)
-	sum := l.Digest()
+	first := l.LastIndex() + 1
+	l.markChanged(first)
+
+	digest := l.Digest()
 	for i := range entries {
-		if entries[i].Kind == ConfigurationEntry {
-			l.config, l.configIndex = parseConfiguration(entries[i].Command), at+Index(i)
+		entry := &entries[i]
+		if entry.Kind == ConfigurationEntry {
+			l.config = parseConfiguration(entry.Command)
+			l.configIndex = first + Index(i)
 		}
-		sum = entries[i].digest(sum)
-		l.digests = append(l.digests, sum)
+		digest = entry.digest(digest)
+		l.digests = append(l.digests, digest)
 	}
 	l.entries = append(l.entries, entries...)
 }
@@ -182,11 +205,13 @@ func (l *Log) TruncateFrom(i Index) {
 	}
 	i = max(i, l.FirstIndex())
 	l.markChanged(i)
-	n := int(i - l.snapshot.LastIndex - 1)
+
 	// Clones and messages may still refer to the removed entries, so limit the capacity to keep
 	// Append from overwriting them.
-	l.entries = l.entries[:n:n]
-	l.digests = l.digests[:n:n]
+	kept := int(i - l.FirstIndex())
+	l.entries = l.entries[:kept:kept]
+	l.digests = l.digests[:kept:kept]
+
 	if l.configIndex >= i { // The latest configuration was removed, so fall back to the previous one (§6).
 		l.config, l.configIndex = l.configurationAt(l.LastIndex())
 	}
@@ -226,13 +251,15 @@ func (l *Log) FirstIndexOfTerm(i Index) Index {
 // holds none. It includes the retained entries.
 func (l *Log) LastIndexOfTerm(t Term) Index {
 	for i := l.LastIndex(); i >= l.FirstIndex(); i-- {
-		if at, _ := l.Term(i); at <= t {
-			if at == t {
-				return i
-			}
+		term, _ := l.Term(i)
+		if term == t {
+			return i
+		}
+		if term < t { // Terms do not decrease along a log, so no earlier entry has term t.
 			return 0
 		}
 	}
+
 	for k, e := range slices.Backward(l.retained) {
 		if e.Term == t {
 			return l.firstRetainedIndex() + Index(k)

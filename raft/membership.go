@@ -23,9 +23,29 @@ const maxCatchUpRounds = 10
 func (n *Node) reconfigure() {
 	n.forgetDiscardedConfiguration()
 	config := n.activeConfiguration()
-	switch {
-	case config == n.Configuration:
+	if config == n.Configuration {
 		return
+	}
+
+	n.noteConfiguration(config)
+	removed := n.Configuration.Members() &^ config.Members()
+	n.raftengineCancelLeave(config)
+	n.Configuration = config
+	if n.Role != Leader {
+		return
+	}
+
+	n.Removed |= removed
+	n.resetProgress(removed &^ n.Leaving) // The leader still replicates to the nodes that it has to notify.
+	n.initProgress(config.Members())      // An edit can bring back a member that the leader no longer tracks.
+	if removed.Has(n.TransferTarget) {
+		n.cancelTransferToRemovedNode()
+	}
+}
+
+// noteConfiguration adds a note that says that the node switches to config.
+func (n *Node) noteConfiguration(config Configuration) {
+	switch {
 	case config.Old != 0:
 		n.recordNote(NoteJoint, uint64(config.Old), uint64(config.Voters))
 	case config.Learners != 0:
@@ -33,24 +53,14 @@ func (n *Node) reconfigure() {
 	default:
 		n.recordNote(NoteMembershipChanged, uint64(config.Voters))
 	}
-	removed := n.Configuration.Members() &^ config.Members()
-	n.raftengineCancelLeave(config)
-	n.Configuration = config
-	if n.Role == Leader {
-		n.Removed |= removed
-		n.resetProgress(removed &^ n.Leaving)
-		n.initProgress(config.Members()) // An edit can bring back a member that the leader no longer tracks.
-		if removed.Has(n.TransferTarget) {
-			n.cancelTransferToRemovedNode()
-		}
-	}
 }
 
 // resetProgress discards the replication state of the given nodes. A node that leaves and later
 // rejoins may have a different log.
 func (n *Node) resetProgress(nodes NodeSet) {
 	for id := nodes.Next(None); id != None; id = nodes.Next(id) {
-		n.Progress[id], n.Replication[id] = Progress{}, ReplicationState{Incarnation: n.Replication[id].Incarnation}
+		n.Progress[id] = Progress{}
+		n.Replication[id] = ReplicationState{Incarnation: n.Replication[id].Incarnation}
 	}
 }
 
@@ -66,11 +76,13 @@ func (n *Node) endIncarnation(nodes NodeSet) {
 // activeConfiguration returns the configuration that the node must use. A node that joined an
 // existing cluster has none until it has a configuration entry or a snapshot.
 func (n *Node) activeConfiguration() Configuration {
-	config, from := n.Log.Configuration()
-	if from > n.LastApplied && !n.Rules.AppliesConfigOnAppend {
-		config, from = n.Log.configurationAt(n.LastApplied)
+	config, configIndex := n.Log.Configuration()
+	if configIndex > n.LastApplied && !n.Rules.AppliesConfigOnAppend {
+		config, configIndex = n.Log.configurationAt(n.LastApplied)
 	}
-	if from == 0 && n.Log.snapshot.LastIndex == 0 && !config.Members().Has(n.ID) {
+
+	isInitial := configIndex == 0 && n.Log.snapshot.LastIndex == 0
+	if isInitial && !config.Members().Has(n.ID) {
 		return Configuration{}
 	}
 	return config
@@ -80,58 +92,84 @@ func (n *Node) activeConfiguration() Configuration {
 // as a leader. That is also true of a node that is still joining.
 func (n *Node) isRemoved() bool { return !n.Configuration.Members().Has(n.ID) && !n.mayBeNeeded() }
 
-// changeMembership handles the client request m, which asks the leader to make the change r to the
-// configuration (§6; diss. Figure 4.1).
-func (n *Node) changeMembership(m *Message, r membershipRequest) {
-	request, requested := m.Serial, r.target.Voters
-	voters := n.Configuration.Voters
-	_, from := n.Log.Configuration()
-	committed, _ := n.Log.Term(n.CommitIndex)
-	inProgress := n.Change.Voters != 0 || n.Configuration.Old != 0 || from > n.CommitIndex
+// changeMembership handles the client request m, which asks the leader to make the given change to the
+// configuration (§6; diss. Figure 4.1). It starts the change unless one of the preconditions fails.
+func (n *Node) changeMembership(m *Message, change membershipRequest) {
+	request := m.Serial
+	_, configIndex := n.Log.Configuration()
+	isCatchingUp := n.Change.Voters != 0
+	isJoint := n.Configuration.Old != 0
+	inProgress := isCatchingUp || isJoint || configIndex > n.CommitIndex
+	changedVoters := change.target.Voters ^ n.Configuration.Voters
+
 	switch {
-	case requested == 0:
+	case change.target.Voters == 0:
 		n.recordNote(NoteLastVoter)
 		n.rejectMembershipChange(request, m.Resent, reasonLastVoter)
-	case committed != n.CurrentTerm && n.Rules.CommitsBeforeConfigChange:
+
+	case !n.hasCommittedInTerm() && n.Rules.CommitsBeforeConfigChange:
 		// Ongaro on raft-dev, July 2015: "a leader may not append a new configuration entry until
 		// it has committed an entry from its current term." This also commits any change that an
 		// earlier leader started.
 		n.recordNote(NoteNothingCommittedYet, uint64(n.CurrentTerm))
 		n.respondToClient(request, Message{Status: Retry, NotApplied: !m.Resent})
+
 	case inProgress && n.isChangeRequestedBy(request):
+		// The client gets its response when the change completes, even if an earlier leader started it.
 		n.recordNote(NoteDuplicateChange, uint64(request))
 		if request == n.Inherited {
 			n.Inherited = 0
 		}
+
 	case inProgress && n.Rules.OneChangeAtATime:
 		// "wait until previous configuration in log is committed" (diss. Figure 4.1)
 		n.recordNote(NoteChangeInProgress)
 		n.rejectMembershipChange(request, m.Resent, reasonChangeInProgress)
-	case r.problem != 0:
-		n.recordNote(r.problem, uint64(r.node))
-		n.rejectMembershipChange(request, m.Resent, fmt.Sprintf(reasonsByProblem[r.problem], r.node))
-	case requested == voters && r.target.Learners != n.Configuration.Learners:
-		// The quorums stay the same, so the change needs neither catch-up nor joint consensus.
-		n.proposeConfiguration(r.target, request)
-	case requested == voters:
-		// Append the configuration even though it looks unchanged, because this node may be a
-		// deposed leader with a stale configuration.
-		n.recordNote(NoteMembershipUnchanged, uint64(voters))
-		n.proposeConfiguration(r.target, request)
-	case (requested^voters).Len() > 1 && !n.Rules.JointConsensus:
+
+	case change.problem != 0:
+		n.recordNote(change.problem, uint64(change.node))
+		n.rejectMembershipChange(request, m.Resent, fmt.Sprintf(reasonsByProblem[change.problem], change.node))
+
+	case changedVoters.Len() > 1 && !n.Rules.JointConsensus:
+		// The old and the new majority might not overlap (diss. §4.1).
 		n.recordNote(NoteOneNodeAtATime)
 		n.rejectMembershipChange(request, m.Resent, reasonOneNodeAtATime)
-	case (requested&^voters).Without(n.ID) != 0 && n.Rules.LearnerCatchUp: // A leader that adds itself back is up to date.
-		n.Change = PendingMembershipChange{Voters: requested, Learners: r.target.Learners, Request: request, Resent: m.Resent}
-		n.Joining = (requested &^ voters).Without(n.ID)
-		n.initProgress(n.Joining)
-		n.startCatchUpRound()
-		n.recordNote(NoteCatchUpStarted, uint64(n.Joining), uint64(n.Change.End))
-		for id := n.Joining.Next(None); id != None; id = n.Joining.Next(id) {
-			n.sendEntries(id, n.Progress[id].NextIndex, n.Rules.MaxEntries)
-		}
+
 	default:
-		n.proposeVoters(r.target, request)
+		n.startMembershipChange(m, change.target)
+	}
+}
+
+// startMembershipChange takes the first step toward target, which the valid client request m asks for.
+func (n *Node) startMembershipChange(m *Message, target Configuration) {
+	// If the quorums stay the same, the change needs neither catch-up nor joint consensus. Even a
+	// configuration that looks unchanged is appended, because this node may be a deposed leader with a
+	// stale configuration.
+	if target.Voters == n.Configuration.Voters {
+		if target.Learners == n.Configuration.Learners {
+			n.recordNote(NoteMembershipUnchanged, uint64(target.Voters))
+		}
+		n.proposeConfiguration(target, m.Serial)
+		return
+	}
+
+	// A leader that adds itself back is already up to date.
+	joining := (target.Voters &^ n.Configuration.Voters).Without(n.ID)
+	if joining == 0 || !n.Rules.LearnerCatchUp {
+		n.proposeVoters(target, m.Serial)
+		return
+	}
+
+	// checkCatchUp proposes the configuration once the new nodes have the log (diss. §4.2.1).
+	n.Change = PendingMembershipChange{
+		Voters:   target.Voters,
+		Learners: target.Learners,
+		Request:  m.Serial,
+		Resent:   m.Resent,
+	}
+	n.startCatchUp(joining)
+	for id := joining.Next(None); id != None; id = joining.Next(id) {
+		n.sendEntries(id, n.Progress[id].NextIndex, n.Rules.MaxEntries)
 	}
 }
 
@@ -141,8 +179,8 @@ func (n *Node) isChangeRequestedBy(request RequestID) bool {
 	if n.Change.Request == request {
 		return true
 	}
-	_, from := n.Log.Configuration()
-	return from > n.CommitIndex && n.Log.Entry(from).Serial == request
+	_, configIndex := n.Log.Configuration()
+	return configIndex > n.CommitIndex && n.Log.Entry(configIndex).Serial == request
 }
 
 // These are the reasons for rejecting a membership request. They are sent to the client and so
@@ -179,23 +217,46 @@ func (n *Node) initProgress(nodes NodeSet) {
 	if !n.Rules.LearnerCatchUp { // Otherwise the node has to reply again before it becomes a voter.
 		n.Active &^= returning
 	}
+
 	for id := nodes.Next(None); id != None; id = nodes.Next(id) {
-		if id != n.ID && n.Progress[id].NextIndex == 0 {
+		isTracked := n.Progress[id].NextIndex != 0
+		if id != n.ID && !isTracked {
 			n.Progress[id] = Progress{NextIndex: 1} // Assume that a new node's log is empty.
 		}
 	}
 }
 
+// startCatchUp starts the first catch-up round of n.Change for the joining nodes. It sends nothing.
+func (n *Node) startCatchUp(joining NodeSet) {
+	n.Joining = joining
+	n.initProgress(joining)
+	n.startCatchUpRound()
+	n.recordNote(NoteCatchUpStarted, uint64(joining), uint64(n.Change.End))
+}
+
 func (n *Node) startCatchUpRound() {
 	n.Change.Round++
-	n.Change.End, n.Change.StartTime = n.Log.LastIndex(), n.now
+	n.Change.End = n.Log.LastIndex()
+	n.Change.StartTime = n.now
 }
+
+// endCatchUp forgets the pending membership change and its joining nodes.
+func (n *Node) endCatchUp() {
+	n.Change = PendingMembershipChange{}
+	n.Joining = 0
+}
+
+// maxCatchUpRoundMs returns the time after which the leader gives up on a catch-up round.
+func (n *Node) maxCatchUpRoundMs() int64 { return maxCatchUpRounds * n.minElectionTimeout }
 
 // checkCatchUp ends the current catch-up round if every new node has reached its end index. The
 // membership change proceeds if the round took less than an election timeout (diss. §4.2.1) or the
 // log has not grown. Otherwise another round starts.
 func (n *Node) checkCatchUp() {
-	if n.isBlockedByTransfer() || n.raftengineCheckCatchUp() {
+	if n.isBlockedByTransfer() {
+		return
+	}
+	if handled := n.raftengineCheckCatchUp(); handled {
 		return
 	}
 	for id := n.Joining.Next(None); id != None; id = n.Joining.Next(id) {
@@ -203,12 +264,16 @@ func (n *Node) checkCatchUp() {
 			return
 		}
 	}
-	switch c := n.Change; {
-	case n.now-c.StartTime < n.minElectionTimeout || c.End == n.Log.LastIndex():
-		n.recordNote(NoteCaughtUp, uint64(n.Joining), uint64(c.Round))
-		n.Change, n.Joining = PendingMembershipChange{}, 0
-		n.proposeVoters(Configuration{Voters: c.Voters, Learners: c.Learners}, c.Request)
-	case c.Round == maxCatchUpRounds:
+
+	change := n.Change // endCatchUp clears the original.
+	wasFast := n.now-change.StartTime < n.minElectionTimeout
+	hasWholeLog := change.End == n.Log.LastIndex()
+	switch {
+	case wasFast || hasWholeLog:
+		n.recordNote(NoteCaughtUp, uint64(n.Joining), uint64(change.Round))
+		n.endCatchUp()
+		n.proposeVoters(Configuration{Voters: change.Voters, Learners: change.Learners}, change.Request)
+	case change.Round == maxCatchUpRounds:
 		n.abortMembershipChange()
 	default:
 		n.startCatchUpRound()
@@ -219,13 +284,16 @@ func (n *Node) checkCatchUp() {
 // abortMembershipChange abandons a membership change because the new nodes are unavailable or too slow to
 // catch up (diss. §4.2.1).
 func (n *Node) abortMembershipChange() {
-	change, joining := n.Change, n.Joining
-	n.endIncarnation(joining &^ n.Configuration.Learners)
-	n.Change, n.Joining = PendingMembershipChange{}, 0
+	change := n.Change
+	joining := n.Joining
+	n.endIncarnation(joining &^ n.Configuration.Learners) // A learner remains a member, so it keeps its progress.
+	n.endCatchUp()
 	n.recordNote(NoteCatchUpFailed, uint64(joining))
-	if !n.raftengineRejectJoin() {
-		n.rejectMembershipChange(change.Request, change.Resent, fmt.Sprintf(reasonCatchUpFailed, joining))
+
+	if handled := n.raftengineRejectJoin(); handled {
+		return
 	}
+	n.rejectMembershipChange(change.Request, change.Resent, fmt.Sprintf(reasonCatchUpFailed, joining))
 }
 
 // proposeVoters appends the configuration entry that changes the voters, either directly or through
@@ -237,10 +305,12 @@ func (n *Node) proposeVoters(next Configuration, request RequestID) {
 	n.proposeConfiguration(next, request)
 }
 
+// proposeConfiguration appends and replicates the configuration next on behalf of a client's request.
 func (n *Node) proposeConfiguration(next Configuration, request RequestID) {
 	n.startReplicatingToLearners(next.Learners)
 	n.initProgress(next.Members())
 	if n.Rules.NotifyRemoved {
+		// The members that next omits remain peers until the leader has told them of their removal.
 		n.Leaving = (n.Leaving | n.Configuration.Members()) &^ next.Members()
 	}
 	n.propose(Entry{Term: n.CurrentTerm, Kind: ConfigurationEntry, Serial: request, Command: next.String()})
@@ -250,27 +320,39 @@ func (n *Node) proposeConfiguration(next Configuration, request RequestID) {
 // the change is complete.
 func (n *Node) applyConfiguration(at Index, e Entry) {
 	n.reconfigure() // Without the rule appliesConfigOnAppend, the entry takes effect only now.
+
 	config := parseConfiguration(e.Command)
-	if at > n.committedConfig.index && at <= n.CommitIndex {
-		n.committedConfig = committedConfiguration{at, n.CurrentTerm}
+	isNewlyCommitted := at > n.committedConfig.index && at <= n.CommitIndex
+	if isNewlyCommitted {
+		n.committedConfig = committedConfiguration{index: at, term: n.CurrentTerm}
 		n.notifyDemoted(at, config)
 	}
-	if config.Old != 0 { // The change is complete only when the new configuration follows the joint one (§6).
+
+	// The change is complete only when the new configuration follows the joint one (§6).
+	if config.Old != 0 {
 		n.StateMachine.jointRequest = e.Serial
 		return
 	}
 	n.StateMachine.jointRequest = 0
-	if e.Serial == 0 { // No client requested the change.
-		return
+
+	isFromClient := e.Serial != 0
+	if isFromClient {
+		n.completeMembershipCommand(at, e)
 	}
+}
+
+// completeMembershipCommand caches the result of the client request behind e, the final configuration
+// entry of a change, at index at. The leader that appended e also responds to the client.
+func (n *Node) completeMembershipCommand(at Index, e Entry) {
 	detectsDuplicates := n.Rules.ExactlyOnce || n.Rules.Sessions // §8
 	if detectsDuplicates && !n.StateMachine.isAcknowledged(e.Serial) {
 		n.StateMachine.CacheResult(e.Serial, "members "+e.Command)
 	}
+
 	if n.Role != Leader || e.Term != n.CurrentTerm {
 		return
 	}
-	if e.Serial == n.Inherited {
+	if e.Serial == n.Inherited { // The client asked an earlier leader, so this one owes no response.
 		n.Inherited = 0
 		return
 	}
@@ -282,36 +364,57 @@ func (n *Node) applyConfiguration(at Index, e Entry) {
 // configuration. It moves from a joint configuration to the new one, notifies removed nodes, and
 // steps down if the leader itself was removed or demoted (§6).
 func (n *Node) finishMembershipChange() {
-	config, from := n.Log.Configuration()
-	if n.Role != Leader || from > n.CommitIndex || config != n.Configuration {
+	config, configIndex := n.Log.Configuration()
+	isCommittedAndActive := configIndex <= n.CommitIndex && config == n.Configuration
+	if n.Role != Leader || !isCommittedAndActive {
 		return
 	}
-	if n.raftengineFinishChange() {
+	if handled := n.raftengineFinishChange(); handled {
 		return
 	}
-	if config.Old != 0 {
+
+	if isJoint := config.Old != 0; isJoint {
 		if n.isBlockedByTransfer() {
 			return // The next leader will finish the change.
 		}
 		n.recordNote(NoteJointCommitted, uint64(config.Voters))
-		n.proposeConfiguration(config.withVoters(config.Voters), n.StateMachine.jointRequest)
+		final := config.withVoters(config.Voters)
+		n.proposeConfiguration(final, n.StateMachine.jointRequest)
 		return
 	}
-	leaving := n.Leaving.Without(n.ID) &^ config.Members() // An edit can undo a removal.
+
+	n.notifyRemoved()
+	if !config.Voters.Has(n.ID) {
+		n.stepDownAsNonVoter()
+	}
+}
+
+// notifyRemoved tells the leaving nodes that their removal is committed, and stops replicating to them.
+func (n *Node) notifyRemoved() {
+	leaving := n.Leaving.Without(n.ID) &^ n.Configuration.Members() // An edit can undo a removal.
 	n.Leaving = 0
+
+	const allEntries = 0 // The message must carry all remaining entries, because there will be no retry.
 	for id := leaving.Next(None); id != None; id = leaving.Next(id) {
 		n.recordNote(NoteRemovalSent, uint64(id))
-		n.sendEntries(id, n.Progress[id].NextIndex, 0) // Send all remaining entries, because there will be no retry.
+		n.sendEntries(id, n.Progress[id].NextIndex, allEntries)
 	}
 	n.resetProgress(leaving)
-	if !config.Voters.Has(n.ID) {
-		n.becomeFollower(n.CurrentTerm, None)
-		reason := NoteLeaderRemoved
-		if from == 0 && n.Log.snapshot.LastIndex > n.CommitIndex { // A rule has let the node compact uncommitted entries.
-			reason = NoteRemovedBySnapshot
-		} else if config.Learners.Has(n.ID) {
-			reason = NoteLeaderDemoted
-		}
-		n.recordNote(reason, uint64(n.CurrentTerm))
+}
+
+// stepDownAsNonVoter makes a leader step down because the latest configuration has removed or demoted it (§6).
+func (n *Node) stepDownAsNonVoter() {
+	config, configIndex := n.Log.Configuration()
+	n.becomeFollower(n.CurrentTerm, None)
+
+	isFromSnapshot := configIndex == 0
+	switch {
+	case isFromSnapshot && n.Log.snapshot.LastIndex > n.CommitIndex:
+		// A rule has let the node compact uncommitted entries.
+		n.recordNote(NoteRemovedBySnapshot, uint64(n.CurrentTerm))
+	case config.Learners.Has(n.ID):
+		n.recordNote(NoteLeaderDemoted, uint64(n.CurrentTerm))
+	default:
+		n.recordNote(NoteLeaderRemoved, uint64(n.CurrentTerm))
 	}
 }

@@ -18,34 +18,39 @@ type membershipRequest struct {
 // parseMembershipCommand interprets a membership command in the configuration c. A command that has
 // already taken effect asks for c again, so that a client can retry it. ok is false for any other
 // command.
-func (c Configuration) parseMembershipCommand(command string) (r membershipRequest, ok bool) {
-	verb, rest, _ := strings.Cut(command, " ")
+func (c Configuration) parseMembershipCommand(command string) (request membershipRequest, ok bool) {
+	verb, arguments, _ := strings.Cut(command, " ")
 	if !isMembershipVerb(verb) {
-		return r, false
+		return membershipRequest{}, false
 	}
-	named := parseNodes(rest)
-	r.node = named.Next(None)
+
+	named := parseNodes(arguments)
 	switch verb {
 	case "join", "promote":
-		r.target = c.withVoters(c.Voters | named)
+		request.target = c.withVoters(c.Voters | named)
 	case "leave":
-		r.target = c.without(named)
+		request.target = c.without(named)
 	case "learner", "demote":
-		r.target = Configuration{Voters: c.Voters &^ named, Learners: c.Learners | named}
+		request.target = Configuration{Voters: c.Voters &^ named, Learners: c.Learners | named}
 	case "members":
-		if r.target = parseConfiguration(rest); r.target.Learners == 0 {
-			r.target = c.withVoters(r.target.Voters)
+		request.target = parseConfiguration(arguments)
+		if request.target.Learners == 0 { // A command that lists no learners keeps the current ones.
+			request.target = c.withVoters(request.target.Voters)
 		}
 	}
-	switch isMember := c.Members().Has(r.node); {
+
+	// Each of the verbs below takes exactly one node.
+	request.node = named.Next(None)
+	isMember := c.Members().Has(request.node)
+	switch {
 	case verb == "promote" && !isMember:
-		r.problem = NoteNotALearner
+		request.problem = NoteNotALearner
 	case verb == "demote" && !isMember:
-		r.problem = NoteNotDemotable
-	case verb == "learner" && c.Voters.Has(r.node):
-		r.problem = NoteAlreadyVoter
+		request.problem = NoteNotDemotable
+	case verb == "learner" && c.Voters.Has(request.node):
+		request.problem = NoteAlreadyVoter
 	}
-	return r, true
+	return request, true
 }
 
 // MembershipTarget returns the configuration that a membership command asks for in the configuration
@@ -69,35 +74,45 @@ func isMembershipVerb(verb string) bool {
 	return false
 }
 
-// checkMembershipCommand validates a membership command. ok is false for any other command.
-func checkMembershipCommand(command string) (ok bool, err error) {
-	verb, rest, _ := strings.Cut(command, " ")
-	if !isMembershipVerb(verb) {
-		return false, nil
-	}
-	names := strings.Fields(rest)
-	if i := slices.Index(names, "learners"); verb == "members" && i >= 0 {
-		if i == 0 || i == len(names)-1 {
-			return true, fmt.Errorf("invalid membership command %q: list the voters and then the learners, as in \"members N-1 N-2 learners N-3\"", command)
+// checkMembershipCommand validates a command for which [IsMembershipCommand] is true.
+func checkMembershipCommand(command string) error {
+	verb, arguments, _ := strings.Cut(command, " ")
+	names := strings.Fields(arguments)
+
+	// In a members command, the word "learners" separates two lists, neither of which may be empty.
+	separator := slices.Index(names, "learners")
+	if verb == "members" && separator >= 0 {
+		if separator == 0 || separator == len(names)-1 {
+			return fmt.Errorf("invalid membership command %q: list the voters and then the learners, "+
+				`as in "members N-1 N-2 learners N-3"`, command)
 		}
-		names = slices.Delete(names, i, i+1)
+		names = slices.Delete(names, separator, separator+1)
 	}
+
 	isLearnerCommand := verb == "learner" || verb == "promote" || verb == "demote"
-	switch {
-	case isLearnerCommand && len(names) != 1:
-		return true, fmt.Errorf("invalid membership command %q: name one node, as in \"%s N-4\"", command, verb)
-	case len(names) == 0 || verb != "members" && len(names) > 1:
-		return true, fmt.Errorf("invalid membership command %q: expected \"join N-4\", \"leave N-1\" or \"members N-1 N-2 N-4\"", command)
+	if isLearnerCommand && len(names) != 1 {
+		return fmt.Errorf(`invalid membership command %q: name one node, as in "%s N-4"`, command, verb)
 	}
+	hasTooManyNames := verb != "members" && len(names) > 1
+	if len(names) == 0 || hasTooManyNames {
+		return fmt.Errorf("invalid membership command %q: "+
+			`expected "join N-4", "leave N-1" or "members N-1 N-2 N-4"`, command)
+	}
+
+	return checkNodeNames(names)
+}
+
+// checkNodeNames returns an error unless names are distinct node names in their full form, such as "N-2".
+func checkNodeNames(names []string) error {
 	for i, name := range names {
 		if id, known := ParseNodeID(name); !known || id.String() != name {
-			return true, fmt.Errorf("unknown node %.20q (expected N-1 to N-%d)", name, MaxNodes)
+			return fmt.Errorf("unknown node %.20q (expected N-1 to N-%d)", name, MaxNodes)
 		}
 		if slices.Contains(names[:i], name) {
-			return true, fmt.Errorf("the command lists %s twice", name)
+			return fmt.Errorf("the command lists %s twice", name)
 		}
 	}
-	return true, nil
+	return nil
 }
 
 // NodesAddedBy returns the nodes that a join, learner or members command lists, or the empty set for

@@ -5,19 +5,33 @@ import "reflect"
 // UnsharedBytes returns the heap memory that n holds in addition to prev, before the allocator
 // rounds it up. n must be a clone of prev that has since handled at most one input.
 func (n *Node) UnsharedBytes(prev *Node) int {
-	bytes := sizeOf[Node]() + unsharedBytes(n.out.Messages, nil) + unsharedBytes(n.out.Notes, nil) +
-		unsharedBytes(n.Log.entries, prev.Log.entries) + unsharedBytes(n.Log.digests, prev.Log.digests) + unsharedBytes(n.Log.retained, prev.Log.retained) +
-		unsharedBytes(n.reads, prev.reads) + unsharedBytes(n.writes, prev.writes) +
-		n.StateMachine.unsharedBytes(&prev.StateMachine) + n.incomingSnapshot.StateMachine.unsharedBytes(&prev.incomingSnapshot.StateMachine)
+	bytes := sizeOf[Node]() + n.outputBytes()
+
+	bytes += unsharedBytes(n.Log.entries, prev.Log.entries)
+	bytes += unsharedBytes(n.Log.digests, prev.Log.digests)
+	bytes += unsharedBytes(n.Log.retained, prev.Log.retained)
+
+	bytes += n.StateMachine.unsharedBytes(&prev.StateMachine)
+	bytes += n.incomingSnapshot.StateMachine.unsharedBytes(&prev.incomingSnapshot.StateMachine)
 	if n.Log.snapshot.LastIndex != prev.Log.snapshot.LastIndex {
+		// A new snapshot can share memory with the node's state machine, which is counted above.
 		bytes += n.Log.snapshot.StateMachine.unsharedBytes(&n.StateMachine)
+	}
+
+	bytes += unsharedBytes(n.reads, prev.reads)
+	bytes += unsharedBytes(n.writes, prev.writes)
+	if len(n.writes) > 0 { // An input adds held messages only to the last write.
+		bytes += unsharedBytes(n.writes[len(n.writes)-1].held, nil)
 	}
 	if n.keptProgress != prev.keptProgress {
 		bytes += sizeOf[[MaxNodes + 1]Progress]()
 	}
-	if len(n.writes) > 0 {
-		bytes += unsharedBytes(n.writes[len(n.writes)-1].held, nil)
-	}
+	return bytes
+}
+
+// outputBytes returns the heap memory of the node's output, apart from what it shares with the log.
+func (n *Node) outputBytes() int {
+	bytes := unsharedBytes(n.out.Messages, nil) + unsharedBytes(n.out.Notes, nil)
 	for i := range n.out.Messages {
 		m := &n.out.Messages[i]
 		if m.Data != nil {
@@ -31,13 +45,16 @@ func (n *Node) UnsharedBytes(prev *Node) int {
 }
 
 func (s *StateMachine) unsharedBytes(prev *StateMachine) int {
-	return unsharedBytes(s.pairs, prev.pairs) + unsharedBytes(s.responses, prev.responses) + unsharedBytes(s.sessions, prev.sessions)
+	return unsharedBytes(s.pairs, prev.pairs) +
+		unsharedBytes(s.responses, prev.responses) +
+		unsharedBytes(s.sessions, prev.sessions)
 }
 
 // unsharedBytes returns the size of the array behind s, or 0 if s starts or ends where prev does.
 func unsharedBytes[T any](s, prev []T) int {
 	if len(s) > 0 && len(prev) > 0 {
-		sameStart, sameEnd := &s[0] == &prev[0], &s[len(s)-1] == &prev[len(prev)-1]
+		sameStart := &s[0] == &prev[0]
+		sameEnd := &s[len(s)-1] == &prev[len(prev)-1]
 		if sameStart || sameEnd {
 			return 0
 		}

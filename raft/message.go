@@ -69,19 +69,23 @@ func (s ResponseStatus) String() string { return ResponseStatuses[s] }
 type Message struct {
 	Type     MessageType
 	From, To NodeID
-	Forced   bool           // Forced marks a RequestVote or PreVote that voters must consider even if they have an active leader (diss. §4.2.3).
-	OK       bool           // replies: the vote was granted or the entries were accepted
-	Status   ResponseStatus // ClientReply: the outcome of the request
-	Leader   NodeID         // ClientReply: the leader to contact after a Redirect
-	Probe    bool           // Probe marks an AppendEntries whose prevLogIndex is beyond the follower's matchIndex. A rejection echoes the flag.
-	Stale    bool           // AppendEntriesReply: rejected for a stale term (§5.1), not for a log mismatch
-	Done     bool           // Done marks the last chunk of an InstallSnapshot. In ChangeMembers, it means that the node wants to leave.
+	// Forced marks a RequestVote or PreVote that voters must consider even if they have an active leader (diss. §4.2.3).
+	Forced bool
+	OK     bool           // replies: the vote was granted or the entries were accepted
+	Status ResponseStatus // ClientReply: the outcome of the request
+	Leader NodeID         // ClientReply: the leader to contact after a Redirect
+	// Probe marks an AppendEntries whose prevLogIndex is beyond the follower's matchIndex. A rejection echoes the flag.
+	Probe bool
+	Stale bool // AppendEntriesReply: rejected for a stale term (§5.1), not for a log mismatch
+	// Done marks the last chunk of an InstallSnapshot. In ChangeMembers, it means that the node wants to leave.
+	Done bool
 	// Round is the number of times that the leader has seen the follower lose entries in this term. It is set in
 	// AppendEntries and echoed in the reply.
-	Round   uint16
-	Serial  RequestID // client messages and ReadIndex: identifies the client's request
-	Confirm uint32    // Confirm numbers the heartbeat round that confirms leadership for reads, or is 0. It is set in AppendEntries and echoed in the reply.
-	Term    Term      // the sender's currentTerm; in PreVote, the proposed term
+	Round  uint16
+	Serial RequestID // client messages and ReadIndex: identifies the client's request
+	// Confirm numbers the heartbeat round that confirms leadership for reads, or is 0. It is set in AppendEntries and echoed in the reply.
+	Confirm uint32
+	Term    Term // the sender's currentTerm; in PreVote, the proposed term
 
 	// LastLogIndex and LastLogTerm describe the end of the candidate's log in RequestVote and
 	// PreVote. In InstallSnapshot they are lastIncludedIndex and lastIncludedTerm, and in
@@ -111,7 +115,8 @@ type Message struct {
 	Wipes uint16
 
 	// Fields of InstallSnapshot.
-	Offset uint16    // Offset is the number of snapshot keys that precede this chunk. In the reply, it is the number of keys received.
+	// Offset is the number of snapshot keys that precede this chunk. In the reply, it is the number of keys received.
+	Offset uint16
 	Data   *Snapshot // Data is the snapshot chunk. It must not be modified.
 
 	// ConfigIndex is the index of the latest configuration entry that the sender of an AppendEntries,

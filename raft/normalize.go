@@ -10,14 +10,18 @@ func (n *Node) Reduce() {
 	if !n.Rules.CheckQuorum {
 		n.Active = 0
 	}
+
 	usesLeaderContact := n.Rules.PreVote || n.Rules.LeaderStickiness || n.Rules.LeaseReads
 	if !usesLeaderContact || n.now >= n.ContactUntil {
 		n.ContactUntil = 0
 	}
-	if n.Role != Leader && !n.Rules.FollowerReads && !n.Rules.StickyWithoutTimeout {
+	usesLeaderID := n.Rules.FollowerReads || n.Rules.StickyWithoutTimeout
+	if n.Role != Leader && !usesLeaderID {
 		n.Leader = None
 	}
-	if n.Role == Candidate { // Forced no longer matters, because the candidate has already sent its RequestVote messages.
+
+	// Forced no longer matters to a candidate, which has already sent its RequestVote messages.
+	if n.Role == Candidate {
 		n.Forced = false
 	}
 }
@@ -28,24 +32,32 @@ func (n *Node) Reduce() {
 // time are equal.
 func (n *Node) Elapse(now, ms int64) {
 	n.now = now
+
+	// All deadlines that have passed are equivalent, so they become 0.
 	shiftDeadline := func(deadline *int64) {
-		if *deadline -= ms; *deadline <= now {
+		*deadline -= ms
+		if *deadline <= now {
 			*deadline = 0
 		}
 	}
 	shiftDeadline(&n.ContactUntil)
 	shiftDeadline(&n.LeaseUntil)
-	n.reads = slices.Clone(n.reads)
+	n.reads = slices.Clone(n.reads) // Clones of the node share the slice.
 	for i := range n.reads {
 		shiftDeadline(&n.reads[i].resendAt)
 	}
-	if n.Rules.LeaseReads && n.ReadRound != n.ConfirmedRound {
+
+	// The start of a read round matters only until the lease that it would grant has expired.
+	if n.Rules.LeaseReads && n.isReadRoundPending() {
 		n.ReadRoundStart = max(n.ReadRoundStart-ms, now-n.leaseDuration())
 	} else {
 		n.ReadRoundStart = 0
 	}
+
+	// The start of a catch-up round matters only until the round is overdue.
 	if n.Change.Voters != 0 {
-		n.Change.StartTime = max(n.Change.StartTime-ms, now-maxCatchUpRounds*n.minElectionTimeout-1)
+		latestOverdueStart := now - n.maxCatchUpRoundMs() - 1
+		n.Change.StartTime = max(n.Change.StartTime-ms, latestOverdueStart)
 	}
 }
 
@@ -65,8 +77,12 @@ func (n *Node) SymmetricFingerprint(a, b NodeID) (fingerprint uint64, ok bool) {
 	if n.hasPendingWork() || n.hasMembershipHistory() {
 		return 0, false
 	}
-	c := n.Configuration
-	for _, set := range []NodeSet{c.Voters, c.Old, c.Learners, n.Granted, n.Rejected, n.Active, n.Joining, n.Leaving, n.Removed} {
+
+	sets := []NodeSet{
+		n.Configuration.Voters, n.Configuration.Old, n.Configuration.Learners,
+		n.Granted, n.Rejected, n.Active, n.Joining, n.Leaving, n.Removed,
+	}
+	for _, set := range sets {
 		if set.Has(a) != set.Has(b) {
 			return 0, false
 		}
@@ -76,15 +92,17 @@ func (n *Node) SymmetricFingerprint(a, b NodeID) (fingerprint uint64, ok bool) {
 			return 0, false
 		}
 	}
+	haveSameProgress := n.Progress[a] == n.Progress[b] && n.Replication[a] == n.Replication[b]
+
 	anonymous := *n
 	anonymous.ID = None
-	return anonymous.Fingerprint(), n.Progress[a] == n.Progress[b] && n.Replication[a] == n.Replication[b]
+	return anonymous.Fingerprint(), haveSameProgress
 }
 
 // hasMembershipHistory reports whether the node's state records a membership change or a wiped disk.
 func (n *Node) hasMembershipHistory() bool {
-	_, from := n.Log.Configuration()
-	hasChanged := from != 0 || n.committedConfig.index != 0
+	_, configIndex := n.Log.Configuration()
+	hasChanged := configIndex != 0 || n.committedConfig.index != 0
 	isChanging := n.Change != (PendingMembershipChange{}) || n.membershipRequestState != (membershipRequestState{})
 	hasIncarnations := n.admission != (admission{}) || n.wipes != 0
 	return hasChanged || isChanging || hasIncarnations
@@ -98,41 +116,52 @@ func (r Rules) ReadsClock() bool { return r.LeaseReads || r.LeaderStickiness || 
 // for a reply from a finished election or an earlier leadership, provided that it does not carry a
 // higher term.
 func (n *Node) Ignores(m *Message) bool {
-	if m.Term > n.CurrentTerm || !n.Rules.PersistsTerm || n.slowDisk { // Without a durable term, a crash can return the node to an earlier term.
+	if m.Term > n.CurrentTerm || n.mayLoseTerm() {
 		return false
 	}
-	earlier := m.Term < n.CurrentTerm
+
+	isFromEarlierTerm := m.Term < n.CurrentTerm
 	switch m.Type {
 	case PreVoteReply:
 		return true // Only a PreVote reply with a higher term can affect the node, and that case was handled above.
+
 	case RequestVoteReply:
 		if !m.OK {
 			return true
 		}
-		electionIsOver := earlier || n.Role != Candidate
+		electionIsOver := isFromEarlierTerm || n.Role != Candidate
 		return electionIsOver && n.Rules.CountsCurrentVotesOnly
+
 	case AppendEntriesReply, InstallSnapshotReply:
+		// The rejection of a request from an earlier term matters only if it reveals a wiped disk, or if
+		// it counts toward a quorum check.
 		if m.Stale && m.Wipes == 0 && !n.Rules.CheckQuorum {
-			return true // The reply only rejects a request from an earlier term.
+			return true
 		}
-		mayLeadInTerm := !earlier && (n.Role == Leader || n.Role == Candidate)
+		mayLeadInTerm := !isFromEarlierTerm && (n.Role == Leader || n.Role == Candidate)
 		return !mayLeadInTerm && n.Rules.CountsCurrentAcksOnly
+
 	case TimeoutNow:
-		return earlier && n.Rules.IgnoresOldTimeoutNow
+		return isFromEarlierTerm && n.Rules.IgnoresOldTimeoutNow
 	}
 	return false
 }
 
+// mayLoseTerm reports whether a crash can return the node to an earlier term.
+func (n *Node) mayLoseTerm() bool { return !n.Rules.PersistsTerm || n.slowDisk }
+
 // Rejects reports whether the node will always reject the request m for its stale term, so that the
 // sender can learn nothing from the reply except the higher term.
 func (n *Node) Rejects(m *Message) bool {
-	if m.Term >= n.CurrentTerm || !n.Rules.PersistsTerm || n.slowDisk {
+	if m.Term >= n.CurrentTerm || n.mayLoseTerm() {
 		return false
 	}
+
 	switch m.Type {
 	case PreVote, RequestVote:
 		return true
 	case AppendEntries, InstallSnapshot:
+		// With check-quorum, even a rejection tells the sender that this node is active.
 		return n.Rules.RejectsStaleLeaders && !n.Rules.TruncatesBeforeRejecting && !n.Rules.CheckQuorum
 	}
 	return false

@@ -554,31 +554,37 @@ func (n Note) String() string {
 	return text + ", " + kind.Section
 }
 
-// expandPlaceholders replaces the placeholders in template with the note's arguments.
+// expandPlaceholders replaces the placeholders in template with the note's arguments. {0} is the first
+// argument as a number, and {n0}, {s0} and {r0} show it as a node, a set of nodes and a request ID.
 func (n Note) expandPlaceholders(template string) string {
 	return expandTemplate(template, func(key, _ string) string {
 		if n.Code == NoteFreeText {
 			return n.Text
 		}
-		if i, isNode := strings.CutPrefix(key, "n"); isNode {
-			return NodeID(n.Args[i[0]-'0']).String()
+
+		arg := n.Args[placeholderArg(key)]
+		switch key[0] {
+		case 'n':
+			return NodeID(arg).String()
+		case 's':
+			return NodeSet(arg).String()
+		case 'r':
+			return RequestID(arg).String()
 		}
-		if i, isSet := strings.CutPrefix(key, "s"); isSet {
-			return NodeSet(n.Args[i[0]-'0']).String()
-		}
-		if i, isRequest := strings.CutPrefix(key, "r"); isRequest {
-			return RequestID(n.Args[i[0]-'0']).String()
-		}
-		return strconv.FormatUint(n.Args[key[0]-'0'], 10)
+		return strconv.FormatUint(arg, 10)
 	})
 }
+
+// placeholderArg returns the position of the argument that a placeholder's key refers to. The key is
+// one digit, optionally preceded by a letter for the argument's type, as in "n0".
+func placeholderArg(key string) int { return int(key[len(key)-1] - '0') }
 
 // NumArgs returns the number of arguments that notes of this kind use.
 func (k *NoteKind) NumArgs() int {
 	count := 0
 	expandTemplate(k.Text, func(key, _ string) string {
-		count = max(count, int(key[len(key)-1]-'0')+1)
-		return ""
+		count = max(count, placeholderArg(key)+1)
+		return "" // Only the keys matter, not the expanded text.
 	})
 	return count
 }
@@ -590,11 +596,12 @@ const maxFreeTextBytes = 300
 // explanations. It collapses whitespace and unprintable characters into single spaces, and
 // truncates the text to 300 bytes.
 func FreeTextNote(text string) Note {
-	const dots = "…"
-	line := strings.Join(strings.FieldsFunc(strings.ToValidUTF8(text, "\ufffd"), func(r rune) bool {
-		return !unicode.IsPrint(r) || r == ' '
-	}), " ")
+	isSeparator := func(r rune) bool { return !unicode.IsPrint(r) || r == ' ' }
+	words := strings.FieldsFunc(strings.ToValidUTF8(text, "\ufffd"), isSeparator)
+	line := strings.Join(words, " ")
+
 	if len(line) > maxFreeTextBytes {
+		const dots = "…"
 		end := maxFreeTextBytes - len(dots)
 		for !utf8.RuneStart(line[end]) {
 			end--

@@ -37,7 +37,8 @@ type Profile struct {
 // Profiles lists the built-in profiles. The first is the default. Their rules come from the
 // defaults in [RuleList] and [Params].
 var Profiles = []Profile{
-	paperProfile: {"paper", "Raft as in Figure 2 of the paper, plus a no-op entry for each new leader", defaultRules(paperProfile)},
+	paperProfile: {"paper", "Raft as in Figure 2 of the paper, plus a no-op entry for each new leader",
+		defaultRules(paperProfile)},
 	productionProfile: {"production",
 		"Typical production extensions: pre-vote, check-quorum, leader stickiness, pipelining, snapshots, " +
 			"joint consensus with learners, ReadIndex reads and client sessions", defaultRules(productionProfile)},

@@ -64,42 +64,64 @@ func (n *Node) raftengineHandleAccepted(m *Message) (handled bool) {
 	if !n.Rules.OptimisticNextIndex || n.overstatesMatchIndex(m) {
 		return false
 	}
-	p, s := &n.Progress[m.From], &n.Replication[m.From]
-	note := NoteMatched
-	if m.MatchIndex == p.MatchIndex {
-		note = NoteAlreadyMatched
-	} else if m.MatchIndex < p.MatchIndex {
-		note = NoteMatchIndexLowered
-	}
-	n.recordNote(note, uint64(m.From), uint64(m.MatchIndex))
-	p.MatchIndex, s.Probing = m.MatchIndex, false
-	if p.NextIndex == m.MatchIndex {
-		p.NextIndex++
-	}
+
+	n.overwriteMatchIndex(m.From, m.MatchIndex)
 	if n.Joining.Has(m.From) {
 		n.checkCatchUp()
 	}
-	sentAll := p.NextIndex > n.Log.LastIndex()
+
+	progress := &n.Progress[m.From]
+	sentAll := progress.NextIndex > n.Log.LastIndex()
 	if sentAll {
 		n.advanceCommit()
 	}
 	if n.Role != Leader || !n.peers().Has(m.From) { // The leader or the follower is no longer in the cluster.
 		return true
 	}
+
 	switch last := n.Log.LastIndex(); {
 	case m.MatchIndex > last: // The follower's log is longer than the leader's, so no request can follow it.
-		p.NextIndex = m.MatchIndex + 1
+		progress.NextIndex = m.MatchIndex + 1
 	case m.MatchIndex < last || !sentAll:
-		n.sendEntries(m.From, m.MatchIndex+1, n.Rules.MaxEntries+n.raftengineExtraEntries())
-		p.NextIndex = s.Sent + 1
-		if m.MatchIndex+1 < n.Log.FirstIndex() { // The leader sent a snapshot, which can take several messages.
-			p.NextIndex = m.MatchIndex + 1
-		}
+		n.sendOptimistically(m.From, m.MatchIndex+1)
 	}
+
 	if n.TransferTarget == m.From {
 		n.maybeSendTimeoutNow()
 	}
 	return true
+}
+
+// overwriteMatchIndex records a follower's acknowledgment as raftengine does. In contrast to Figure 2,
+// a late reply can lower matchIndex, and nextIndex advances by at most one.
+func (n *Node) overwriteMatchIndex(follower NodeID, match Index) {
+	progress := &n.Progress[follower]
+	switch {
+	case match > progress.MatchIndex:
+		n.recordNote(NoteMatched, uint64(follower), uint64(match))
+	case match == progress.MatchIndex:
+		n.recordNote(NoteAlreadyMatched, uint64(follower), uint64(match))
+	default:
+		n.recordNote(NoteMatchIndexLowered, uint64(follower), uint64(match))
+	}
+
+	progress.MatchIndex = match
+	if progress.NextIndex == match {
+		progress.NextIndex++
+	}
+	n.Replication[follower].Probing = false
+}
+
+// sendOptimistically sends a batch of entries that starts at index next, and moves the follower's
+// nextIndex past them without waiting for the reply.
+func (n *Node) sendOptimistically(to NodeID, next Index) {
+	n.sendEntries(to, next, n.Rules.MaxEntries+n.raftengineExtraEntries())
+
+	if next < n.Log.FirstIndex() { // The leader sent a snapshot, which can take several messages.
+		n.Progress[to].NextIndex = next
+		return
+	}
+	n.Progress[to].NextIndex = n.Replication[to].Sent + 1
 }
 
 // raftengineSendHeartbeat sends a heartbeat that has no entries and refers to the end of the
@@ -139,16 +161,21 @@ func (n *Node) raftengineRetryAppend(m *Message) (handled bool) {
 	if !n.Rules.RetriesFromLastLog {
 		return false
 	}
-	next := max(1, min(m.LastLogIndex+1, m.PrevLogIndex))
+
+	const batchSize = 1
+	next := min(m.LastLogIndex+1, m.PrevLogIndex)
+	next = max(next, 1) // The first entry has index 1.
 	if !n.Rules.OptimisticNextIndex {
-		n.probeFollower(m.From, next, 1)
+		n.probeFollower(m.From, next, batchSize)
 		return true
 	}
-	p := &n.Progress[m.From]
-	p.NextIndex = next
+
+	// An optimistic leader moves nextIndex past the entry without waiting for the reply.
+	progress := &n.Progress[m.From]
+	progress.NextIndex = next
 	n.recordNote(NoteEntryRetried, uint64(m.From), uint64(next), uint64(next+1))
-	n.sendEntries(m.From, next, 1)
-	p.NextIndex++
+	n.sendEntries(m.From, next, batchSize)
+	progress.NextIndex++
 	return true
 }
 
@@ -188,12 +215,16 @@ func (n *Node) raftengineEndLeadership() {
 // follower when it last stepped down.
 func (n *Node) raftengineRestoreProgress() {
 	kept := n.keptProgress
-	if n.keptProgress = nil; kept == nil || !n.Rules.KeepsProgress {
+	n.keptProgress = nil
+	if kept == nil || !n.Rules.KeepsProgress {
 		return
 	}
+
 	n.recordNote(NoteProgressKept)
-	for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
-		if kept[id].NextIndex != 0 {
+	peers := n.peers()
+	for id := peers.Next(None); id != None; id = peers.Next(id) {
+		wasTracked := kept[id].NextIndex != 0
+		if wasTracked {
 			n.Progress[id] = kept[id]
 		}
 	}
@@ -267,9 +298,11 @@ func (n *Node) raftengineTakeDeferredSnapshot() {
 // raftengineRejectSnapshot rejects the InstallSnapshot m unless the node is a follower in the
 // sender's term. A sender with a different term gets no reply.
 func (n *Node) raftengineRejectSnapshot(m *Message) (handled bool) {
-	if !n.Rules.ProbesAfterSnapshot || m.Term == n.CurrentTerm && n.Role == Follower {
+	isFollowerInTerm := m.Term == n.CurrentTerm && n.Role == Follower
+	if !n.Rules.ProbesAfterSnapshot || isFollowerInTerm {
 		return false
 	}
+
 	n.recordNote(NoteSnapshotRejected, uint64(m.Term), uint64(n.CurrentTerm))
 	if m.Term == n.CurrentTerm {
 		n.replyToSnapshot(m, Message{Stale: true})
@@ -283,12 +316,16 @@ func (n *Node) raftengineProbeAfterSnapshot(m *Message) (handled bool) {
 	if !n.Rules.ProbesAfterSnapshot {
 		return false
 	}
-	p, note := &n.Progress[m.From], NoteMatched
-	if m.MatchIndex <= p.MatchIndex {
-		note = NoteAlreadyMatched
+
+	progress := &n.Progress[m.From]
+	if m.MatchIndex > progress.MatchIndex {
+		progress.MatchIndex = m.MatchIndex
+		n.recordNote(NoteMatched, uint64(m.From), uint64(progress.MatchIndex))
+	} else {
+		n.recordNote(NoteAlreadyMatched, uint64(m.From), uint64(progress.MatchIndex))
 	}
-	p.MatchIndex, p.NextIndex = max(p.MatchIndex, m.MatchIndex), max(p.NextIndex, m.MatchIndex+1)
-	n.recordNote(note, uint64(m.From), uint64(p.MatchIndex))
+	progress.NextIndex = max(progress.NextIndex, m.MatchIndex+1)
+
 	n.sendHeartbeat(m.From)
 	return true
 }
@@ -384,24 +421,31 @@ func (n *Node) sendMembershipMessage(m Message, subject NodeID) {
 // handleChangeMembers handles a node's request to join or leave. The leader ignores the request if
 // another change is in progress or the request would change nothing.
 func (n *Node) handleChangeMembers(m *Message) {
-	_, from := n.Log.Configuration()
-	inProgress := n.requester != None || n.Change.Voters != 0 || from > n.CommitIndex
-	changesNothing := n.Configuration.Voters.Has(m.From) != m.Done && !n.Configuration.Learners.Has(m.From) // Done marks a request to leave.
-	switch {
-	case n.Role != Leader:
+	wantsToLeave := m.Done
+	if n.Role != Leader {
 		n.recordNote(NoteMembershipNotLeader)
-		n.sendMembershipMessage(Message{Type: ChangeMembersReply, To: m.From, Done: m.Done}, m.From)
+		n.sendMembershipMessage(Message{Type: ChangeMembersReply, To: m.From, Done: wantsToLeave}, m.From)
+		return
+	}
+
+	_, configIndex := n.Log.Configuration()
+	inProgress := n.requester != None || n.Change.Voters != 0 || configIndex > n.CommitIndex
+
+	// A learner can both join the voters and leave the cluster.
+	isVoter := n.Configuration.Voters.Has(m.From)
+	hasJoined := !wantsToLeave && isVoter
+	hasLeft := wantsToLeave && !isVoter
+	changesNothing := (hasJoined || hasLeft) && !n.Configuration.Learners.Has(m.From)
+
+	switch {
 	case inProgress || changesNothing:
 		n.recordNote(NoteMembershipIgnored, uint64(m.From))
-	case m.Done:
+	case wantsToLeave:
 		n.removeRequester(m.From)
 	default:
 		n.requester = m.From
 		n.Change = PendingMembershipChange{Voters: n.Configuration.Voters.With(m.From)}
-		n.Joining = SetOf(m.From)
-		n.initProgress(n.Joining)
-		n.startCatchUpRound()
-		n.recordNote(NoteCatchUpStarted, uint64(n.Joining), uint64(n.Change.End))
+		n.startCatchUp(SetOf(m.From))
 		n.sendHeartbeat(m.From)
 	}
 }
@@ -412,7 +456,10 @@ func (n *Node) handleChangeMembersReply(m *Message) {
 		n.recordNote(NoteMembershipGranted, uint64(m.From))
 		return
 	}
-	if n.recordNote(NoteMembershipRejected, uint64(m.From)); !m.Done {
+
+	n.recordNote(NoteMembershipRejected, uint64(m.From))
+	askedToLeave := m.Done
+	if !askedToLeave {
 		n.shutDown()
 	}
 }
@@ -432,17 +479,14 @@ func (n *Node) raftengineCheckCatchUp() (handled bool) {
 	if n.requester == None {
 		return false
 	}
-	id, match := n.requester, n.Progress[n.requester].MatchIndex
+
 	hadDeadline := n.raftengineHasLoadingDeadline()
+	match := n.Progress[n.requester].MatchIndex
 	switch {
 	case match == n.Log.LastIndex():
-		n.recordNote(NoteCaughtUp, uint64(n.Joining), uint64(n.Change.Round))
-		config := n.Configuration.withVoters(n.Change.Voters)
-		n.Change, n.Joining = PendingMembershipChange{}, 0
-		at := n.appendToLeaderLog(Entry{Term: n.CurrentTerm, Kind: ConfigurationEntry, Command: config.String()})
-		n.broadcastAppend(at, n.peers().Without(id)) // The new node receives the entry through normal replication.
-		n.sendMembershipMessage(Message{Type: ChangeMembersReply, To: id, OK: true}, id)
+		n.addRequester()
 	case match < n.Change.End:
+		// The current round continues.
 	case n.Change.Round == maxCatchUpRounds:
 		n.abortMembershipChange()
 	default:
@@ -452,11 +496,26 @@ func (n *Node) raftengineCheckCatchUp() (handled bool) {
 			n.out.Election = RestartMax
 		}
 	}
+
+	// The election timer served as the round's deadline, so it stops unless it has another use.
 	needsTimer := n.Joining != 0 || n.Rules.CheckQuorum || n.TransferTarget != None
 	if hadDeadline && !needsTimer {
 		n.out.Election = Stop
 	}
 	return true
+}
+
+// addRequester appends a configuration that includes the node that asked to join and has caught up. It
+// grants the request without waiting for the entry to be committed.
+func (n *Node) addRequester() {
+	id := n.requester
+	n.recordNote(NoteCaughtUp, uint64(n.Joining), uint64(n.Change.Round))
+	config := n.Configuration.withVoters(n.Change.Voters)
+	n.endCatchUp()
+
+	index := n.appendToLeaderLog(Entry{Term: n.CurrentTerm, Kind: ConfigurationEntry, Command: config.String()})
+	n.broadcastAppend(index, n.peers().Without(id)) // The new node receives the entry through normal replication.
+	n.sendMembershipMessage(Message{Type: ChangeMembersReply, To: id, OK: true}, id)
 }
 
 // raftengineTimesLoadingRounds reports whether the election timer, instead of the heartbeat timer,
@@ -479,8 +538,12 @@ func (n *Node) raftengineExpireLoadingRound() (handled bool) {
 	}
 	n.recordNote(NoteLoadingTimedOut, uint64(n.requester), uint64(n.Change.Round))
 	n.abortMembershipChange()
-	if n.out.Election = Stop; n.Rules.CheckQuorum || n.TransferTarget != None {
+
+	// Quorum checks and leadership transfers use the same timer.
+	if n.Rules.CheckQuorum || n.TransferTarget != None {
 		n.out.Election = Restart
+	} else {
+		n.out.Election = Stop
 	}
 	return true
 }
@@ -493,10 +556,13 @@ func (n *Node) removeRequester(id NodeID) {
 		n.recordNote(NoteLastVoter)
 		return
 	}
-	all := n.peers()
-	n.requester, n.Leaving = id, SetOf(id).Without(n.ID)
-	at := n.appendToLeaderLog(Entry{Term: n.CurrentTerm, Kind: ConfigurationEntry, Command: config.String()})
-	n.broadcastAppend(at, all)
+
+	oldPeers := n.peers()
+	n.requester = id
+	n.Leaving = SetOf(id).Without(n.ID) // A leader that removes itself needs no notice.
+
+	index := n.appendToLeaderLog(Entry{Term: n.CurrentTerm, Kind: ConfigurationEntry, Command: config.String()})
+	n.broadcastAppend(index, oldPeers)
 	n.advanceCommit()
 }
 
@@ -532,7 +598,8 @@ func (n *Node) raftengineFinishChange() (handled bool) {
 	if n.requester == None {
 		return false
 	}
-	if n.Change.Voters == 0 {
+	isCatchingUp := n.Change.Voters != 0
+	if !isCatchingUp {
 		n.finishMembershipRequest()
 	}
 	return true
@@ -543,28 +610,30 @@ func (n *Node) raftengineFinishChange() (handled bool) {
 // down.
 func (n *Node) finishMembershipRequest() {
 	id := n.requester
-	if n.requester = None; n.Configuration.Voters.Has(id) {
-		return
-	}
-	if id != n.ID {
-		if n.Progress[id].NextIndex == 0 { // The request is from an earlier term, so becomeLeader did not initialize this node.
-			n.Progress[id].NextIndex = n.Log.LastIndex() + 1
-		}
-		n.recordNote(NoteRemovalSent, uint64(id))
-		n.sendHeartbeat(id)
+	n.requester = None
+	if n.Configuration.Voters.Has(id) {
+		return // A node that joined got its reply when the leader appended the configuration.
 	}
 	n.Leaving = 0
-	for to := n.peers().Next(None); to != None; to = n.peers().Next(to) {
-		n.sendHeartbeat(to)
-	}
-	if id != n.ID {
-		n.resetProgress(SetOf(id))
-		n.sendMembershipMessage(Message{Type: ChangeMembersReply, To: id, OK: true, Done: true}, id)
+
+	if id == n.ID {
+		n.sendHeartbeatsTo(n.peers())
+		n.TransferTarget = n.Configuration.Voters.Next(None)
+		n.sendTimeoutNow()
+		n.shutDown()
 		return
 	}
-	n.TransferTarget = n.Configuration.Voters.Next(None)
-	n.sendTimeoutNow()
-	n.shutDown()
+
+	// If the request is from an earlier term, becomeLeader did not initialize the removed node's progress.
+	if n.Progress[id].NextIndex == 0 {
+		n.Progress[id].NextIndex = n.Log.LastIndex() + 1
+	}
+	n.recordNote(NoteRemovalSent, uint64(id))
+	n.sendHeartbeat(id)
+	n.sendHeartbeatsTo(n.peers())
+
+	n.resetProgress(SetOf(id))
+	n.sendMembershipMessage(Message{Type: ChangeMembersReply, To: id, OK: true, Done: true}, id)
 }
 
 // isLeavingCandidate reports whether the node is a candidate that has asked to leave the cluster.

@@ -19,7 +19,8 @@ type pendingRead struct {
 	hasIndex bool   // hasIndex is true once the read index is known.
 	index    Index
 	round    uint32 // heartbeat round that will confirm the read, or 0 if none has started
-	resendAt int64  // resendAt is the virtual time, in milliseconds, after which a follower considers its ReadIndex lost.
+	// resendAt is the virtual time, in milliseconds, after which a follower considers its ReadIndex lost.
+	resendAt int64
 }
 
 // IsRead reports whether command is read-only.
@@ -27,25 +28,32 @@ func IsRead(command string) bool { return len(command) > 4 && command[:4] == "ge
 
 // handleRead handles a client's read-only command without adding it to the log.
 func (n *Node) handleRead(m *Message) {
-	switch {
-	case n.Role == Leader:
-		n.addPendingRead(pendingRead{request: m.Serial, command: m.Text})
-	case n.Rules.FollowerReads && n.Leader != None && n.Leader != n.ID:
-		if n.Rules.RetriesRPCs && !n.needsElectionTimer() {
-			n.out.Election = Restart
-		}
-		n.reads = append(slices.Clip(n.reads), pendingRead{request: m.Serial, command: m.Text})
-		n.sendReadIndex(len(n.reads)-1, NoteReadIndexRequested)
-	default:
-		n.redirectClient(m.Serial, true)
+	read := pendingRead{request: m.Serial, command: m.Text}
+	if n.Role == Leader {
+		n.addPendingRead(read)
+		return
 	}
+
+	knowsLeader := n.Leader != None && n.Leader != n.ID
+	if !n.Rules.FollowerReads || !knowsLeader {
+		const notApplied = true
+		n.redirectClient(m.Serial, notApplied)
+		return
+	}
+
+	// The election timer expires unanswered reads, so a learner or a removed node must start it now.
+	if n.Rules.RetriesRPCs && !n.needsElectionTimer() {
+		n.out.Election = Restart
+	}
+	n.reads = append(slices.Clip(n.reads), read) // Clones of the node share the slice.
+	n.sendReadIndex(len(n.reads)-1, NoteReadIndexRequested)
 }
 
 // sendReadIndex asks the leader for the read index of the follower's i-th pending read, and records
 // the given note as the reason.
 func (n *Node) sendReadIndex(i int, reason NoteCode) {
 	if n.Rules.RetriesRPCs {
-		n.reads = slices.Clone(n.reads)
+		n.reads = slices.Clone(n.reads) // Clones of the node share the slice.
 		n.reads[i].resendAt = n.now + n.minElectionTimeout
 	}
 	n.recordNote(reason, uint64(n.Leader))
@@ -71,13 +79,17 @@ func (n *Node) retryReadIndex(m *Message) {
 	if !n.Rules.RetriesRPCs {
 		return
 	}
-	idle := len(m.Entries) == 0 && (m.Confirm == 0 || n.Rules.LeaseReads)
-	for i, r := range n.reads {
-		justSent := slices.ContainsFunc(n.out.Messages, func(m Message) bool { return m.Type == ReadIndex && m.Serial == r.request })
-		if r.hasIndex || justSent {
+
+	mayBeConfirmingRead := m.Confirm != 0 && !n.Rules.LeaseReads
+	isLeaderIdle := len(m.Entries) == 0 && !mayBeConfirmingRead
+	for i, read := range n.reads {
+		justSent := slices.ContainsFunc(n.out.Messages, func(sent Message) bool {
+			return sent.Type == ReadIndex && sent.Serial == read.request
+		})
+		if read.hasIndex || justSent {
 			continue
 		}
-		if idle || n.now >= r.resendAt {
+		if isLeaderIdle || n.now >= read.resendAt {
 			n.sendReadIndex(i, NoteReadIndexResent)
 		}
 	}
@@ -100,16 +112,29 @@ func (n *Node) expireReads(hadLeader bool) {
 	n.reads = nil
 }
 
-func (n *Node) addPendingRead(r pendingRead) {
-	n.reads = append(slices.Clip(n.reads), r)
+// addPendingRead queues a read on the leader and serves it if possible. Otherwise a note says what the
+// read is waiting for.
+func (n *Node) addPendingRead(read pendingRead) {
+	n.reads = append(slices.Clip(n.reads), read) // Clones of the node share the slice.
 	if !n.hasCommittedInTerm() && n.Rules.ReadsAfterTermCommit {
-		n.recordNote(NoteReadDeferred, uint64(r.request), uint64(n.CurrentTerm))
+		n.recordNote(NoteReadDeferred, uint64(read.request), uint64(n.CurrentTerm))
 	}
-	if n.serveReads(); n.ReadRound != n.ConfirmedRound && slices.ContainsFunc(n.reads, func(r pendingRead) bool { return r.hasIndex && r.round == 0 }) {
-		n.recordNote(NoteReadNextRound, uint64(r.request), uint64(n.ReadRound))
+
+	n.serveReads()
+
+	// A heartbeat round cannot confirm a read that arrived after it started.
+	if n.isReadRoundPending() && slices.ContainsFunc(n.reads, pendingRead.awaitsRound) {
+		n.recordNote(NoteReadNextRound, uint64(read.request), uint64(n.ReadRound))
 	}
 }
 
+// awaitsRound reports whether the read has its read index, but no heartbeat round has started for it.
+func (r pendingRead) awaitsRound() bool { return r.hasIndex && r.round == 0 }
+
+// isReadRoundPending reports whether a majority has yet to acknowledge the latest heartbeat round for reads.
+func (n *Node) isReadRoundPending() bool { return n.ReadRound != n.ConfirmedRound }
+
+// hasCommittedInTerm reports whether the entry at commitIndex is from the current term.
 func (n *Node) hasCommittedInTerm() bool {
 	t, _ := n.Log.Term(n.CommitIndex)
 	return t == n.CurrentTerm
@@ -123,7 +148,9 @@ func (n *Node) handleReadIndex(m *Message) {
 		n.send(Message{Type: ReadIndexReply, To: m.From, Term: n.CurrentTerm, Serial: m.Serial})
 		return
 	}
-	if n.Rules.RetriesRPCs && slices.ContainsFunc(n.reads, func(r pendingRead) bool { return r.request == m.Serial && r.follower == m.From }) {
+
+	isSameRead := func(r pendingRead) bool { return r.request == m.Serial && r.follower == m.From }
+	if n.Rules.RetriesRPCs && slices.ContainsFunc(n.reads, isSameRead) {
 		n.recordNote(NoteReadIndexDuplicate, uint64(m.Serial), uint64(m.From))
 		return
 	}
@@ -133,19 +160,28 @@ func (n *Node) handleReadIndex(m *Message) {
 // handleReadIndexReply records the read index that the follower must apply before it serves a read.
 func (n *Node) handleReadIndexReply(m *Message) {
 	n.maybeStepDown(m)
-	i := slices.IndexFunc(n.reads, func(r pendingRead) bool { return r.request == m.Serial && r.follower == None && !r.hasIndex })
-	switch {
-	case i < 0 || n.Role == Leader:
+
+	i := slices.IndexFunc(n.reads, func(r pendingRead) bool {
+		return r.request == m.Serial && r.follower == None && !r.hasIndex
+	})
+	if i < 0 || n.Role == Leader {
 		n.recordNote(NoteReadNotPending, uint64(m.Serial))
 		return
-	case !m.OK:
+	}
+
+	// Clones of the node share n.reads, so both paths change a copy.
+	if !m.OK {
 		n.reads = slices.Concat(n.reads[:i], n.reads[i+1:])
-		n.redirectClient(m.Serial, true)
+		const notApplied = true
+		n.redirectClient(m.Serial, notApplied)
 		return
 	}
+
+	readIndex := m.LastLogIndex
 	n.reads = slices.Clone(n.reads)
-	n.reads[i].hasIndex, n.reads[i].index = true, m.LastLogIndex
-	n.recordNote(NoteReadIndex, uint64(m.Serial), uint64(m.LastLogIndex), uint64(n.LastApplied))
+	n.reads[i].hasIndex = true
+	n.reads[i].index = readIndex
+	n.recordNote(NoteReadIndex, uint64(m.Serial), uint64(readIndex), uint64(n.LastApplied))
 	n.serveReads()
 }
 
@@ -155,37 +191,61 @@ func (n *Node) serveReads() {
 	if len(n.reads) == 0 {
 		return
 	}
-	isLeader, commitIndexCurrent := n.Role == Leader, n.hasCommittedInTerm() || !n.Rules.ReadsAfterTermCommit
-	var pending []pendingRead
-	newRound := false
-	for _, r := range n.reads {
-		if isLeader && !r.hasIndex && commitIndexCurrent {
-			r.hasIndex, r.index = true, n.CommitIndex
+
+	// A new leader's commitIndex may be stale until it commits an entry from its own term (diss. §6.4).
+	isLeader := n.Role == Leader
+	trustsCommitIndex := n.hasCommittedInTerm() || !n.Rules.ReadsAfterTermCommit
+
+	var waiting []pendingRead
+	needsRound := false
+	for _, read := range n.reads {
+		if isLeader && trustsCommitIndex && !read.hasIndex {
+			read.hasIndex = true
+			read.index = n.CommitIndex
 		}
-		switch confirmed := !isLeader || n.isReadConfirmed(r); {
-		case !r.hasIndex: // The read must wait for its read index (diss. §6.4).
-		case confirmed && r.follower != None:
-			n.recordNote(NoteReadIndexSent, uint64(r.follower), uint64(r.index))
-			n.send(Message{Type: ReadIndexReply, To: r.follower, Term: n.CurrentTerm, OK: true, Serial: r.request, LastLogIndex: r.index})
-			continue
-		case confirmed && n.LastApplied >= r.index:
-			n.noteRead(r)
-			n.respondToClient(r.request, Message{Status: Result, Text: n.StateMachine.Read(r.command)})
-			continue
-		case !confirmed && r.round == 0 && n.ReadRound == n.ConfirmedRound:
-			newRound = true
+
+		// A follower receives only read indexes that the leader has already confirmed.
+		isConfirmed := read.hasIndex && (!isLeader || n.isReadConfirmed(read))
+		switch {
+		case !isConfirmed:
+			needsRound = needsRound || read.awaitsRound()
+			waiting = append(waiting, read)
+		case read.follower != None:
+			n.grantReadIndex(read)
+		case n.LastApplied < read.index:
+			waiting = append(waiting, read)
+		default:
+			n.noteRead(read)
+			n.respondToClient(read.request, Message{Status: Result, Text: n.StateMachine.Read(read.command)})
 		}
-		pending = append(pending, r)
 	}
-	n.reads = pending
-	if newRound {
-		n.startReadRound()
-		n.recordNote(NoteReadRound, uint64(n.ReadRound))
-		for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
-			n.sendHeartbeat(id)
-		}
-		n.checkReadRound() // In a single-node cluster, the leader is its own majority.
+	n.reads = waiting
+
+	// Only one round runs at a time. When it completes, checkReadRound calls this method again.
+	if needsRound && !n.isReadRoundPending() {
+		n.confirmLeadership()
 	}
+}
+
+// grantReadIndex sends the index of a confirmed read to the follower that asked for it.
+func (n *Node) grantReadIndex(read pendingRead) {
+	n.recordNote(NoteReadIndexSent, uint64(read.follower), uint64(read.index))
+	n.send(Message{
+		Type:         ReadIndexReply,
+		To:           read.follower,
+		Term:         n.CurrentTerm,
+		OK:           true,
+		Serial:       read.request,
+		LastLogIndex: read.index,
+	})
+}
+
+// confirmLeadership starts a heartbeat round for the pending reads and sends its heartbeats.
+func (n *Node) confirmLeadership() {
+	n.startReadRound()
+	n.recordNote(NoteReadRound, uint64(n.ReadRound))
+	n.sendHeartbeatsTo(n.peers())
+	n.checkReadRound() // In a single-node cluster, the leader is its own majority.
 }
 
 // isReadConfirmed reports whether the leader has established that it was still the leader after r
@@ -219,9 +279,10 @@ func (n *Node) noteRead(r pendingRead) {
 func (n *Node) startReadRound() {
 	n.ReadRound++
 	n.ReadRoundStart = n.now
-	n.reads = slices.Clone(n.reads)
+
+	n.reads = slices.Clone(n.reads) // Clones of the node share the slice.
 	for i := range n.reads {
-		if n.reads[i].round == 0 && n.reads[i].hasIndex {
+		if n.reads[i].awaitsRound() {
 			n.reads[i].round = n.ReadRound
 		}
 	}
@@ -229,19 +290,24 @@ func (n *Node) startReadRound() {
 
 // checkReadRound completes the current heartbeat round if a majority has acknowledged it.
 func (n *Node) checkReadRound() {
-	if n.ReadRound == n.ConfirmedRound {
+	if !n.isReadRoundPending() {
 		return
 	}
+
+	// Round numbers stand in for log indexes, so that QuorumIndex finds the latest round of a quorum.
 	var acked [MaxNodes + 1]Index
-	for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
+	peers := n.peers()
+	for id := peers.Next(None); id != None; id = peers.Next(id) {
 		acked[id] = Index(n.Replication[id].AckedReadRound)
 	}
 	acked[n.ID] = Index(n.ReadRound)
 	if n.quorumConfig().QuorumIndex(&acked) < Index(n.ReadRound) {
 		return
 	}
+
 	n.ConfirmedRound = n.ReadRound
 	if n.Rules.LeaseReads && n.ReadRound >= n.FirstLeaseRound {
+		// The lease counts from the start of the round, which precedes every acknowledgment (diss. §6.4.1).
 		n.LeaseUntil = n.ReadRoundStart + n.leaseDuration()
 	}
 	n.serveReads()

@@ -17,14 +17,16 @@ type RequestRejection struct {
 // text, which is part of the journal's hash and therefore as stable as the code.
 var RequestRejections = []RequestRejection{
 	{"change-in-progress", "An earlier membership change has not finished.", []string{reasonChangeInProgress}},
-	{"one-node-at-a-time", "The change adds or removes several voters, which needs joint consensus.", []string{reasonOneNodeAtATime}},
+	{"one-node-at-a-time", "The change adds or removes several voters, which needs joint consensus.",
+		[]string{reasonOneNodeAtATime}},
 	{"last-voter", "The change would leave no voter.", []string{reasonLastVoter, reasonNoVoters}},
 	{"catch-up-failed", "A new node did not catch up with the leader's log in time.", []string{reasonCatchUpFailed}},
 	{"not-a-learner", "The node to promote is not a learner.", []string{reasonsByProblem[NoteNotALearner]}},
 	{"not-demotable", "The node to demote is not a voter.", []string{reasonsByProblem[NoteNotDemotable]}},
 	{"already-voter", "The node to add as a learner is a voter.", []string{reasonsByProblem[NoteAlreadyVoter]}},
 	{"no-session", "The client has no session, or its session has expired.", []string{NoSession}},
-	{"already-acknowledged", "The client has acknowledged the request, so its cached response is gone.", []string{Acknowledged}},
+	{"already-acknowledged", "The client has acknowledged the request, so its cached response is gone.",
+		[]string{Acknowledged}},
 }
 
 // RejectionCode returns the code in [RequestRejections] for the text of a [Rejected] response, or ""

@@ -4,7 +4,8 @@ package raft
 // it to the followers that are ready for it.
 func (n *Node) propose(e Entry) {
 	n.maybeCompactAsSoleVoter()
-	n.broadcastAppend(n.appendToLeaderLog(e), n.replicationTargets())
+	index := n.appendToLeaderLog(e)
+	n.broadcastAppend(index, n.replicationTargets())
 	n.advanceCommit()
 }
 
@@ -18,18 +19,22 @@ func (n *Node) appendToLeaderLog(e Entry) Index {
 }
 
 // broadcastAppend sends the new entry at the given index to each recipient that is ready for it.
-func (n *Node) broadcastAppend(at Index, to NodeSet) {
-	for id := to.Next(None); id != None; id = to.Next(id) {
-		p, s := &n.Progress[id], &n.Replication[id]
+func (n *Node) broadcastAppend(index Index, recipients NodeSet) {
+	for id := recipients.Next(None); id != None; id = recipients.Next(id) {
+		progress := &n.Progress[id]
+		flow := &n.Replication[id]
 		switch {
-		case n.raftengineSendsEarly(id, at):
-			n.sendEntries(id, at, 1)
-		case n.Rules.Pipelining && !s.Probing: // With pipelining, send without waiting for earlier acknowledgments (diss. §10.2.2).
-			n.sendEntries(id, max(p.NextIndex, s.Sent+1), n.Rules.MaxEntries)
-		case p.NextIndex == at:
-			n.sendEntries(id, at, n.Rules.MaxEntries)
-		case max(p.NextIndex, p.MatchIndex+1) < at:
-			n.recordNote(NoteEntryQueued, uint64(at), uint64(id))
+		case n.raftengineSendsEarly(id, index):
+			n.sendEntries(id, index, 1)
+		case n.Rules.Pipelining && !flow.Probing:
+			// With pipelining, send without waiting for earlier acknowledgments (diss. §10.2.2).
+			firstUnsent := max(progress.NextIndex, flow.Sent+1)
+			n.sendEntries(id, firstUnsent, n.Rules.MaxEntries)
+		case progress.NextIndex == index:
+			n.sendEntries(id, index, n.Rules.MaxEntries)
+		case max(progress.NextIndex, progress.MatchIndex+1) < index:
+			// The follower needs earlier entries first, so a later request will carry this one.
+			n.recordNote(NoteEntryQueued, uint64(index), uint64(id))
 		}
 	}
 }
@@ -44,16 +49,21 @@ func (n *Node) sendEntries(to NodeID, next Index, limit int) {
 	if next < n.Log.FirstIndex() {
 		n.recordNote(NoteRetainedEntriesSent, uint64(to), uint64(next))
 	}
+
 	entries, prevTerm := n.Log.entriesToSend(next, limit)
-	n.Replication[to].Sent = next - 1 + Index(len(entries))
-	n.sendAppendEntries(Message{To: to, PrevLogIndex: next - 1, PrevLogTerm: prevTerm, Entries: entries})
+	prevIndex := next - 1
+	n.Replication[to].Sent = prevIndex + Index(len(entries))
+	n.sendAppendEntries(Message{To: to, PrevLogIndex: prevIndex, PrevLogTerm: prevTerm, Entries: entries})
 }
 
 // sendAppendEntries fills in the fields that every AppendEntries carries and sends m.
 func (n *Node) sendAppendEntries(m Message) {
-	m.Type, m.Term, m.LeaderCommit = AppendEntries, n.CurrentTerm, n.CommitIndex
-	m.Probe, m.Round = m.PrevLogIndex > n.Progress[m.To].MatchIndex, n.Replication[m.To].Round
-	if n.ReadRound != n.ConfirmedRound {
+	m.Type = AppendEntries
+	m.Term = n.CurrentTerm
+	m.LeaderCommit = n.CommitIndex
+	m.Probe = m.PrevLogIndex > n.Progress[m.To].MatchIndex
+	m.Round = n.Replication[m.To].Round
+	if n.isReadRoundPending() {
 		m.Confirm = n.ReadRound
 	}
 	n.sendToFollower(m)
@@ -63,17 +73,28 @@ func (n *Node) sendAppendEntries(m Message) {
 // the follower lacks, because a leader retries until all followers store all entries (§5.3).
 func (n *Node) sendHeartbeats() {
 	n.out.Heartbeat = Restart
-	if n.Change.Voters != 0 && n.now-n.Change.StartTime > maxCatchUpRounds*n.minElectionTimeout && !n.raftengineTimesLoadingRounds() {
+
+	// A joining node that never replies would otherwise keep its membership change pending forever.
+	isCatchingUp := n.Change.Voters != 0
+	isCatchUpOverdue := isCatchingUp && n.now-n.Change.StartTime > n.maxCatchUpRoundMs()
+	if isCatchUpOverdue && !n.raftengineTimesLoadingRounds() {
 		n.abortMembershipChange()
 	}
-	if n.Rules.LeaseReads && n.ReadRound == n.ConfirmedRound {
+
+	// Regular heartbeats renew the lease (diss. §6.4.1).
+	if n.Rules.LeaseReads && !n.isReadRoundPending() {
 		n.startReadRound()
 	}
+
 	n.recordNote(NoteHeartbeat, uint64(n.CurrentTerm))
-	for id := n.replicationTargets().Next(None); id != None; id = n.replicationTargets().Next(id) {
+	n.sendHeartbeatsTo(n.replicationTargets())
+	n.checkReadRound() // In a single-node cluster, the leader is its own majority.
+}
+
+func (n *Node) sendHeartbeatsTo(recipients NodeSet) {
+	for id := recipients.Next(None); id != None; id = recipients.Next(id) {
 		n.sendHeartbeat(id)
 	}
-	n.checkReadRound() // In a single-node cluster, the leader is its own majority.
 }
 
 func (n *Node) sendHeartbeat(to NodeID) {
@@ -88,23 +109,29 @@ func (n *Node) handleAppendEntriesReply(m *Message) {
 	if !n.acceptReply(m) {
 		return
 	}
-	if !m.Stale { // Ignore the read round in a stale-term rejection, because that round belongs to an earlier term.
-		n.Replication[m.From].AckedReadRound = max(n.Replication[m.From].AckedReadRound, m.Confirm)
+
+	// Ignore the read round in a stale-term rejection, because that round belongs to an earlier term.
+	if !m.Stale {
+		flow := &n.Replication[m.From]
+		flow.AckedReadRound = max(flow.AckedReadRound, m.Confirm)
 	}
+
 	if m.OK {
 		n.handleAppendAccepted(m)
 	} else {
 		n.handleAppendRejected(m)
 	}
-	if n.Role == Leader {
+
+	if n.Role == Leader { // The reply may have committed the leader's own removal.
 		n.checkReadRound()
 	}
 }
 
 // acceptReply reports whether the leader should process the reply m, and if so marks its sender as
-// active.
+// active. A reply with a higher term first makes the node step down.
 func (n *Node) acceptReply(m *Message) bool {
 	n.maybeStepDown(m)
+
 	switch {
 	case n.Role != Leader:
 		n.recordNote(NoteReplyLate, uint64(m.Term))
@@ -115,21 +142,27 @@ func (n *Node) acceptReply(m *Message) bool {
 		n.recordNote(NoteReplyOldTerm, uint64(m.Term), uint64(n.CurrentTerm))
 		return false
 	case m.Incarnation < n.FirstIncarnation && !m.Stale:
+		// The leader sent the request before its own disk was wiped.
 		n.recordNote(NoteReplyBeforeWipe, uint64(m.From))
 		return false
 	case m.Incarnation != n.incarnationOf(m.From):
+		// The leader has since started over with the follower, which may now have a different log.
 		n.recordNote(NoteReplyFromEarlierIncarnation, uint64(m.From))
 		return false
-	case m.OK && m.Round < n.Replication[m.From].Round:
+	}
+
+	// An acknowledgment is void if the follower has since lost entries or its whole disk.
+	flow := &n.Replication[m.From]
+	if m.OK && m.Round < flow.Round {
 		n.recordNote(NoteAcceptedBeforeLoss, uint64(m.From))
 		return false
-	case m.OK && m.Wipes < n.Replication[m.From].Wipes:
+	}
+	if m.OK && m.Wipes < flow.Wipes {
 		n.recordNote(NoteAcceptedBeforeWipe, uint64(m.From))
 		return false
 	}
-	if s := &n.Replication[m.From]; m.Wipes > s.Wipes {
-		s.Wipes = m.Wipes
-	}
+
+	flow.Wipes = max(flow.Wipes, m.Wipes)
 	n.Active = n.Active.With(m.From)
 	return true
 }
@@ -137,40 +170,63 @@ func (n *Node) acceptReply(m *Message) bool {
 // handleAppendAccepted handles a successful AppendEntries. It updates the follower's nextIndex and
 // matchIndex (§5.3), advances the commit index, and sends any remaining entries.
 func (n *Node) handleAppendAccepted(m *Message) {
-	p, s := &n.Progress[m.From], &n.Replication[m.From]
-	if n.raftengineHandleAccepted(m) {
+	if handled := n.raftengineHandleAccepted(m); handled {
 		return
 	}
-	switch {
-	case n.overstatesMatchIndex(m):
-		n.assumeLogReplicated(m)
-	case m.MatchIndex > p.MatchIndex:
-		p.MatchIndex = m.MatchIndex
-		n.recordNote(NoteMatched, uint64(m.From), uint64(m.MatchIndex))
-	default:
-		n.recordNote(NoteAlreadyMatched, uint64(m.From), uint64(p.MatchIndex))
-	}
-	p.NextIndex = max(p.NextIndex, p.MatchIndex+1)
-	s.Sent = max(s.Sent, p.MatchIndex)
-	s.Probing = false
+
+	n.advanceProgress(m)
 	if n.Joining.Has(m.From) {
 		n.checkCatchUp()
 	}
+
 	n.advanceCommit()
-	if n.Role != Leader || !n.peers().Has(m.From) { // The commit removed the leader or the follower from the cluster.
-		return
+	if n.Role != Leader || !n.peers().Has(m.From) {
+		return // The commit removed the leader or the follower from the cluster.
 	}
+
 	if n.TransferTarget == m.From {
 		n.maybeSendTimeoutNow()
 	}
-	if n.raftengineResendEntries(m.From) {
+	n.maybeSendNextBatch(m.From)
+}
+
+// advanceProgress updates nextIndex and matchIndex for the sender of the acknowledgment m. Replies can
+// arrive out of order, so neither index ever moves back here.
+func (n *Node) advanceProgress(m *Message) {
+	progress := &n.Progress[m.From]
+	switch {
+	case n.overstatesMatchIndex(m):
+		n.assumeLogReplicated(m)
+	case m.MatchIndex > progress.MatchIndex:
+		progress.MatchIndex = m.MatchIndex
+		n.recordNote(NoteMatched, uint64(m.From), uint64(m.MatchIndex))
+	default:
+		n.recordNote(NoteAlreadyMatched, uint64(m.From), uint64(progress.MatchIndex))
+	}
+	progress.NextIndex = max(progress.NextIndex, progress.MatchIndex+1)
+
+	flow := &n.Replication[m.From]
+	flow.Sent = max(flow.Sent, progress.MatchIndex)
+	flow.Probing = false
+}
+
+// maybeSendNextBatch sends a follower the next entries that it has not been sent, if there are any.
+// Without pipelining, it sends nothing while other entries are in flight.
+func (n *Node) maybeSendNextBatch(to NodeID) {
+	if handled := n.raftengineResendEntries(to); handled {
 		return
 	}
-	if s.Sent >= p.NextIndex && !n.Rules.Pipelining {
-		return // The next entries are already in flight.
+
+	nextIndex := n.Progress[to].NextIndex
+	lastSent := n.Replication[to].Sent
+	hasEntriesInFlight := lastSent >= nextIndex
+	if hasEntriesInFlight && !n.Rules.Pipelining {
+		return
 	}
-	if next := max(p.NextIndex, s.Sent+1); next <= n.Log.LastIndex() {
-		n.sendEntries(m.From, next, n.Rules.MaxEntries+n.raftengineExtraEntries())
+
+	firstUnsent := max(nextIndex, lastSent+1)
+	if firstUnsent <= n.Log.LastIndex() {
+		n.sendEntries(to, firstUnsent, n.Rules.MaxEntries+n.raftengineExtraEntries())
 	}
 }
 
@@ -191,32 +247,51 @@ func (n *Node) assumeLogReplicated(m *Message) {
 // but the latest attempt. With pipelining, the rejected request may have been ahead of nextIndex,
 // in which case the decrement is unnecessary and costs one extra message.
 func (n *Node) handleAppendRejected(m *Message) {
-	p, s := &n.Progress[m.From], &n.Replication[m.From]
-	if m.Stale { // Decrement nextIndex only "if AppendEntries fails because of log inconsistency" (Figure 2).
-		n.recordNote(NoteRejectedForTerm, uint64(m.From), uint64(p.NextIndex))
+	progress := &n.Progress[m.From]
+	flow := &n.Replication[m.From]
+
+	// Decrement nextIndex only "if AppendEntries fails because of log inconsistency" (Figure 2).
+	if m.Stale {
+		n.recordNote(NoteRejectedForTerm, uint64(m.From), uint64(progress.NextIndex))
 		return
 	}
 	if n.Rules.IgnoresRemovedNodes && !n.peers().Has(m.From) {
 		n.recordNote(NoteRejectionFromRemoved, uint64(m.From))
 		return
 	}
-	lost := !m.Probe && m.Round == s.Round && m.PrevLogIndex <= p.MatchIndex
-	if lost {
+
+	// A request that is not a probe builds on an entry that the follower had already acknowledged. Its
+	// rejection reveals a loss, unless the leader has since started a new round for that loss.
+	rejectsMatchedEntry := m.PrevLogIndex <= progress.MatchIndex
+	hasLostEntries := rejectsMatchedEntry && !m.Probe && m.Round == flow.Round
+	if hasLostEntries {
 		n.resetMatchIndex(m)
 	}
-	if n.raftengineRetryAppend(m) {
+	if handled := n.raftengineRetryAppend(m); handled {
 		return
 	}
-	answersEarlierProbe := s.Probing && m.PrevLogIndex != p.NextIndex-1
-	outdated := m.Round < s.Round || m.PrevLogIndex <= p.MatchIndex || answersEarlierProbe
-	switch {
-	case outdated && !lost:
-		n.recordNote(NoteRejectionStale, uint64(m.From), uint64(p.NextIndex))
-	case n.Rules.FastBackup: // Skip a whole term at once, as described at the end of §5.3.
-		n.probeFollower(m.From, max(p.MatchIndex+1, min(n.fastBackupIndex(m), m.PrevLogIndex)), n.Rules.MaxEntries)
-	default:
-		n.probeFollower(m.From, max(p.MatchIndex+1, min(p.NextIndex-1, m.PrevLogIndex)), n.Rules.MaxEntries)
+
+	answersEarlierProbe := flow.Probing && m.PrevLogIndex != progress.NextIndex-1
+	isOutdated := m.Round < flow.Round || rejectsMatchedEntry || answersEarlierProbe
+	if isOutdated && !hasLostEntries {
+		n.recordNote(NoteRejectionStale, uint64(m.From), uint64(progress.NextIndex))
+		return
 	}
+
+	n.probeFollower(m.From, n.nextIndexAfterRejection(m), n.Rules.MaxEntries)
+}
+
+// nextIndexAfterRejection returns the index from which the leader retries after the rejection m.
+func (n *Node) nextIndexAfterRejection(m *Message) Index {
+	progress := &n.Progress[m.From]
+	next := progress.NextIndex - 1
+	if n.Rules.FastBackup { // Skip a whole term at once, as described at the end of §5.3.
+		next = n.fastBackupIndex(m)
+	}
+
+	// The follower lacks the leader's entry at prevLogIndex, but has those through matchIndex.
+	next = min(next, m.PrevLogIndex)
+	return max(next, progress.MatchIndex+1)
 }
 
 // probeFollower sets the follower's nextIndex to next and retries AppendEntries from there, with up
@@ -227,7 +302,9 @@ func (n *Node) probeFollower(to NodeID, next Index, limit int) {
 	} else {
 		n.recordNote(NoteAppendRetried, uint64(to), uint64(next))
 	}
-	n.Progress[to].NextIndex, n.Replication[to].Probing = next, true
+
+	n.Progress[to].NextIndex = next
+	n.Replication[to].Probing = true
 	n.sendEntries(to, next, limit)
 }
 
@@ -235,14 +312,18 @@ func (n *Node) probeFollower(to NodeID, next Index, limit int) {
 // 2 assumes that this cannot happen, but it does when a disk is wiped. The follower's entries do
 // not count toward a commit majority until it acknowledges them again.
 func (n *Node) resetMatchIndex(m *Message) {
-	p, s := &n.Progress[m.From], &n.Replication[m.From]
-	if m.LastLogIndex < p.MatchIndex {
-		n.recordNote(NoteLostEntries, uint64(m.From), uint64(p.MatchIndex), uint64(m.LastLogIndex))
+	progress := &n.Progress[m.From]
+	if m.LastLogIndex < progress.MatchIndex {
+		n.recordNote(NoteLostEntries, uint64(m.From), uint64(progress.MatchIndex), uint64(m.LastLogIndex))
 	} else {
-		n.recordNote(NoteLogDiverged, uint64(m.From), uint64(p.MatchIndex))
+		n.recordNote(NoteLogDiverged, uint64(m.From), uint64(progress.MatchIndex))
 	}
-	s.Round++
-	p.MatchIndex, s.AckedReadRound = 0, m.Confirm
+	progress.MatchIndex = 0
+
+	// A new round makes the leader ignore the acknowledgments that are still in flight.
+	flow := &n.Replication[m.From]
+	flow.Round++
+	flow.AckedReadRound = m.Confirm
 }
 
 // fastBackupIndex returns the nextIndex to try after the rejection m (§5.3). It is the index after
@@ -262,33 +343,51 @@ func (n *Node) fastBackupIndex(m *Message) Index {
 // commitIndex = N (§5.3, §5.4.2).
 func (n *Node) advanceCommit() {
 	var reached [MaxNodes + 1]Index
-	for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
+	peers := n.peers()
+	for id := peers.Next(None); id != None; id = peers.Next(id) {
 		reached[id] = n.Progress[id].MatchIndex
 	}
-	reached[n.ID] = n.durableIndex()
-	majority := n.quorumConfig().QuorumIndex(&reached)
-	if index, handled := n.raftengineQuorumIndex(&reached); handled {
-		majority = index
+	reached[n.ID] = n.durableIndex() // The leader's own copy counts only once it is on disk.
+
+	index := n.quorumConfig().QuorumIndex(&reached)
+	if override, handled := n.raftengineQuorumIndex(&reached); handled {
+		index = override
 	}
 	if !n.Rules.CommitNeedsMajority {
-		majority = n.Log.LastIndex()
+		index = n.Log.LastIndex()
 	}
-	if majority = min(majority, n.Log.LastIndex()); majority > n.CommitIndex {
-		// "Raft never commits log entries from previous terms by counting replicas" (§5.4.2). They
-		// are committed indirectly, along with an entry from the current term.
-		replicated := majority <= n.Configuration.QuorumIndex(&reached) // A rule can make the leader settle for fewer replicas.
-		// The term is unknown only if a rule has let the node compact an uncommitted entry.
-		if t, known := n.Log.Term(majority); t == n.CurrentTerm || !n.Rules.CommitsOwnTermOnly {
-			n.CommitIndex = majority
-			if known || !replicated {
-				n.noteCommitted(t, replicated)
-			}
-		} else if replicated && known {
-			n.recordNote(NoteCommitOldTerm, uint64(majority), uint64(t), uint64(n.CurrentTerm))
-		}
+	index = min(index, n.Log.LastIndex())
+
+	if index > n.CommitIndex {
+		// A rule can make the leader settle for fewer replicas than the configuration requires.
+		replicated := index <= n.Configuration.QuorumIndex(&reached)
+		n.maybeCommit(index, replicated)
 	}
+
 	n.applyCommitted()
 	n.finishMembershipChange()
+}
+
+// maybeCommit raises commitIndex to index if that entry is from the current term. replicated is true
+// if a quorum has acknowledged the entry, and affects only the notes.
+func (n *Node) maybeCommit(index Index, replicated bool) {
+	// The term is unknown only if a rule has let the node compact an uncommitted entry. The notes that
+	// depend on the term are then omitted.
+	term, isTermKnown := n.Log.Term(index)
+
+	// "Raft never commits log entries from previous terms by counting replicas" (§5.4.2). They
+	// are committed indirectly, along with an entry from the current term.
+	if term != n.CurrentTerm && n.Rules.CommitsOwnTermOnly {
+		if replicated && isTermKnown {
+			n.recordNote(NoteCommitOldTerm, uint64(index), uint64(term), uint64(n.CurrentTerm))
+		}
+		return
+	}
+
+	n.CommitIndex = index
+	if isTermKnown || !replicated {
+		n.noteCommitted(term, replicated)
+	}
 }
 
 // noteCommitted adds a note that explains why the entry at commitIndex, which has term t, was
@@ -308,25 +407,30 @@ func (n *Node) noteCommitted(t Term, replicated bool) {
 // applyCommitted applies committed entries to the state machine in order, until lastApplied reaches
 // commitIndex (§5.3). A leader sends each result to the client that submitted the command (§8).
 func (n *Node) applyCommitted() {
-	to := n.CommitIndex
-	if !n.Rules.AppliesCommittedOnly {
-		to = n.Log.LastIndex()
+	target := n.Log.LastIndex()
+	if n.Rules.AppliesCommittedOnly {
+		target = min(target, n.CommitIndex)
 	}
-	for to = min(to, n.Log.LastIndex()); n.LastApplied < to; {
+
+	for n.LastApplied < target {
 		n.LastApplied++
-		e := n.Log.Entry(n.LastApplied)
-		if e.Kind == ConfigurationEntry {
-			n.applyConfiguration(n.LastApplied, e)
-		}
-		if e.Kind != CommandEntry {
-			continue
-		}
-		result, status := n.applyCommand(e)
-		if n.Role == Leader && e.Term == n.CurrentTerm && e.Serial != 0 {
-			n.recordNote(NoteResponded, uint64(e.Serial), uint64(n.LastApplied))
-			n.respondToClient(e.Serial, Message{Status: status, Text: result})
+		entry := n.Log.Entry(n.LastApplied)
+		switch entry.Kind {
+		case ConfigurationEntry:
+			n.applyConfiguration(n.LastApplied, entry)
+		case CommandEntry:
+			result, status := n.applyCommand(entry)
+
+			// The client is waiting for the leader that appended the entry.
+			isFromClient := entry.Serial != 0
+			if isFromClient && n.Role == Leader && entry.Term == n.CurrentTerm {
+				n.recordNote(NoteResponded, uint64(entry.Serial), uint64(n.LastApplied))
+				n.respondToClient(entry.Serial, Message{Status: status, Text: result})
+			}
+		case NoOpEntry:
 		}
 	}
+
 	n.serveReads()
 	n.maybeCompact()
 }
@@ -334,18 +438,19 @@ func (n *Node) applyCommitted() {
 // applyCommand applies the command in e and returns the response. With exactlyOnce or sessions, a
 // duplicate request gets the cached result instead (§8, diss. §6.3).
 func (n *Node) applyCommand(e Entry) (string, ResponseStatus) {
-	if n.Rules.Sessions && e.Serial != 0 {
+	isFromClient := e.Serial != 0
+	if isFromClient && n.Rules.Sessions {
 		return n.applyInSession(e)
 	}
-	if n.Rules.ExactlyOnce && e.Serial != 0 {
-		if result, done := n.StateMachine.CachedResult(e.Serial); done {
-			n.recordNote(NoteDuplicateRequest, uint64(e.Serial))
-			return result, Result
-		}
+	if !isFromClient || !n.Rules.ExactlyOnce {
+		return n.StateMachine.Apply(e.Command), Result
+	}
+
+	if result, done := n.StateMachine.CachedResult(e.Serial); done {
+		n.recordNote(NoteDuplicateRequest, uint64(e.Serial))
+		return result, Result
 	}
 	result := n.StateMachine.Apply(e.Command)
-	if n.Rules.ExactlyOnce && e.Serial != 0 {
-		n.StateMachine.CacheResult(e.Serial, result)
-	}
+	n.StateMachine.CacheResult(e.Serial, result)
 	return result, Result
 }

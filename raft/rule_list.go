@@ -215,7 +215,8 @@ const (
 // documentation for how to add one.
 var RuleList = []Rule{
 	{
-		ID: RuleVotesOncePerTerm, Name: "votesOncePerTerm", Kind: Safety, Group: GroupElection, Section: "§5.2",
+		ID: RuleVotesOncePerTerm, Name: "votesOncePerTerm",
+		Kind: Safety, Group: GroupElection, Section: "§5.2",
 		Title:         "Vote once per term",
 		Summary:       "A node votes for at most one candidate in each term.",
 		Description:   "A node votes for at most one candidate per term, on a first-come, first-served basis.",
@@ -227,7 +228,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.VotesOncePerTerm },
 	},
 	{
-		ID: RuleVoteComparesLogs, Name: "voteComparesLogs", Kind: Safety, Group: GroupElection, Section: "§5.4.1",
+		ID: RuleVoteComparesLogs, Name: "voteComparesLogs",
+		Kind: Safety, Group: GroupElection, Section: "§5.4.1",
 		Title:         "Vote only for an up-to-date log",
 		Summary:       "A voter rejects a candidate whose log is behind its own.",
 		Description:   "A node votes only for a candidate whose log is at least as up to date as its own.",
@@ -239,7 +241,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.VoteComparesLogs },
 	},
 	{
-		ID: RuleVoteComparesTerms, Name: "voteComparesTerms", Kind: Safety, Group: GroupElection, Section: "§5.4.1",
+		ID: RuleVoteComparesTerms, Name: "voteComparesTerms",
+		Kind: Safety, Group: GroupElection, Section: "§5.4.1",
 		Title:         "Compare logs by term before length",
 		Summary:       "The log with the higher last term is more up to date.",
 		Description:   "The log whose last entry has the higher term is more up to date. Length matters only when the last terms are equal.",
@@ -251,7 +254,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.VoteComparesTerms },
 	},
 	{
-		ID: RuleSendsLastEntryTerm, Name: "sendsLastEntryTerm", Kind: Safety, Group: GroupElection, Section: "§5.4.1",
+		ID: RuleSendsLastEntryTerm, Name: "sendsLastEntryTerm",
+		Kind: Safety, Group: GroupElection, Section: "§5.4.1",
 		Title:       "Send the term of the last entry",
 		Summary:     "A RequestVote describes the candidate's last entry.",
 		Description: "A RequestVote carries the term of the candidate's last log entry.",
@@ -264,7 +268,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.SendsLastEntryTerm },
 	},
 	{
-		ID: RuleElectionNeedsMajority, Name: "electionNeedsMajority", Kind: Safety, Group: GroupElection, Section: "§5.2",
+		ID: RuleElectionNeedsMajority, Name: "electionNeedsMajority",
+		Kind: Safety, Group: GroupElection, Section: "§5.2",
 		Title:         "Require a majority to win an election",
 		Summary:       "A candidate needs the votes of most of the cluster.",
 		Description:   "A candidate becomes leader only after a majority of the voters has voted for it.",
@@ -276,7 +281,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.ElectionNeedsMajority },
 	},
 	{
-		ID: RuleCountsCurrentVotesOnly, Name: "countsCurrentVotesOnly", Kind: Safety, Group: GroupElection, Section: "§5.2",
+		ID: RuleCountsCurrentVotesOnly, Name: "countsCurrentVotesOnly",
+		Kind: Safety, Group: GroupElection, Section: "§5.2",
 		Title:         "Count only votes from the current term",
 		Summary:       "A candidate ignores delayed votes from earlier terms.",
 		Description:   "A candidate counts only votes granted in its current term.",
@@ -288,7 +294,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.CountsCurrentVotesOnly },
 	},
 	{
-		ID: RuleStepsDown, Name: "stepsDown", Kind: Safety, Group: GroupElection, Section: "§5.1",
+		ID: RuleStepsDown, Name: "stepsDown",
+		Kind: Safety, Group: GroupElection, Section: "§5.1",
 		Title:         "Step down on a higher term",
 		Summary:       "A leader that sees a newer term becomes a follower.",
 		Description:   "A leader that sees a higher term adopts it and becomes a follower.",
@@ -300,7 +307,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.StepsDown },
 	},
 	{
-		ID: RuleRejectsStaleLeaders, Name: "rejectsStaleLeaders", Kind: Safety, Group: GroupReplication, Section: "§5.1",
+		ID: RuleRejectsStaleLeaders, Name: "rejectsStaleLeaders",
+		Kind: Safety, Group: GroupReplication, Section: "§5.1",
 		Title:         "Reject stale leaders",
 		Summary:       "A node rejects AppendEntries from an earlier term.",
 		Description:   "A node rejects AppendEntries from a term lower than its own.",
@@ -312,7 +320,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.RejectsStaleLeaders },
 	},
 	{
-		ID: RuleChecksPrevLog, Name: "checksPrevLog", Kind: Safety, Group: GroupReplication, Section: "§5.3",
+		ID: RuleChecksPrevLog, Name: "checksPrevLog",
+		Kind: Safety, Group: GroupReplication, Section: "§5.3",
 		Title:         "Check the previous entry",
 		Summary:       "New entries must follow an entry that both logs share.",
 		Description:   "A follower rejects AppendEntries unless its log has an entry at prevLogIndex whose term is prevLogTerm.",
@@ -324,7 +333,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.ChecksPrevLog },
 	},
 	{
-		ID: RuleTruncatesConflicts, Name: "truncatesConflicts", Kind: Safety, Group: GroupReplication, Section: "§5.3",
+		ID: RuleTruncatesConflicts, Name: "truncatesConflicts",
+		Kind: Safety, Group: GroupReplication, Section: "§5.3",
 		Title:         "Delete conflicting entries",
 		Summary:       "A follower replaces entries that differ from the leader's.",
 		Description:   "A follower deletes an entry that conflicts with one from the leader, along with all entries after it.",
@@ -336,7 +346,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.TruncatesConflicts },
 	},
 	{
-		ID: RuleKeepsMatchingEntries, Name: "keepsMatchingEntries", Kind: Safety, Group: GroupReplication, Section: "§5.3, §5.5",
+		ID: RuleKeepsMatchingEntries, Name: "keepsMatchingEntries",
+		Kind: Safety, Group: GroupReplication, Section: "§5.3, §5.5",
 		Title:         "Keep matching entries",
 		Summary:       "A follower truncates its log only at a conflict.",
 		Description:   "A follower truncates its log only at a conflict. It keeps matching entries and the entries after them.",
@@ -348,7 +359,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.KeepsMatchingEntries },
 	},
 	{
-		ID: RuleClampsCommit, Name: "clampsCommit", Kind: Safety, Group: GroupCommitment, Section: "§5.3",
+		ID: RuleClampsCommit, Name: "clampsCommit",
+		Kind: Safety, Group: GroupCommitment, Section: "§5.3",
 		Title:         "Commit only entries that match the leader's",
 		Summary:       "A follower's commitIndex stops at the last checked entry.",
 		Description:   "A follower sets commitIndex to min(leaderCommit, index of last new entry), so it applies only entries known to match the leader's.",
@@ -360,7 +372,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.ClampsCommit },
 	},
 	{
-		ID: RuleReportsMatchedOnly, Name: "reportsMatchedOnly", Kind: Safety, Group: GroupReplication, Section: "§5.3",
+		ID: RuleReportsMatchedOnly, Name: "reportsMatchedOnly",
+		Kind: Safety, Group: GroupReplication, Section: "§5.3",
 		Title:       "Acknowledge only matching entries",
 		Summary:     "A follower does not report entries it has not checked.",
 		Description: "A follower acknowledges only the entries known to match the leader's: prevLogIndex plus the number of entries received.",
@@ -373,7 +386,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.ReportsMatchedOnly },
 	},
 	{
-		ID: RuleMatchIndexFromRequest, Name: "matchIndexFromRequest", Kind: Safety, Group: GroupReplication, Section: "§5.3",
+		ID: RuleMatchIndexFromRequest, Name: "matchIndexFromRequest",
+		Kind: Safety, Group: GroupReplication, Section: "§5.3",
 		Title:       "Take matchIndex from the request",
 		Summary:     "An acknowledgment covers only the entries that were sent.",
 		Description: "When a follower acknowledges a request, the leader sets matchIndex to the last index that this request covered.",
@@ -386,7 +400,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.MatchIndexFromRequest },
 	},
 	{
-		ID: RuleCountsCurrentAcksOnly, Name: "countsCurrentAcksOnly", Kind: Safety, Group: GroupReplication, Section: "§5.3",
+		ID: RuleCountsCurrentAcksOnly, Name: "countsCurrentAcksOnly",
+		Kind: Safety, Group: GroupReplication, Section: "§5.3",
 		Title:         "Ignore acknowledgments from old terms",
 		Summary:       "A leader counts only replies from its current term.",
 		Description:   "A leader counts only acknowledgments from its current term.",
@@ -398,7 +413,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.CountsCurrentAcksOnly },
 	},
 	{
-		ID: RuleCommitNeedsMajority, Name: "commitNeedsMajority", Kind: Safety, Group: GroupCommitment, Section: "§5.3",
+		ID: RuleCommitNeedsMajority, Name: "commitNeedsMajority",
+		Kind: Safety, Group: GroupCommitment, Section: "§5.3",
 		Title:         "Require a majority to commit",
 		Summary:       "An entry commits only after a majority of nodes store it.",
 		Description:   "A leader commits an entry only after a majority of the voters has stored it.",
@@ -410,7 +426,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.CommitNeedsMajority },
 	},
 	{
-		ID: RuleCommitsOwnTermOnly, Name: "commitsOwnTermOnly", Kind: Safety, Group: GroupCommitment, Section: "§5.4.2",
+		ID: RuleCommitsOwnTermOnly, Name: "commitsOwnTermOnly",
+		Kind: Safety, Group: GroupCommitment, Section: "§5.4.2",
 		Title:         "Commit only entries from the current term",
 		Summary:       "A leader never commits an older entry by counting replicas.",
 		Description:   "A leader commits by counting replicas only for entries from its own term. Earlier entries are committed indirectly.",
@@ -422,7 +439,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.CommitsOwnTermOnly },
 	},
 	{
-		ID: RuleAppliesCommittedOnly, Name: "appliesCommittedOnly", Kind: Safety, Group: GroupCommitment, Section: "§5.3",
+		ID: RuleAppliesCommittedOnly, Name: "appliesCommittedOnly",
+		Kind: Safety, Group: GroupCommitment, Section: "§5.3",
 		Title:         "Apply only committed entries",
 		Summary:       "A node never applies an entry beyond its commitIndex.",
 		Description:   "A node applies an entry to its state machine only after the entry is committed.",
@@ -434,7 +452,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.AppliesCommittedOnly },
 	},
 	{
-		ID: RuleLeaderAppendOnly, Name: "leaderAppendOnly", Kind: Safety, Group: GroupReplication, Section: "§5.3",
+		ID: RuleLeaderAppendOnly, Name: "leaderAppendOnly",
+		Kind: Safety, Group: GroupReplication, Section: "§5.3",
 		Title:         "Never overwrite the leader's log",
 		Summary:       "A leader only appends to its own log.",
 		Description:   "A leader never overwrites or deletes entries in its own log.",
@@ -446,7 +465,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.LeaderAppendOnly },
 	},
 	{
-		ID: RulePersistsTerm, Name: "persistsTerm", Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
+		ID: RulePersistsTerm, Name: "persistsTerm",
+		Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
 		Title:         "Persist the current term",
 		Summary:       "currentTerm survives a crash.",
 		Description:   "A node persists currentTerm before it responds to an RPC.",
@@ -458,7 +478,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.PersistsTerm },
 	},
 	{
-		ID: RulePersistsVote, Name: "persistsVote", Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
+		ID: RulePersistsVote, Name: "persistsVote",
+		Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
 		Title:         "Persist the vote",
 		Summary:       "votedFor survives a crash.",
 		Description:   "A node persists votedFor before it grants a vote.",
@@ -470,7 +491,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.PersistsVote },
 	},
 	{
-		ID: RulePersistsLog, Name: "persistsLog", Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
+		ID: RulePersistsLog, Name: "persistsLog",
+		Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
 		Title:         "Persist the log",
 		Summary:       "Log entries survive a crash.",
 		Description:   "A node persists log entries before it acknowledges them.",
@@ -482,7 +504,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.PersistsLog },
 	},
 	{
-		ID: RuleCountsVotersOnce, Name: "countsVotersOnce", Kind: Safety, Group: GroupElection, Section: "§5.2",
+		ID: RuleCountsVotersOnce, Name: "countsVotersOnce",
+		Kind: Safety, Group: GroupElection, Section: "§5.2",
 		Title:         "Count each voter once",
 		Summary:       "A duplicated vote does not count a second time.",
 		Description:   "A candidate counts each voter once, even if its vote arrives several times.",
@@ -494,7 +517,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.CountsVotersOnce },
 	},
 	{
-		ID: RuleTruncatesTail, Name: "truncatesTail", Kind: Safety, Group: GroupReplication, Section: "§5.3",
+		ID: RuleTruncatesTail, Name: "truncatesTail",
+		Kind: Safety, Group: GroupReplication, Section: "§5.3",
 		Title:         "Delete everything after a conflict",
 		Summary:       "No stale entry survives behind a conflicting one.",
 		Description:   "When a follower deletes a conflicting entry, it also deletes all entries after it.",
@@ -506,7 +530,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.TruncatesTail },
 	},
 	{
-		ID: RuleKeepsVoteOnStepDown, Name: "keepsVoteOnStepDown", Kind: Safety, Group: GroupElection, Section: "Figure 2, §5.2",
+		ID: RuleKeepsVoteOnStepDown, Name: "keepsVoteOnStepDown",
+		Kind: Safety, Group: GroupElection, Section: "Figure 2, §5.2",
 		Title:         "Remember the vote after stepping down",
 		Summary:       "A former candidate cannot vote again in the same term.",
 		Description:   "A candidate or leader that steps down within the same term remembers that it voted for itself.",
@@ -518,7 +543,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.KeepsVoteOnStepDown },
 	},
 	{
-		ID: RuleSnapshotKeepsSuffix, Name: "snapshotKeepsSuffix", Kind: Safety, Group: GroupSnapshots, Section: "§7, Figure 13",
+		ID: RuleSnapshotKeepsSuffix, Name: "snapshotKeepsSuffix",
+		Kind: Safety, Group: GroupSnapshots, Section: "§7, Figure 13",
 		Title:         "Keep the entries after a snapshot",
 		Summary:       "A matching snapshot replaces only a prefix of the log.",
 		Description:   "If a snapshot matches a prefix of the log, the follower keeps the entries that follow the snapshot.",
@@ -530,7 +556,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.SnapshotKeepsSuffix },
 	},
 	{
-		ID: RuleIgnoresOldSnapshots, Name: "ignoresOldSnapshots", Kind: Safety, Group: GroupSnapshots, Section: "§7",
+		ID: RuleIgnoresOldSnapshots, Name: "ignoresOldSnapshots",
+		Kind: Safety, Group: GroupSnapshots, Section: "§7",
 		Title:         "Ignore old snapshots",
 		Summary:       "A delayed snapshot never rolls the state machine back.",
 		Description:   "A node ignores a snapshot that covers only entries it has already committed.",
@@ -542,7 +569,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.IgnoresOldSnapshots },
 	},
 	{
-		ID: RuleCommitsBeforeConfigChange, Name: "commitsBeforeConfigChange", Kind: Safety, Group: GroupMembership,
+		ID: RuleCommitsBeforeConfigChange, Name: "commitsBeforeConfigChange",
+		Kind: Safety, Group: GroupMembership,
 		Section:       "diss. §4.1, fixed on raft-dev in 2015",
 		Title:         "Commit an entry before changing members",
 		Summary:       "A new leader first commits an entry of its own term.",
@@ -555,7 +583,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.CommitsBeforeConfigChange },
 	},
 	{
-		ID: RuleOneChangeAtATime, Name: "oneChangeAtATime", Kind: Safety, Group: GroupMembership, Section: "§6, diss. §4.1",
+		ID: RuleOneChangeAtATime, Name: "oneChangeAtATime",
+		Kind: Safety, Group: GroupMembership, Section: "§6, diss. §4.1",
 		Title:       "Make one membership change at a time",
 		Summary:     "A change waits until the previous one is committed.",
 		Description: "A leader does not start a membership change until the previous one is committed.",
@@ -568,7 +597,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.OneChangeAtATime },
 	},
 	{
-		ID: RuleAppliesConfigOnAppend, Name: "appliesConfigOnAppend", Kind: Safety, Group: GroupMembership, Section: "§6",
+		ID: RuleAppliesConfigOnAppend, Name: "appliesConfigOnAppend",
+		Kind: Safety, Group: GroupMembership, Section: "§6",
 		Title:       "Use a configuration as soon as it is appended",
 		Summary:     "A node does not wait for the entry to be committed.",
 		Description: "A node uses the latest configuration in its log, whether or not that entry is committed.",
@@ -581,7 +611,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.AppliesConfigOnAppend },
 	},
 	{
-		ID: RuleNeedsBothMajorities, Name: "needsBothMajorities", Kind: Safety, Group: GroupMembership, Section: "§6",
+		ID: RuleNeedsBothMajorities, Name: "needsBothMajorities",
+		Kind: Safety, Group: GroupMembership, Section: "§6",
 		Title:       "Require both majorities in joint consensus",
 		Summary:     "The old and the new configuration must both agree.",
 		Description: "During joint consensus, elections and commits need separate majorities of the old and new configurations.",
@@ -594,7 +625,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.NeedsBothMajorities },
 	},
 	{
-		ID: RuleConfirmsReads, Name: "confirmsReads", Kind: Safety, Group: GroupClients, Section: "§8, diss. §6.4",
+		ID: RuleConfirmsReads, Name: "confirmsReads",
+		Kind: Safety, Group: GroupClients, Section: "§8, diss. §6.4",
 		Title:         "Confirm leadership before a read",
 		Summary:       "A leader checks that it has not been deposed.",
 		Description:   "Before it serves a read without the log, a leader confirms its leadership with a heartbeat round or a lease.",
@@ -606,7 +638,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.ConfirmsReads },
 	},
 	{
-		ID: RuleReadsAfterTermCommit, Name: "readsAfterTermCommit", Kind: Safety, Group: GroupClients, Section: "§8, diss. §6.4",
+		ID: RuleReadsAfterTermCommit, Name: "readsAfterTermCommit",
+		Kind: Safety, Group: GroupClients, Section: "§8, diss. §6.4",
 		Title:         "Commit an entry before serving reads",
 		Summary:       "A new leader first brings its commitIndex up to date.",
 		Description:   "A new leader serves reads without the log only after it has committed an entry from its own term.",
@@ -618,7 +651,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.ReadsAfterTermCommit },
 	},
 	{
-		ID: RuleLeaseAllowsForDrift, Name: "leaseAllowsForDrift", Kind: Safety, Group: GroupClients, Section: "diss. §6.4.1",
+		ID: RuleLeaseAllowsForDrift, Name: "leaseAllowsForDrift",
+		Kind: Safety, Group: GroupClients, Section: "diss. §6.4.1",
 		Title:       "Shorten leases to allow for clock drift",
 		Summary:     "A lease expires before another node can be elected.",
 		Description: "A lease is shorter than the election timeout by a margin that covers the maximum clock drift (clockDrift).",
@@ -631,7 +665,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.LeaseAllowsForDrift },
 	},
 	{
-		ID: RuleLeaseEndsWithTransfer, Name: "leaseEndsWithTransfer", Kind: Safety, Group: GroupClients, Section: "diss. §6.4.1",
+		ID: RuleLeaseEndsWithTransfer, Name: "leaseEndsWithTransfer",
+		Kind: Safety, Group: GroupClients, Section: "diss. §6.4.1",
 		Title:       "End the lease on a leadership transfer",
 		Summary:     "The old leader stops serving reads from its lease.",
 		Description: "A leader gives up its lease when it starts a leadership transfer, because the target can be elected before the lease expires.",
@@ -644,7 +679,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.LeaseEndsWithTransfer },
 	},
 	{
-		ID: RuleAcksAfterFlush, Name: "acksAfterFlush", Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
+		ID: RuleAcksAfterFlush, Name: "acksAfterFlush",
+		Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
 		Title:         "Flush entries before acknowledging them",
 		Summary:       "A follower waits for fsync before it replies.",
 		Description:   "With disk latency, a follower acknowledges entries only after they are flushed to disk (fsync).",
@@ -656,7 +692,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.AcksAfterFlush },
 	},
 	{
-		ID: RuleVotesAfterFlush, Name: "votesAfterFlush", Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
+		ID: RuleVotesAfterFlush, Name: "votesAfterFlush",
+		Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
 		Title:         "Flush the vote before sending it",
 		Summary:       "A voter waits for fsync before it replies.",
 		Description:   "With disk latency, a node sends its vote only after votedFor is flushed to disk (fsync).",
@@ -668,7 +705,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.VotesAfterFlush },
 	},
 	{
-		ID: RuleAcksInOrder, Name: "acksInOrder", Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
+		ID: RuleAcksInOrder, Name: "acksInOrder",
+		Kind: Safety, Group: GroupPersistence, Section: "Figure 2",
 		Title:       "Acknowledge writes in order",
 		Summary:     "A reply waits until all earlier writes are on disk.",
 		Description: "A node acknowledges a write only after all earlier writes are also on disk.",
@@ -682,7 +720,8 @@ var RuleList = []Rule{
 	},
 
 	{
-		ID: RuleLeaderNoOp, Name: "leaderNoOp", Kind: Liveness, Group: GroupCommitment, Section: "§8",
+		ID: RuleLeaderNoOp, Name: "leaderNoOp",
+		Kind: Liveness, Group: GroupCommitment, Section: "§8",
 		Title:       "Append a no-op when a node becomes leader",
 		Summary:     "The no-op commits the entries of earlier terms.",
 		Description: "A new leader immediately appends a no-op entry for its term.",
@@ -692,7 +731,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.LeaderNoOp },
 	},
 	{
-		ID: RulePreVote, Name: "preVote", Kind: Liveness, Group: GroupExtensions, Section: "diss. §9.6",
+		ID: RulePreVote, Name: "preVote",
+		Kind: Liveness, Group: GroupExtensions, Section: "diss. §9.6",
 		Title:   "Hold a pre-vote before an election",
 		Summary: "A node checks that it can win before it starts a new term.",
 		Description: "Before it starts an election, a node checks whether it could win, without incrementing its term. " +
@@ -702,7 +742,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.PreVote },
 	},
 	{
-		ID: RuleLeaderStickiness, Name: "leaderStickiness", Kind: Liveness, Group: GroupExtensions, Section: "§6, diss. §4.2.3",
+		ID: RuleLeaderStickiness, Name: "leaderStickiness",
+		Kind: Liveness, Group: GroupExtensions, Section: "§6, diss. §4.2.3",
 		Title:       "Stick with an active leader",
 		Summary:     "A node that hears from a leader ignores RequestVote.",
 		Description: "A node ignores RequestVote messages if it has heard from a leader within the minimum election timeout.",
@@ -712,7 +753,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.LeaderStickiness },
 	},
 	{
-		ID: RuleCheckQuorum, Name: "checkQuorum", Kind: Liveness, Group: GroupExtensions, Section: "diss. §6.2",
+		ID: RuleCheckQuorum, Name: "checkQuorum",
+		Kind: Liveness, Group: GroupExtensions, Section: "diss. §6.2",
 		Title:       "Step down without a majority (check quorum)",
 		Summary:     "A leader that cannot reach a majority gives up.",
 		Description: "A leader steps down if it has not heard from a majority within an election timeout.",
@@ -721,7 +763,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.CheckQuorum },
 	},
 	{
-		ID: RuleStrictTimerReset, Name: "strictTimerReset", Kind: Liveness, Group: GroupElection, Section: "Figure 2, §5.2",
+		ID: RuleStrictTimerReset, Name: "strictTimerReset",
+		Kind: Liveness, Group: GroupElection, Section: "Figure 2, §5.2",
 		Title:       "Reset the election timer sparingly",
 		Summary:     "Only the leader or a granted vote resets the timer.",
 		Description: "A node resets its election timer only when it hears from the current leader or grants a vote.",
@@ -732,7 +775,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.StrictTimerReset },
 	},
 	{
-		ID: RuleCheckReplyTerm, Name: "checkReplyTerm", Kind: Liveness, Group: GroupElection, Section: "§5.1",
+		ID: RuleCheckReplyTerm, Name: "checkReplyTerm",
+		Kind: Liveness, Group: GroupElection, Section: "§5.1",
 		Title:         "Check the term of every reply",
 		Summary:       "A node adopts a higher term that it sees in a reply.",
 		Description:   "A node that sees a higher term in a reply adopts that term and becomes a follower.",
@@ -742,7 +786,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.CheckReplyTerm },
 	},
 	{
-		ID: RuleTermInPreVoteReply, Name: "termInPreVoteReply", Kind: Liveness, Group: GroupExtensions, Section: "diss. §9.6, §5.1",
+		ID: RuleTermInPreVoteReply, Name: "termInPreVoteReply",
+		Kind: Liveness, Group: GroupExtensions, Section: "diss. §9.6, §5.1",
 		Title:         "Include the term in pre-vote rejections",
 		Summary:       "A node with a stale term learns the current one.",
 		Description:   "A pre-vote rejection carries the voter's term.",
@@ -752,7 +797,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.TermInPreVoteReply },
 	},
 	{
-		ID: RuleFailPendingOnStepDown, Name: "failPendingOnStepDown", Kind: Liveness, Group: GroupClients, Section: "§8",
+		ID: RuleFailPendingOnStepDown, Name: "failPendingOnStepDown",
+		Kind: Liveness, Group: GroupClients, Section: "§8",
 		Title:       "Answer waiting clients after stepping down",
 		Summary:     "A former leader tells its clients to try another node.",
 		Description: "A leader that steps down tells its waiting clients to try another node.",
@@ -761,7 +807,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.FailPendingOnStepDown },
 	},
 	{
-		ID: RuleSnapshotDiscardsLog, Name: "snapshotDiscardsLog", Kind: Liveness, Group: GroupSnapshots, Section: "§7, Figure 13",
+		ID: RuleSnapshotDiscardsLog, Name: "snapshotDiscardsLog",
+		Kind: Liveness, Group: GroupSnapshots, Section: "§7, Figure 13",
 		Title:         "Discard a log that conflicts with a snapshot",
 		Summary:       "The snapshot replaces the follower's entire log.",
 		Description:   "If a snapshot's last entry conflicts with the log, the follower discards its entire log.",
@@ -771,7 +818,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.SnapshotDiscardsLog },
 	},
 	{
-		ID: RuleLearnerCatchUp, Name: "learnerCatchUp", Kind: Liveness, Group: GroupMembership, Section: "§6, diss. §4.2.1",
+		ID: RuleLearnerCatchUp, Name: "learnerCatchUp",
+		Kind: Liveness, Group: GroupMembership, Section: "§6, diss. §4.2.1",
 		Title:         "Let new nodes catch up as learners",
 		Summary:       "A new node votes only after its log is up to date.",
 		Description:   "A new node joins as a non-voting learner, and becomes a voter only after it has caught up with the log.",
@@ -781,7 +829,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.LearnerCatchUp },
 	},
 	{
-		ID: RuleNotifyRemoved, Name: "notifyRemoved", Kind: Liveness, Group: GroupMembership, Section: "diss. §4.2.3",
+		ID: RuleNotifyRemoved, Name: "notifyRemoved",
+		Kind: Liveness, Group: GroupMembership, Section: "diss. §4.2.3",
 		Title:       "Notify removed nodes",
 		Summary:     "A leader tells a node that it has been removed.",
 		Description: "A leader keeps replicating to a removed node until the removal is committed, and then notifies it once.",
@@ -790,7 +839,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.NotifyRemoved },
 	},
 	{
-		ID: RuleTransferCatchUp, Name: "transferCatchUp", Kind: Liveness, Group: GroupExtensions, Section: "diss. §3.10",
+		ID: RuleTransferCatchUp, Name: "transferCatchUp",
+		Kind: Liveness, Group: GroupExtensions, Section: "diss. §3.10",
 		Title:         "Update the target before a transfer",
 		Summary:       "Leadership moves only to a node with a complete log.",
 		Description:   "Before it transfers leadership, a leader brings the target's log up to date.",
@@ -800,7 +850,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.TransferCatchUp },
 	},
 	{
-		ID: RuleTransferBlocksCommands, Name: "transferBlocksCommands", Kind: Liveness, Group: GroupExtensions, Section: "diss. §3.10",
+		ID: RuleTransferBlocksCommands, Name: "transferBlocksCommands",
+		Kind: Liveness, Group: GroupExtensions, Section: "diss. §3.10",
 		Title:         "Reject commands during a transfer",
 		Summary:       "The leader's log stops growing while the target catches up.",
 		Description:   "A leader stops accepting commands during a leadership transfer.",
@@ -810,7 +861,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.TransferBlocksCommands },
 	},
 	{
-		ID: RuleIgnoresOldTimeoutNow, Name: "ignoresOldTimeoutNow", Kind: Liveness, Group: GroupExtensions, Section: "diss. §3.10, §5.1",
+		ID: RuleIgnoresOldTimeoutNow, Name: "ignoresOldTimeoutNow",
+		Kind: Liveness, Group: GroupExtensions, Section: "diss. §3.10, §5.1",
 		Title:         "Ignore a stale TimeoutNow",
 		Summary:       "A delayed transfer cannot depose the current leader.",
 		Description:   "A node ignores a TimeoutNow from an earlier term.",
@@ -820,7 +872,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.IgnoresOldTimeoutNow },
 	},
 	{
-		ID: RuleRetriesRPCs, Name: "retriesRPCs", Kind: Liveness, Group: GroupExtensions, Section: "§5.1",
+		ID: RuleRetriesRPCs, Name: "retriesRPCs",
+		Kind: Liveness, Group: GroupExtensions, Section: "§5.1",
 		Title:   "Retry ReadIndex and TimeoutNow",
 		Summary: "A node resends these requests if they seem to be lost.",
 		Description: "A node resends ReadIndex and TimeoutNow if they appear to be lost. " +
@@ -830,7 +883,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.RetriesRPCs },
 	},
 	{
-		ID: RuleFastBackup, Name: "fastBackup", Kind: Optimization, Group: GroupExtensions, Section: "§5.3",
+		ID: RuleFastBackup, Name: "fastBackup",
+		Kind: Optimization, Group: GroupExtensions, Section: "§5.3",
 		Title:       "Skip a whole term when logs conflict",
 		Summary:     "A leader repairs a follower's log in fewer round trips.",
 		Description: "A rejection includes the conflicting term and its first index, so the leader can skip that entire term.",
@@ -839,7 +893,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.FastBackup },
 	},
 	{
-		ID: RulePipelining, Name: "pipelining", Kind: Optimization, Group: GroupExtensions, Section: "diss. §10.2.2",
+		ID: RulePipelining, Name: "pipelining",
+		Kind: Optimization, Group: GroupExtensions, Section: "diss. §10.2.2",
 		Title:       "Pipeline AppendEntries",
 		Summary:     "A leader sends entries without waiting for replies.",
 		Description: "A leader sends new entries without waiting for earlier ones to be acknowledged.",
@@ -848,7 +903,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.Pipelining },
 	},
 	{
-		ID: RuleChunkedSnapshots, Name: "chunkedSnapshots", Kind: Optimization, Group: GroupSnapshots, Section: "§7, Figure 13",
+		ID: RuleChunkedSnapshots, Name: "chunkedSnapshots",
+		Kind: Optimization, Group: GroupSnapshots, Section: "§7, Figure 13",
 		Title:       "Send snapshots in chunks",
 		Summary:     "Each message carries one part of the snapshot.",
 		Description: "A snapshot is sent in chunks of chunkSize keys, one chunk per message.",
@@ -857,7 +913,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.ChunkedSnapshots },
 	},
 	{
-		ID: RuleJointConsensus, Name: "jointConsensus", Kind: Optimization, Group: GroupMembership, Section: "§6",
+		ID: RuleJointConsensus, Name: "jointConsensus",
+		Kind: Optimization, Group: GroupMembership, Section: "§6",
 		Title:       "Use joint consensus",
 		Summary:     "One change can add or remove several nodes.",
 		Description: "Membership changes go through a joint configuration, so any number of nodes can be added or removed at once.",
@@ -866,7 +923,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.JointConsensus },
 	},
 	{
-		ID: RuleReadIndex, Name: "readIndex", Kind: Optimization, Group: GroupClients, Section: "§8, diss. §6.4",
+		ID: RuleReadIndex, Name: "readIndex",
+		Kind: Optimization, Group: GroupClients, Section: "§8, diss. §6.4",
 		Title:       "Serve reads without the log (ReadIndex)",
 		Summary:     "The leader answers reads from its state machine.",
 		Description: "Read-only commands bypass the log. The leader serves them from its state machine after confirming that it is up to date.",
@@ -875,7 +933,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.ReadIndex },
 	},
 	{
-		ID: RuleLeaseReads, Name: "leaseReads", Kind: Optimization, Group: GroupClients, Section: "diss. §6.4.1",
+		ID: RuleLeaseReads, Name: "leaseReads",
+		Kind: Optimization, Group: GroupClients, Section: "diss. §6.4.1",
 		Title:   "Serve reads under a lease",
 		Summary: "The leader skips the heartbeat round for each read.",
 		Description: "After a majority acknowledges a heartbeat, the leader holds a lease for slightly less than the shortest election timeout in the cluster " +
@@ -885,7 +944,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.LeaseReads },
 	},
 	{
-		ID: RuleFollowerReads, Name: "followerReads", Kind: Optimization, Group: GroupClients, Section: "diss. §6.4",
+		ID: RuleFollowerReads, Name: "followerReads",
+		Kind: Optimization, Group: GroupClients, Section: "diss. §6.4",
 		Title:       "Serve reads from followers",
 		Summary:     "A follower asks the leader only for a read index.",
 		Description: "A follower requests a read index from the leader and then serves the read itself.",
@@ -894,7 +954,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.FollowerReads },
 	},
 	{
-		ID: RuleParallelLeaderWrite, Name: "parallelLeaderWrite", Kind: Optimization, Group: GroupExtensions, Section: "diss. §10.2.1",
+		ID: RuleParallelLeaderWrite, Name: "parallelLeaderWrite",
+		Kind: Optimization, Group: GroupExtensions, Section: "diss. §10.2.1",
 		Title:       "Replicate while writing to disk",
 		Summary:     "A leader sends entries before its own fsync completes.",
 		Description: "A leader replicates new entries while it writes them to its own disk, and counts its own replica after the flush.",
@@ -903,7 +964,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.ParallelLeaderWrite },
 	},
 	{
-		ID: RuleDiscardsResponses, Name: "discardsResponses", Kind: Optimization, Group: GroupClients, Section: "diss. §6.3",
+		ID: RuleDiscardsResponses, Name: "discardsResponses",
+		Kind: Optimization, Group: GroupClients, Section: "diss. §6.3",
 		Title:   "Discard responses that the client has seen",
 		Summary: "A session caches only the responses still needed.",
 		Description: "Each write in a session carries the lowest request number for which the client still needs a response. " +
@@ -913,7 +975,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.DiscardsResponses },
 	},
 	{
-		ID: RuleRespondsOnlyIfAsked, Name: "respondsOnlyIfAsked", Kind: Optimization, Group: GroupClients, Section: "§6, §8",
+		ID: RuleRespondsOnlyIfAsked, Name: "respondsOnlyIfAsked",
+		Kind: Optimization, Group: GroupClients, Section: "§6, §8",
 		Title:       "Respond only to requests that were received",
 		Summary:     "Each attempt of a request gets at most one response.",
 		Description: "A leader that completes an earlier leader's membership change responds only if the client has sent it the request too.",
@@ -922,7 +985,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.RespondsOnlyIfAsked },
 	},
 	{
-		ID: RuleIgnoresRemovedNodes, Name: "ignoresRemovedNodes", Kind: Optimization, Group: GroupMembership, Section: "§6",
+		ID: RuleIgnoresRemovedNodes, Name: "ignoresRemovedNodes",
+		Kind: Optimization, Group: GroupMembership, Section: "§6",
 		Title:       "Ignore rejections from removed nodes",
 		Summary:     "A late rejection does not restart replication.",
 		Description: "A leader ignores a rejection of AppendEntries from a node to which it no longer replicates its log.",
@@ -931,7 +995,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.IgnoresRemovedNodes },
 	},
 	{
-		ID: RuleExactlyOnce, Name: "exactlyOnce", Kind: ExactlyOnce, Group: GroupClients, Section: "§8, diss. §6.3",
+		ID: RuleExactlyOnce, Name: "exactlyOnce",
+		Kind: ExactlyOnce, Group: GroupClients, Section: "§8, diss. §6.3",
 		Title:       "Apply each command exactly once",
 		Summary:     "A retried request gets the cached result.",
 		Description: "The state machine detects a duplicate request by its serial number and returns the cached result instead of applying it again.",
@@ -942,7 +1007,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.ExactlyOnce },
 	},
 	{
-		ID: RuleSessions, Name: "sessions", Kind: ExactlyOnce, Group: GroupClients, Section: "§8, diss. §6.3",
+		ID: RuleSessions, Name: "sessions",
+		Kind: ExactlyOnce, Group: GroupClients, Section: "§8, diss. §6.3",
 		Title:   "Use client sessions",
 		Summary: "Cached results expire with the client's session.",
 		Description: "A client registers a session before it sends commands, and results are cached until the session expires. " +
@@ -954,7 +1020,8 @@ var RuleList = []Rule{
 	},
 
 	{
-		ID: RuleEmptyHeartbeats, Name: "emptyHeartbeats", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleEmptyHeartbeats, Name: "emptyHeartbeats",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Send empty heartbeats",
 		Summary:     "A heartbeat never carries entries.",
 		Description: "A heartbeat never carries entries, and its prevLogIndex is the leader's last index.",
@@ -963,7 +1030,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.EmptyHeartbeats },
 	},
 	{
-		ID: RuleRetriesFromLastLog, Name: "retriesFromLastLog", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleRetriesFromLastLog, Name: "retriesFromLastLog",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Retry from the follower's last index",
 		Summary:     "After a rejection, the leader sends a single entry.",
 		Description: "After a rejection, the leader sends a single entry, starting after the follower's last index or at the rejected index, whichever is lower.",
@@ -972,7 +1040,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.RetriesFromLastLog },
 	},
 	{
-		ID: RuleResendsOnReply, Name: "resendsOnReply", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleResendsOnReply, Name: "resendsOnReply",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Resend entries after each reply",
 		Summary:     "The leader also resends entries that are in flight.",
 		Description: "After each acknowledgment, the leader sends the entries that the follower still lacks, even if they are already in flight.",
@@ -981,7 +1050,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.ResendsOnReply },
 	},
 	{
-		ID: RuleCommitsWholeMessages, Name: "commitsWholeMessages", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleCommitsWholeMessages, Name: "commitsWholeMessages",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Commit only whole messages",
 		Summary:     "commitIndex advances only to the end of a request.",
 		Description: "A follower advances commitIndex only if leaderCommit is at least the index of the last entry in the AppendEntries.",
@@ -990,7 +1060,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.CommitsWholeMessages },
 	},
 	{
-		ID: RulePreVotesWhenForced, Name: "preVotesWhenForced", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RulePreVotesWhenForced, Name: "preVotesWhenForced",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Hold a pre-vote in a forced election",
 		Summary:     "Voters grant it even if they have an active leader.",
 		Description: "A node that is told to start an election requests pre-votes first. Voters grant them even if they have an active leader.",
@@ -999,7 +1070,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.PreVotesWhenForced },
 	},
 	{
-		ID: RuleVoteComparesCommitIndex, Name: "voteComparesCommitIndex", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleVoteComparesCommitIndex, Name: "voteComparesCommitIndex",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:   "Compare a candidate's log with commitIndex",
 		Summary: "A voter overlooks its own uncommitted entries.",
 		Description: "A voter compares the candidate's log with its own commit index instead of its last entry. " +
@@ -1012,7 +1084,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.VoteComparesCommitIndex },
 	},
 	{
-		ID: RuleKeepsOldVote, Name: "keepsOldVote", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleKeepsOldVote, Name: "keepsOldVote",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:   "Keep the vote from an earlier term",
 		Summary: "Only a follower clears votedFor in a new term.",
 		Description: "Only a follower clears votedFor in a new term, a candidate does not record its vote for itself, and a vote is never repeated. " +
@@ -1024,7 +1097,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.KeepsOldVote },
 	},
 	{
-		ID: RuleTruncatesBeforeRejecting, Name: "truncatesBeforeRejecting", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleTruncatesBeforeRejecting, Name: "truncatesBeforeRejecting",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:   "Truncate the log before rejecting",
 		Summary: "A follower deletes entries even if it rejects the request.",
 		Description: "A follower truncates its log at prevLogIndex before it rejects AppendEntries. " +
@@ -1036,7 +1110,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.TruncatesBeforeRejecting },
 	},
 	{
-		ID: RuleExceedsMaxEntries, Name: "exceedsMaxEntries", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleExceedsMaxEntries, Name: "exceedsMaxEntries",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Exceed the batch size by one entry",
 		Summary:     "A request can carry maxEntries + 1 entries.",
 		Description: "An AppendEntries sent after an acknowledgment can carry maxEntries + 1 entries.",
@@ -1045,7 +1120,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.ExceedsMaxEntries },
 	},
 	{
-		ID: RuleStickyWithoutTimeout, Name: "stickyWithoutTimeout", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleStickyWithoutTimeout, Name: "stickyWithoutTimeout",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:   "Stick with a silent leader",
 		Summary: "A node that knows a leader rejects every pre-vote.",
 		Description: "A node that knows a leader rejects pre-votes no matter how long that leader has been silent, " +
@@ -1055,7 +1131,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.StickyWithoutTimeout },
 	},
 	{
-		ID: RulePersistsCommit, Name: "persistsCommit", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RulePersistsCommit, Name: "persistsCommit",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Persist the commit index",
 		Summary:     "commitIndex survives a crash.",
 		Description: "commitIndex is persisted and survives a crash.",
@@ -1064,7 +1141,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.PersistsCommit },
 	},
 	{
-		ID: RuleTimeoutNowReply, Name: "timeoutNowReply", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleTimeoutNowReply, Name: "timeoutNowReply",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:   "Reply to TimeoutNow",
 		Summary: "The target of a transfer replies before it campaigns.",
 		Description: "The target of a leadership transfer replies to TimeoutNow before it starts its election. " +
@@ -1074,7 +1152,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.TimeoutNowReply },
 	},
 	{
-		ID: RuleNodesRequestMembership, Name: "nodesRequestMembership", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleNodesRequestMembership, Name: "nodesRequestMembership",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:   "Let nodes ask to join or leave",
 		Summary: "A node requests its own membership change.",
 		Description: "A node asks the leader to add or remove it, and shuts down after it has left. " +
@@ -1084,7 +1163,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.NodesRequestMembership },
 	},
 	{
-		ID: RuleOnlyFollowersSnapshot, Name: "onlyFollowersSnapshot", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleOnlyFollowersSnapshot, Name: "onlyFollowersSnapshot",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Take snapshots only on followers",
 		Summary:     "A leader transfers leadership before it takes a snapshot.",
 		Description: "Only a follower takes a manual snapshot. A leader transfers leadership first.",
@@ -1093,7 +1173,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.OnlyFollowersSnapshot },
 	},
 	{
-		ID: RuleProbesAfterSnapshot, Name: "probesAfterSnapshot", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleProbesAfterSnapshot, Name: "probesAfterSnapshot",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:   "Probe a follower after a snapshot",
 		Summary: "The leader sends an empty heartbeat before more entries.",
 		Description: "After a follower installs a snapshot, the leader sends an empty heartbeat and then the rest of the log, " +
@@ -1103,7 +1184,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.ProbesAfterSnapshot },
 	},
 	{
-		ID: RuleOnlyFollowersVote, Name: "onlyFollowersVote", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleOnlyFollowersVote, Name: "onlyFollowersVote",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Let only followers vote",
 		Summary:     "A candidate or leader rejects requests in its own term.",
 		Description: "A candidate or leader rejects every RequestVote for its current term, even if it has not recorded a vote.",
@@ -1112,7 +1194,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.OnlyFollowersVote },
 	},
 	{
-		ID: RuleIgnoresDuplicateAppend, Name: "ignoresDuplicateAppend", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleIgnoresDuplicateAppend, Name: "ignoresDuplicateAppend",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Ignore a repeated AppendEntries",
 		Summary:     "A follower skips a request whose first entry it has.",
 		Description: "A follower that already has the first entry of an AppendEntries acknowledges the request, but ignores its other entries and its commit index.",
@@ -1121,7 +1204,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.IgnoresDuplicateAppend },
 	},
 	{
-		ID: RuleKeepsProgress, Name: "keepsProgress", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleKeepsProgress, Name: "keepsProgress",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:   "Keep follower progress across terms",
 		Summary: "A reelected leader reuses nextIndex and matchIndex.",
 		Description: "A reelected leader keeps nextIndex and matchIndex from its previous term as leader. " +
@@ -1133,7 +1217,8 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.KeepsProgress },
 	},
 	{
-		ID: RuleOptimisticNextIndex, Name: "optimisticNextIndex", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleOptimisticNextIndex, Name: "optimisticNextIndex",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:   "Advance nextIndex before the reply",
 		Summary: "The leader assumes that sent entries will arrive.",
 		Description: "The leader advances nextIndex when it sends missing entries, without waiting for the acknowledgment. " +
@@ -1143,7 +1228,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.OptimisticNextIndex },
 	},
 	{
-		ID: RuleReceivesAfterShutdown, Name: "receivesAfterShutdown", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleReceivesAfterShutdown, Name: "receivesAfterShutdown",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Receive messages after shutting down",
 		Summary:     "A node that has left still empties its inbox.",
 		Description: "A node that has left the cluster still takes messages from its inbox, so they appear in the trace table. They have no effect.",
@@ -1152,7 +1238,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.ReceivesAfterShutdown },
 	},
 	{
-		ID: RuleStopsBeforeHandling, Name: "stopsBeforeHandling", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleStopsBeforeHandling, Name: "stopsBeforeHandling",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Shut down before handling a message",
 		Summary:     "A leaving candidate stops instead of becoming a follower.",
 		Description: "A candidate that has asked to leave shuts down as soon as a message would make it a follower, without processing that message.",
@@ -1161,7 +1248,8 @@ var RuleList = []Rule{
 		field:       func(r *Rules) *bool { return &r.StopsBeforeHandling },
 	},
 	{
-		ID: RuleLoadingRoundTimeout, Name: "loadingRoundTimeout", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleLoadingRoundTimeout, Name: "loadingRoundTimeout",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:   "Limit each catch-up round",
 		Summary: "A joining node gets one election timeout per round.",
 		Description: "When a node asks to join, each catch-up round after the first is limited to the maximum election timeout. " +
@@ -1171,7 +1259,8 @@ var RuleList = []Rule{
 		field:   func(r *Rules) *bool { return &r.LoadingRoundTimeout },
 	},
 	{
-		ID: RuleTransferUsesMaxTimeout, Name: "transferUsesMaxTimeout", Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
+		ID: RuleTransferUsesMaxTimeout, Name: "transferUsesMaxTimeout",
+		Kind: Dialect, Group: GroupRaftengine, Section: raftengineSource,
 		Title:       "Give a transfer the maximum timeout",
 		Summary:     "A transfer's deadline is fixed instead of random.",
 		Description: "The deadline for a leadership transfer is the maximum election timeout.",

@@ -166,5 +166,6 @@ func RuleByName(name string) (Rule, error) {
 
 // UnknownRuleError returns the error for a rule name that is not one of the valid names.
 func UnknownRuleError(name string, valid []string) error {
-	return fmt.Errorf("unknown rule %q: the nearest names are %s", name, strings.Join(spelling.Nearest(name, valid), ", "))
+	nearest := spelling.Nearest(name, valid)
+	return fmt.Errorf("unknown rule %q: the nearest names are %s", name, strings.Join(nearest, ", "))
 }

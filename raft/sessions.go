@@ -24,8 +24,7 @@ func (r *Rules) NeedsSession(command string) bool {
 	if !r.Sessions || command == Register {
 		return false
 	}
-	isMembership, _ := checkMembershipCommand(command)
-	return !isMembership && !IsRead(command)
+	return !IsMembershipCommand(command) && !IsRead(command)
 }
 
 // session is a client's session in the state machine. from is the serial number of the request that
@@ -44,28 +43,39 @@ type session struct {
 // apply the same requests in the same order. opened is false if the request is no newer than the
 // client's latest session.
 func (s *StateMachine) registerSession(request RequestID, maxSessions int) (expired []NodeID, opened bool) {
-	client, acked := request.Client(), uint32(0)
-	if i := s.sessionIndex(client); i >= 0 {
-		if s.sessions[i].from >= request.Number() {
+	fresh := session{client: request.Client(), from: request.Number(), open: true}
+	if i := s.sessionIndex(fresh.client); i >= 0 {
+		previous := s.sessions[i]
+		if previous.from >= fresh.from {
 			return nil, false
 		}
-		acked = s.sessions[i].acked
-		s.evictSessionResponses(client)
+		fresh.acked = previous.acked // An acknowledged request must not run again in the new session.
+		s.evictSessionResponses(fresh.client)
 		s.sessions = slices.Concat(s.sessions[:i], s.sessions[i+1:])
 	}
-	s.sessions = append(slices.Clone(s.sessions), session{client, request.Number(), acked, true})
-	open := 0
-	for i := len(s.sessions) - 1; i >= 0; i-- {
-		if !s.sessions[i].open {
+
+	s.sessions = append(slices.Clone(s.sessions), fresh) // Clones of the state machine share the slice.
+	expired = s.expireSessions(maxSessions)
+	return expired, true
+}
+
+// expireSessions closes all but the maxSessions most recently used open sessions, and returns the
+// clients whose sessions it closed. It modifies s.sessions in place, so the slice must not be shared.
+func (s *StateMachine) expireSessions(maxSessions int) (expired []NodeID) {
+	openCount := 0
+	for i := len(s.sessions) - 1; i >= 0; i-- { // The most recently used session is last.
+		current := &s.sessions[i]
+		if !current.open {
 			continue
 		}
-		if open++; open > maxSessions {
-			s.sessions[i].open = false
-			s.evictSessionResponses(s.sessions[i].client)
-			expired = append(expired, s.sessions[i].client)
+		openCount++
+		if openCount > maxSessions {
+			current.open = false
+			s.evictSessionResponses(current.client)
+			expired = append(expired, current.client)
 		}
 	}
-	return expired, true
+	return expired
 }
 
 // touchSession reports whether request belongs to an open session, and if so marks that session as
@@ -75,6 +85,8 @@ func (s *StateMachine) touchSession(request RequestID) bool {
 	if i < 0 || !s.sessions[i].open || s.sessions[i].from > request.Number() {
 		return false
 	}
+
+	// The most recently used session goes last. Clones share the slice, so it is rebuilt.
 	if last := len(s.sessions) - 1; i < last {
 		used := s.sessions[i]
 		s.sessions = append(slices.Concat(s.sessions[:i], s.sessions[i+1:]), used)
@@ -102,10 +114,14 @@ func (s *StateMachine) acknowledge(client NodeID, ack uint32) {
 	if ack <= s.sessions[i].acked {
 		return
 	}
-	s.sessions = slices.Clone(s.sessions)
+	s.sessions = slices.Clone(s.sessions) // Clones of the state machine share the slice.
 	s.sessions[i].acked = ack
-	from, to := s.responseIndex(NewRequestID(client, 0)), s.responseIndex(NewRequestID(client, ack))
-	if s.responsesEvicted = true; from == 0 {
+
+	// The responses are sorted by request ID, so those to one client are adjacent.
+	from := s.responseIndex(NewRequestID(client, 0))
+	to := s.responseIndex(NewRequestID(client, ack))
+	s.responsesEvicted = true
+	if from == 0 {
 		s.responses = s.responses[to:] // Avoid a copy, because nearly every write discards a response.
 	} else {
 		s.responses = slices.Concat(s.responses[:from], s.responses[to:])
@@ -123,40 +139,49 @@ func (s *StateMachine) isAcknowledged(request RequestID) bool {
 // an expired session and writes that the client has acknowledged, because it can no longer detect
 // whether they are duplicates. For the same reason, their outcome is unknown.
 func (n *Node) applyInSession(e Entry) (result string, status ResponseStatus) {
-	if result, done := n.StateMachine.CachedResult(e.Serial); done {
+	if cached, done := n.StateMachine.CachedResult(e.Serial); done {
 		n.recordNote(NoteDuplicateRequest, uint64(e.Serial))
-		return result, Result
+		return cached, Result
 	}
 	if n.StateMachine.isAcknowledged(e.Serial) {
-		if IsRead(e.Command) {
+		if IsRead(e.Command) { // Repeating a read is harmless.
 			return n.StateMachine.Apply(e.Command), Result
 		}
 		n.recordNote(NoteAlreadyAcknowledged, uint64(e.Serial))
 		return Acknowledged, Rejected
 	}
+
 	if e.Command == Register {
-		expired, opened := n.StateMachine.registerSession(e.Serial, n.Rules.MaxSessions)
-		for _, client := range expired {
-			n.recordNote(NoteSessionExpired, uint64(client), uint64(n.Rules.MaxSessions))
-		}
-		if !opened {
-			n.recordNote(NoteNoSession, uint64(e.Serial))
-			return NoSession, Rejected
-		}
-		n.recordNote(NoteRegistered, uint64(e.Serial.Client()))
-		n.StateMachine.CacheResult(e.Serial, Registered)
-		return Registered, Result
+		return n.applyRegister(e.Serial)
 	}
-	switch {
-	case n.StateMachine.touchSession(e.Serial):
-	case IsRead(e.Command):
-		return n.StateMachine.Apply(e.Command), Result
-	default:
+	hasSession := n.StateMachine.touchSession(e.Serial)
+	if !hasSession {
+		if IsRead(e.Command) {
+			return n.StateMachine.Apply(e.Command), Result
+		}
 		n.recordNote(NoteNoSession, uint64(e.Serial))
 		return NoSession, Rejected
 	}
+
 	n.StateMachine.acknowledge(e.Serial.Client(), e.Ack)
 	result = n.StateMachine.Apply(e.Command)
 	n.StateMachine.CacheResult(e.Serial, result)
 	return result, Result
+}
+
+// applyRegister applies a [Register] command and returns the response. It rejects a request that is no
+// newer than the client's latest session.
+func (n *Node) applyRegister(request RequestID) (result string, status ResponseStatus) {
+	expired, opened := n.StateMachine.registerSession(request, n.Rules.MaxSessions)
+	if !opened {
+		n.recordNote(NoteNoSession, uint64(request))
+		return NoSession, Rejected
+	}
+
+	for _, client := range expired {
+		n.recordNote(NoteSessionExpired, uint64(client), uint64(n.Rules.MaxSessions))
+	}
+	n.recordNote(NoteRegistered, uint64(request.Client()))
+	n.StateMachine.CacheResult(request, Registered)
+	return Registered, Result
 }

@@ -46,11 +46,13 @@ func (n *Node) compact(limit Index) {
 	if to < n.Log.FirstIndex() {
 		return
 	}
+
 	machine := n.StateMachine
-	if to == limit && to < n.LastApplied {
+	if to == limit && to < n.LastApplied { // The current state includes entries that the limit excludes.
 		machine = n.stateMachineAt(to)
 	}
 	n.Log.Compact(to, machine, n.Rules.RetainEntries)
+
 	if n.Log.Retained() > 0 {
 		n.recordNote(NoteCompactedRetaining, uint64(to), uint64(n.Log.firstRetainedIndex()))
 	} else {
@@ -63,10 +65,17 @@ func (n *Node) compact(limit Index) {
 // index to was applied. Like a restart, it applies the log on top of the current snapshot, but it
 // does so in a copy of the node.
 func (n *Node) stateMachineAt(to Index) StateMachine {
-	replay, snapshot := n.Clone(), n.Log.Snapshot()
-	replay.Role, replay.reads = Follower, nil
-	replay.Rules.SnapshotAfter, replay.Rules.AppliesCommittedOnly = 0, true
-	replay.StateMachine, replay.LastApplied, replay.CommitIndex = snapshot.StateMachine.Clone(), snapshot.LastIndex, to
+	// The copy must only apply entries. It answers no clients, takes no snapshot, and stops at commitIndex.
+	replay := n.Clone()
+	replay.Role = Follower
+	replay.reads = nil
+	replay.Rules.SnapshotAfter = 0
+	replay.Rules.AppliesCommittedOnly = true
+
+	snapshot := n.Log.Snapshot()
+	replay.StateMachine = snapshot.StateMachine.Clone()
+	replay.LastApplied = snapshot.LastIndex
+	replay.CommitIndex = to
 	replay.applyCommitted()
 	return replay.StateMachine
 }
@@ -76,11 +85,16 @@ func (n *Node) stateMachineAt(to Index) StateMachine {
 // step, so that the journal records every entry. The node also postpones the snapshot until joint consensus
 // has ended.
 func (n *Node) maybeCompact() {
-	threshold, firstChanged := n.Rules.SnapshotAfter, n.Log.FirstChanged()
-	if threshold == 0 || n.Configuration.Old != 0 || int(n.Log.LastIndex()-n.Log.Snapshot().LastIndex) <= threshold {
+	threshold := n.Rules.SnapshotAfter // A threshold of 0 turns automatic snapshots off.
+	isDue := threshold != 0 && len(n.Log.entries) > threshold
+	isJoint := n.Configuration.Old != 0
+	if !isDue || isJoint {
 		return
 	}
-	if firstChanged == 0 || n.LastApplied < firstChanged {
+
+	firstChanged := n.Log.FirstChanged()
+	wouldCoverNewEntries := firstChanged != 0 && firstChanged <= n.LastApplied
+	if !wouldCoverNewEntries {
 		n.compact(allApplied)
 	}
 }
@@ -97,29 +111,46 @@ func (n *Node) maybeCompactAsSoleVoter() {
 // sendSnapshot sends the snapshot, or its next chunk, to a follower whose next entry, at index next, has
 // been compacted (§7).
 func (n *Node) sendSnapshot(to NodeID, next Index) {
-	snapshot, s := *n.Log.Snapshot(), &n.Replication[to]
-	if s.Snapshot != snapshot.LastIndex {
-		s.Snapshot, s.Offset = snapshot.LastIndex, 0
+	snapshot := n.Log.Snapshot()
+	flow := &n.Replication[to]
+	if flow.Snapshot != snapshot.LastIndex { // The leader has not sent any part of this snapshot yet.
+		flow.Snapshot = snapshot.LastIndex
+		flow.Offset = 0
 	}
-	from, keys := int(s.Offset), len(snapshot.StateMachine.pairs)
-	end := keys
+	flow.Sent = snapshot.LastIndex
+
+	// Offsets and chunk sizes count keys, not bytes.
+	keyCount := len(snapshot.StateMachine.pairs)
+	start := int(flow.Offset)
+	end := keyCount
 	if n.Rules.ChunkedSnapshots {
-		end = min(from+n.Rules.ChunkSize, keys)
+		end = min(start+n.Rules.ChunkSize, keyCount)
 	}
-	snapshot.StateMachine = snapshot.StateMachine.chunk(from, end)
-	s.Sent = snapshot.LastIndex
+	chunk := *snapshot
+	chunk.StateMachine = snapshot.StateMachine.chunk(start, end)
+
 	n.recordNote(NoteSnapshotNeeded, uint64(to), uint64(next), uint64(snapshot.LastIndex))
-	n.sendToFollower(Message{Type: InstallSnapshot, To: to, Term: n.CurrentTerm, LastLogIndex: snapshot.LastIndex, LastLogTerm: snapshot.LastTerm,
-		Offset: s.Offset, Done: end == keys, Data: &snapshot, Round: s.Round})
+	n.sendToFollower(Message{
+		Type:         InstallSnapshot,
+		To:           to,
+		Term:         n.CurrentTerm,
+		LastLogIndex: snapshot.LastIndex,
+		LastLogTerm:  snapshot.LastTerm,
+		Offset:       flow.Offset,
+		Data:         &chunk,
+		Done:         end == keyCount,
+		Round:        flow.Round,
+	})
 }
 
 // handleInstallSnapshot implements the receiver side of InstallSnapshot (Figure 13).
 func (n *Node) handleInstallSnapshot(m *Message) {
 	n.maybeStepDown(m)
-	if n.raftengineRejectSnapshot(m) {
+	if handled := n.raftengineRejectSnapshot(m); handled {
 		return
 	}
-	// 1. Reply immediately if term < currentTerm
+
+	// 1. Reply immediately if term < currentTerm.
 	if m.Term < n.CurrentTerm && n.Rules.RejectsStaleLeaders {
 		n.recordNote(NoteAppendStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
 		n.maybeResetElectionTimer()
@@ -129,29 +160,36 @@ func (n *Node) handleInstallSnapshot(m *Message) {
 	if !n.followSender(m) {
 		return
 	}
+
+	// A snapshot of entries that the node has already committed could roll its state machine back.
 	if m.LastLogIndex <= n.CommitIndex && n.Rules.IgnoresOldSnapshots {
 		n.recordNote(NoteSnapshotOld, uint64(m.LastLogIndex), uint64(n.CommitIndex))
 		n.replyToSnapshot(m, Message{OK: true, MatchIndex: m.LastLogIndex})
 		return
 	}
-	// 2. Create new snapshot file if first chunk (offset is 0)
-	// 3. Write data into snapshot file at given offset
-	if m.Offset == 0 {
+
+	switch {
+	case m.Offset == 0:
+		// 2. Create new snapshot file if first chunk (offset is 0).
 		n.incomingSnapshot = m.snapshot()
-	} else if n.incomingSnapshot.LastIndex == m.LastLogIndex && n.incomingSnapshot.LastTerm == m.LastLogTerm &&
-		int(m.Offset) == len(n.incomingSnapshot.StateMachine.pairs) {
+	case n.isNextChunk(m):
+		// 3. Write data into snapshot file at given offset.
 		n.incomingSnapshot.StateMachine.appendChunk(m.snapshot().StateMachine)
-	} else {
+	default:
+		// The offset in the reply tells the leader where to resume.
 		n.recordNote(NoteChunkOutOfOrder, uint64(m.Offset), uint64(n.keysReceived(m)))
 		n.replyToSnapshot(m, Message{Offset: n.keysReceived(m)})
 		return
 	}
-	// 4. Reply and wait for more data chunks if done is false
+
+	// 4. Reply and wait for more data chunks if done is false.
 	if !m.Done {
 		n.recordNote(NoteChunkStored, uint64(n.keysReceived(m)))
 		n.replyToSnapshot(m, Message{Offset: n.keysReceived(m)})
 		return
 	}
+
+	// 5. to 8. Replace the log and the state machine.
 	oldCommit := n.CommitIndex
 	n.installSnapshot(n.incomingSnapshot)
 	n.checkRemoval(m, oldCommit)
@@ -167,6 +205,13 @@ func (m *Message) snapshot() Snapshot {
 	return *m.Data
 }
 
+// isNextChunk reports whether m continues the partially received snapshot where it ends.
+func (n *Node) isNextChunk(m *Message) bool {
+	incoming := &n.incomingSnapshot
+	isSameSnapshot := incoming.LastIndex == m.LastLogIndex && incoming.LastTerm == m.LastLogTerm
+	return isSameSnapshot && int(m.Offset) == len(incoming.StateMachine.pairs)
+}
+
 // keysReceived returns how many keys of the snapshot in m the node has received so far.
 func (n *Node) keysReceived(m *Message) uint16 {
 	if n.incomingSnapshot.LastIndex != m.LastLogIndex || n.incomingSnapshot.LastTerm != m.LastLogTerm {
@@ -178,8 +223,15 @@ func (n *Node) keysReceived(m *Message) uint16 {
 // replyToSnapshot fills in the fields that every InstallSnapshotReply carries and sends reply to
 // the sender of m.
 func (n *Node) replyToSnapshot(m *Message, reply Message) {
-	reply.Type, reply.To, reply.Term = InstallSnapshotReply, m.From, n.CurrentTerm
-	reply.LastLogIndex, reply.Round, reply.Incarnation, reply.Wipes = m.LastLogIndex, m.Round, m.Incarnation, n.wipes
+	reply.Type = InstallSnapshotReply
+	reply.To = m.From
+	reply.Term = n.CurrentTerm
+	reply.Wipes = n.wipes
+
+	// The reply echoes these fields, so that the leader can tell which request it answers.
+	reply.LastLogIndex = m.LastLogIndex
+	reply.Round = m.Round
+	reply.Incarnation = m.Incarnation
 	n.send(reply)
 }
 
@@ -188,31 +240,34 @@ func (n *Node) replyToSnapshot(m *Message, reply Message) {
 func (n *Node) installSnapshot(s Snapshot) {
 	localTerm, known := n.Log.Term(s.LastIndex)
 	matches := known && localTerm == s.LastTerm
-	if known && !matches && !n.Rules.SnapshotDiscardsLog {
+	conflicts := known && !matches
+	if conflicts && !n.Rules.SnapshotDiscardsLog {
 		n.recordNote(NoteSnapshotSkipped, uint64(s.LastIndex), uint64(localTerm), uint64(s.LastTerm))
 		return
 	}
-	// 6. If existing log entry has same index and term as snapshot's last included entry,
-	// retain log entries following it
-	// 7. Discard the entire log
-	following := n.Log.LastIndex() - min(s.LastIndex, n.Log.LastIndex())
+
+	suffixLength := n.Log.LastIndex() - min(s.LastIndex, n.Log.LastIndex())
 	keepSuffix := matches && n.Rules.SnapshotKeepsSuffix
 	switch {
 	case s.LastIndex < n.Log.FirstIndex():
-		// The snapshot is older than the node's own, so the log is unaffected.
+		// The snapshot is no newer than the node's own, so the log is unaffected.
 	case keepSuffix:
-		n.recordNote(NoteSnapshotLogKept, uint64(s.LastIndex), uint64(s.LastTerm), uint64(following))
-		n.Log.Install(s, true)
+		// 6. If existing log entry has same index and term as snapshot's last included entry,
+		// retain log entries following it.
+		n.recordNote(NoteSnapshotLogKept, uint64(s.LastIndex), uint64(s.LastTerm), uint64(suffixLength))
+		n.Log.Install(s, keepSuffix)
 	default:
-		n.recordNote(NoteSnapshotLogDiscarded, uint64(s.LastIndex), uint64(s.LastTerm), uint64(following))
-		n.Log.Install(s, false)
+		// 7. Discard the entire log.
+		n.recordNote(NoteSnapshotLogDiscarded, uint64(s.LastIndex), uint64(s.LastTerm), uint64(suffixLength))
+		n.Log.Install(s, keepSuffix)
 	}
+
+	// 8. Reset state machine using snapshot contents (and load snapshot's cluster configuration).
 	n.reconfigure()
-	// 8. Reset state machine using snapshot contents (and load snapshot's cluster
-	// configuration)
 	n.StateMachine = s.StateMachine.Clone()
 	n.StateMachine.responsesEvicted = true
-	n.CommitIndex, n.LastApplied = max(n.CommitIndex, s.LastIndex), max(n.LastApplied, s.LastIndex)
+	n.CommitIndex = max(n.CommitIndex, s.LastIndex)
+	n.LastApplied = max(n.LastApplied, s.LastIndex)
 	n.applyCommitted()
 }
 
@@ -222,28 +277,48 @@ func (n *Node) handleInstallSnapshotReply(m *Message) {
 	if !n.acceptReply(m) {
 		return
 	}
-	s := &n.Replication[m.From]
-	outdated := m.LastLogIndex != s.Snapshot || m.Round != s.Round
-	duplicate := m.Offset == s.Offset && m.Offset > 0
+
 	switch {
 	case m.Stale:
 		n.recordNote(NoteRejectedForTerm, uint64(m.From), uint64(n.Progress[m.From].NextIndex))
 	case m.OK:
-		if !n.raftengineProbeAfterSnapshot(m) {
+		// Installing a snapshot acknowledges all the entries that it covers.
+		if handled := n.raftengineProbeAfterSnapshot(m); !handled {
 			n.handleAppendAccepted(m)
 		}
-	case n.Progress[m.From].NextIndex >= min(m.LastLogIndex+1, n.Log.firstRetainedIndex()):
-		n.recordNote(NoteSnapshotNoLongerNeeded, uint64(m.From), uint64(m.LastLogIndex))
-	case outdated || duplicate: // A lower offset is not ignored, because the follower may have restarted.
-		n.recordNote(NoteChunkOld, uint64(m.From), uint64(s.Offset))
-	case s.Snapshot != n.Log.Snapshot().LastIndex:
-		n.recordNote(NoteSnapshotRestarted, uint64(m.From), uint64(m.Offset), uint64(n.Log.Snapshot().LastIndex))
-		n.sendSnapshot(m.From, n.Progress[m.From].NextIndex)
 	default:
-		n.recordNote(NoteChunkReceived, uint64(m.From), uint64(m.Offset))
-		s.Offset = m.Offset
-		n.sendSnapshot(m.From, n.Progress[m.From].NextIndex)
+		n.handleChunkReply(m)
 	}
+}
+
+// handleChunkReply handles the InstallSnapshotReply m from a follower that has only the first m.Offset
+// keys of the snapshot that ends at m.LastLogIndex.
+func (n *Node) handleChunkReply(m *Message) {
+	next := n.Progress[m.From].NextIndex
+	isPastSnapshot := next >= m.LastLogIndex+1
+	canSendEntries := next >= n.Log.firstRetainedIndex()
+	if isPastSnapshot || canSendEntries {
+		n.recordNote(NoteSnapshotNoLongerNeeded, uint64(m.From), uint64(m.LastLogIndex))
+		return
+	}
+
+	// A lower offset is not ignored, because the follower may have restarted.
+	flow := &n.Replication[m.From]
+	isOutdated := m.LastLogIndex != flow.Snapshot || m.Round != flow.Round
+	isDuplicate := m.Offset == flow.Offset && m.Offset > 0
+	if isOutdated || isDuplicate {
+		n.recordNote(NoteChunkOld, uint64(m.From), uint64(flow.Offset))
+		return
+	}
+
+	if latest := n.Log.Snapshot().LastIndex; flow.Snapshot != latest {
+		// The leader has taken another snapshot, so sendSnapshot starts over.
+		n.recordNote(NoteSnapshotRestarted, uint64(m.From), uint64(m.Offset), uint64(latest))
+	} else {
+		n.recordNote(NoteChunkReceived, uint64(m.From), uint64(m.Offset))
+		flow.Offset = m.Offset
+	}
+	n.sendSnapshot(m.From, next)
 }
 
 // chunk returns the keys in positions [from, to) as a snapshot chunk. The last chunk also carries
@@ -253,8 +328,11 @@ func (s *StateMachine) chunk(from, to int) StateMachine {
 	if to-from < len(s.pairs) { // A message that outlives the snapshot must not keep the other keys in memory.
 		part.pairs = slices.Clone(part.pairs)
 	}
+
 	if to == len(s.pairs) {
-		part.responses, part.sessions, part.jointRequest = s.responses[:len(s.responses):len(s.responses)], s.sessions, s.jointRequest
+		part.responses = slices.Clip(s.responses)
+		part.sessions = s.sessions
+		part.jointRequest = s.jointRequest
 	}
 	return part
 }

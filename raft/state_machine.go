@@ -26,11 +26,13 @@ type CachedResponse struct {
 // depends only on the commands applied. [StateMachine.Clone] is cheap, because the contents are
 // copied on write.
 type StateMachine struct {
-	pairs            []Pair // pairs holds the keys and values, sorted by key. The slice is copied before the first change in each step.
-	ownsPairs        bool   // pairs is not shared, so it may be modified in place
+	// pairs holds the keys and values, sorted by key. The slice is copied before the first change in each step.
+	pairs            []Pair
+	ownsPairs        bool // pairs is not shared, so it may be modified in place
 	responses        []CachedResponse
-	responsesEvicted bool      // cached responses were discarded during the current step
-	sessions         []session // sessions lists the client sessions, least recently used first. The slice is copied before each change.
+	responsesEvicted bool // cached responses were discarded during the current step
+	// sessions lists the client sessions, least recently used first. The slice is copied before each change.
+	sessions []session
 	// jointRequest is the request that started the membership change if the last applied
 	// configuration is a joint one, and 0 otherwise. It is part of a snapshot, so that a leader can
 	// respond to and deduplicate the request after the joint entry has been compacted.
@@ -57,77 +59,108 @@ func CheckCommand(command string) error {
 			return fmt.Errorf("the command %q contains an unprintable character", command)
 		}
 	}
-	if isMembership, err := checkMembershipCommand(command); isMembership {
-		return err
-	}
-	if command == Register {
+
+	switch {
+	case IsMembershipCommand(command):
+		return checkMembershipCommand(command)
+	case command == Register:
 		return nil
+	default:
+		return checkStoreCommand(command)
 	}
+}
+
+// commandUsage tells the author of an unknown command which commands exist.
+const commandUsage = `use "set KEY VALUE", "add KEY NUMBER", "get KEY", "delete KEY" or "fail REASON"; ` +
+	`to change membership, use "join N-4", "leave N-1" or "members N-1 N-2 N-4"; ` +
+	`for learners, use "learner N-4", "promote N-4" or "demote N-3"`
+
+// checkStoreCommand validates the verb and the arguments of a command for the key-value store.
+func checkStoreCommand(command string) error {
+	// A valid command has at most a verb, a key and a value. Any further words are only counted.
 	var words [3]string
-	n := 0
+	wordCount := 0
 	for word := range strings.FieldsSeq(command) {
-		if n < len(words) {
-			words[n] = word
+		if wordCount < len(words) {
+			words[wordCount] = word
 		}
-		n++
+		wordCount++
 	}
-	if want, known := commandArity[words[0]]; known && n == want+1 {
-		if words[0] != "add" {
-			return nil
-		}
-		if _, err := strconv.ParseInt(words[2], 10, 64); err == nil {
-			return nil
-		}
-		return fmt.Errorf("add requires an integer, not %q", words[2])
+
+	verb := words[0]
+	arity, known := commandArity[verb]
+	if !known || wordCount != 1+arity {
+		return fmt.Errorf("unknown command %q: %s", command, commandUsage)
 	}
-	return fmt.Errorf("unknown command %q: use \"set KEY VALUE\", \"add KEY NUMBER\", \"get KEY\", \"delete KEY\" or \"fail REASON\"; to change membership, "+
-		"use \"join N-4\", \"leave N-1\" or \"members N-1 N-2 N-4\"; for learners, use \"learner N-4\", \"promote N-4\" or \"demote N-3\"", command)
+
+	if verb == "add" {
+		amount := words[2]
+		if _, err := strconv.ParseInt(amount, 10, 64); err != nil {
+			return fmt.Errorf("add requires an integer, not %q", amount)
+		}
+	}
+	return nil
 }
 
 // Apply executes a command and returns its result. An invalid command changes nothing and returns
 // an error text. Journal hashes cover the results, so their wording must not change.
 func (s *StateMachine) Apply(command string) (result string) {
 	s.digest = MixString(s.digest, command)
-	verb, rest, _ := strings.Cut(strings.TrimLeft(command, " "), " ")
-	key, value, _ := strings.Cut(strings.TrimSpace(rest), " ")
+
+	verb, arguments, _ := strings.Cut(strings.TrimLeft(command, " "), " ")
+	key, value, _ := strings.Cut(strings.TrimSpace(arguments), " ")
 	value = strings.TrimSpace(value)
-	old, found := s.Get(key)
+
 	switch verb {
 	case "get":
-	case "fail": // simulates a command that commits but fails in the state machine
-		return "failed: " + key
+		stored, found := s.Get(key)
+		if !found {
+			return key + " is not set"
+		}
+		return key + " = " + stored
 	case "set":
 		s.put(key, value)
 		return key + " = " + value
 	case "add":
-		n, err := strconv.ParseInt(value, 10, 64)
-		if err != nil {
-			return "not a number: " + value
-		}
-		if found {
-			m, err := strconv.ParseInt(old, 10, 64)
-			if err != nil {
-				return key + " holds no number: " + old
-			}
-			n += m
-		}
-		var buf [MaxCommandBytes + 32]byte
-		text := strconv.AppendInt(append(append(buf[:0], key...), " = "...), n, 10)
-		result = string(text)
-		s.put(key, result[len(key)+len(" = "):])
-		return result
+		return s.add(key, value)
 	case "delete":
-		if found {
-			s.remove(key)
-			return key + " deleted"
+		if _, found := s.Get(key); !found {
+			return key + " is not set"
 		}
+		s.remove(key)
+		return key + " deleted"
+	case "fail": // This simulates a command that commits but fails in the state machine.
+		return "failed: " + key
 	default:
 		return "unknown command"
 	}
-	if !found {
-		return key + " is not set"
+}
+
+// add adds the decimal integer amount to the counter key, which starts at 0. It returns a result such
+// as "x = 3", or an error text.
+func (s *StateMachine) add(key, amount string) string {
+	sum, err := strconv.ParseInt(amount, 10, 64)
+	if err != nil {
+		return "not a number: " + amount
 	}
-	return key + " = " + old
+	if stored, found := s.Get(key); found {
+		counter, err := strconv.ParseInt(stored, 10, 64)
+		if err != nil {
+			return key + " holds no number: " + stored
+		}
+		sum += counter
+	}
+
+	// The stored value is a substring of the result, so the two need only one allocation.
+	const suffixBytes = 32 // This is enough for " = " and any int64.
+	text := make([]byte, 0, MaxCommandBytes+suffixBytes)
+	text = append(text, key...)
+	text = append(text, " = "...)
+	valueStart := len(text)
+	result := string(strconv.AppendInt(text, sum, 10))
+
+	s.put(key, result[valueStart:])
+	return result
 }
 
 // ApplyToKey applies command to a store that contains only the given key and value, and returns the
@@ -184,14 +217,20 @@ func (s *StateMachine) responseIndex(serial RequestID) int {
 // CacheResult stores the result of a request for [StateMachine.CachedResult].
 func (s *StateMachine) CacheResult(serial RequestID, result string) {
 	s.digest = Mix(s.digest, uint64(serial))
-	n := len(s.responses)
-	if n == 0 || s.responses[n-1].Serial < serial {
-		s.responses = append(s.responses, CachedResponse{serial, result})
+
+	response := CachedResponse{Serial: serial, Result: result}
+	count := len(s.responses)
+	sortsLast := count == 0 || s.responses[count-1].Serial < serial
+	if sortsLast {
+		s.responses = append(s.responses, response)
 		return
 	}
+
+	// Clones share the existing responses, so an insertion needs a copy.
 	i := s.responseIndex(serial)
-	grown := make([]CachedResponse, 0, n+1)
-	grown = append(append(grown, s.responses[:i]...), CachedResponse{serial, result})
+	grown := make([]CachedResponse, 0, count+1)
+	grown = append(grown, s.responses[:i]...)
+	grown = append(grown, response)
 	s.responses = append(grown, s.responses[i:]...)
 }
 
@@ -215,17 +254,21 @@ func (s *StateMachine) find(key string) (int, bool) {
 	return sort.Find(len(s.pairs), func(i int) int { return strings.Compare(key, s.pairs[i].Key) })
 }
 
+// put sets key to value. It keeps the pairs sorted, and never modifies a slice that may be shared.
 func (s *StateMachine) put(key, value string) {
 	i, found := s.find(key)
 	if found {
 		if !s.ownsPairs {
-			s.pairs, s.ownsPairs = slices.Clone(s.pairs), true
+			s.pairs = slices.Clone(s.pairs)
+			s.ownsPairs = true
 		}
 		s.pairs[i].Value = value
 		return
 	}
+
 	grown := make([]Pair, 0, len(s.pairs)+1)
-	grown = append(append(grown, s.pairs[:i]...), Pair{key, value})
+	grown = append(grown, s.pairs[:i]...)
+	grown = append(grown, Pair{Key: key, Value: value})
 	s.pairs = append(grown, s.pairs[i:]...)
 }
 
