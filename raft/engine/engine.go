@@ -125,26 +125,33 @@ const (
 	HeartbeatTo                           // HeartbeatTo makes a leader send a heartbeat only to the node Input.To.
 	StepDown                              // become a follower in the current term
 	Configure                             // Configure switches the node to the rules and timeout in Input.Settings.
-	Resume                                // Resume continues a node whose clock was stopped for Input.PausedFor milliseconds.
-	Compact                               // take a snapshot
-	Transfer                              // Transfer makes a leader transfer leadership to the node Input.To.
-	Join                                  // Join asks the leader Input.To to add this node to the cluster. It requires the rule nodesRequestMembership.
-	Leave                                 // Leave asks the leader Input.To to remove this node from the cluster.
-	Flush                                 // Flush completes the pending disk write at position Input.Writes, where 0 is the oldest.
-	Tick                                  // Tick advances the node's own clock by Input.Ms.
-	Lost                                  // Lost reports the loss of Input.Message, which is a foreign request from the node or a foreign reply to it.
+	// Resume continues a node whose clock was stopped for Input.PausedFor milliseconds.
+	Resume
+	Compact  // take a snapshot
+	Transfer // Transfer makes a leader transfer leadership to the node Input.To.
+	// Join asks the leader Input.To to add this node to the cluster. It requires the rule nodesRequestMembership.
+	Join
+	Leave // Leave asks the leader Input.To to remove this node from the cluster.
+	// Flush completes the pending disk write at position Input.Writes, where 0 is the oldest.
+	Flush
+	Tick // Tick advances the node's own clock by Input.Ms.
+	// Lost reports the loss of Input.Message, which is a foreign request from the node or a foreign reply to it.
+	Lost
 )
 
 // Input is an event for a node to process. Kind determines which of the other fields are used.
 type Input struct {
-	Kind    InputKind
-	Now     int64         // virtual time in milliseconds
-	Nodes   int           // Nodes is the number of nodes in the cluster, or 0 if it has not changed since the last input.
+	Kind InputKind
+	Now  int64 // virtual time in milliseconds
+	// Nodes is the number of nodes in the cluster, or 0 if it has not changed since the last input.
+	Nodes   int
 	Message *raft.Message // Message is the message that a Receive input delivers. It must not be modified.
 	Edit    *raft.Edit    // Edit is the manual change that an Edit input applies.
 	To      raft.NodeID   // To is the target node of a HeartbeatTo, Transfer, Join or Leave input.
-	Writes  int           // Writes is the position of the write that a Flush completes, or the number of pending writes that survive a Crash.
-	UpTo    raft.Index    // UpTo is the last index that the snapshot of a Compact input covers, or 0 for all applied entries.
+	// Writes is the position of the write that a Flush completes, or the number of pending writes that survive a Crash.
+	Writes int
+	// UpTo is the last index that the snapshot of a Compact input covers, or 0 for all applied entries.
+	UpTo raft.Index
 	// Reconfigured tells the node of a Wipe input that the cluster no longer has its initial
 	// configuration.
 	Reconfigured bool
@@ -166,8 +173,9 @@ type Observation struct {
 	// ElectionTimer and HeartbeatTimer report which timers should run when timers are enabled.
 	ElectionTimer, HeartbeatTimer bool
 
-	Log     trace.Log
-	Changed raft.Index // Changed is the lowest log index that the last input added or removed, or 0. Compacting the log does not set it.
+	Log trace.Log
+	// Changed is the lowest log index that the last input added or removed, or 0. Compacting the log does not set it.
+	Changed raft.Index
 
 	Pairs            []raft.Pair           // state machine contents, sorted by key
 	Responses        []raft.CachedResponse // cached client responses (§8), sorted by request ID

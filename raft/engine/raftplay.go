@@ -17,8 +17,10 @@ func (Raftplay) Name() string { return "raftplay" }
 // Capabilities reports every optional feature except Tick and Loss. The nodes have no clocks of
 // their own, and they do not wait for the outcome of an RPC.
 func (Raftplay) Capabilities() Capabilities {
-	return Capabilities{Rules: true, Edits: true, Restart: true, Wipe: true, Campaign: true, StepDown: true, HeartbeatTo: true,
-		Snapshots: true, Transfer: true, Membership: true, SlowDisk: true, FreezeClock: true, Configure: true}
+	return Capabilities{
+		Rules: true, Edits: true, Restart: true, Wipe: true, Campaign: true, StepDown: true, HeartbeatTo: true,
+		Snapshots: true, Transfer: true, Membership: true, SlowDisk: true, FreezeClock: true, Configure: true,
+	}
 }
 
 // New returns a node in its initial state.
@@ -27,29 +29,38 @@ func (Raftplay) New(o Options) Node { return raftNode{raft.New(o)} }
 // raftNode adapts a [raft.Node] to the [Node] interface.
 type raftNode struct{ *raft.Node }
 
+// Step implements [Node]. It adds a note for each rule whose setting made the step deviate from Raft.
 func (n raftNode) Step(in *Input) *Output {
 	if len(n.Deviations) == 0 {
 		n.dispatch(in)
 		return n.Output()
 	}
-	// To find out which rule caused a deviation, repeat the step once for each deviating rule with
-	// that rule corrected, and compare the results.
+
 	before := n.Node.Clone()
 	n.dispatch(in)
 	out := n.Output()
+	n.noteDeviations(before, in) // The notes become part of out.
+	return out
+}
+
+// noteDeviations finds the rules that changed how the node has just handled in. It repeats the step
+// once for each deviating rule with that rule corrected, and compares the results. before is a clone of
+// the node from before the step, and may be overwritten.
+func (n raftNode) noteDeviations(before *raft.Node, in *Input) {
 	corrected := before // With a single deviating rule, the saved state is needed only once and can be reused.
 	if len(n.Deviations) > 1 {
 		corrected = new(raft.Node)
 	}
+
 	for _, rule := range n.Deviations {
 		before.CloneInto(corrected)
 		rule.Toggle(&corrected.Rules)
 		raftNode{corrected}.dispatch(in)
-		if corrected.Output(); !n.SameStepResult(corrected) {
+		corrected.Output() // Output completes the step, for example by queuing a disk write.
+		if !n.SameStepResult(corrected) {
 			n.AddNote(rule.DeviationNote())
 		}
 	}
-	return out
 }
 
 // dispatch calls the raft.Node method that corresponds to the input.
@@ -96,6 +107,7 @@ func (n raftNode) dispatch(in *Input) {
 	}
 }
 
+// Observe implements [Node].
 func (n raftNode) Observe() Observation {
 	o := Observation{
 		Visible: &n.Visible,
@@ -112,11 +124,16 @@ func (n raftNode) Observe() Observation {
 
 // traceLog converts l to a trace.Log that shares its entries.
 func traceLog(l *raft.Log) trace.Log {
-	s := l.Snapshot()
-	log := trace.Log{SnapshotIndex: s.LastIndex, SnapshotTerm: s.LastTerm, SnapshotDigest: trace.TruncateDigest(s.Digest),
-		Retained: l.Retained(), Entries: l.Slice(l.FirstIndex(), 0)}
-	if s.LastIndex > 0 {
-		log.SnapshotConfiguration = s.Configuration
+	snapshot := l.Snapshot()
+	log := trace.Log{
+		SnapshotIndex:  snapshot.LastIndex,
+		SnapshotTerm:   snapshot.LastTerm,
+		SnapshotDigest: trace.TruncateDigest(snapshot.Digest),
+		Retained:       l.Retained(),
+		Entries:        l.Slice(l.FirstIndex(), 0),
+	}
+	if snapshot.LastIndex > 0 { // Until a snapshot is taken, the field holds the initial configuration.
+		log.SnapshotConfiguration = snapshot.Configuration
 	}
 	return log
 }
