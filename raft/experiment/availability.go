@@ -18,7 +18,9 @@ const (
 // without a majority step down and makes a node that has a leader ignore RequestVote (see inLease in its Step method).
 func configureAvailability(t *trial) {
 	// The leader replicates as real systems do. With one entry for each round trip, it would fall behind the client on any slow link.
-	t.config.Rules.MaxEntries, t.config.Rules.Pipelining, t.config.Rules.FastBackup = 64, true, true
+	t.config.Rules.MaxEntries = 64
+	t.config.Rules.Pipelining = true
+	t.config.Rules.FastBackup = true
 
 	options := t.choice("options")
 	hasCheckQuorum := options == "check-quorum" || options == "both"
@@ -31,17 +33,11 @@ func configureAvailability(t *trial) {
 // intervals of writeIntervalMs. At the start of each, the client sends one write to the leader with the highest term, and it never retries.
 // The interval is without service if there is no leader or the write fails.
 func playAvailability(t *trial) Result {
-	receiver := map[string]raft.NodeID{"leader": firstLeader, "follower": firstLeader + 1}[t.choice("receiver")]
-	loss := sim.Percent(t.number("loss"))
-	for id := firstLeader; int(id) <= t.config.Nodes; id++ {
-		if id != receiver {
-			t.do(sim.Action{Do: sim.SetNetwork, Node: id, To: receiver, Network: &sim.NetworkSettings{LossPercent: &loss}})
-		}
-	}
+	dropIncomingMessages(t)
 	t.markFault()
 
-	var monitor serviceMonitor
-	_, monitor.latestTerm = t.leader()
+	_, initialTerm := t.leader()
+	monitor := serviceMonitor{latestTerm: initialTerm}
 	t.cluster.OnStep(monitor.observe)
 	for interval := range len(monitor.served) {
 		if leader, _ := t.leader(); leader != raft.None {
@@ -50,17 +46,39 @@ func playAvailability(t *trial) Result {
 		}
 		t.wait(writeIntervalMs)
 	}
-	changes := monitor.leaderChanges
-	t.wait(t.config.Network.LatencyMax + writeDeadlineMs) // The last write gets as much time as the others.
+
+	// The last write gets as much time as the others, but elections in that extra time do not count.
+	changesInWindow := monitor.leaderChanges
+	t.wait(t.config.Network.LatencyMax + writeDeadlineMs)
 
 	total, longest := monitor.measureOutages()
-	return Result{Time: Time(total), Details: map[string]int64{leaderChanges.Name: changes, longestOutage.Name: longest}}
+	return Result{
+		Time:    Time(total),
+		Details: map[string]int64{leaderChanges.Name: changesInWindow, longestOutage.Name: longest},
+	}
+}
+
+// dropIncomingMessages makes every link to the node that the setting "receiver" selects lose messages.
+func dropIncomingMessages(t *trial) {
+	receiver := firstLeader
+	if t.choice("receiver") == "follower" {
+		receiver = firstFollower
+	}
+
+	loss := sim.Percent(t.number("loss"))
+	for id := firstLeader; int(id) <= t.config.Nodes; id++ {
+		if id != receiver {
+			network := &sim.NetworkSettings{LossPercent: &loss}
+			t.do(sim.Action{Do: sim.SetNetwork, Node: id, To: receiver, Network: network})
+		}
+	}
 }
 
 // A serviceMonitor follows the steps of the nodes to determine which writes succeed and how often a leader is elected.
 type serviceMonitor struct {
-	served    [windowMs / writeIntervalMs]bool // served reports for each interval whether its write succeeded.
-	intervals []int                            // intervals holds the interval of each write, indexed by its request number minus 1.
+	served [windowMs / writeIntervalMs]bool // served reports for each interval whether its write succeeded.
+	// intervals holds the interval of each write, indexed by its request number minus 1.
+	intervals []int
 	// pending holds the uncommitted writes that each node has appended since it became the leader, in log order.
 	pending [raft.MaxNodes + 1][]pendingWrite
 
@@ -84,12 +102,20 @@ func (m *serviceMonitor) observe(in *engine.Input, node engine.Observation) {
 		m.latestTerm = node.CurrentTerm
 		m.leaderChanges++
 	}
+
 	pending := m.pending[node.ID]
 	if in.Kind == engine.Receive && in.Message.Type == raft.ClientRequest {
-		pending = append(pending, pendingWrite{m.intervals[in.Message.Serial.Number()-1], node.Log.LastIndex(), in.Now + writeDeadlineMs})
+		pending = append(pending, pendingWrite{
+			interval: m.intervals[in.Message.Serial.Number()-1], // Request numbers start at 1.
+			index:    node.Log.LastIndex(),
+			deadline: in.Now + writeDeadlineMs,
+		})
 	}
+
+	// The writes are in log order, so the committed ones come first.
 	for len(pending) > 0 && pending[0].index <= node.CommitIndex {
-		m.served[pending[0].interval] = in.Now <= pending[0].deadline
+		write := pending[0]
+		m.served[write.interval] = in.Now <= write.deadline
 		pending = pending[1:]
 	}
 	m.pending[node.ID] = pending

@@ -7,29 +7,40 @@ package experiment
 
 // An Experiment describes a measurement and its settings. The page's form and the command's flags derive from it.
 type Experiment struct {
-	Name        string    `json:"name"`
-	Title       string    `json:"title"`
-	Description string    `json:"description"`
-	Question    string    `json:"question"`             // Question is the heading of the results.
-	Caption     string    `json:"caption"`              // Caption explains the chart.
-	Measure     string    `json:"measure"`              // Measure names the measured time.
-	Definition  string    `json:"definition,omitempty"` // Definition defines the measure, if its name is not enough.
-	Unfinished  string    `json:"unfinished"`           // Unfinished is the heading for the number of runs that exceeded Limit, or "" if none can.
-	Limit       int64     `json:"limit"`                // Limit is the longest time that a run measures, in simulated milliseconds.
-	IsShare     bool      `json:"isShare"`              // IsShare means that every run lasts Limit, and that times are shown as percentages of it.
-	Details     []Detail  `json:"details,omitempty"`
-	Settings    []Setting `json:"settings"` // Settings starts with the varied setting, which takes a comma-separated list.
+	Name        string `json:"name"`
+	Title       string `json:"title"`
+	Description string `json:"description"`
+	Question    string `json:"question"`             // Question is the heading of the results.
+	Caption     string `json:"caption"`              // Caption explains the chart.
+	Measure     string `json:"measure"`              // Measure names the measured time.
+	Definition  string `json:"definition,omitempty"` // Definition defines the measure, if its name is not enough.
+	// Unfinished is the heading for the number of runs that exceeded Limit, or "" if none can.
+	Unfinished string `json:"unfinished"`
+	// Limit is the longest time that a run measures, in simulated milliseconds.
+	Limit int64 `json:"limit"`
+	// IsShare means that every run lasts Limit, and that times are shown as percentages of it.
+	IsShare bool     `json:"isShare"`
+	Details []Detail `json:"details,omitempty"`
+	// Settings starts with the varied setting, which takes a comma-separated list.
+	Settings []Setting `json:"settings"`
 
 	configure func(*trial)        // configure adjusts the trial's configuration before its cluster is created.
 	play      func(*trial) Result // play causes the fault in a cluster that has a leader, and measures its effect.
 }
 
 var (
-	nodesSetting     = Setting{Name: "nodes", Label: "Nodes", Kind: Number, Min: 3, Max: 9, Default: "5", Usage: "simulate `N` nodes"}
-	heartbeatSetting = Setting{Name: "heartbeat", Label: "Heartbeat interval", Kind: Number, Unit: "ms", Min: 5, Max: 2000, Default: "75",
-		Usage: "send heartbeats every `N` ms"}
-	latencySetting = Setting{Name: "latency", Label: "Message latency", Kind: Range, Unit: "ms", Min: 0, Max: 200, Default: "5-10",
-		Usage: "deliver each message after `LOW-HIGH` ms"}
+	nodesSetting = Setting{
+		Name: "nodes", Label: "Nodes", Kind: Number, Min: 3, Max: 9,
+		Default: "5", Usage: "simulate `N` nodes",
+	}
+	heartbeatSetting = Setting{
+		Name: "heartbeat", Label: "Heartbeat interval", Kind: Number, Unit: "ms", Min: 5, Max: 2000,
+		Default: "75", Usage: "send heartbeats every `N` ms",
+	}
+	latencySetting = Setting{
+		Name: "latency", Label: "Message latency", Kind: Range, Unit: "ms", Min: 0, Max: 200,
+		Default: "5-10", Usage: "deliver each message after `LOW-HIGH` ms",
+	}
 )
 
 var (
@@ -39,16 +50,24 @@ var (
 )
 
 func runsSetting(runs string) Setting {
-	return Setting{Name: "runs", Label: "Runs per value", Kind: Number, Min: 1, Max: 10_000, Default: runs, Usage: "play `N` seeds for each value"}
+	return Setting{
+		Name: "runs", Label: "Runs per value", Kind: Number, Min: 1, Max: 10_000,
+		Default: runs, Usage: "play `N` seeds for each value",
+	}
 }
 
 func timeoutSetting(ranges string) Setting {
-	return Setting{Name: "timeout", Label: "Election timeout", Kind: Range, Unit: "ms", Min: 10, Max: 5000, Default: ranges,
-		Usage: "use election timeouts of `LOW-HIGH` ms"}
+	return Setting{
+		Name: "timeout", Label: "Election timeout", Kind: Range, Unit: "ms", Min: 10, Max: 5000,
+		Default: ranges, Usage: "use election timeouts of `LOW-HIGH` ms",
+	}
 }
 
 func diskSetting(latency string) Setting {
-	return Setting{Name: "disk", Label: "Disk latency", Kind: Range, Unit: "ms", Min: 0, Max: 200, Default: latency, Usage: "flush each write in `LOW-HIGH` ms"}
+	return Setting{
+		Name: "disk", Label: "Disk latency", Kind: Range, Unit: "ms", Min: 0, Max: 200,
+		Default: latency, Usage: "flush each write in `LOW-HIGH` ms",
+	}
 }
 
 // List holds every experiment.
@@ -61,11 +80,14 @@ var List = []Experiment{{
 	Measure:  "Time without a leader", Unfinished: "No leader", Limit: 20_000,
 	Details: []Detail{leaderDeposed},
 	Settings: []Setting{
-		timeoutSetting("150-155,150-175,150-200,150-300"), nodesSetting, runsSetting("1000"), heartbeatSetting, latencySetting, diskSetting("0-0"),
-		{Name: "logs", Label: "Followers' logs", Kind: Choice, Default: "equal", Usage: "set the `LENGTHS` of the followers' logs", Choices: []Value{
-			{Name: "equal", Label: "Equal"},
-			{Name: "different", Label: "Different lengths"},
-		}},
+		timeoutSetting("150-155,150-175,150-200,150-300"), nodesSetting, runsSetting("1000"),
+		heartbeatSetting, latencySetting, diskSetting("0-0"),
+		{Name: "logs", Label: "Followers' logs", Kind: Choice,
+			Default: "equal", Usage: "set the `LENGTHS` of the followers' logs",
+			Choices: []Value{
+				{Name: "equal", Label: "Equal"},
+				{Name: "different", Label: "Different lengths"},
+			}},
 	},
 	configure: configureFailover,
 	play:      playFailover,
@@ -77,13 +99,17 @@ var List = []Experiment{{
 	Caption:  "Each curve shows the fraction of runs in which the leader committed the write within a given time of receiving it.",
 	Measure:  "Commit latency", Unfinished: "Not committed", Limit: 5000,
 	Settings: []Setting{
-		{Name: "slow", Label: "Slow part", Kind: Choice, Default: "none,follower,follower-disk,majority,leader-disk", Usage: "slow down `PART`", Choices: []Value{
-			{Name: "none", Label: "Nothing"}, {Name: "follower", Label: "Link to one follower"}, {Name: "follower-disk", Label: "One follower's disk"},
-			{Name: "majority", Label: "Links to a majority"}, {Name: "leader-disk", Label: "The leader's disk"},
-			{Name: "leader-disk-parallel", Label: "Leader's disk, parallel write"},
-		}},
+		{Name: "slow", Label: "Slow part", Kind: Choice,
+			Default: "none,follower,follower-disk,majority,leader-disk", Usage: "slow down `PART`",
+			Choices: []Value{
+				{Name: "none", Label: "Nothing"}, {Name: "follower", Label: "Link to one follower"},
+				{Name: "follower-disk", Label: "One follower's disk"},
+				{Name: "majority", Label: "Links to a majority"}, {Name: "leader-disk", Label: "The leader's disk"},
+				{Name: "leader-disk-parallel", Label: "Leader's disk, parallel write"},
+			}},
 		nodesSetting, runsSetting("1000"),
-		{Name: "delay", Label: "Extra delay", Kind: Number, Unit: "ms", Min: 1, Max: 1000, Default: "50", Usage: "add `N` ms to the slow part"},
+		{Name: "delay", Label: "Extra delay", Kind: Number, Unit: "ms", Min: 1, Max: 1000,
+			Default: "50", Usage: "add `N` ms to the slow part"},
 		latencySetting,
 		diskSetting("1-3"),
 	},
@@ -100,15 +126,20 @@ var List = []Experiment{{
 	Measure: "Time without service", Limit: windowMs, IsShare: true,
 	Details: []Detail{leaderChanges, longestOutage},
 	Settings: []Setting{
-		{Name: "options", Label: "Options", Kind: Choice, Default: "neither,pre-vote,check-quorum,both", Usage: "turn on `OPTIONS`", Choices: []Value{
-			{Name: "neither", Label: "Neither option"}, {Name: "pre-vote", Label: "PreVote"},
-			{Name: "check-quorum", Label: "CheckQuorum"}, {Name: "both", Label: "Both options"},
-			{Name: "step-down", Label: "Step-down alone"}, {Name: "stickiness", Label: "Stickiness alone"},
-		}},
-		{Name: "receiver", Label: "Node that loses messages", Kind: Choice, Default: "follower", Usage: "drop messages that are sent to `NODE`", Choices: []Value{
-			{Name: "follower", Label: "A follower"}, {Name: "leader", Label: "The leader"},
-		}},
-		{Name: "loss", Label: "Messages lost", Kind: Number, Unit: "%", Min: 1, Max: 100, Default: "100", Usage: "drop `N` percent of the receiver's messages"},
+		{Name: "options", Label: "Options", Kind: Choice,
+			Default: "neither,pre-vote,check-quorum,both", Usage: "turn on `OPTIONS`",
+			Choices: []Value{
+				{Name: "neither", Label: "Neither option"}, {Name: "pre-vote", Label: "PreVote"},
+				{Name: "check-quorum", Label: "CheckQuorum"}, {Name: "both", Label: "Both options"},
+				{Name: "step-down", Label: "Step-down alone"}, {Name: "stickiness", Label: "Stickiness alone"},
+			}},
+		{Name: "receiver", Label: "Node that loses messages", Kind: Choice,
+			Default: "follower", Usage: "drop messages that are sent to `NODE`",
+			Choices: []Value{
+				{Name: "follower", Label: "A follower"}, {Name: "leader", Label: "The leader"},
+			}},
+		{Name: "loss", Label: "Messages lost", Kind: Number, Unit: "%", Min: 1, Max: 100,
+			Default: "100", Usage: "drop `N` percent of the receiver's messages"},
 		nodesSetting, runsSetting("250"), timeoutSetting("150-300"), heartbeatSetting, latencySetting,
 	},
 	configure: configureAvailability,

@@ -11,13 +11,15 @@ func configureFailover(t *trial) {
 // playFailover measures a failover, and then whether the new leader is deposed within the maximum election timeout.
 // The time alone would favor a cluster that replaces its leaders quickly because it cannot keep any of them.
 func playFailover(t *trial) Result {
-	result := Result{Time: replaceLeader(t), Details: map[string]int64{leaderDeposed.Name: 0}}
-	if result.Time == Unfinished {
+	elapsed := replaceLeader(t)
+	result := Result{Time: elapsed, Details: map[string]int64{leaderDeposed.Name: 0}}
+	if elapsed == Unfinished {
 		return result
 	}
-	_, elected := t.leader()
+
+	_, electedTerm := t.leader()
 	t.wait(t.config.Timers.ElectionMax)
-	if _, term := t.leader(); term != elected {
+	if _, term := t.leader(); term != electedTerm {
 		result.Details[leaderDeposed.Name] = 1
 	}
 	return result
@@ -30,16 +32,22 @@ func replaceLeader(t *trial) Time {
 	if logsDiffer {
 		staggerLogs(t)
 	}
+
 	t.do(sim.Action{Do: sim.Heartbeat, Node: firstLeader})
 	t.wait(t.random(t.config.Timers.Heartbeat))
 	if logsDiffer {
+		// Healing the links that staggerLogs has cut any earlier would let the leader repair the logs.
 		t.do(sim.Action{Do: sim.Heal})
 	}
+
+	// If heartbeats are too rare or too slow, the first leader may already have been deposed. If no
+	// other is elected, there is no crash, and this mark remains.
 	t.markFault()
-	// If heartbeats are too rare or too slow, the first leader may already have been deposed.
-	if t.awaitLeader(0) == Unfinished {
+	const anyTerm = 0
+	if waited := t.awaitLeader(anyTerm); waited == Unfinished {
 		return Unfinished
 	}
+
 	leader, term := t.leader()
 	t.do(sim.Action{Do: sim.Crash, Node: leader})
 	t.markFault()
@@ -50,7 +58,7 @@ func replaceLeader(t *trial) Time {
 // election (§9.3). It cuts the links that carry their replies, and needs a batch size of 1. The leader then keeps
 // sending each follower the last entry that it already has, so a heartbeat resets its timer but does not repair its log.
 func staggerLogs(t *trial) {
-	for id := firstLeader + 1; int(id) <= t.config.Nodes; id++ {
+	for id := firstFollower; int(id) <= t.config.Nodes; id++ {
 		t.do(sim.Action{Do: sim.CutLink, Node: id, To: firstLeader})
 		t.do(sim.Action{Do: sim.Request, Node: firstLeader, Command: "set x 1"})
 		t.do(sim.Action{Do: sim.RunPolicy, Policy: sim.Drain})

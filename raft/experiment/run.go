@@ -11,8 +11,9 @@ import (
 
 // A Result is what one run measured.
 type Result struct {
-	Time    Time             `json:"time"`
-	Details map[string]int64 `json:"details,omitempty"` // Details holds the value of each [Detail] by name. It is nil if the run was aborted.
+	Time Time `json:"time"`
+	// Details holds the value of each [Detail] by name. It is nil if the run was aborted.
+	Details map[string]int64 `json:"details,omitempty"`
 }
 
 // Time is the measured time of one run in simulated milliseconds, [Unfinished] or [Aborted].
@@ -42,6 +43,8 @@ const (
 	movesPerAction = 250
 	// firstLeader is the node that [trial.start] elects.
 	firstLeader raft.NodeID = 1
+	// firstFollower is the lowest ID among the other nodes.
+	firstFollower = firstLeader + 1
 )
 
 // Play plays consecutive seeds, starting at seed, for p.Values[value] and returns their results. To bound
@@ -51,13 +54,16 @@ func (p *Plan) Play(value, seed, count int, yield func()) ([]Result, error) {
 	if count < 1 || count > maxBatchRuns || seed > p.Runs-count+1 {
 		return nil, fmt.Errorf("count: must be from 1 to %d, and no seed may exceed %d", maxBatchRuns, p.Runs)
 	}
+
 	var results []Result
-	for events := 0; len(results) < count && events < maxBatchEvents; {
+	events := 0
+	for len(results) < count && events < maxBatchEvents {
 		t := trial{plan: p, yield: yield}
 		if err := t.play(value, seed+len(results)); err != nil {
 			return nil, err
 		}
-		results, events = append(results, t.result), events+t.cluster.Seq()
+		results = append(results, t.result)
+		events += t.cluster.Seq()
 	}
 	return results, nil
 }
@@ -93,32 +99,39 @@ type trial struct {
 	err      error
 }
 
-// play configures the trial for one value and seed of its plan, and sets its result.
-func (t *trial) play(value, seed int) error {
-	p := t.plan
-	hasValue := value >= 0 && value < len(p.Values)
-	hasSeed := seed >= 1 && seed <= p.Runs
+// play runs the trial for one seed and the value t.plan.Values[valueIndex], and sets t.result.
+func (t *trial) play(valueIndex, seed int) error {
+	plan := t.plan
+	hasValue := valueIndex >= 0 && valueIndex < len(plan.Values)
+	hasSeed := seed >= 1 && seed <= plan.Runs
 	if !hasValue || !hasSeed {
-		return fmt.Errorf("there is no such run: value must be from 0 to %d, and seed from 1 to %d", len(p.Values)-1, p.Runs)
+		return fmt.Errorf("there is no such run: value must be from 0 to %d, and seed from 1 to %d",
+			len(plan.Values)-1, plan.Runs)
 	}
-	t.createCluster(value, seed)
+
+	t.createCluster(valueIndex, seed)
 	t.start()
-	t.result = p.play(t)
+	t.result = plan.play(t)
+
 	switch {
 	case t.cluster.Seq() > maxEvents:
+		// Exceeding maxEvents also sets t.err, but it is a result and not a failure, so this case comes first.
 		t.result = Result{Time: Aborted}
 	case t.err != nil:
 		return fmt.Errorf("%s, seed %d: %w", t.varied.Label, seed, t.err)
-	case t.result.Time > Time(p.Limit):
+	case t.result.Time > Time(plan.Limit):
 		t.result.Time = Unfinished
 	}
 	return nil
 }
 
 // createCluster creates the trial's cluster for one value and seed of its plan, and applies no actions to it.
-func (t *trial) createCluster(value, seed int) {
-	t.varied, t.config = t.plan.Values[value], sim.DefaultConfig()
-	t.config.Seed, t.config.Nodes = uint64(seed), int(t.number("nodes"))
+func (t *trial) createCluster(valueIndex, seed int) {
+	t.varied = t.plan.Values[valueIndex] // Any of the settings below can be the varied one.
+
+	t.config = sim.DefaultConfig()
+	t.config.Seed = uint64(seed)
+	t.config.Nodes = int(t.number("nodes"))
 	t.config.Network.LatencyMin, t.config.Network.LatencyMax = t.span("latency")
 	t.config.Disk.LatencyMin, t.config.Disk.LatencyMax = t.span("disk")
 	t.config.Disk.Buffered = t.config.Disk.LatencyMax > 0
@@ -126,12 +139,14 @@ func (t *trial) createCluster(value, seed int) {
 	t.config.Timers.Heartbeat = t.number("heartbeat")
 	t.plan.configure(t)
 
-	var err error
-	if t.cluster, err = sim.New(t.config); err != nil {
+	cluster, err := sim.New(t.config)
+	if err != nil {
 		panic(err) // unreachable, because the settings' bounds are within the simulator's
 	}
+	t.cluster = cluster
 	if t.records {
-		t.run, _ = sim.NewRun(t.config) // The configuration is valid.
+		// A run keeps a journal, and has a cluster of its own. sim.New has validated the configuration.
+		t.run, _ = sim.NewRun(t.config)
 		t.cluster = t.run.Cluster()
 	}
 	t.cluster.SetYield(t.yield)
@@ -162,14 +177,17 @@ func (t *trial) start() {
 	t.do(sim.Action{Do: sim.SetTimers, Running: true})
 }
 
+// do applies an action, and stores any failure in t.err. Exceeding maxEvents counts as a failure.
 func (t *trial) do(a sim.Action) {
 	switch {
 	case t.err != nil:
+		// A trial that has failed applies no more actions.
 	case t.records:
 		t.err = t.run.Apply(a)
 	default:
 		t.err = t.cluster.Apply(a)
 	}
+
 	if t.cluster.Seq() > maxEvents {
 		t.err = errors.New("too many events")
 	}
@@ -190,10 +208,12 @@ func (t *trial) wait(ms int64) {
 // await lets time pass until isDone returns true, and returns the time that passed, or Unfinished if it
 // exceeds the experiment's limit. The condition until must hold at the move that makes isDone true.
 func (t *trial) await(until sim.StopCondition, isDone func() bool) Time {
-	for start := t.cluster.Now(); t.err == nil && t.cluster.Now()-start <= t.plan.Limit; t.advance(until) {
+	start := t.cluster.Now()
+	for t.err == nil && t.cluster.Now()-start <= t.plan.Limit {
 		if isDone() {
 			return Time(t.cluster.Now() - start)
 		}
+		t.advance(until)
 	}
 	return Unfinished
 }

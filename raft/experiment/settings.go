@@ -52,29 +52,66 @@ func (s Setting) Allowed() string {
 	return strings.Join(names, ", ")
 }
 
+// syntaxByKind holds the words that precede [Setting.Allowed] in the error for an invalid value.
+var syntaxByKind = map[string]string{Number: "a whole number from", Range: "a range LOW-HIGH from", Choice: "one of"}
+
+// parse converts text to a value of the setting. The error says which values are allowed.
 func (s Setting) parse(text string) (Value, error) {
 	text = strings.TrimSpace(text)
-	if i := slices.IndexFunc(s.Choices, func(v Value) bool { return v.Name == text }); i >= 0 {
-		return s.Choices[i], nil
+	for _, choice := range s.Choices {
+		if choice.Name == text {
+			return choice, nil
+		}
 	}
-	first, last, isRange := strings.Cut(strings.Replace(text, "–", "-", 1), "-")
-	if !isRange {
-		last = first
+
+	low, high, ok := s.parseBounds(text)
+	if !ok {
+		return Value{}, fmt.Errorf("%s: %.30q is not %s %s", s.Name, text, syntaxByKind[s.Kind], s.Allowed())
 	}
-	low, lowErr := strconv.ParseInt(strings.TrimSpace(first), 10, 64)
-	high, highErr := strconv.ParseInt(strings.TrimSpace(last), 10, 64)
-	isNumeric := lowErr == nil && highErr == nil
-	fitsKind := s.Kind == Range || s.Kind == Number && !isRange
-	isInBounds := s.Min <= low && low <= high && high <= s.Max
-	if !isNumeric || !fitsKind || !isInBounds {
-		syntax := map[string]string{Number: "a whole number from", Range: "a range LOW-HIGH from", Choice: "one of"}[s.Kind]
-		return Value{}, fmt.Errorf("%s: %.30q is not %s %s", s.Name, text, syntax, s.Allowed())
-	}
-	name, label := fmt.Sprint(low), humanize.Comma(low)
+
+	name := fmt.Sprint(low)
+	label := humanize.Comma(low)
 	if s.Kind == Range {
-		name, label = fmt.Sprintf("%d-%d", low, high), label+"–"+humanize.Comma(high)
+		name += "-" + fmt.Sprint(high)
+		label += "–" + humanize.Comma(high)
 	}
-	return Value{name, label + " " + s.Unit, low, high}, nil
+	return Value{Name: name, Label: label + " " + s.Unit, low: low, high: high}, nil
+}
+
+// parseBounds parses a range such as "150-300", or a single number, which is both bounds. ok is false
+// unless the text suits the setting's kind and limits.
+func (s Setting) parseBounds(text string) (low, high int64, ok bool) {
+	text = strings.Replace(text, "–", "-", 1) // Labels write a range with an en dash.
+	lowText, highText, isRange := strings.Cut(text, "-")
+	if !isRange {
+		highText = lowText
+	}
+
+	low, lowErr := strconv.ParseInt(strings.TrimSpace(lowText), 10, 64)
+	high, highErr := strconv.ParseInt(strings.TrimSpace(highText), 10, 64)
+	if lowErr != nil || highErr != nil {
+		return 0, 0, false
+	}
+
+	fitsKind := s.Kind == Range || (s.Kind == Number && !isRange)
+	isInBounds := s.Min <= low && low <= high && high <= s.Max
+	return low, high, fitsKind && isInBounds
+}
+
+// parseList converts a comma-separated list to at most maxValues distinct values of the setting.
+func (s Setting) parseList(list string) ([]Value, error) {
+	var values []Value
+	for item := range strings.SplitSeq(list, ",") {
+		value, err := s.parse(item)
+		if err != nil {
+			return nil, err
+		}
+		if slices.Contains(values, value) || len(values) == maxValues {
+			return nil, fmt.Errorf("%s: list at most %d values, without duplicates", s.Name, maxValues)
+		}
+		values = append(values, value)
+	}
+	return values, nil
 }
 
 // A Plan is an experiment with valid settings. It is safe for concurrent use.
@@ -88,40 +125,60 @@ type Plan struct {
 
 // NewPlan validates settings for the named experiment. Omitted settings have their defaults. An error about
 // a setting starts with the setting's name and a colon.
-func NewPlan(name string, settings map[string]string) (_ *Plan, err error) {
-	index := slices.IndexFunc(List, func(e Experiment) bool { return e.Name == name })
-	if index < 0 {
-		var names []string
-		for _, e := range List {
-			names = append(names, e.Name)
-		}
-		return nil, fmt.Errorf("unknown experiment %.30q: the experiments are %s", name, strings.Join(names, ", "))
+func NewPlan(name string, settings map[string]string) (*Plan, error) {
+	experiment, err := experimentByName(name)
+	if err != nil {
+		return nil, err
 	}
-	p := &Plan{Experiment: &List[index], fixed: map[string]Value{}}
-	texts := map[string]string{}
-	for _, s := range p.Settings {
-		texts[s.Name] = s.Default
+	texts, err := experiment.withDefaults(settings)
+	if err != nil {
+		return nil, err
 	}
-	for _, key := range slices.Sorted(maps.Keys(settings)) {
-		if texts[key] == "" {
-			return nil, fmt.Errorf("%.30s: the %s experiment has no such setting", key, name)
-		}
-		texts[key] = settings[key]
+
+	// An experiment varies its first setting, and each of the others has one value.
+	varied := experiment.Settings[0]
+	values, err := varied.parseList(texts[varied.Name])
+	if err != nil {
+		return nil, err
 	}
-	for item := range strings.SplitSeq(texts[p.Settings[0].Name], ",") {
-		v, err := p.Settings[0].parse(item)
+	fixed := map[string]Value{}
+	for _, setting := range experiment.Settings[1:] {
+		value, err := setting.parse(texts[setting.Name])
 		if err != nil {
 			return nil, err
-		} else if slices.Contains(p.Values, v) || len(p.Values) == maxValues {
-			return nil, fmt.Errorf("%s: list at most %d values, without duplicates", p.Settings[0].Name, maxValues)
 		}
-		p.Values = append(p.Values, v)
+		fixed[setting.Name] = value
 	}
-	for _, s := range p.Settings[1:] {
-		if p.fixed[s.Name], err = s.parse(texts[s.Name]); err != nil {
-			return nil, err
+
+	return &Plan{Experiment: experiment, Values: values, Runs: int(fixed["runs"].low), fixed: fixed}, nil
+}
+
+// experimentByName returns the named element of [List]. If there is none, the error lists the valid names.
+func experimentByName(name string) (*Experiment, error) {
+	var names []string
+	for i := range List {
+		if List[i].Name == name {
+			return &List[i], nil
 		}
+		names = append(names, List[i].Name)
 	}
-	p.Runs = int(p.fixed["runs"].low)
-	return p, nil
+	return nil, fmt.Errorf("unknown experiment %.30q: the experiments are %s", name, strings.Join(names, ", "))
+}
+
+// withDefaults returns a copy of settings that has the default text for each omitted setting. It
+// returns an error if the experiment lacks one of the settings.
+func (e *Experiment) withDefaults(settings map[string]string) (map[string]string, error) {
+	texts := map[string]string{}
+	for _, setting := range e.Settings {
+		texts[setting.Name] = setting.Default
+	}
+
+	// Sorting makes the error the same on every call.
+	for _, name := range slices.Sorted(maps.Keys(settings)) {
+		if texts[name] == "" { // Every setting has a default.
+			return nil, fmt.Errorf("%.30s: the %s experiment has no such setting", name, e.Name)
+		}
+		texts[name] = settings[name]
+	}
+	return texts, nil
 }

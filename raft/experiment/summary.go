@@ -39,7 +39,14 @@ func (e *Experiment) Summarize(results []Result) []string {
 		sorted = append(sorted, r.Time)
 	}
 	slices.Sort(sorted)
-	texts := []string{e.formatMean(sorted), e.formatPercentile(sorted, 50), e.formatPercentile(sorted, 99), e.formatPercentile(sorted, 100)}
+
+	// The order must match that of Headings.
+	texts := []string{
+		e.formatMean(sorted),
+		e.formatPercentile(sorted, 50),
+		e.formatPercentile(sorted, 99),
+		e.formatPercentile(sorted, 100),
+	}
 	for _, d := range e.Details {
 		texts = append(texts, qualify(d.summarize(results), sorted))
 	}
@@ -48,6 +55,7 @@ func (e *Experiment) Summarize(results []Result) []string {
 
 // qualify marks the text of a statistic as a lower bound if some of the sorted times are aborted, and replaces it if all are.
 func qualify(text string, sorted []Time) string {
+	// Aborted sorts before every other time.
 	if sorted[len(sorted)-1] == Aborted {
 		return "unknown"
 	}
@@ -57,7 +65,8 @@ func qualify(text string, sorted []Time) string {
 	return text
 }
 
-// formatMean counts an unfinished run as the experiment's limit, and an aborted run as 0.
+// formatMean returns the mean of the sorted times as text. It counts an unfinished run as the experiment's
+// limit and an aborted run as 0, and then words the result as a lower bound.
 func (e *Experiment) formatMean(sorted []Time) string {
 	var sum Time
 	for _, t := range sorted {
@@ -70,8 +79,10 @@ func (e *Experiment) formatMean(sorted []Time) string {
 	return qualify(text, sorted)
 }
 
+// formatPercentile returns the nearest-rank percentile of the sorted times as text.
 func (e *Experiment) formatPercentile(sorted []Time, percent int) string {
-	switch t := sorted[(percent*len(sorted)+99)/100-1]; t {
+	rank := (percent*len(sorted) + 99) / 100 // The division rounds up, and ranks start at 1.
+	switch t := sorted[rank-1]; t {
 	case Aborted:
 		return "unknown"
 	case Unfinished:
@@ -91,17 +102,23 @@ func (e *Experiment) formatTime(ms float64) string {
 // Percent returns a time as a percentage of the experiment's limit.
 func (e *Experiment) Percent(ms float64) float64 { return 100 * ms / float64(e.Limit) }
 
+// summarize returns the detail's statistic over results as text.
 func (d Detail) summarize(results []Result) string {
 	var sum, longest int64
 	for _, r := range results {
 		sum += r.Details[d.Name]
 		longest = max(longest, r.Details[d.Name])
 	}
-	return map[string]string{
-		Mean:    formatTenths(float64(sum) / float64(len(results))),
-		Longest: humanize.Comma(longest) + " ms",
-		Count:   humanize.Comma(sum) + " of " + humanize.Comma(int64(len(results))),
-	}[d.Statistic]
+
+	switch d.Statistic {
+	case Mean:
+		return formatTenths(float64(sum) / float64(len(results)))
+	case Longest:
+		return humanize.Comma(longest) + " ms"
+	case Count:
+		return humanize.Comma(sum) + " of " + humanize.Comma(int64(len(results)))
+	}
+	return ""
 }
 
 // formatTenths rounds x to one decimal place. It does not round a positive number to 0, which would say that something never happened.
