@@ -13,7 +13,9 @@ import (
 
 // eventSentence describes e with the page's sentence for its kind, without reasons or a final period.
 func eventSentence(j *trace.Journal, e *trace.Event) string {
-	template, text, to := e.Kind.Info().Sentence, e.Text, raft.None
+	// Some kinds need another template, or derive the value of its {text} placeholder from the event.
+	template := e.Kind.Info().Sentence
+	text := e.Text
 	switch e.Kind {
 	case trace.Timeout:
 		if isForcedElection(e) {
@@ -24,38 +26,56 @@ func eventSentence(j *trace.Journal, e *trace.Event) string {
 			template += fmt.Sprintf(" until %d ms", due)
 		}
 	case trace.Network:
-		if text != "" {
-			return text
+		if e.Text != "" {
+			return e.Text
 		}
 		text = describeLinks(e.Links)
 	case trace.Clock:
 		if running, changed := e.Value(trace.Timers); changed {
-			return [...]string{"The timers are stopped", "The timers start running"}[min(running, 1)]
+			if running == 0 {
+				return "The timers are stopped"
+			}
+			return "The timers start running"
 		}
 		text = fmt.Sprintf("%d ms", e.Time)
 	case trace.Fault:
-		text = "fails (" + text + ")"
+		text = "fails (" + e.Text + ")"
 	case trace.Configure, trace.ConfigureLink:
-		if e.Cause != 0 {
+		followsFromOtherEvent := e.Cause != 0
+		if followsFromOtherEvent {
 			template = "{at} adapts its leases to the new election timeout"
 		}
+		text = cmp.Or(e.Text, "none")
+	}
+
+	replacements := append(eventPlaceholders(j, e), "{text}", text)
+	return sentence.Capitalize(strings.NewReplacer(replacements...).Replace(template))
+}
+
+// eventPlaceholders returns the placeholders for e's node and message, each followed by its value.
+func eventPlaceholders(j *trace.Journal, e *trace.Event) []string {
+	at := endpointName(e.Node)
+	id := messageOf(e)
+	if id == 0 {
+		// Without a message, {to} is the receiving end of the link that e configures, if any.
 		receiver, _ := e.Value(trace.LinkTo)
-		text, to = cmp.Or(text, "none"), raft.NodeID(receiver)
+		return []string{"{at}", at, "{to}", endpointName(raft.NodeID(receiver))}
 	}
-	values := []string{"{at}", e.Node.String(), "{text}", text}
-	if id := messageOf(e); id != 0 {
-		m := j.Message(id)
-		noun, from := strings.TrimPrefix(m.Form().SpokenName, "client "), endpointName(m.From)
-		if m.Foreign != nil {
-			noun = cmp.Or(m.Foreign.Name, noun)
-		}
-		to = m.To
-		values = append(values, "{noun}", noun, "{from}", from, "{command}", m.Text, "{message}", "the "+noun+" from "+from+" to "+endpointName(to))
+
+	m := j.Message(id)
+	noun := strings.TrimPrefix(m.Form().SpokenName, "client ")
+	if m.Foreign != nil {
+		noun = cmp.Or(m.Foreign.Name, noun)
 	}
-	if e.Node.IsClient() {
-		values[1] = endpointName(e.Node)
+	from, to := endpointName(m.From), endpointName(m.To)
+	return []string{
+		"{at}", at,
+		"{noun}", noun,
+		"{from}", from,
+		"{to}", to,
+		"{command}", m.Text,
+		"{message}", "the " + noun + " from " + from + " to " + to,
 	}
-	return sentence.Capitalize(strings.NewReplacer(append(values, "{to}", endpointName(to))...).Replace(template))
 }
 
 // messageOf returns the ID of the message that e concerns, or 0 if there is none.
@@ -85,24 +105,33 @@ func capitalizeWord(s string) string {
 // describeLinks describes changes to network links, as in "cut for N-1 ⇄ N-2, N-1 → N-3".
 func describeLinks(links []trace.Link) string {
 	labels := [...]string{trace.Open: "restored", trace.Cut: "cut", trace.Holding: "cut, with messages held,"}
-	var lines []string
+	var clauses []string
 	for state, label := range labels {
-		var names []string
-		for _, l := range links {
-			if l.State != trace.LinkState(state) {
-				continue
-			}
-			both := slices.Contains(links, trace.Link{From: l.To, To: l.From, State: l.State})
-			switch {
-			case !both:
-				names = append(names, fmt.Sprintf("%s → %s", l.From, l.To))
-			case l.From < l.To:
-				names = append(names, fmt.Sprintf("%s ⇄ %s", l.From, l.To))
-			}
-		}
-		if len(names) > 0 {
-			lines = append(lines, label+" for "+strings.Join(names, ", "))
+		if names := linkNames(links, trace.LinkState(state)); len(names) > 0 {
+			clauses = append(clauses, label+" for "+strings.Join(names, ", "))
 		}
 	}
-	return cmp.Or(strings.Join(lines, " and "), "unchanged")
+
+	if len(clauses) == 0 {
+		return "unchanged"
+	}
+	return strings.Join(clauses, " and ")
+}
+
+// linkNames names the links that have the given state. Two opposite links share one name.
+func linkNames(links []trace.Link, state trace.LinkState) []string {
+	var names []string
+	for _, link := range links {
+		if link.State != state {
+			continue
+		}
+		opposite := trace.Link{From: link.To, To: link.From, State: state}
+		switch {
+		case !slices.Contains(links, opposite):
+			names = append(names, fmt.Sprintf("%s → %s", link.From, link.To))
+		case link.From < link.To: // Only one link of the pair adds the name.
+			names = append(names, fmt.Sprintf("%s ⇄ %s", link.From, link.To))
+		}
+	}
+	return names
 }

@@ -59,30 +59,26 @@ const (
 //
 // If joined is true, the caller combines the diagrams into one, so no message gets two arrows.
 func buildDiagrams(d Document, parts []runSection, joined bool) []diagram {
-	w := diagramBuilder{journal: d.Journal, joined: joined, lifetimes: messageLifetimes(d.Journal)}
-	out := make([]diagram, len(parts))
+	builder := diagramBuilder{journal: d.Journal, joined: joined, lifetimes: messageLifetimes(d.Journal)}
+	diagrams := make([]diagram, len(parts))
 	for i := range parts {
-		p := &parts[i]
-		w.startSection(p)
-		if slices.ContainsFunc(w.state.Nodes, func(n trace.NodeState) bool { return n.CurrentTerm > 0 }) {
-			w.addNodeStates()
+		section := &parts[i]
+		diagrams[i] = diagram{
+			title:    diagramTitle(d.Title, section),
+			nodes:    d.Journal.TotalNodes(),
+			elements: builder.buildSection(section),
 		}
-		for seq := w.first; seq <= w.last; seq++ {
-			e := w.journal.Event(seq)
-			w.addEvent(e)
-			w.addCitation(e, p.cited)
-			w.addViolations(e, p.violations)
-		}
-		if len(w.elements) == 0 {
-			w.addNodeStates()
-		}
-		title := p.heading()
-		if name := collapseWhitespace(d.Title); title == "" || name != "" {
-			title = strings.Trim(name+" - "+title, " -")
-		}
-		out[i] = diagram{title: title, nodes: d.Journal.TotalNodes(), elements: w.elements}
 	}
-	return out
+	return diagrams
+}
+
+// diagramTitle joins the title of a run and the heading of a section, either of which may be empty.
+func diagramTitle(runTitle string, section *runSection) string {
+	runTitle = collapseWhitespace(runTitle)
+	if runTitle == "" {
+		return section.heading()
+	}
+	return strings.Trim(runTitle+" - "+section.heading(), " -")
 }
 
 // messageLifetime holds the events at which a message was sent and at which it was delivered or
@@ -97,15 +93,17 @@ func messageLifetimes(j *trace.Journal) map[trace.MessageID]messageLifetime {
 	for e := range j.Events(0) {
 		switch e.Kind {
 		case trace.ClientRequest, trace.Duplicate:
-			for _, m := range e.NewMessages {
-				if e.Kind == trace.ClientRequest || lifetimes[e.Message].sent != 0 {
+			// A client's request is in flight at once, and a duplicate is if its original has been sent.
+			isInFlight := e.Kind == trace.ClientRequest || lifetimes[e.Message].sent != 0
+			if isInFlight {
+				for _, m := range e.NewMessages {
 					lifetimes[m.ID] = messageLifetime{sent: e.Seq}
 				}
 			}
 		case trace.Send:
 			lifetimes[e.Message] = messageLifetime{sent: e.Seq}
 		case trace.Handle, trace.Lose, trace.Drop:
-			lifetimes[e.Message] = messageLifetime{lifetimes[e.Message].sent, e.Seq}
+			lifetimes[e.Message] = messageLifetime{sent: lifetimes[e.Message].sent, ended: e.Seq}
 		}
 	}
 	return lifetimes
@@ -113,15 +111,40 @@ func messageLifetimes(j *trace.Journal) map[trace.MessageID]messageLifetime {
 
 // diagramBuilder converts the events of one section of a run to diagram elements.
 type diagramBuilder struct {
-	journal        *trace.Journal
-	joined         bool
-	lifetimes      map[trace.MessageID]messageLifetime
-	state          *trace.State
-	first, last    int                    // first and last are the numbers of the current section's first and last events.
-	lastTransition [raft.MaxNodes + 1]int // lastTransition holds the last event in the section that changed each node's role or term.
+	journal   *trace.Journal
+	joined    bool
+	lifetimes map[trace.MessageID]messageLifetime
+	state     *trace.State
+	// first and last are the numbers of the current section's first and last events.
+	first, last int
+	// lastTransition holds the last event in the section that changed each node's role or term.
+	lastTransition [raft.MaxNodes + 1]int
 	elements       []diagramElement
 	// newestDelivered holds the newest message that the section has delivered for each sender and receiver, ignoring duplicates.
 	newestDelivered map[[2]raft.NodeID]trace.MessageID
+}
+
+// buildSection returns the elements of one section's diagram.
+func (w *diagramBuilder) buildSection(section *runSection) []diagramElement {
+	w.startSection(section)
+
+	// A diagram that starts in the middle of a run first shows where each node stands.
+	hasHistory := slices.ContainsFunc(w.state.Nodes, func(n trace.NodeState) bool { return n.CurrentTerm > 0 })
+	if hasHistory {
+		w.addNodeStates()
+	}
+
+	for seq := w.first; seq <= w.last; seq++ {
+		e := w.journal.Event(seq)
+		w.addEvent(e)
+		w.addCitation(e, section.cited)
+		w.addViolations(e, section.violations)
+	}
+
+	if len(w.elements) == 0 { // The diagram would otherwise be empty.
+		w.addNodeStates()
+	}
+	return w.elements
 }
 
 func (w *diagramBuilder) startSection(p *runSection) {
@@ -145,16 +168,34 @@ func (w *diagramBuilder) addNote(t noteCategory, at raft.NodeID, text string) {
 	w.elements = append(w.elements, diagramElement{category: t, first: at, last: at, text: text})
 }
 
+// addWideNote adds a note that spans the lifelines of all nodes.
+func (w *diagramBuilder) addWideNote(category noteCategory, text string) {
+	lastNode := raft.NodeID(w.journal.TotalNodes())
+	w.elements = append(w.elements, diagramElement{category: category, first: 1, last: lastNode, text: text})
+}
+
+// addEvent advances w.state past e, and adds the elements that show the event and its node's reaction.
 func (w *diagramBuilder) addEvent(e *trace.Event) {
+	// An event can also belong to a client or to the whole cluster.
+	isAtNode := e.Node != raft.None && int(e.Node) < len(w.state.Nodes)
 	var before trace.NodeState
-	isNode := e.Node >= 1 && int(e.Node) < len(w.state.Nodes)
-	if isNode {
+	if isAtNode {
 		before = w.state.Nodes[e.Node]
 	}
 	w.state.Apply(e)
-	if isNode && changesRoleOrTerm(e) {
+	if isAtNode && changesRoleOrTerm(e) {
 		w.lastTransition[e.Node] = e.Seq
 	}
+
+	w.addMessageEvent(e)
+	w.addIntervention(e, &before)
+	if isAtNode && promptsDecision(e.Kind) {
+		w.addDecisionNote(e, &before)
+	}
+}
+
+// addMessageEvent shows what e does to a message. It ignores the other kinds of event.
+func (w *diagramBuilder) addMessageEvent(e *trace.Event) {
 	switch e.Kind {
 	case trace.Handle:
 		w.addArrow(e.Message, delivered)
@@ -163,8 +204,9 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 	case trace.Send, trace.ClientRequest:
 		w.addIfInFlight(messageOf(e), e)
 	case trace.Duplicate:
-		w.addNote(messageNote, e.NewMessages[0].To, eventSentence(w.journal, e))
-		w.addIfInFlight(e.NewMessages[0].ID, e)
+		duplicate := e.NewMessages[0]
+		w.addNote(messageNote, duplicate.To, eventSentence(w.journal, e))
+		w.addIfInFlight(duplicate.ID, e)
 	case trace.HoldAtLink:
 		w.addHold(e)
 	case trace.Release:
@@ -173,35 +215,58 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 		}
 	case trace.Delay, trace.Reorder, trace.Abandon:
 		w.addNote(messageNote, e.Node, eventSentence(w.journal, e))
-	case trace.Crash, trace.Wipe, trace.Fault, trace.AddNode, trace.Pause, trace.Resume, trace.ConfigureLink:
-		w.addNote(faultNote, e.Node, w.timedSentence(e))
-	case trace.Restart:
-		w.addNote(faultNote, e.Node, w.timedSentence(e)+"\n"+labelTerm(&w.state.Nodes[e.Node])+"\n"+labelLog(&w.state.Nodes[e.Node]))
-	case trace.Network, trace.ConfigureNetwork, trace.Clock:
-		if _, changed := e.Value(trace.Timers); changed || e.Kind != trace.Clock {
-			last := raft.NodeID(w.journal.TotalNodes())
-			w.elements = append(w.elements, diagramElement{category: networkNote, first: 1, last: last, text: w.timedSentence(e)})
-		}
-	case trace.Edit, trace.Configure:
-		text := eventSentence(w.journal, e)
-		for note := range e.Notes.All() {
-			if note.Code == raft.NoteConfigurationForced {
-				text = note.String()
-			}
-		}
-		w.addNote(editNote, e.Node, strings.Join(append([]string{text}, labelChanges(e, &before, &w.state.Nodes[e.Node])...), "\n"))
-	}
-	switch e.Kind {
-	case trace.Timeout, trace.Heartbeat, trace.Handle, trace.StepDown,
-		trace.Compact, trace.Transfer, trace.Flush, trace.MembershipRequest, trace.Tick, trace.LossReport:
-		if isNode {
-			w.addDecisionNote(e, &before)
-		}
 	}
 }
 
+// addIntervention adds a note if e is a fault or another change from outside the protocol. before is
+// the state of e's node before the event.
+func (w *diagramBuilder) addIntervention(e *trace.Event, before *trace.NodeState) {
+	switch e.Kind {
+	case trace.Crash, trace.Wipe, trace.Fault, trace.AddNode, trace.Pause, trace.Resume, trace.ConfigureLink:
+		w.addNote(faultNote, e.Node, w.timedSentence(e))
+	case trace.Restart:
+		node := &w.state.Nodes[e.Node]
+		w.addNote(faultNote, e.Node, w.timedSentence(e)+"\n"+labelTerm(node)+"\n"+labelLog(node))
+	case trace.Network, trace.ConfigureNetwork:
+		w.addWideNote(networkNote, w.timedSentence(e))
+	case trace.Clock:
+		if _, togglesTimers := e.Value(trace.Timers); togglesTimers {
+			w.addWideNote(networkNote, w.timedSentence(e))
+		}
+	case trace.Edit, trace.Configure:
+		w.addEditNote(e, before)
+	}
+}
+
+// addEditNote adds a note with a summary of the manual change e, followed by its effects on the node,
+// whose earlier state is before.
+func (w *diagramBuilder) addEditNote(e *trace.Event, before *trace.NodeState) {
+	summary := eventSentence(w.journal, e)
+	for note := range e.Notes.All() {
+		if note.Code == raft.NoteConfigurationForced { // This note is more specific than the event's sentence.
+			summary = note.String()
+		}
+	}
+
+	changes := labelChanges(e, before, &w.state.Nodes[e.Node])
+	lines := append([]string{summary}, changes...)
+	w.addNote(editNote, e.Node, strings.Join(lines, "\n"))
+}
+
+// promptsDecision reports whether an event of the given kind is an input that a node's Raft code reacts to.
+func promptsDecision(kind trace.Kind) bool {
+	switch kind {
+	case trace.Timeout, trace.Heartbeat, trace.Handle, trace.StepDown,
+		trace.Compact, trace.Transfer, trace.Flush, trace.MembershipRequest, trace.Tick, trace.LossReport:
+		return true
+	}
+	return false
+}
+
 func changesRoleOrTerm(e *trace.Event) bool {
-	return slices.ContainsFunc(e.Changes, func(c trace.Change) bool { return c.Field == trace.Role || c.Field == trace.CurrentTerm })
+	return slices.ContainsFunc(e.Changes, func(c trace.Change) bool {
+		return c.Field == trace.Role || c.Field == trace.CurrentTerm
+	})
 }
 
 // timedSentence returns the sentence for e, with its time if the clock has advanced.
@@ -244,13 +309,16 @@ func (w *diagramBuilder) addDecisionNote(e *trace.Event, before *trace.NodeState
 // addIfInFlight shows a message that e puts in flight, unless the current section delivers or loses it.
 // If a later section of the same diagram has the message's arrow, a note stands in for it.
 func (w *diagramBuilder) addIfInFlight(id trace.MessageID, e *trace.Event) {
-	f := w.lifetimes[id]
-	if f.sent == 0 || w.endsInSection(id) {
+	lifetime := w.lifetimes[id]
+	wasSent := lifetime.sent != 0
+	if !wasSent || w.endsInSection(id) {
 		return
 	}
-	if f.ended == 0 || !w.joined {
+
+	hasLaterArrow := w.joined && lifetime.ended != 0
+	if !hasLaterArrow {
 		w.addArrow(id, inFlight)
-	} else if e.Kind != trace.Duplicate {
+	} else if e.Kind != trace.Duplicate { // A duplicate already has a note.
 		w.addNote(messageNote, w.journal.Message(id).From, eventSentence(w.journal, e))
 	}
 }
@@ -276,44 +344,81 @@ func (w *diagramBuilder) addHold(e *trace.Event) {
 	arrow.message = 0 // The remark is replaced only once.
 }
 
-func (w *diagramBuilder) addArrow(id trace.MessageID, end deliveryStatus) {
-	m, lifetime := w.journal.Message(id), w.lifetimes[id]
+// addArrow adds the arrow of a message, labeled with its contents and any remarks in parentheses.
+func (w *diagramBuilder) addArrow(id trace.MessageID, status deliveryStatus) {
+	m := w.journal.Message(id)
+	if status == delivered && m.DuplicateOf == 0 {
+		link := [2]raft.NodeID{m.From, m.To}
+		w.newestDelivered[link] = max(w.newestDelivered[link], id)
+	}
+
+	form := m.Form()
+	text := m.Render(cmp.Or(form.Signature, form.Summary))
+	if remarks := w.arrowRemarks(m, status); len(remarks) > 0 {
+		text += "\n(" + strings.Join(remarks, ", ") + ")"
+	}
+
+	w.elements = append(w.elements, diagramElement{
+		arrow:   true,
+		message: id,
+		from:    m.From,
+		to:      m.To,
+		reply:   m.IsReply(),
+		status:  status,
+		text:    text,
+	})
+}
+
+// arrowRemarks returns the facts about m that follow the label of its arrow, in display order.
+func (w *diagramBuilder) arrowRemarks(m trace.Message, status deliveryStatus) []string {
 	var remarks []string
-	if m.Foreign != nil && m.Foreign.Name != "" && m.Foreign.Name != m.TypeName() {
+	hasOwnName := m.Foreign != nil && m.Foreign.Name != "" && m.Foreign.Name != m.TypeName()
+	if hasOwnName {
 		remarks = append(remarks, m.Foreign.Name)
 	}
 	if m.DuplicateOf != 0 {
 		remarks = append(remarks, "duplicate")
 	}
-	// An arrow is drawn where its message ends, so it must not suggest that the sender sent it in its current role and term.
-	senderMovedOn := m.From <= raft.MaxNodes && w.lastTransition[m.From] > lifetime.sent
-	link := [2]raft.NodeID{m.From, m.To}
-	if end == delivered && m.DuplicateOf == 0 {
-		w.newestDelivered[link] = max(w.newestDelivered[link], id)
-	}
-	switch {
-	case end == inFlight:
+
+	if status == inFlight {
 		remarks = append(remarks, inFlightRemark)
-	case lifetime.sent == 0:
-		remarks = append(remarks, "in the outbox")
-	case id < w.newestDelivered[link]:
-		remarks = append(remarks, "sent earlier", "overtaken")
-	case lifetime.sent < w.first, senderMovedOn:
-		remarks = append(remarks, "sent earlier")
+	} else {
+		remarks = append(remarks, w.sendTimeRemarks(m)...)
 	}
-	switch {
-	case end == lost && w.journal.Event(lifetime.ended).Kind == trace.Drop:
-		remarks = append(remarks, "dropped")
-	case end == lost:
-		remarks = append(remarks, "lost")
+	if status == lost {
+		lastEvent := w.journal.Event(w.lifetimes[m.ID].ended)
+		if lastEvent.Kind == trace.Drop {
+			remarks = append(remarks, "dropped")
+		} else {
+			remarks = append(remarks, "lost")
+		}
 	}
+
 	involvesClient := m.From.IsClient() || m.To.IsClient()
 	if involvesClient && w.state.Time > 0 {
 		remarks = append(remarks, fmt.Sprintf("at %d ms", w.state.Time))
 	}
-	text := m.Render(cmp.Or(m.Form().Signature, m.Form().Summary))
-	if len(remarks) > 0 {
-		text += "\n(" + strings.Join(remarks, ", ") + ")"
+	return remarks
+}
+
+// sendTimeRemarks returns the remarks about when m was sent, if any. An arrow is drawn where its message
+// ends, so it must not suggest that the sender has just sent it, in its current role and term.
+func (w *diagramBuilder) sendTimeRemarks(m trace.Message) []string {
+	sendEvent := w.lifetimes[m.ID].sent
+	if sendEvent == 0 { // The message was never sent.
+		return []string{"in the outbox"}
 	}
-	w.elements = append(w.elements, diagramElement{arrow: true, message: id, from: m.From, to: m.To, reply: m.IsReply(), status: end, text: text})
+
+	link := [2]raft.NodeID{m.From, m.To}
+	if m.ID < w.newestDelivered[link] { // Newer messages have higher IDs.
+		return []string{"sent earlier", "overtaken"}
+	}
+
+	isFromNode := m.From <= raft.MaxNodes
+	senderMovedOn := isFromNode && w.lastTransition[m.From] > sendEvent
+	isFromEarlierSection := sendEvent < w.first
+	if isFromEarlierSection || senderMovedOn {
+		return []string{"sent earlier"}
+	}
+	return nil
 }

@@ -2,6 +2,7 @@ package export
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftplay/raft"
@@ -32,35 +33,47 @@ func labelState(n *trace.NodeState) string {
 	if role == raft.UnknownText {
 		role = "role unknown"
 	}
-	return sentence.Capitalize(role) + ", term " + n.Format(raft.TermPart, fmt.Sprint(n.CurrentTerm)) + "\n" + labelLog(n) + "\n" + labelCommit(n)
+
+	term := n.Format(raft.TermPart, fmt.Sprint(n.CurrentTerm))
+	return sentence.Capitalize(role) + ", term " + term + "\n" + labelLog(n) + "\n" + labelCommit(n)
 }
 
 // labelChanges describes how e changed its node's role, term, vote, log and commit index. It omits unknown values.
 func labelChanges(e *trace.Event, before, after *trace.NodeState) []string {
+	changed := func(field trace.Field) bool {
+		_, ok := e.Value(field)
+		return ok
+	}
+
 	var lines []string
-	add := func(changed bool, line string) {
-		if changed && !strings.HasSuffix(line, raft.UnknownText) {
-			lines = append(lines, line)
+	if changed(trace.Role) {
+		// Another implementation may report only whether it is the leader.
+		if before.Role == raft.Leader && !after.Knows(raft.RolePart) {
+			lines = append(lines, "No longer leader")
 		}
+		lines = append(lines, "Becomes "+after.Format(raft.RolePart, after.Role.String()))
 	}
-	changes := func(field trace.Field) bool {
-		_, changed := e.Value(field)
-		return changed
+	if changed(trace.CurrentTerm) {
+		lines = append(lines, labelTerm(after))
 	}
-	lostLeadership := before.Role == raft.Leader && changes(trace.Role)
-	add(lostLeadership && !after.Knows(raft.RolePart), "No longer leader")
-	add(changes(trace.Role), "Becomes "+after.Format(raft.RolePart, after.Role.String()))
-	add(changes(trace.CurrentTerm), labelTerm(after))
-	vote := "none"
-	if after.VotedFor != raft.None {
-		vote = after.VotedFor.String()
+	voteClearedByNewTerm := after.VotedFor == raft.None && changed(trace.CurrentTerm)
+	if changed(trace.VotedFor) && !voteClearedByNewTerm {
+		lines = append(lines, "Vote: "+after.Format(raft.VotePart, after.VotedFor.String()))
 	}
-	clearedByNewTerm := after.VotedFor == raft.None && changes(trace.CurrentTerm)
-	add(changes(trace.VotedFor) && !clearedByNewTerm, "Vote: "+after.Format(raft.VotePart, vote))
-	add(changes(trace.SnapshotIndex), "Snapshot: "+after.Format(raft.LogPart, fmt.Sprintf("index=%d", after.Log.SnapshotIndex)))
-	add(changes(trace.LogTruncatedTo) || len(e.Entries) > 0, labelLog(after))
-	add(changes(trace.CommitIndex), labelCommit(after))
-	return lines
+
+	if changed(trace.SnapshotIndex) {
+		snapshot := fmt.Sprintf("index=%d", after.Log.SnapshotIndex)
+		lines = append(lines, "Snapshot: "+after.Format(raft.LogPart, snapshot))
+	}
+	if changed(trace.LogTruncatedTo) || len(e.Entries) > 0 {
+		lines = append(lines, labelLog(after))
+	}
+	if changed(trace.CommitIndex) {
+		lines = append(lines, labelCommit(after))
+	}
+
+	hasUnknownValue := func(line string) bool { return strings.HasSuffix(line, raft.UnknownText) }
+	return slices.DeleteFunc(lines, hasUnknownValue)
 }
 
 // labelReason returns the text of a note that explains a decision, without its citation. It returns "" for any other note.
@@ -69,7 +82,8 @@ func labelReason(n raft.Note) string {
 	switch {
 	case kind.Flags&raft.Explains == 0:
 		return ""
-	case n.Code == raft.NoteVoteLate, n.Code == raft.NotePreVoteLate: // Nearly every election has a vote that arrives after the majority.
+	case n.Code == raft.NoteVoteLate, n.Code == raft.NotePreVoteLate:
+		// Nearly every election has a vote that arrives after the majority.
 		return ""
 	case n.Code == raft.NoteAwaitingFlush: // With disk latency, nearly every write has this note.
 		return "Sends after the flush"

@@ -24,29 +24,40 @@ func (m diagramElement) wrappedText() string {
 	case m.first != m.last:
 		width = wideNoteWidth
 	}
+
 	var lines []string
 	for line := range strings.SplitSeq(m.text, "\n") {
-		rest := []rune(line)
-		for len(rest) > width {
-			end := width
-			for end > 0 && rest[end] != ' ' {
-				end--
-			}
-			next := end + 1
-			if end == 0 { // The word is longer than a line.
-				end, next = width, width
-			}
-			lines, rest = append(lines, string(rest[:end])), rest[next:]
-		}
-		lines = append(lines, string(rest))
+		lines = append(lines, wrapLine(line, width)...)
 	}
 	return strings.Join(lines, "\n")
 }
 
+// wrapLine splits line at spaces into lines of at most width characters.
+func wrapLine(line string, width int) []string {
+	var lines []string
+	rest := []rune(line)
+	for len(rest) > width {
+		lastSpace := width
+		for lastSpace > 0 && rest[lastSpace] != ' ' {
+			lastSpace--
+		}
+
+		if lastSpace == 0 { // The word is longer than a line, so it is split.
+			lines = append(lines, string(rest[:width]))
+			rest = rest[width:]
+		} else {
+			lines = append(lines, string(rest[:lastSpace]))
+			rest = rest[lastSpace+1:]
+		}
+	}
+	return append(lines, string(rest))
+}
+
 // clients returns the clients that appear in g, in order of their IDs.
 func (g diagram) clients() (ids []raft.NodeID) {
-	for _, m := range g.elements {
-		for _, id := range []raft.NodeID{m.from, m.to, m.first} {
+	for _, element := range g.elements {
+		// A client is either an end of an arrow, or the only lifeline under a note.
+		for _, id := range []raft.NodeID{element.from, element.to, element.first} {
 			if id.IsClient() && !slices.Contains(ids, id) {
 				ids = append(ids, id)
 			}
@@ -59,13 +70,19 @@ func (g diagram) clients() (ids []raft.NodeID) {
 // split divides g into consecutive diagrams of at most maxHeight lines. The space around an element counts as one line.
 func (g diagram) split(maxHeight int) []diagram {
 	var parts []diagram
-	start, height := 0, 0
-	for i, m := range g.elements {
-		lines := 2 + strings.Count(m.wrappedText(), "\n")
-		if height += lines; height > maxHeight && i > start {
+	start := 0  // start is the first element of the current part.
+	height := 0 // height is the number of lines in the current part.
+	for i, element := range g.elements {
+		textLines := strings.Count(element.wrappedText(), "\n") + 1
+		elementHeight := textLines + 1
+
+		// A part has at least one element, even if that element is too tall.
+		if height+elementHeight > maxHeight && i > start {
 			parts = append(parts, diagram{nodes: g.nodes, elements: g.elements[start:i]})
-			start, height = i, lines
+			start = i
+			height = 0
 		}
+		height += elementHeight
 	}
 	return append(parts, diagram{nodes: g.nodes, elements: g.elements[start:]})
 }

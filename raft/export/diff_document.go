@@ -23,36 +23,46 @@ const maxCellWidth = 60
 // sections whose table is omitted. The report shows all differences as a diff in aligned columns,
 // and counts the matching sections. The equal result is true if every row matches.
 func (r *ReferenceDocument) Compare(j *trace.Journal) (report []string, equal bool) {
-	if r.nodes != 0 && j.TotalNodes() != r.nodes {
-		report = []string{fmt.Sprintf("%s has %d nodes, but the run has %d", r.file, r.nodes, j.TotalNodes())}
+	hasTables := r.nodes != 0
+	if hasTables && j.TotalNodes() != r.nodes {
+		report = append(report, fmt.Sprintf("%s has %d nodes, but the run has %d", r.file, r.nodes, j.TotalNodes()))
 	}
-	parts := r.expectedSections(j)
-	same, rows := 0, 0
-	for _, pair := range r.pairSections(parts) {
-		differences := r.compareSection(pair, max(r.nodes, j.TotalNodes()))
-		if report = append(report, differences...); differences == nil {
-			same++
-			rows += len(pair.want.rows)
+
+	nodes := max(r.nodes, j.TotalNodes())
+	var equalSections, equalRows int
+	for _, pair := range r.pairSections(r.expectedSections(j)) {
+		if differences := r.compareSection(pair, nodes); differences != nil {
+			report = append(report, differences...)
+			continue
 		}
+		equalSections++
+		equalRows += len(pair.want.rows)
 	}
-	total := len(r.sections)
-	if report == nil {
-		return []string{fmt.Sprintf("%s, %s: all equal", english.Plural(total, "section", "sections"), english.Plural(rows, "row", "rows"))}, true
+
+	if len(report) == 0 {
+		sections := english.Plural(len(r.sections), "section", "sections")
+		rows := english.Plural(equalRows, "row", "rows")
+		return []string{fmt.Sprintf("%s, %s: all equal", sections, rows)}, true
 	}
-	return append(report, fmt.Sprintf("%d of the document's %s equal (- marks a row of the document, + a row of the run)",
-		same, english.Plural(total, "section is", "sections are"))), false
+	summary := fmt.Sprintf("%d of the document's %s equal (- marks a row of the document, + a row of the run)",
+		equalSections, english.Plural(len(r.sections), "section is", "sections are"))
+	return append(report, summary), false
 }
 
 // expectedSections returns the sections of the run in j that the document should have.
 func (r *ReferenceDocument) expectedSections(j *trace.Journal) []runSection {
 	parts := numberSections(trace.Tables(j))
 	setLastEvents(parts, j)
+
+	// Export gives a section without events one row of roles, but other libraries do not.
 	showsRoles := slices.ContainsFunc(r.sections, referenceSection.hasOnlyRoles)
 	for i := range parts {
-		if p := &parts[i]; showsRoles && len(p.table.Rows) == 0 {
-			p.table.Rows = []trace.Row{trace.RolesAt(j, p.last)}
+		part := &parts[i]
+		if showsRoles && len(part.table.Rows) == 0 {
+			part.table.Rows = []trace.Row{trace.RolesAt(j, part.last)}
 		}
 	}
+
 	return slices.DeleteFunc(parts, func(p runSection) bool {
 		isOutsideExcerpt := r.excerpt != 0 && p.number != r.excerpt
 		// If the document does not number its sections, it omits the sections that have no rows.
@@ -68,7 +78,7 @@ func (s referenceSection) hasOnlyRoles() bool {
 		return false
 	}
 	for i, cell := range s.rows[0].cells {
-		if isOp := i%3 == 1; isOp && cell != "" {
+		if gridColumns[i%columnsPerNode] == "Op" && cell != "" {
 			return false
 		}
 	}
@@ -84,25 +94,29 @@ type sectionPair struct {
 
 // pairSections matches the sections of the document with those of the run, in order. If one side
 // has more sections, the section numbers determine which of them have no counterpart.
-func (r *ReferenceDocument) pairSections(parts []runSection) (pairs []sectionPair) {
-	sections := r.sections
-	for len(sections) > 0 || len(parts) > 0 {
-		var pair sectionPair
+func (r *ReferenceDocument) pairSections(inRun []runSection) (pairs []sectionPair) {
+	inDocument := r.sections
+	for len(inDocument) > 0 || len(inRun) > 0 {
 		var onlyInRun, onlyInDocument bool
 		switch {
-		case len(sections) == 0:
+		case len(inDocument) == 0:
 			onlyInRun = true
-		case len(parts) == 0:
+		case len(inRun) == 0:
 			onlyInDocument = true
 		case r.numbered:
-			onlyInRun = len(parts) > len(sections) && parts[0].number < sections[0].number
-			onlyInDocument = len(sections) > len(parts) && sections[0].number < parts[0].number
+			// The side with more sections left skips one that precedes the other side's next section.
+			onlyInRun = len(inRun) > len(inDocument) && inRun[0].number < inDocument[0].number
+			onlyInDocument = len(inDocument) > len(inRun) && inDocument[0].number < inRun[0].number
 		}
+
+		var pair sectionPair
 		if !onlyInRun {
-			pair.want, sections = &sections[0], sections[1:]
+			pair.want = &inDocument[0]
+			inDocument = inDocument[1:]
 		}
 		if !onlyInDocument {
-			pair.got, parts = &parts[0], parts[1:]
+			pair.got = &inRun[0]
+			inRun = inRun[1:]
 		}
 		pairs = append(pairs, pair)
 	}
@@ -112,31 +126,17 @@ func (r *ReferenceDocument) pairSections(parts []runSection) (pairs []sectionPai
 // compareSection returns a line that describes the first difference between two sections, followed
 // by a diff of their rows, which it pads to the given number of nodes. It returns nil if they match.
 func (r *ReferenceDocument) compareSection(pair sectionPair, nodes int) []string {
-	var want []referenceRow
-	var got [][]string
-	if pair.want != nil {
-		want = slices.Clone(pair.want.rows)
-		for i, row := range want {
-			want[i].cells = slices.Concat(row.cells, make([]string, 3*nodes-len(row.cells)))
-		}
-	}
-	if pair.got != nil {
-		got = gridRows(pair.got.table.Rows, nodes)[2:]
-	}
-	wantKeys, gotKeys := make([]string, len(want)), make([]string, len(got))
-	for i, row := range want {
-		wantKeys[i] = strings.Join(row.cells, "|")
-	}
-	for i, cells := range got {
-		gotKeys[i] = strings.Join(cells, "|")
-	}
-	changes := lcs.DiffLines(wantKeys, gotKeys)
+	want, got := pair.paddedRows(nodes)
+	changes := diffRows(want, got)
+
 	var summary string
 	switch {
 	case pair.want == nil:
-		summary = fmt.Sprintf("%s: the document has no counterpart of %s", r.file, quoteTitle(pair.got.heading()))
+		title := quoteTitle(pair.got.heading())
+		summary = fmt.Sprintf("%s: the document has no counterpart of %s", r.file, title)
 	case pair.got == nil:
-		summary = fmt.Sprintf("%s:%d: the run has no counterpart of %s", r.file, pair.want.line, quoteTitle(pair.want.title))
+		title := quoteTitle(pair.want.title)
+		summary = fmt.Sprintf("%s:%d: the run has no counterpart of %s", r.file, pair.want.line, title)
 	case len(changes) == 0:
 		return nil
 	default:
@@ -145,26 +145,71 @@ func (r *ReferenceDocument) compareSection(pair sectionPair, nodes int) []string
 	return append([]string{summary}, formatDiff(want, got, changes, nodes)...)
 }
 
+// paddedRows returns the rows of the document's section and of the run's, with cells for the given
+// number of nodes. A missing section has no rows.
+func (p sectionPair) paddedRows(nodes int) (want []referenceRow, got [][]string) {
+	if p.want != nil {
+		for _, row := range p.want.rows {
+			padding := make([]string, columnsPerNode*nodes-len(row.cells))
+			want = append(want, referenceRow{line: row.line, cells: slices.Concat(row.cells, padding)})
+		}
+	}
+	if p.got != nil {
+		got = gridRows(p.got.table.Rows, nodes)[gridHeaderRows:]
+	}
+	return want, got
+}
+
+// diffRows returns the changes that turn the document's rows, want, into the run's rows, got.
+func diffRows(want []referenceRow, got [][]string) []lcs.Diff {
+	wantLines := make([]string, len(want))
+	for i, row := range want {
+		wantLines[i] = strings.Join(row.cells, "|")
+	}
+	gotLines := make([]string, len(got))
+	for i, cells := range got {
+		gotLines[i] = strings.Join(cells, "|")
+	}
+	return lcs.DiffLines(wantLines, gotLines)
+}
+
 // describeChange returns the position and a description of one difference between a section of the
-// document, whose padded rows are in rows, and the rows of the run.
-func (r *ReferenceDocument) describeChange(section *referenceSection, rows []referenceRow, got [][]string, change lcs.Diff) string {
-	name, k := quoteTitle(section.title), change.Start
-	if k == len(section.rows) {
-		return fmt.Sprintf("%s:%d: %s has %s, but the run has more", r.file, section.line, name, english.Plural(k, "row", "rows"))
+// document, whose padded rows are in want, and the rows of the run.
+func (r *ReferenceDocument) describeChange(
+	section *referenceSection, want []referenceRow, got [][]string, change lcs.Diff,
+) string {
+	title := quoteTitle(section.title)
+	if change.Start == len(want) {
+		rowCount := english.Plural(len(want), "row", "rows")
+		return fmt.Sprintf("%s:%d: %s has %s, but the run has more", r.file, section.line, title, rowCount)
 	}
-	position := fmt.Sprintf("%s:%d: %s, row %d of %d: ", r.file, section.rows[k].line, name, k+1, len(section.rows))
-	if change.Start == change.End {
-		return position + "the run has " + english.Plural(change.ReplEnd-change.ReplStart, "extra row", "extra rows") + " before this one"
+
+	row := want[change.Start]
+	position := fmt.Sprintf("%s:%d: %s, row %d of %d: ", r.file, row.line, title, change.Start+1, len(want))
+	removed := change.End - change.Start
+	added := change.ReplEnd - change.ReplStart
+	if removed == 0 {
+		return position + "the run has " + english.Plural(added, "extra row", "extra rows") + " before this one"
 	}
-	if change.ReplStart < change.ReplEnd {
-		for c, want := range rows[k].cells {
-			if cell := got[change.ReplStart][c]; cell != want {
-				return position + fmt.Sprintf("%s of %s: want %s, got %s",
-					[]string{"Role", "Op", "Delta"}[c%3], raft.NodeID(c/3+1), describeCell(want), describeCell(cell))
-			}
+	if added > 0 {
+		if difference := describeCellDifference(row.cells, got[change.ReplStart]); difference != "" {
+			return position + difference
 		}
 	}
 	return position + "the run lacks this row"
+}
+
+// describeCellDifference describes the first cell in which two grid table rows of equal length differ.
+// It returns "" if there is none.
+func describeCellDifference(want, got []string) string {
+	for i := range want {
+		if got[i] != want[i] {
+			column := gridColumns[i%columnsPerNode]
+			node := raft.NodeID(i/columnsPerNode + 1)
+			return fmt.Sprintf("%s of %s: want %s, got %s", column, node, describeCell(want[i]), describeCell(got[i]))
+		}
+	}
+	return ""
 }
 
 // formatDiff returns a table of the changed rows, each with up to contextRows matching rows around
@@ -173,37 +218,45 @@ func formatDiff(want []referenceRow, got [][]string, changes []lcs.Diff, nodes i
 	if len(changes) == 0 {
 		return nil
 	}
-	rows := [][]string{append([]string{"  Line", "Node", "Op"}, nodeNames(nodes)...)}
-	addWanted := func(marker string, from, to int) {
-		for _, row := range want[from:to] {
-			rows = append(rows, compactRow(marker+strconv.Itoa(row.line), row.cells))
+
+	header := append([]string{"  Line", "Node", "Op"}, nodeNames(nodes)...)
+	table := [][]string{header}
+	addDocumentRows := func(marker string, rows []referenceRow) {
+		for _, row := range rows {
+			table = append(table, compactRow(marker+strconv.Itoa(row.line), row.cells))
 		}
 	}
-	shown := 0 // shown is the number of the document's rows that have been printed or skipped.
+
+	previousEnd := 0
 	for i, change := range changes {
-		if from := change.Start - contextRows; from > shown {
-			if shown = from; i > 0 {
-				rows = append(rows, []string{"  ..."})
-			}
-		}
-		addWanted("  ", shown, change.Start)
-		addWanted("- ", change.Start, change.End)
-		for _, cells := range got[change.ReplStart:change.ReplEnd] {
-			rows = append(rows, compactRow("+", cells))
-		}
-		shown = min(change.End+contextRows, len(want))
+		// The context overlaps neither the rows that are already shown nor the next change.
+		contextStart := max(change.Start-contextRows, previousEnd)
+		contextEnd := min(change.End+contextRows, len(want))
 		if i+1 < len(changes) {
-			shown = min(shown, changes[i+1].Start)
+			contextEnd = min(contextEnd, changes[i+1].Start)
 		}
-		addWanted("  ", change.End, shown)
+
+		if i > 0 && contextStart > previousEnd {
+			table = append(table, []string{"  ..."})
+		}
+		addDocumentRows("  ", want[contextStart:change.Start])
+		addDocumentRows("- ", want[change.Start:change.End])
+		for _, cells := range got[change.ReplStart:change.ReplEnd] {
+			table = append(table, compactRow("+", cells))
+		}
+		addDocumentRows("  ", want[change.End:contextEnd])
+		previousEnd = contextEnd
 	}
+	return alignDiffRows(table)
+}
+
+// alignDiffRows returns one line for each row, with aligned columns and without trailing empty cells.
+// No row may have more cells than the first.
+func alignDiffRows(rows [][]string) []string {
 	widths := columnWidths(rows, make([]int, len(rows[0])))
 	lines := make([]string, len(rows))
 	for i, row := range rows {
-		for c, cell := range row {
-			row[c] = padRight(cell, widths[c])
-		}
-		lines[i] = strings.TrimRight(strings.Join(row, " | "), " |")
+		lines[i] = strings.TrimRight(joinPadded(row, widths), " |")
 	}
 	return lines
 }
@@ -211,17 +264,19 @@ func formatDiff(want []referenceRow, got [][]string, changes []lcs.Diff, nodes i
 // compactRow converts a row of a grid table to the narrower terminal layout, which has the label,
 // the acting nodes, their operations, and one cell per node.
 func compactRow(label string, cells []string) []string {
-	var at, ops []string
-	row := []string{label, "", ""}
-	for i, name := range nodeNames(len(cells) / 3) {
-		role, op, delta := cells[3*i], cells[3*i+1], cells[3*i+2]
+	var actingNodes, ops, nodeCells []string
+	for i, name := range nodeNames(len(cells) / columnsPerNode) {
+		columns := cells[columnsPerNode*i:]
+		role, op, delta := columns[0], columns[1], columns[2]
 		if op != "" {
-			at, ops = append(at, name), append(ops, op)
+			actingNodes = append(actingNodes, name)
+			ops = append(ops, op)
 		}
-		row = append(row, truncateCell(strings.TrimSpace(role+" "+delta)))
+		nodeCells = append(nodeCells, truncateCell(strings.TrimSpace(role+" "+delta)))
 	}
-	row[1], row[2] = strings.Join(at, ", "), truncateCell(strings.Join(ops, ", "))
-	return row
+
+	row := []string{label, strings.Join(actingNodes, ", "), truncateCell(strings.Join(ops, ", "))}
+	return append(row, nodeCells...)
 }
 
 func describeCell(s string) string {
@@ -238,7 +293,7 @@ func quoteTitle(s string) string {
 	return "“" + truncateCell(s) + "”"
 }
 
-// truncate shortens s to maxCellWidth characters, ending with an ellipsis.
+// truncateCell shortens s to maxCellWidth characters, ending with an ellipsis.
 func truncateCell(s string) string {
 	if runes := []rune(s); len(runes) > maxCellWidth {
 		return string(runes[:maxCellWidth-1]) + "…"

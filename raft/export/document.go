@@ -50,22 +50,13 @@ func writeDocument(m markup, d Document, parts []runSection, excerpt int) {
 	if excerpt != 0 {
 		m.comment(fmt.Sprintf(excerptComment, excerpt))
 	}
-	diagrams := buildDiagrams(d, parts, false)
-	for i := range parts {
-		p := &parts[i]
-		if p.table.Omitted {
-			writeWarnings(m, p.warnings)
-			continue
-		}
-		if p.number > 0 || len(parts) > 1 {
-			m.heading(cmp.Or(p.heading(), "Before the first section"))
-		}
-		writeSection(m, d.Journal, p, diagrams[i])
-	}
+
+	writeSections(m, d, parts)
 	hasTables := slices.ContainsFunc(parts, func(p runSection) bool { return !p.table.Omitted })
 	if !hasTables {
 		m.prose(noEvents + " in this run.")
 	}
+
 	if d.EndsWithSetup {
 		m.heading("Rules of this run")
 		writeSetup(m, d.Setup)
@@ -75,23 +66,47 @@ func writeDocument(m markup, d Document, parts []runSection, excerpt int) {
 	}
 }
 
-func writeSection(m markup, j *trace.Journal, p *runSection, g diagram) {
-	m.prose(p.Prose)
-	writeList(m, "Questions in this section:", p.Questions)
-	writeList(m, "Task in this section (the run shows one solution):", p.Tasks)
-	writeList(m, "Raft features used:", describeFeatures(p.usedFeatures(j)))
-	writeList(m, "Raft features tested:", describeFeatures(p.Tests))
-	writeWarnings(m, p.warnings)
-	m.collapse("Trace table", false, func() { writeTraceTable(m, j, p) })
-	givesAwayAnswer := len(p.Questions)+len(p.Tasks) > 0
+// writeSections writes each section under its heading. Of a section whose table is omitted, it writes
+// only the warnings about violated invariants.
+func writeSections(m markup, d Document, parts []runSection) {
+	const joined = false
+	diagrams := buildDiagrams(d, parts, joined)
+	for i := range parts {
+		section := &parts[i]
+		if section.table.Omitted {
+			writeWarnings(m, section.warnings)
+			continue
+		}
+
+		// A run without sections consists of one unnumbered part, which needs no heading.
+		if section.number > 0 || len(parts) > 1 {
+			m.heading(cmp.Or(section.heading(), "Before the first section"))
+		}
+		writeSection(m, d.Journal, section, diagrams[i])
+	}
+}
+
+// writeSection writes the text, the trace table and the sequence diagram of one section.
+func writeSection(m markup, j *trace.Journal, section *runSection, sequence diagram) {
+	m.prose(section.Prose)
+	writeList(m, "Questions in this section:", section.Questions)
+	writeList(m, "Task in this section (the run shows one solution):", section.Tasks)
+	writeList(m, "Raft features used:", describeFeatures(section.usedFeatures(j)))
+	writeList(m, "Raft features tested:", describeFeatures(section.Tests))
+	writeWarnings(m, section.warnings)
+
+	// The table starts closed. The diagram starts open, unless it would give away an answer.
+	m.collapse("Trace table", false, func() { writeTraceTable(m, j, section) })
+	givesAwayAnswer := len(section.Questions) > 0 || len(section.Tasks) > 0
 	m.collapse("Sequence diagram", !givesAwayAnswer, func() {
-		g.title = "" // The section's heading is just above.
-		for _, part := range g.split(maxDiagramHeight) {
+		sequence.title = "" // The section's heading is just above.
+		for _, part := range sequence.split(maxDiagramHeight) {
 			m.diagram(part)
 		}
 	})
-	if p.Fix != "" {
-		m.prose("The run above does not use the following fix.\n\n" + p.Fix)
+
+	if section.Fix != "" {
+		m.prose("The run above does not use the following fix.\n\n" + section.Fix)
 	}
 }
 
@@ -129,30 +144,26 @@ func writeWarnings(m markup, warnings []string) {
 
 // writeTraceTable writes the section's trace table. The rows have no event numbers, so it interrupts the
 // table to name each event that violates an invariant or that a violation cites.
-func writeTraceTable(m markup, j *trace.Journal, p *runSection) {
-	m.legendLink()
-	if len(p.table.Rows) == 0 {
-		m.prose(noEvents + " in this section, so the table shows only each node's role at its end.")
-		m.table(gridRows([]trace.Row{trace.RolesAt(j, p.last)}, p.table.Nodes), 2)
-		return
-	}
-	remarks := map[int][]string{}
-	for _, event := range p.cited {
-		remarks[event] = []string{fmt.Sprintf("Event %d occurs here.", event)}
-	}
-	for _, v := range p.violations {
-		remarks[v.Event] = append(remarks[v.Event], fmt.Sprintf("%s %s is violated here, at event %d.", violationMarker, v.Invariant, v.Event))
-	}
+func writeTraceTable(m markup, j *trace.Journal, section *runSection) {
 	writeRows := func(rows []trace.Row) {
 		if len(rows) > 0 {
-			m.table(gridRows(rows, p.table.Nodes), 2)
+			m.table(gridRows(rows, section.table.Nodes), gridHeaderRows)
 		}
 	}
-	rest := p.table.Rows
+
+	m.legendLink()
+	if len(section.table.Rows) == 0 {
+		m.prose(noEvents + " in this section, so the table shows only each node's role at its end.")
+		writeRows([]trace.Row{trace.RolesAt(j, section.last)})
+		return
+	}
+
+	remarks := section.remarksByEvent()
+	rest := section.table.Rows
 	for _, event := range slices.Sorted(maps.Keys(remarks)) {
-		n := countRowsThrough(rest, event)
-		writeRows(rest[:n])
-		rest = rest[n:]
+		count := countRowsThrough(rest, event)
+		writeRows(rest[:count])
+		rest = rest[count:]
 		for _, text := range remarks[event] {
 			m.prose(text)
 		}
@@ -160,6 +171,20 @@ func writeTraceTable(m markup, j *trace.Journal, p *runSection) {
 	writeRows(rest)
 }
 
+// remarksByEvent returns the sentences that interrupt the section's trace table, keyed by event number.
+func (p *runSection) remarksByEvent() map[int][]string {
+	remarks := map[int][]string{}
+	for _, event := range p.cited {
+		remarks[event] = []string{fmt.Sprintf("Event %d occurs here.", event)}
+	}
+	for _, v := range p.violations {
+		remark := fmt.Sprintf("%s %s is violated here, at event %d.", violationMarker, v.Invariant, v.Event)
+		remarks[v.Event] = append(remarks[v.Event], remark)
+	}
+	return remarks
+}
+
+// writeLegend explains the notation of trace tables, with one table for each of a node's columns.
 func writeLegend(m markup) {
 	m.heading(legendTitle)
 	m.prose("Each row of a trace table is an event at one node, and each node has three columns.")

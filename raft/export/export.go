@@ -16,9 +16,10 @@ import (
 
 // Document is a run together with the text that describes it.
 type Document struct {
-	Title    string
-	About    string    // About describes the run in Markdown.
-	Sections []Section // Sections describes the run's sections in order. It can be shorter than the number of sections in the journal.
+	Title string
+	About string // About describes the run in Markdown.
+	// Sections describes the run's sections in order. It can be shorter than the number of sections in the journal.
+	Sections []Section
 
 	Setup Setup // Setup appears only in the rst and markdown formats.
 	// EndsWithSetup moves Setup from the start of a document to its end, where it cannot give away an answer.
@@ -44,15 +45,25 @@ type Section struct {
 	Uses, Tests []string
 
 	Questions []string // Questions lists the questions that the section asks, without their answers.
-	Tasks     []string // Tasks holds the goal of the section's task, if any, in inline Markdown. The run contains its solution.
-	Fix       string   // Fix explains, in Markdown, the change of rules that would prevent the failure that the section shows.
+	// Tasks holds the goal of the section's task, if any, in inline Markdown. The run contains its solution.
+	Tasks []string
+	// Fix explains, in Markdown, the change of rules that would prevent the failure that the section shows.
+	Fix string
 }
 
 // Formats lists the format names that [Export] and [Write] accept.
 var Formats = []string{"table", "rst", "json", "csv", "puml", "mermaid", "markdown"}
 
 // Extensions maps each format name to its file name extension, without the dot.
-var Extensions = map[string]string{"table": "txt", "rst": "rst", "json": "json", "csv": "csv", "puml": "puml", "mermaid": "mmd", "markdown": "md"}
+var Extensions = map[string]string{
+	"table":    "txt",
+	"rst":      "rst",
+	"json":     "json",
+	"csv":      "csv",
+	"puml":     "puml",
+	"mermaid":  "mmd",
+	"markdown": "md",
+}
 
 // Export is like [Write], but returns the whole output at once.
 func Export(format string, d Document, section int) ([]byte, error) {
@@ -79,28 +90,16 @@ func Export(format string, d Document, section int) ([]byte, error) {
 // counts as one section. Write returns an error if the format or section does not exist, or
 // if d.Config or d.Actions cannot be encoded as JSON.
 func Write(emit func(chunk []byte), format string, d Document, section int) error {
-	tables := trace.Tables
-	if format == "json" {
-		tables = trace.Sections // JSON contains the events themselves, so it needs no table rows.
-	}
-	all := splitIntoSections(d, tables(d.Journal))
-	parts, err := selectSection(all, section)
+	parts, excerpt, err := sectionsToWrite(format, d, section)
 	if err != nil {
 		return err
 	}
-	if section != 0 && parts[0].table.Omitted && slices.Contains([]string{"table", "rst", "csv", "markdown"}, format) {
-		return fmt.Errorf("section %d has no trace table, because it specifies \"table: false\"", section)
-	}
-	excerpt := 0
-	if len(parts) < len(all) {
-		excerpt = section
-	}
-	noteCitations(parts, all)
+
 	w := &chunkWriter{emit: emit}
 	switch format {
 	case "json":
 		first, last := 1, d.Journal.Len()
-		if section != 0 {
+		if section != wholeRun {
 			first, last = parts[0].table.First, parts[0].last
 		}
 		err = writeJSON(w, d, first, last, parts)
@@ -123,6 +122,39 @@ func Write(emit func(chunk []byte), format string, d Document, section int) erro
 	}
 	w.flush()
 	return err
+}
+
+// wholeRun is the section number that selects all sections.
+const wholeRun = 0
+
+// tableFormats lists the formats that are built around trace tables.
+var tableFormats = []string{"table", "rst", "csv", "markdown"}
+
+// sectionsToWrite returns the sections that the arguments of [Write] select. excerpt is the number of
+// the selected section if others are left out, and 0 otherwise.
+func sectionsToWrite(format string, d Document, section int) (parts []runSection, excerpt int, err error) {
+	var tables []trace.Table
+	if format == "json" {
+		tables = trace.Sections(d.Journal) // JSON contains the events themselves, so it needs no table rows.
+	} else {
+		tables = trace.Tables(d.Journal)
+	}
+	all := splitIntoSections(d, tables)
+
+	parts, err = selectSection(all, section)
+	if err != nil {
+		return nil, 0, err
+	}
+	lacksTable := section != wholeRun && parts[0].table.Omitted
+	if lacksTable && slices.Contains(tableFormats, format) {
+		return nil, 0, fmt.Errorf("section %d has no trace table, because it specifies \"table: false\"", section)
+	}
+
+	noteCitations(parts, all)
+	if len(parts) < len(all) {
+		excerpt = section
+	}
+	return parts, excerpt, nil
 }
 
 // chunkWriter buffers output and passes it to emit in chunks. If emit is nil, all output stays in
@@ -166,7 +198,8 @@ type runSection struct {
 	last       int // last is the number of the section's last event.
 	violations []invariant.Violation
 	warnings   []string // warnings describes the violations, with the section of each event that they cite.
-	cited      []int    // cited holds the section's events that a violation cites and that are not violations themselves.
+	// cited holds the section's events that a violation cites and that are not violations themselves.
+	cited []int
 }
 
 // heading returns the numbered title of the section, or "" for the events before the first section.
@@ -181,15 +214,21 @@ func (p *runSection) heading() string {
 func splitIntoSections(d Document, tables []trace.Table) []runSection {
 	parts := numberSections(tables)
 	setLastEvents(parts, d.Journal)
+
 	violations := invariant.CheckJournal(d.Journal).Violations()
 	for i := range parts {
-		p := &parts[i]
-		p.violations = violationsBetween(violations, p.table.First, p.last)
-		if k := p.number - 1; k >= 0 && k < len(d.Sections) {
-			p.Section = d.Sections[k]
+		part := &parts[i]
+		part.violations = violationsBetween(violations, part.table.First, part.last)
+
+		hasText := part.number >= 1 && part.number <= len(d.Sections)
+		if hasText {
+			part.Section = d.Sections[part.number-1]
 		}
-		if p.Title == "" || strings.HasPrefix(p.table.Title, trace.ReplayedTitlePrefix) {
-			p.Title = p.table.Title
+
+		// Only the journal's title says that a replay has diverged from its original run.
+		hasDiverged := strings.HasPrefix(part.table.Title, trace.ReplayedTitlePrefix)
+		if part.Title == "" || hasDiverged {
+			part.Title = part.table.Title
 		}
 	}
 	return parts
@@ -199,7 +238,8 @@ func splitIntoSections(d Document, tables []trace.Table) []runSection {
 func setLastEvents(parts []runSection, j *trace.Journal) {
 	last := j.Len()
 	for i := len(parts) - 1; i >= 0; i-- {
-		parts[i].last, last = last, parts[i].table.First-1
+		parts[i].last = last
+		last = parts[i].table.First - 1
 	}
 }
 
@@ -208,7 +248,8 @@ func numberSections(tables []trace.Table) []runSection {
 	parts := make([]runSection, len(tables))
 	number := 0
 	for i, t := range tables {
-		parts[i].table, parts[i].Title = t, t.Title
+		parts[i].table = t
+		parts[i].Title = t.Title
 		if t.Title != "" {
 			number++
 			parts[i].number = number
@@ -217,21 +258,24 @@ func numberSections(tables []trace.Table) []runSection {
 	return parts
 }
 
+// selectSection returns the subslice of parts that holds the section with the given number, or all of
+// parts for wholeRun. A run without sections counts as one section.
 func selectSection(parts []runSection, section int) ([]runSection, error) {
-	if section == 0 {
+	if section == wholeRun {
 		return parts, nil
 	}
 	if section == 1 && len(parts) == 1 {
 		return parts, nil
 	}
-	sections := 0
+
+	sectionCount := 1
 	for i := range parts {
 		if parts[i].number == section {
 			return parts[i : i+1], nil
 		}
-		sections = max(sections, parts[i].number)
+		sectionCount = max(sectionCount, parts[i].number)
 	}
-	return nil, fmt.Errorf("there is no section %d: the run has %d (use 0 for the whole run)", section, max(sections, 1))
+	return nil, fmt.Errorf("there is no section %d: the run has %d (use 0 for the whole run)", section, sectionCount)
 }
 
 // collapseWhitespace collapses all whitespace in s to single spaces and replaces invalid UTF-8.

@@ -64,20 +64,23 @@ func (p *runSection) usedFeatures(j *trace.Journal) []string {
 	if len(p.Uses) > 0 {
 		return p.Uses
 	}
+
 	var used []string
-	add := func(name string) {
+	add := func(name string) { // The name is empty if a lookup below finds no feature.
 		isListed := slices.Contains(used, name) || slices.Contains(p.Tests, name)
 		if name != "" && !isListed {
 			used = append(used, name)
 		}
 	}
+
 	for seq := p.table.First; seq <= p.last; seq++ {
 		e := j.Event(seq)
 		add(featuresByKind[e.Kind])
 		if e.Kind == trace.Handle {
 			add(featureOfMessage(j.Message(e.Message).Message))
 		}
-		if slices.ContainsFunc(e.Links, func(l trace.Link) bool { return l.State != trace.Open }) {
+		cutsLink := slices.ContainsFunc(e.Links, func(l trace.Link) bool { return l.State != trace.Open })
+		if cutsLink {
 			add("network partition")
 		}
 		for note := range e.Notes.All() {
@@ -94,7 +97,7 @@ func featureOfMessage(m *raft.Message) string {
 		return featuresByMessage[m.Type]
 	case len(m.Entries) > 0:
 		return "log replication"
-	case m.Knows("entries"):
+	case m.Knows("entries"): // Entries that another implementation did not report also look empty.
 		return "heartbeats"
 	}
 	return ""

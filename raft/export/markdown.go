@@ -41,7 +41,8 @@ func (w markdownWriter) collapse(summary string, open bool, body func()) {
 	w.block("</details>")
 }
 
-// table joins the header rows into one, because Markdown allows no more.
+// table writes a table, and overwrites the cells of rows. It joins the header rows into one, because
+// Markdown allows no more.
 func (w markdownWriter) table(rows [][]string, headerRows int) {
 	escapeCells(rows, escapeMarkdown)
 	header := rows[0]
@@ -50,7 +51,9 @@ func (w markdownWriter) table(rows [][]string, headerRows int) {
 			header[i] += " " + cell
 		}
 	}
-	w.block("| " + strings.Join(header, " | ") + " |\n" + strings.Repeat("|---", len(header)) + "|")
+
+	delimiter := strings.Repeat("|---", len(header)) + "|"
+	w.block("| " + strings.Join(header, " | ") + " |\n" + delimiter)
 	for _, row := range rows[headerRows:] {
 		w.out.WriteString("| " + strings.Join(row, " | ") + " |\n")
 	}
@@ -66,24 +69,38 @@ func (w markdownWriter) diagram(g diagram) {
 // character reference, a formula or an automatic link.
 func escapeMarkdown(s string) string {
 	var b strings.Builder
-	before := ' '
 	for i, r := range s {
-		next, _ := utf8.DecodeRuneInString(s[i+utf8.RuneLen(r):])
-		mayEndListNumber := i > 0 && (r == '.' || r == ')')
-		switch {
-		case strings.ContainsRune("\\`*[]<>|~&$#", r),
-			r == '_' && !(isWordChar(before) && isWordChar(next)),
-			r == ':' && next == '/',
-			r == '!' && i == len(s)-1,                           // A trailing "!" would turn a following link into an image.
-			r == '.' && before == 'w' && unicode.IsLetter(next), // GitHub turns text that starts with "www." into a link.
-			i == 0 && strings.ContainsRune("-+=", r),
-			mayEndListNumber && strings.Trim(s[:i], "0123456789") == "":
+		if isMarkdownSyntax(s[:i], r, s[i+utf8.RuneLen(r):]) {
 			b.WriteByte('\\')
 		}
 		b.WriteRune(r)
-		before = r
 	}
 	return b.String()
+}
+
+// isMarkdownSyntax reports whether GitHub could give r a special meaning between the texts before and after.
+func isMarkdownSyntax(before string, r rune, after string) bool {
+	previous, _ := utf8.DecodeLastRuneInString(before)
+	next, _ := utf8.DecodeRuneInString(after)
+
+	switch r {
+	case '\\', '`', '*', '[', ']', '<', '>', '|', '~', '&', '$', '#':
+		return true
+	case '_': // An underscore inside a word is not emphasis.
+		return !isWordChar(previous) || !isWordChar(next)
+	case ':': // GitHub turns text such as "https://…" into a link.
+		return next == '/'
+	case '!': // A trailing "!" would turn a following link into an image.
+		return after == ""
+	case '-', '+', '=': // These can start a list item or the underline of a heading.
+		return before == ""
+	case '.', ')':
+		endsListNumber := before != "" && strings.Trim(before, "0123456789") == ""
+		// GitHub turns text that starts with "www." into a link.
+		mayStartLink := r == '.' && previous == 'w' && unicode.IsLetter(next)
+		return endsListNumber || mayStartLink
+	}
+	return false
 }
 
 func isWordChar(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }

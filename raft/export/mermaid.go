@@ -14,21 +14,25 @@ const MaxMermaidBytes = 50_000
 // writeMermaid writes the run as one Mermaid diagram, because a Mermaid file cannot hold more. If
 // there are several sections, a note across all nodes introduces each of them.
 func writeMermaid(b *chunkWriter, d Document, parts []runSection) {
-	all := buildDiagrams(d, parts, len(parts) > 1)
-	if len(all) == 1 {
-		writeMermaidDiagram(b, all[0])
+	joined := len(parts) > 1
+	diagrams := buildDiagrams(d, parts, joined)
+	if len(diagrams) == 1 {
+		writeMermaidDiagram(b, diagrams[0])
 		return
 	}
+
 	whole := diagram{title: collapseWhitespace(d.Title), nodes: d.Journal.TotalNodes()}
-	for i, g := range all {
+	for i, section := range diagrams {
 		if heading := parts[i].heading(); heading != "" {
-			whole.elements = append(whole.elements, diagramElement{text: heading, first: 1, last: raft.NodeID(g.nodes)})
+			note := diagramElement{text: heading, first: 1, last: raft.NodeID(section.nodes)}
+			whole.elements = append(whole.elements, note)
 		}
-		whole.elements = append(whole.elements, g.elements...)
+		whole.elements = append(whole.elements, section.elements...)
 	}
 	writeMermaidDiagram(b, whole)
 }
 
+// writeMermaidDiagram writes the Mermaid source of g, with the clients to the left of the nodes.
 func writeMermaidDiagram(b *chunkWriter, g diagram) {
 	b.WriteString("sequenceDiagram\n")
 	if g.title != "" {
@@ -45,21 +49,22 @@ func writeMermaidDiagram(b *chunkWriter, g diagram) {
 	}
 }
 
-func formatMermaidElement(m diagramElement) string {
-	text := strings.ReplaceAll(escapeMermaid(m.wrappedText()), "\n", "<br/>")
-	if m.arrow {
-		line := "-"
-		if m.reply {
-			line = "--"
-		}
-		head := [...]string{delivered: ">>", lost: "x", inFlight: ")"}[m.status]
-		return fmt.Sprintf("%s%s%s%s: %s", participantID(m.from), line, head, participantID(m.to), text)
+// mermaidArrowHeads holds Mermaid's syntax for the head of an arrow, indexed by delivery status.
+var mermaidArrowHeads = [...]string{delivered: ">>", lost: "x", inFlight: ")"}
+
+// formatMermaidElement returns the Mermaid statement for an arrow or a note.
+func formatMermaidElement(element diagramElement) string {
+	text := strings.ReplaceAll(escapeMermaid(element.wrappedText()), "\n", "<br/>")
+	if element.arrow {
+		arrow := element.arrowShaft() + mermaidArrowHeads[element.status]
+		return fmt.Sprintf("%s%s%s: %s", participantID(element.from), arrow, participantID(element.to), text)
 	}
-	over := participantID(m.first)
-	if m.last != m.first {
-		over += "," + participantID(m.last)
+
+	lifelines := participantID(element.first)
+	if element.last != element.first {
+		lifelines += "," + participantID(element.last)
 	}
-	return fmt.Sprintf("Note over %s: %s", over, text)
+	return fmt.Sprintf("Note over %s: %s", lifelines, text)
 }
 
 // escapeMermaid escapes text for Mermaid, in which a semicolon ends a statement, a number sign

@@ -58,24 +58,29 @@ type referenceRow struct {
 // wrote it for a run without rows.
 func ParseDocument(file, text string) (*ReferenceDocument, error) {
 	text = strings.ReplaceAll(strings.ToValidUTF8(text, "\ufffd"), "\r\n", "\n")
-	r := documentParser{ReferenceDocument: ReferenceDocument{file: file}, lines: strings.Split(text, "\n")}
-	parseBlock := r.parseRSTBlock
+	parser := documentParser{ReferenceDocument: ReferenceDocument{file: file}, lines: strings.Split(text, "\n")}
+	parseBlock := parser.parseRSTBlock
 	if strings.HasSuffix(file, ".md") || strings.HasPrefix(text, "# ") {
-		parseBlock = r.parseMarkdownBlock
+		parseBlock = parser.parseMarkdownBlock
 	}
-	for r.pos < len(r.lines) {
+
+	for parser.pos < len(parser.lines) { // Each block consumes at least one line.
 		if err := parseBlock(); err != nil {
 			return nil, err
 		}
 	}
-	r.endRun()
-	hasTable := slices.ContainsFunc(r.runs, func(run *ReferenceDocument) bool { return run.nodes > 0 })
-	if !hasTable && !r.isEmptyRun {
-		return nil, fmt.Errorf("%s: no trace table found: expected a table with the columns Role, Op and Delta for each node, "+
+	parser.endRun() // There is now at least one run.
+
+	hasTable := slices.ContainsFunc(parser.runs, func(run *ReferenceDocument) bool { return run.nodes > 0 })
+	if !hasTable && !parser.isEmptyRun {
+		return nil, fmt.Errorf("%s: no trace table found: "+
+			"expected a table with the columns Role, Op and Delta for each node, "+
 			"as \"raftplay export\" writes in the rst and markdown formats", file)
 	}
-	r.runs[0].LaterRuns = r.runs[1:]
-	return r.runs[0], nil
+
+	firstRun := parser.runs[0]
+	firstRun.LaterRuns = parser.runs[1:]
+	return firstRun, nil
 }
 
 type documentParser struct {
@@ -91,8 +96,14 @@ type documentParser struct {
 // endRun adds the current run to r.runs and starts an empty one.
 func (r *documentParser) endRun() {
 	run := r.ReferenceDocument
-	run.sections = slices.DeleteFunc(run.sections, func(s referenceSection) bool { return len(s.rows) == 0 && s.number == 0 })
-	r.runs, r.ReferenceDocument = append(r.runs, &run), ReferenceDocument{file: r.file}
+
+	// A title without a number starts a section only if a trace table follows it.
+	run.sections = slices.DeleteFunc(run.sections, func(s referenceSection) bool {
+		return len(s.rows) == 0 && s.number == 0
+	})
+
+	r.runs = append(r.runs, &run)
+	r.ReferenceDocument = ReferenceDocument{file: r.file}
 }
 
 // startsNextRun reports whether the top-level title on the current line is that of the next run.
@@ -103,16 +114,11 @@ func (r *documentParser) startsNextRun(title string) bool {
 
 // parseRSTBlock consumes a title, a block of code, a table or one line of anything else.
 func (r *documentParser) parseRSTBlock() error {
-	switch line := r.lines[r.pos]; {
-	case r.pos+1 < len(r.lines) && isTitle(line, r.lines[r.pos+1]):
-		hasOverline := r.pos > 0 && r.lines[r.pos-1] == r.lines[r.pos+1]
-		isDocumentTitle := hasOverline && r.pos == 1
-		isRunTitle := hasOverline && r.startsNextRun(line)
-		if isRunTitle {
-			r.endRun()
-		}
-		r.startSection(line, isDocumentTitle || isRunTitle)
-		r.pos += 2
+	line := r.lines[r.pos]
+	hasNextLine := r.pos+1 < len(r.lines)
+	switch {
+	case hasNextLine && isTitle(line, r.lines[r.pos+1]):
+		r.parseRSTTitle()
 	case startsLiteralBlock(line):
 		r.skipIndented()
 	case isTableBorder(line):
@@ -123,6 +129,22 @@ func (r *documentParser) parseRSTBlock() error {
 	return nil
 }
 
+// parseRSTTitle consumes a title and its underline. Only the titles of the document and of its later
+// runs also have an overline.
+func (r *documentParser) parseRSTTitle() {
+	title := r.lines[r.pos]
+	underline := r.lines[r.pos+1]
+	hasOverline := r.pos > 0 && r.lines[r.pos-1] == underline
+	isDocumentTitle := hasOverline && r.pos == 1 // The overline is the document's first line.
+	isRunTitle := hasOverline && r.startsNextRun(title)
+
+	if isRunTitle {
+		r.endRun()
+	}
+	r.startSection(title, isDocumentTitle || isRunTitle)
+	r.pos += 2
+}
+
 // parseMarkdownBlock consumes a heading, a block of code, a trace table or one line of anything else.
 func (r *documentParser) parseMarkdownBlock() error {
 	switch line := r.lines[r.pos]; {
@@ -130,12 +152,16 @@ func (r *documentParser) parseMarkdownBlock() error {
 		r.endRun()
 		r.pos++
 	case strings.HasPrefix(line, "## "):
-		r.startSection(line[len("## "):], false)
+		const isDocumentTitle = false
+		r.startSection(strings.TrimPrefix(line, "## "), isDocumentTitle)
 		r.pos++
 	case strings.HasPrefix(line, "```"):
 		r.skipFenced()
-	case strings.HasPrefix(line, "<details"), strings.HasPrefix(line, "</details"):
-		r.inDetails = line[1] != '/'
+	case strings.HasPrefix(line, "<details"):
+		r.inDetails = true
+		r.pos++
+	case strings.HasPrefix(line, "</details"):
+		r.inDetails = false
 		r.pos++
 	case r.inDetails && strings.HasPrefix(line, "|"): // A table outside of the element is part of the author's text.
 		return r.addTable(r.parsePipeRows())
@@ -149,18 +175,27 @@ func (r *documentParser) parseMarkdownBlock() error {
 func (r *documentParser) parseText(commentMarker string) {
 	line := r.lines[r.pos]
 	r.pos++
-	r.isEmptyRun = r.isEmptyRun || strings.HasPrefix(line, noEvents)
-	comment, isComment := strings.CutPrefix(line, commentMarker)
-	if !isComment {
-		return
+
+	if strings.HasPrefix(line, noEvents) {
+		r.isEmptyRun = true
 	}
+	if comment, isComment := strings.CutPrefix(line, commentMarker); isComment {
+		r.parseComment(comment)
+	}
+}
+
+// parseComment reads the excerpt number or the setup that [Export] stores in a comment. It ignores any
+// other comment, including a malformed one.
+func (r *documentParser) parseComment(comment string) {
 	var number int
 	if _, err := fmt.Sscanf(comment, excerptComment, &number); err == nil {
 		r.excerpt = number
 	}
+
 	if data, isSetup := strings.CutPrefix(comment, setupComment); isSetup {
+		// Unlike json.Unmarshal, a decoder ignores the "-->" that ends an HTML comment.
 		var setup Setup
-		if err := json.NewDecoder(strings.NewReader(data)).Decode(&setup); err == nil { // A decoder ignores the end of an HTML comment.
+		if err := json.NewDecoder(strings.NewReader(data)).Decode(&setup); err == nil {
 			r.Setup = setup
 		}
 	}
@@ -173,96 +208,129 @@ var numberedTitle = regexp.MustCompile(`(?i)^section (\d{1,9})\b`)
 // ignores titles without a number.
 func (r *documentParser) startSection(title string, isDocumentTitle bool) {
 	title = sanitizeLine(unescape(title))
+
 	number := 0
-	if match := numberedTitle.FindStringSubmatch(title); match != nil && !isDocumentTitle { // The title of a run can also start with "Section 1".
+	match := numberedTitle.FindStringSubmatch(title)
+	if match != nil && !isDocumentTitle { // The title of a run can also start with "Section 1".
 		number, _ = strconv.Atoi(match[1]) // The pattern matches only valid numbers.
 	}
-	if number > 0 || !r.numbered {
-		r.numbered = number > 0
-		r.sections = append(r.sections, referenceSection{line: r.pos + 1, title: title, number: number})
+
+	hasNumber := number > 0
+	if r.numbered && !hasNumber {
+		return
 	}
+	r.numbered = hasNumber
+	r.sections = append(r.sections, referenceSection{line: r.pos + 1, title: title, number: number})
 }
 
 // addTable adds the rows of a trace table to the current section. It ignores any other table.
 func (r *documentParser) addTable(rows []referenceRow) error {
-	head := slices.IndexFunc(rows, func(row referenceRow) bool { return isTraceTableHeader(row.cells) })
-	if head < 0 {
+	lastHeaderRow := slices.IndexFunc(rows, func(row referenceRow) bool { return isTraceTableHeader(row.cells) })
+	if lastHeaderRow < 0 {
 		return nil
 	}
-	nodes := len(rows[head].cells) / 3
-	location := func(line int) string { return fmt.Sprintf("%s:%d: ", r.file, line) }
-	switch {
-	case nodes > raft.MaxNodes:
-		return fmt.Errorf("%sthe table has %d nodes, but a cluster has at most %d", location(rows[head].line), nodes, raft.MaxNodes)
-	case nodes < r.nodes:
-		return fmt.Errorf("%sthe table has %d nodes, but earlier tables have %d", location(rows[head].line), nodes, r.nodes)
+	header, body := rows[:lastHeaderRow+1], rows[lastHeaderRow+1:]
+
+	nodes, err := r.parseTableHeader(header)
+	if err != nil {
+		return err
 	}
 	r.nodes = nodes
-	if head > 0 {
-		names := slices.Compact(slices.Clone(rows[head-1].cells))
-		if want := nodeNames(nodes); !slices.Equal(names, want) {
-			return fmt.Errorf("%sthe columns are for %s, but must be for %s in that order",
-				location(rows[head-1].line), strings.Join(names, ", "), strings.Join(want, ", "))
-		}
-	}
-	if len(r.sections) == 0 {
+
+	if len(r.sections) == 0 { // A table that precedes all titles gets a section without a title.
 		r.sections = append(r.sections, referenceSection{line: rows[0].line})
 	}
 	section := &r.sections[len(r.sections)-1]
-	for _, row := range rows[head+1:] {
+	columns := columnsPerNode * nodes
+	for _, row := range body {
 		if len(row.cells) == 1 { // A single cell is a remark that spans all columns.
 			continue
 		}
-		if len(row.cells) != 3*nodes {
-			return fmt.Errorf("%sthe row has %d cells, but the table has %d columns", location(row.line), len(row.cells), 3*nodes)
+		if len(row.cells) != columns {
+			return fmt.Errorf("%s:%d: the row has %d cells, but the table has %d columns",
+				r.file, row.line, len(row.cells), columns)
 		}
 		section.rows = append(section.rows, row)
 	}
 	return nil
 }
 
+// parseTableHeader validates the header of a trace table and returns its number of nodes. The last row
+// has the column headings. The row above it, if there is one, must name the nodes.
+func (r *documentParser) parseTableHeader(header []referenceRow) (nodes int, err error) {
+	headings := header[len(header)-1]
+	nodes = len(headings.cells) / columnsPerNode
+	if nodes > raft.MaxNodes {
+		return 0, fmt.Errorf("%s:%d: the table has %d nodes, but a cluster has at most %d",
+			r.file, headings.line, nodes, raft.MaxNodes)
+	}
+	if nodes < r.nodes {
+		return 0, fmt.Errorf("%s:%d: the table has %d nodes, but earlier tables have %d",
+			r.file, headings.line, nodes, r.nodes)
+	}
+	if len(header) == 1 {
+		return nodes, nil
+	}
+
+	nameRow := header[len(header)-2]
+	names := slices.Compact(slices.Clone(nameRow.cells)) // A name may be repeated above each of its columns.
+	if want := nodeNames(nodes); !slices.Equal(names, want) {
+		return 0, fmt.Errorf("%s:%d: the columns are for %s, but must be for %s in that order",
+			r.file, nameRow.line, strings.Join(names, ", "), strings.Join(want, ", "))
+	}
+	return nodes, nil
+}
+
 // parseGridRows consumes a grid table and returns its rows. It joins cells that wrap over several
 // lines.
 func (r *documentParser) parseGridRows() []referenceRow {
 	var rows []referenceRow
-	open := false
+	startsRow := true // All lines between two borders belong to one row.
 	for ; r.pos < len(r.lines); r.pos++ {
 		line := strings.TrimSpace(r.lines[r.pos])
 		if isTableBorder(line) {
-			open = false
+			startsRow = true
 			continue
 		}
 		if !strings.HasPrefix(line, "|") {
 			break
 		}
-		cells := splitCells(line)
-		if !open {
-			rows = append(rows, referenceRow{line: r.pos + 1, cells: make([]string, len(cells))})
-			open = true
+
+		if startsRow {
+			rows = append(rows, referenceRow{line: r.pos + 1})
+			startsRow = false
 		}
-		row := &rows[len(rows)-1]
-		for i, cell := range cells {
-			if i == len(row.cells) {
-				row.cells = append(row.cells, "")
-			}
-			row.cells[i] = strings.TrimSpace(row.cells[i] + " " + cell)
-		}
+		rows[len(rows)-1].addLine(splitCells(line))
 	}
 	return rows
+}
+
+// addLine appends the cells of one line of text to the row's cells, and adds any columns that the row lacks.
+func (row *referenceRow) addLine(cells []string) {
+	for i, cell := range cells {
+		if i == len(row.cells) {
+			row.cells = append(row.cells, "")
+		}
+		row.cells[i] = strings.TrimSpace(row.cells[i] + " " + cell)
+	}
 }
 
 // parsePipeRows consumes a Markdown table and returns its rows. It divides a header with cells such as
 // "N-1 Role" into the two rows that a grid table has.
 func (r *documentParser) parsePipeRows() []referenceRow {
-	names, columns := referenceRow{line: r.pos + 1}, referenceRow{line: r.pos + 1}
+	names := referenceRow{line: r.pos + 1}
+	columns := referenceRow{line: r.pos + 1}
 	for _, cell := range splitCells(r.lines[r.pos]) {
 		name, column, _ := strings.Cut(cell, " ")
-		names.cells, columns.cells = append(names.cells, name), append(columns.cells, column)
+		names.cells = append(names.cells, name)
+		columns.cells = append(columns.cells, column)
 	}
 	rows := []referenceRow{names, columns}
-	for r.pos++; r.pos < len(r.lines) && strings.HasPrefix(r.lines[r.pos], "|"); r.pos++ {
-		isDelimiter := r.pos == columns.line
-		if !isDelimiter {
+	r.pos++
+
+	delimiterPos := r.pos // A line such as "|---|---|" follows the header.
+	for ; r.pos < len(r.lines) && strings.HasPrefix(r.lines[r.pos], "|"); r.pos++ {
+		if r.pos != delimiterPos {
 			rows = append(rows, referenceRow{line: r.pos + 1, cells: splitCells(r.lines[r.pos])})
 		}
 	}
@@ -288,15 +356,17 @@ func unescape(s string) string { return escapePattern.ReplaceAllString(s, "$1") 
 // skipFenced skips the fenced block of code that starts on the current line.
 func (r *documentParser) skipFenced() {
 	line := r.lines[r.pos]
-	fence := line[:len(line)-len(strings.TrimLeft(line, "`"))]
+	afterFence := strings.TrimLeft(line, "`")
+	fence := strings.TrimSuffix(line, afterFence)
 	r.pos++
-	if strings.Contains(line[len(fence):], "`") { // The line is a paragraph that starts with a code span.
+	if strings.Contains(afterFence, "`") { // The line is a paragraph that starts with a code span.
 		return
 	}
+
 	for r.pos < len(r.lines) && !strings.HasPrefix(r.lines[r.pos], fence) {
 		r.pos++
 	}
-	r.pos++
+	r.pos++ // Skip the closing fence.
 }
 
 // skipIndented skips the current line and the indented block that follows it.
@@ -314,7 +384,7 @@ func indentOf(line string) int { return len(line) - len(strings.TrimLeft(line, "
 // startsLiteralBlock reports whether line introduces an indented block of code.
 func startsLiteralBlock(line string) bool {
 	line = strings.TrimSpace(line)
-	if directive, is := strings.CutPrefix(line, ".. "); is {
+	if directive, isDirective := strings.CutPrefix(line, ".. "); isDirective {
 		name, _, _ := strings.Cut(directive, "::")
 		return slices.Contains([]string{"code", "code-block", "sourcecode", "parsed-literal", "uml"}, name)
 	}
@@ -330,12 +400,16 @@ func isTableBorder(line string) bool {
 
 // isTitle reports whether line is text and below is a title underline.
 func isTitle(line, below string) bool {
+	const minUnderlineLength = 3
 	below = strings.TrimSpace(below)
-	if !hasLetterOrDigit(line) || len(below) < 3 {
+	if !hasLetterOrDigit(line) || len(below) < minUnderlineLength {
 		return false
 	}
-	isPunctuation := below[0] < unicode.MaxASCII && unicode.In(rune(below[0]), unicode.Punct, unicode.Symbol)
-	return isPunctuation && strings.Trim(below, below[:1]) == ""
+
+	// An underline repeats one ASCII punctuation character.
+	first := rune(below[0])
+	isPunctuation := first < unicode.MaxASCII && unicode.In(first, unicode.Punct, unicode.Symbol)
+	return isPunctuation && strings.Trim(below, string(first)) == ""
 }
 
 // hasLetterOrDigit reports whether line contains a letter or a digit.
@@ -346,11 +420,11 @@ func hasLetterOrDigit(line string) bool {
 // isTraceTableHeader reports whether cells are the column headings of a trace table.
 func isTraceTableHeader(cells []string) bool {
 	for i, cell := range cells {
-		if !strings.EqualFold(cell, []string{"Role", "Op", "Delta"}[i%3]) {
+		if !strings.EqualFold(cell, gridColumns[i%columnsPerNode]) {
 			return false
 		}
 	}
-	return len(cells) > 0 && len(cells)%3 == 0
+	return len(cells) > 0 && len(cells)%columnsPerNode == 0
 }
 
 // sanitizeLine returns s as one line with its control characters replaced, so that it is safe to

@@ -3,7 +3,6 @@ package export
 import (
 	"fmt"
 	"strings"
-	"unicode"
 
 	"raftplay/raft"
 )
@@ -18,6 +17,7 @@ func writePlantUML(b *chunkWriter, d Document, parts []runSection) {
 	}
 }
 
+// writePlantUMLDiagram writes the PlantUML source of g, with the clients to the left of the nodes.
 func writePlantUMLDiagram(b *chunkWriter, g diagram) {
 	b.WriteString("@startuml\n")
 	if g.title != "" {
@@ -35,29 +35,40 @@ func writePlantUMLDiagram(b *chunkWriter, g diagram) {
 	b.WriteString("@enduml\n")
 }
 
-func formatPlantUMLElement(m diagramElement) string {
-	text := strings.ReplaceAll(escapePlantUML(m.wrappedText()), "\n", "\\n")
-	if m.arrow {
-		line := "-"
-		if m.reply {
-			line = "--"
-		}
-		head := [...]string{delivered: ">", lost: ">x", inFlight: ">o"}[m.status]
-		return fmt.Sprintf("%s %s%s %s : %s", participantID(m.from), line, head, participantID(m.to), text)
+// plantUMLArrowHeads holds PlantUML's syntax for the head of an arrow, indexed by delivery status.
+var plantUMLArrowHeads = [...]string{delivered: ">", lost: ">x", inFlight: ">o"}
+
+// plantUMLNoteColors holds the background color of a note, indexed by its category.
+var plantUMLNoteColors = [...]string{
+	stateNote: "#FFFFEE", messageNote: "#E8F0FF", faultNote: "#FFDDDD",
+	networkNote: "#E8E8E8", editNote: "#F0E0FF", violationNote: "#FF9999",
+}
+
+// formatPlantUMLElement returns the PlantUML statement for an arrow or a note.
+func formatPlantUMLElement(element diagramElement) string {
+	text := strings.ReplaceAll(escapePlantUML(element.wrappedText()), "\n", `\n`)
+	if element.arrow {
+		arrow := element.arrowShaft() + plantUMLArrowHeads[element.status]
+		return fmt.Sprintf("%s %s %s : %s", participantID(element.from), arrow, participantID(element.to), text)
 	}
-	over := participantID(m.first)
-	if m.last != m.first {
-		over += ", " + participantID(m.last)
+
+	lifelines := participantID(element.first)
+	if element.last != element.first {
+		lifelines += ", " + participantID(element.last)
 	}
-	color := [...]string{
-		stateNote: "#FFFFEE", messageNote: "#E8F0FF", faultNote: "#FFDDDD",
-		networkNote: "#E8E8E8", editNote: "#F0E0FF", violationNote: "#FF9999",
-	}[m.category]
-	note := fmt.Sprintf("note over %s %s : %s", over, color, text)
-	if m.besidePrevious {
-		return "/ " + note
+	note := fmt.Sprintf("note over %s %s : %s", lifelines, plantUMLNoteColors[element.category], text)
+	if element.besidePrevious {
+		return "/ " + note // The slash puts a note at the same height as the previous one.
 	}
 	return note
+}
+
+// arrowShaft returns the syntax of a solid line, or of a dashed one for a reply, in both diagram languages.
+func (m diagramElement) arrowShaft() string {
+	if m.reply {
+		return "--"
+	}
+	return "-"
 }
 
 // participantID returns the identifier of a node in diagram source, such as "N1".
@@ -75,17 +86,17 @@ func escapePlantUML(s string) string {
 // 3/t2" stays readable.
 func escapeDiagramText(s string, reference func(rune) string) string {
 	var b strings.Builder
-	var before rune
+	var previous rune // previous is 0 at the start of the text.
 	for _, r := range s {
-		switch {
-		case r > '~', unicode.IsLetter(r), unicode.IsDigit(r),
-			strings.ContainsRune(" \n.,:()", r),
-			strings.ContainsRune("-/=", r) && r != before && before != 0:
+		isAlwaysSafe := r > '~' || isWordChar(r) || strings.ContainsRune(" \n.,:()", r)
+		// These characters can be markup when they start the text or are doubled, as in "--struck--".
+		isSafeHere := strings.ContainsRune("-/=", r) && previous != 0 && r != previous
+		if isAlwaysSafe || isSafeHere {
 			b.WriteRune(r)
-		default:
+		} else {
 			b.WriteString(reference(r))
 		}
-		before = r
+		previous = r
 	}
 	return b.String()
 }

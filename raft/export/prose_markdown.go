@@ -31,21 +31,14 @@ func renderMarkdownBlocks(blocks []markdown.Node) string {
 		case markdown.Heading:
 			out = append(out, renderMarkdownLine(wrapInBold(n.Children))+"\n")
 		case markdown.CodeBlock:
-			fence := backtickFence(n.Text, 3)
+			const minFenceLength = 3
+			fence := backtickFence(n.Text, minFenceLength)
 			out = append(out, fence+"\n"+n.Text+"\n"+fence+"\n")
 		case markdown.Quote:
 			quoted := strings.TrimSuffix(renderMarkdownBlocks(n.Children), "\n")
 			out = append(out, "> "+strings.ReplaceAll(quoted, "\n", "\n> ")+"\n")
 		case markdown.BulletList, markdown.OrderedList:
-			var list strings.Builder
-			for i, item := range n.Children {
-				marker := "- "
-				if n.Kind == markdown.OrderedList {
-					marker = strconv.Itoa(min(n.Start+i, maxListNumber)) + ". "
-				}
-				list.WriteString(formatListItem(marker, renderMarkdownBlocks(item.Children)))
-			}
-			out = append(out, list.String())
+			out = append(out, renderMarkdownList(n))
 		case markdown.Divider:
 			out = append(out, "***\n")
 		case markdown.Table:
@@ -58,9 +51,23 @@ func renderMarkdownBlocks(blocks []markdown.Node) string {
 // maxListNumber is the largest item number that CommonMark accepts.
 const maxListNumber = 999_999_999
 
+// renderMarkdownList renders a bullet list or an ordered list.
+func renderMarkdownList(list markdown.Node) string {
+	var b strings.Builder
+	for i, item := range list.Children {
+		marker := "- "
+		if list.Kind == markdown.OrderedList {
+			marker = strconv.Itoa(min(list.Start+i, maxListNumber)) + ". "
+		}
+		b.WriteString(formatListItem(marker, renderMarkdownBlocks(item.Children)))
+	}
+	return b.String()
+}
+
 // escapePipes escapes the pipes in the code spans of a table cell. Those in text are already escaped.
 var escapePipes = strings.NewReplacer(`\|`, `\|`, "|", `\|`)
 
+// renderMarkdownTable renders a table whose first row is the header.
 func renderMarkdownTable(rows []markdown.Node) string {
 	var b strings.Builder
 	for i, row := range rows {
@@ -88,25 +95,25 @@ func renderMarkdownLine(inlines []markdown.Node) string {
 // escapeMarkdownURL escapes the characters that would end a link target or a character reference in it.
 var escapeMarkdownURL = strings.NewReplacer("(", `\(`, ")", `\)`, ";", `\;`)
 
+// renderMarkdownInlines renders inline nodes, with all of their text escaped.
 func renderMarkdownInlines(inlines []markdown.Node) string {
 	var b strings.Builder
 	for _, n := range inlines {
 		switch n.Kind {
 		case markdown.Text:
-			trimmed := strings.TrimLeft(n.Text, " ")
-			b.WriteString(n.Text[:len(n.Text)-len(trimmed)] + escapeMarkdown(trimmed))
+			// Leading spaces would hide a list marker from escapeMarkdown.
+			text := strings.TrimLeft(n.Text, " ")
+			leadingSpaces := strings.TrimSuffix(n.Text, text)
+			b.WriteString(leadingSpaces + escapeMarkdown(text))
 		case markdown.Code:
-			fence, code := backtickFence(n.Text, 1), n.Text
-			if strings.Trim(code, " `") != code && strings.Trim(code, " ") != "" {
-				code = " " + code + " " // Markdown parsers strip one space from each end of a code span.
-			}
-			b.WriteString(fence + code + fence)
+			b.WriteString(renderMarkdownCodeSpan(n.Text))
 		case markdown.Emphasis:
 			b.WriteString(wrapTrimmed("*", renderMarkdownInlines(n.Children)))
 		case markdown.Strong:
 			b.WriteString(wrapTrimmed("**", renderMarkdownInlines(n.Children)))
 		case markdown.Link:
-			b.WriteString("[" + renderMarkdownInlines(n.Children) + "](" + escapeMarkdownURL.Replace(n.URL) + ")")
+			label := renderMarkdownInlines(n.Children)
+			b.WriteString("[" + label + "](" + escapeMarkdownURL.Replace(n.URL) + ")")
 		case markdown.LineBreak:
 			b.WriteString("\\\n")
 		}
@@ -114,16 +121,32 @@ func renderMarkdownInlines(inlines []markdown.Node) string {
 	return b.String()
 }
 
+// renderMarkdownCodeSpan returns a code span that contains exactly code.
+func renderMarkdownCodeSpan(code string) string {
+	fence := backtickFence(code, 1)
+
+	// Markdown parsers strip one space from each end of a code span, unless it has only spaces. Padding
+	// therefore protects the code's own spaces, and keeps its backticks apart from the fence.
+	hasSpaceOrBacktickAtEdge := strings.Trim(code, " `") != code
+	hasOnlySpaces := strings.Trim(code, " ") == ""
+	if hasSpaceOrBacktickAtEdge && !hasOnlySpaces {
+		code = " " + code + " "
+	}
+	return fence + code + fence
+}
+
 // backtickFence returns a run of at least minLength backticks that is longer than any run in code.
 func backtickFence(code string, minLength int) string {
-	run := 0
+	var run, longestRun int
 	for _, r := range code {
-		if run++; r != '`' {
+		if r == '`' {
+			run++
+		} else {
 			run = 0
 		}
-		minLength = max(minLength, run+1)
+		longestRun = max(longestRun, run)
 	}
-	return strings.Repeat("`", minLength)
+	return strings.Repeat("`", max(minLength, longestRun+1))
 }
 
 // wrapTrimmed surrounds text with marker and moves leading and trailing spaces outside the markers,

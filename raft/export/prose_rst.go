@@ -31,13 +31,7 @@ func renderRSTBlocks(blocks []markdown.Node) string {
 			out = append(out, "..\n\n"+indent(renderRSTBlocks(n.Children), "    "))
 		case markdown.BulletList, markdown.OrderedList:
 			for i, item := range n.Children {
-				marker := "#. "
-				if n.Kind == markdown.BulletList {
-					marker = "- "
-				} else if i == 0 && n.Start > 1 {
-					marker = strconv.Itoa(n.Start) + ". "
-				}
-				out = append(out, formatListItem(marker, renderRSTBlocks(item.Children)))
+				out = append(out, formatListItem(rstListMarker(n, i), renderRSTBlocks(item.Children)))
 			}
 		case markdown.Divider:
 			// An RST transition is not allowed in a list or at the start or end of a section.
@@ -49,6 +43,20 @@ func renderRSTBlocks(blocks []markdown.Node) string {
 	return strings.Join(out, "\n")
 }
 
+// rstListMarker returns the marker for the item of list at position i, counting from 0.
+func rstListMarker(list markdown.Node, i int) string {
+	switch {
+	case list.Kind == markdown.BulletList:
+		return "- "
+	case i == 0 && list.Start > 1:
+		return strconv.Itoa(list.Start) + ". "
+	default:
+		return "#. " // RST numbers these items automatically.
+	}
+}
+
+// renderRSTTable renders rows, starting with the header, as a list-table directive. Its content is a
+// list of rows, each of which is a list of cells.
 func renderRSTTable(rows []markdown.Node) string {
 	var b strings.Builder
 	b.WriteString(".. list-table::\n")
@@ -56,6 +64,7 @@ func renderRSTTable(rows []markdown.Node) string {
 		b.WriteString("   :header-rows: 1\n")
 	}
 	b.WriteString("\n")
+
 	for _, row := range rows {
 		var cells strings.Builder
 		for _, cell := range row.Children {
@@ -71,16 +80,19 @@ func renderRSTLine(inlines []markdown.Node) string {
 	var b strings.Builder
 	for _, span := range appendRSTSpans(nil, inlines, "") {
 		// Inline markup must be set off by whitespace. An escaped space does that invisibly.
-		if before := b.String(); before != "" && !strings.HasSuffix(before, " ") && !strings.HasPrefix(span, " ") {
+		written := b.String()
+		isSeparated := written == "" || strings.HasSuffix(written, " ") || strings.HasPrefix(span, " ")
+		if !isSeparated {
 			b.WriteString(`\ `)
 		}
 		b.WriteString(span)
 	}
+
 	line := strings.TrimSpace(b.String())
-	if strings.HasPrefix(line, rstLiteralRole) {
+	if strings.HasPrefix(line, rstLiteralRole) { // escapeRSTLineStart would break the role by escaping its colon.
 		return `\ ` + line
 	}
-	if strings.HasSuffix(line, "::") {
+	if strings.HasSuffix(line, "::") { // A final double colon would start a literal block.
 		line = strings.TrimSuffix(line, ":") + `\:`
 	}
 	return escapeRSTLineStart(line)
@@ -97,25 +109,37 @@ func appendRSTSpans(spans []string, inlines []markdown.Node, marker string) []st
 		case markdown.Text:
 			spans = append(spans, wrapTrimmed(marker, escapeRST(n.Text)))
 		case markdown.Code:
-			if strings.Contains(n.Text, "`") {
-				spans = append(spans, rstLiteralRole+escapeRST(strings.TrimSpace(n.Text))+"`")
-			} else {
-				spans = append(spans, wrapTrimmed("``", n.Text))
-			}
+			spans = append(spans, renderRSTCodeSpan(n.Text))
 		case markdown.Emphasis:
 			spans = appendRSTSpans(spans, n.Children, "*")
 		case markdown.Strong:
 			spans = appendRSTSpans(spans, n.Children, "**")
 		case markdown.Link:
-			target := n.URL
-			if before, found := strings.CutSuffix(target, "_"); found { // RST would read a URL that ends in an underscore as a reference name.
-				target = before + "%5F"
-			}
-			label := escapeRST(strings.TrimSpace(markdown.PlainText(n.Children)))
-			spans = append(spans, "`"+strings.TrimSpace(label+" <"+target+">")+"`__")
+			spans = append(spans, renderRSTLink(n))
 		case markdown.LineBreak:
 			spans = append(spans, " ")
 		}
 	}
 	return spans
+}
+
+// renderRSTCodeSpan returns a code span. It uses the literal role if code has backticks to escape.
+func renderRSTCodeSpan(code string) string {
+	if strings.Contains(code, "`") {
+		return rstLiteralRole + escapeRST(strings.TrimSpace(code)) + "`"
+	}
+	return wrapTrimmed("``", code)
+}
+
+// renderRSTLink returns an anonymous link of the form `label <URL>`__.
+func renderRSTLink(link markdown.Node) string {
+	// RST would read a URL that ends in an underscore as a reference name.
+	target := link.URL
+	if before, found := strings.CutSuffix(target, "_"); found {
+		target = before + "%5F"
+	}
+
+	label := escapeRST(strings.TrimSpace(markdown.PlainText(link.Children)))
+	content := strings.TrimSpace(label + " <" + target + ">") // The label may be empty.
+	return "`" + content + "`__"
 }

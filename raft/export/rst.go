@@ -2,7 +2,6 @@ package export
 
 import (
 	"strings"
-	"unicode"
 	"unicode/utf8"
 )
 
@@ -47,6 +46,7 @@ func (w *rstWriter) legendLink() {
 	w.block("The `" + strings.ToLower(legendTitle) + "`_ explains the notation.")
 }
 
+// collapse writes a collapsible block, and indents whatever body writes as its content. Calls cannot be nested.
 func (w *rstWriter) collapse(summary string, open bool, body func()) {
 	w.block(".. collapse:: " + summary)
 	if open {
@@ -57,30 +57,32 @@ func (w *rstWriter) collapse(summary string, open bool, body func()) {
 	w.margin = ""
 }
 
-// table writes a grid table.
+// table writes a grid table whose first headerRows rows are the header. It overwrites the cells of rows.
 func (w *rstWriter) table(rows [][]string, headerRows int) {
 	escapeCells(rows, escapeRSTItem)
 	widths := columnWidths(rows, make([]int, len(rows[0])))
-	border := func(c string) string {
-		line := w.margin + "+"
-		for _, width := range widths {
-			line += strings.Repeat(c, width+2) + "+"
-		}
-		return line + "\n"
-	}
-	thin := border("-")
-	w.out.WriteString("\n" + thin)
+	rowBorder := w.margin + gridBorder("-", widths)
+	headerBorder := w.margin + gridBorder("=", widths)
+
+	w.out.WriteString("\n" + rowBorder)
 	for i, row := range rows {
-		for k, cell := range row {
-			row[k] = padRight(cell, widths[k])
-		}
-		w.out.WriteString(w.margin + "| " + strings.Join(row, " | ") + " |\n")
+		w.out.WriteString(w.margin + "| " + joinPadded(row, widths) + " |\n")
 		if i == headerRows-1 {
-			w.out.WriteString(border("="))
+			w.out.WriteString(headerBorder)
 		} else {
-			w.out.WriteString(thin)
+			w.out.WriteString(rowBorder)
 		}
 	}
+}
+
+// gridBorder returns a line such as "+----+---+" for a grid table whose cells have the given widths.
+func gridBorder(fill string, widths []int) string {
+	const padding = 2 // A cell has a space on each side.
+	line := "+"
+	for _, width := range widths {
+		line += strings.Repeat(fill, width+padding) + "+"
+	}
+	return line + "\n"
 }
 
 func (w *rstWriter) diagram(g diagram) {
@@ -99,10 +101,11 @@ func escapeRST(s string) string {
 	for i, r := range s {
 		after := s[i+utf8.RuneLen(r):]
 		next, _ := utf8.DecodeRuneInString(after)
-		switch {
-		case strings.ContainsRune("\\*`|", r),
-			r == '_' && !unicode.IsLetter(next) && !unicode.IsDigit(next),
-			r == ':' && after == "" && strings.HasSuffix(s, "::"):
+
+		isAlwaysMarkup := strings.ContainsRune("\\*`|", r)
+		endsReference := r == '_' && !isWordChar(next)
+		isFinalDoubleColon := after == "" && strings.HasSuffix(s, "::")
+		if isAlwaysMarkup || endsReference || isFinalDoubleColon {
 			b.WriteByte('\\')
 		}
 		b.WriteRune(r)
@@ -117,33 +120,37 @@ func escapeRSTLineStart(s string) string {
 	if s == "" || strings.ContainsRune("\\*`", rune(s[0])) {
 		return s
 	}
+
+	// A line that starts with a word is safe, unless the word could number a list item, as "1." or "a)" does.
 	first, _ := utf8.DecodeRuneInString(s)
-	head, _, _ := strings.Cut(s, " ")
-	if unicode.IsLetter(first) || unicode.IsDigit(first) {
-		if !strings.ContainsAny(head[len(head)-1:], ".)") {
-			return s
-		}
+	firstWord, _, _ := strings.Cut(s, " ")
+	mayNumberItem := strings.HasSuffix(firstWord, ".") || strings.HasSuffix(firstWord, ")")
+	if isWordChar(first) && !mayNumberItem {
+		return s
 	}
 	return "\\" + s
 }
 
 // displayWidth returns an upper bound on the width of s in columns. East Asian characters take two.
 func displayWidth(s string) int {
-	n := 0
+	const firstWideRune = 0x1100 // The Hangul Jamo block starts here.
+	width := 0
 	for _, r := range s {
-		n++
-		if r >= 0x1100 {
-			n++
+		if r >= firstWideRune {
+			width += 2
+		} else {
+			width++
 		}
 	}
-	return n
+	return width
 }
 
-func indent(s, by string) string {
+// indent puts prefix before each nonempty line of s. The result ends with exactly one newline.
+func indent(s, prefix string) string {
 	lines := strings.Split(strings.TrimRight(s, "\n"), "\n")
-	for i, l := range lines {
-		if l != "" {
-			lines[i] = by + l
+	for i, line := range lines {
+		if line != "" {
+			lines[i] = prefix + line
 		}
 	}
 	return strings.Join(lines, "\n") + "\n"

@@ -11,11 +11,13 @@ import (
 
 // Setup states which implementation and rules the nodes of a run start with.
 type Setup struct {
-	Implementation string `json:"implementation"`    // Implementation is the name that a configuration uses for it.
-	Profile        string `json:"profile,omitempty"` // Profile is empty if the implementation has no configurable rules.
-	RuleChanges           // RuleChanges holds the differences between the cluster's rules and the profile.
+	Implementation string `json:"implementation"` // Implementation is the name that a configuration uses for it.
+	// Profile is empty if the implementation has no configurable rules.
+	Profile     string `json:"profile,omitempty"`
+	RuleChanges        // RuleChanges holds the differences between the cluster's rules and the profile.
 
-	Overrides map[raft.NodeID]RuleChanges `json:"-"` // Overrides holds the differences between a node's rules and the cluster's.
+	// Overrides holds the differences between a node's rules and the cluster's.
+	Overrides map[raft.NodeID]RuleChanges `json:"-"`
 }
 
 // RuleChanges holds the new values of rules and numeric parameters, keyed by name.
@@ -50,9 +52,17 @@ func (c RuleChanges) describe(scope string) (sentences []string) {
 	add := func(name, title string, value any) {
 		sentences = append(sentences, fmt.Sprintf("`%s` (%s) is **%v**%s.", name, escapeMarkdown(title), value, scope))
 	}
+
+	// Iterating over the tables instead of the maps gives a fixed order.
 	for _, rule := range raft.RuleList {
-		if on, isChanged := c.Rules[rule.Name]; isChanged {
-			add(rule.Name, rule.Title, map[bool]string{true: "on", false: "off"}[on])
+		on, isChanged := c.Rules[rule.Name]
+		if !isChanged {
+			continue
+		}
+		if on {
+			add(rule.Name, rule.Title, "on")
+		} else {
+			add(rule.Name, rule.Title, "off")
 		}
 	}
 	for _, param := range raft.Params {
@@ -71,19 +81,25 @@ func writeSetup(m markup, s Setup) {
 	if s.Implementation == "" {
 		return
 	}
-	changes := s.describe("")
+
+	changes := s.describe("") // The changes for the whole cluster come first, and name no node.
 	for _, id := range slices.Sorted(maps.Keys(s.Overrides)) {
 		changes = append(changes, s.Overrides[id].describe(" on "+id.String())...)
 	}
-	sentence := "The nodes run the implementation “" + escapeMarkdown(collapseWhitespace(s.Implementation)) + "”"
+
+	name := escapeMarkdown(collapseWhitespace(s.Implementation))
+	opening := "The nodes run the implementation “" + name + "”"
+	profileClause := " and start with the rules of the profile “" + s.Profile + "”"
 	switch {
 	case s.Profile == "":
-		m.prose(sentence + ", which follows its own rules.")
+		m.prose(opening + ", which follows its own rules.")
 	case len(changes) == 0:
-		m.prose(sentence + " and start with the rules of the profile “" + s.Profile + "”.")
+		m.prose(opening + profileClause + ".")
 	default:
-		writeList(m, sentence+" and start with the rules of the profile “"+s.Profile+"”, except that:", changes)
+		writeList(m, opening+profileClause+", except that:", changes)
 	}
+
+	// ParseDocument reads the setup back from this comment.
 	data, _ := json.Marshal(s) // Every field can be encoded. Marshal escapes ">", so a name cannot end an HTML comment.
 	m.comment(setupComment + string(data))
 }

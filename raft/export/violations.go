@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftplay/raft"
 	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 )
@@ -23,20 +22,22 @@ type tableSegment struct {
 // event has no row, the split comes after the closest earlier row.
 func (p *runSection) splitAtViolations() []tableSegment {
 	rest := p.table.Rows
-	var out []tableSegment
+	var segments []tableSegment
 	for _, v := range p.violations {
-		n := countRowsThrough(rest, v.Event)
-		if n > 0 || len(out) == 0 {
-			out = append(out, tableSegment{rows: rest[:n]})
-			rest = rest[n:]
+		// Violations without a row between them share a segment.
+		count := countRowsThrough(rest, v.Event)
+		if count > 0 || len(segments) == 0 {
+			segments = append(segments, tableSegment{rows: rest[:count]})
+			rest = rest[count:]
 		}
-		last := &out[len(out)-1]
+		last := &segments[len(segments)-1]
 		last.violations = append(last.violations, v)
 	}
-	if len(rest) > 0 || len(out) == 0 {
-		out = append(out, tableSegment{rows: rest})
+
+	if len(rest) > 0 || len(segments) == 0 {
+		segments = append(segments, tableSegment{rows: rest})
 	}
-	return out
+	return segments
 }
 
 // countRowsThrough returns the number of rows that belong to the given event or to earlier ones.
@@ -55,34 +56,43 @@ var citationPattern = regexp.MustCompile(`"(?:\\.|[^"\\])*"|\b(?:at|by) event (\
 // noteCitations sets the warnings and the cited events of the sections in parts, which must be a
 // subslice of all, the sections of the whole run.
 func noteCitations(parts, all []runSection) {
-	locate := func(citation string) string {
-		event, _ := strconv.Atoi(citationPattern.FindStringSubmatch(citation)[1]) // A quoted command yields 0, which no section has.
-		i := slices.IndexFunc(all, func(p runSection) bool { return p.table.First <= event && event <= p.last })
-		if i < 0 {
-			return citation
-		}
-		p := &all[i]
-		isViolation := len(violationsBetween(p.violations, event, event)) > 0
-		if !isViolation && !slices.Contains(p.cited, event) {
-			p.cited = append(p.cited, event)
-		}
-		if p.number == 0 {
-			return citation
-		}
-		return fmt.Sprintf("%s in section %d", citation, p.number)
-	}
+	record := func(citation string) string { return recordCitation(all, citation) }
 	for i := range parts {
-		for _, v := range parts[i].violations {
-			parts[i].warnings = append(parts[i].warnings, citationPattern.ReplaceAllStringFunc(v.String(), locate))
+		section := &parts[i]
+		for _, v := range section.violations {
+			warning := citationPattern.ReplaceAllStringFunc(v.String(), record)
+			section.warnings = append(section.warnings, warning)
 		}
 	}
+}
+
+// recordCitation marks the event in citation, a match of citationPattern, as cited in its section. It
+// returns the citation with that section's number, as in "at event 7 in section 2".
+func recordCitation(sections []runSection, citation string) string {
+	digits := citationPattern.FindStringSubmatch(citation)[1]
+	event, _ := strconv.Atoi(digits) // A quoted command yields 0, which no section has.
+	i := slices.IndexFunc(sections, func(s runSection) bool { return s.table.First <= event && event <= s.last })
+	if i < 0 {
+		return citation
+	}
+
+	// A violation is already shown with the number of its event.
+	section := &sections[i]
+	isViolation := len(violationsBetween(section.violations, event, event)) > 0
+	if !isViolation && !slices.Contains(section.cited, event) {
+		section.cited = append(section.cited, event)
+	}
+
+	if section.number == 0 { // The event precedes the first section.
+		return citation
+	}
+	return fmt.Sprintf("%s in section %d", citation, section.number)
 }
 
 // addCitation adds a note with the number of e if cited contains it.
 func (w *diagramBuilder) addCitation(e *trace.Event, cited []int) {
 	if slices.Contains(cited, e.Seq) {
-		last := raft.NodeID(w.journal.TotalNodes())
-		w.elements = append(w.elements, diagramElement{category: violationNote, first: 1, last: last, text: fmt.Sprintf("Event %d occurs here", e.Seq)})
+		w.addWideNote(violationNote, fmt.Sprintf("Event %d occurs here", e.Seq))
 	}
 }
 

@@ -26,6 +26,7 @@ const (
 // depthLimiter wraps the parser of a container block and enforces maxBlockDepth.
 type depthLimiter struct{ parser.BlockParser }
 
+// Open implements [parser.BlockParser]. It opens no block if parent is already nested maxBlockDepth deep.
 func (l depthLimiter) Open(parent ast.Node, reader text.Reader, pc parser.Context) (ast.Node, parser.State) {
 	depth := 0
 	for n := parent; n.Parent() != nil; n = n.Parent() {
@@ -43,6 +44,7 @@ type markerLimiter struct{ parser.InlineParser }
 // markerCountKey stores the number of markers seen in the current block in the parser context.
 var markerCountKey = parser.NewContextKey()
 
+// Parse implements [parser.InlineParser]. After maxInlineMarkers markers in one block, it leaves the rest as text.
 func (l markerLimiter) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
 	count, _ := pc.Get(markerCountKey).(int)
 	if count >= maxInlineMarkers {
@@ -65,18 +67,24 @@ func (l markerLimiter) CloseBlock(parent ast.Node, block text.Reader, pc parser.
 // short row to the width of the header.
 type sizeLimiter struct{ parser.ParagraphTransformer }
 
+// Transform implements [parser.ParagraphTransformer]. It leaves a paragraph unchanged if it is too long,
+// or if it could become a table with more cells than the paragraph has bytes.
 func (l sizeLimiter) Transform(paragraph *ast.Paragraph, reader text.Reader, pc parser.Context) {
 	lines := paragraph.Lines()
 	if lines.Len() > maxParagraphLines {
 		return
 	}
-	size, columns := 0, 0
+
+	var size, columns int
 	for i := range lines.Len() {
 		line := lines.At(i)
 		size += line.Len()
-		columns = max(columns, bytes.Count(line.Value(reader.Source()), []byte("|")))
+		pipes := bytes.Count(line.Value(reader.Source()), []byte("|"))
+		columns = max(columns, pipes)
 	}
-	if columns*lines.Len() <= size {
+
+	cells := columns * lines.Len() // Goldmark pads every short row to the width of the header.
+	if cells <= size {
 		l.ParagraphTransformer.Transform(paragraph, reader, pc)
 	}
 }

@@ -64,7 +64,7 @@ func parse(p parser.Parser, source string) []Node {
 	return c.convertBlocks(p.Parse(text.NewReader(c.source)))
 }
 
-// converter turns goldmark's syntax tree into Nodes.
+// treeConverter turns goldmark's syntax tree into Nodes.
 type treeConverter struct {
 	source []byte
 	// urlBudget is the number of bytes left for link targets. Without it, a short text could
@@ -76,32 +76,7 @@ type treeConverter struct {
 func (c *treeConverter) convertBlocks(parent ast.Node) []Node {
 	var blocks []Node
 	for child := parent.FirstChild(); child != nil; child = child.NextSibling() {
-		var block Node
-		switch n := child.(type) {
-		case *ast.Paragraph, *ast.TextBlock:
-			block = Node{Kind: Paragraph, Children: c.convertLine(n, Paragraph)}
-		case *ast.Heading:
-			block = Node{Kind: Heading, Level: n.Level, Children: c.convertLine(n, Heading)}
-		case *ast.CodeBlock, *ast.FencedCodeBlock:
-			block = Node{Kind: CodeBlock, Text: cleanCodeBlock(string(n.Lines().Value(c.source)))}
-		case *ast.Blockquote:
-			block = Node{Kind: Quote, Children: c.convertBlocks(n)}
-		case *ast.List:
-			block = Node{Kind: BulletList, Children: c.convertBlocks(n)}
-			if n.IsOrdered() {
-				block.Kind, block.Start = OrderedList, n.Start
-			}
-		case *ast.ListItem:
-			block = Node{Kind: Item, Children: c.convertBlocks(n)}
-		case *ast.ThematicBreak:
-			block = Node{Kind: Divider}
-		case *tableast.Table:
-			block = Node{Kind: Table, Children: c.convertBlocks(n)}
-		case *tableast.TableHeader, *tableast.TableRow:
-			block = Node{Kind: Row, Children: c.convertBlocks(n)}
-		case *tableast.TableCell:
-			block = Node{Kind: Cell, Children: c.convertLine(n, Cell)}
-		}
+		block := c.convertBlock(child)
 		hasContent := block.Text != "" || len(block.Children) > 0
 		mayBeEmpty := block.Kind == Item || block.Kind == Cell || block.Kind == Divider
 		if hasContent || mayBeEmpty {
@@ -109,6 +84,37 @@ func (c *treeConverter) convertBlocks(parent ast.Node) []Node {
 		}
 	}
 	return blocks
+}
+
+// convertBlock converts one block and its content. It returns the zero Node for an unsupported type.
+func (c *treeConverter) convertBlock(block ast.Node) Node {
+	switch n := block.(type) {
+	case *ast.Paragraph, *ast.TextBlock:
+		return Node{Kind: Paragraph, Children: c.convertLine(n, Paragraph)}
+	case *ast.Heading:
+		return Node{Kind: Heading, Level: n.Level, Children: c.convertLine(n, Heading)}
+	case *ast.CodeBlock, *ast.FencedCodeBlock:
+		code := string(n.Lines().Value(c.source))
+		return Node{Kind: CodeBlock, Text: cleanCodeBlock(code)}
+	case *ast.Blockquote:
+		return Node{Kind: Quote, Children: c.convertBlocks(n)}
+	case *ast.List:
+		if n.IsOrdered() {
+			return Node{Kind: OrderedList, Start: n.Start, Children: c.convertBlocks(n)}
+		}
+		return Node{Kind: BulletList, Children: c.convertBlocks(n)}
+	case *ast.ListItem:
+		return Node{Kind: Item, Children: c.convertBlocks(n)}
+	case *ast.ThematicBreak:
+		return Node{Kind: Divider}
+	case *tableast.Table:
+		return Node{Kind: Table, Children: c.convertBlocks(n)}
+	case *tableast.TableHeader, *tableast.TableRow:
+		return Node{Kind: Row, Children: c.convertBlocks(n)}
+	case *tableast.TableCell:
+		return Node{Kind: Cell, Children: c.convertLine(n, Cell)}
+	}
+	return Node{}
 }
 
 // convertLine converts the inline content of a block of the given kind. It returns nil if
@@ -135,7 +141,8 @@ func (c *treeConverter) appendInlines(out []Node, parent ast.Node, enclosing []K
 				out = appendText(out, Text, " ")
 			}
 		case *ast.CodeSpan:
-			out = appendText(out, Code, c.codeSpanText(n, enclosing[0] == Cell))
+			inCell := enclosing[0] == Cell // The outermost node is the block.
+			out = appendText(out, Code, c.codeSpanText(n, inCell))
 		case *ast.Emphasis:
 			kind := Strong
 			if n.Level == 1 {
@@ -144,7 +151,7 @@ func (c *treeConverter) appendInlines(out []Node, parent ast.Node, enclosing []K
 			out = c.appendContainer(out, Node{Kind: kind}, n, enclosing)
 		case *ast.Link:
 			out = c.appendContainer(out, Node{Kind: Link, URL: c.linkTarget(n.Destination)}, n, enclosing)
-		case *ast.Image:
+		case *ast.Image: // The text is untrusted, so an image becomes a link and is never loaded.
 			out = c.appendContainer(out, Node{Kind: Link, URL: c.linkTarget(n.Destination)}, n, enclosing)
 		case *ast.AutoLink:
 			out = c.appendAutoLink(out, n, enclosing)
@@ -168,8 +175,10 @@ func (c *treeConverter) appendContainer(out []Node, container Node, n ast.Node, 
 	if lacksTarget || slices.Contains(enclosing, container.Kind) {
 		return c.appendInlines(out, n, enclosing)
 	}
-	container.Children = c.appendInlines(nil, n, append(slices.Clip(enclosing), container.Kind))
-	if container.Kind == Link && len(container.Children) == 0 {
+
+	enclosing = append(slices.Clip(enclosing), container.Kind)
+	container.Children = c.appendInlines(nil, n, enclosing)
+	if container.Kind == Link && len(container.Children) == 0 { // A link without a label shows its target.
 		container.Children = []Node{{Kind: Text, Text: container.URL}}
 	}
 	if len(container.Children) == 0 {
@@ -209,15 +218,20 @@ func (c *treeConverter) codeSpanText(n *ast.CodeSpan, inCell bool) string {
 // splits text at every marker, and exporters cannot write two code spans side by side.
 func mergeAdjacent(inlines []Node) []Node {
 	var merged []Node
-	for i := 0; i < len(inlines); {
-		n := Node{Kind: inlines[i].Kind, URL: inlines[i].URL}
+	rest := inlines
+	for len(rest) > 0 {
+		joined := Node{Kind: rest[0].Kind, URL: rest[0].URL}
 		var content strings.Builder
-		for ; i < len(inlines) && inlines[i].Kind == n.Kind && inlines[i].URL == n.URL; i++ {
-			content.WriteString(inlines[i].Text)
-			n.Children = append(n.Children, inlines[i].Children...)
+		var children []Node
+		for len(rest) > 0 && rest[0].Kind == joined.Kind && rest[0].URL == joined.URL {
+			content.WriteString(rest[0].Text)
+			children = append(children, rest[0].Children...)
+			rest = rest[1:]
 		}
-		n.Text, n.Children = content.String(), mergeAdjacent(n.Children)
-		merged = append(merged, n)
+
+		joined.Text = content.String()
+		joined.Children = mergeAdjacent(children)
+		merged = append(merged, joined)
 	}
 	return merged
 }
@@ -225,7 +239,8 @@ func mergeAdjacent(inlines []Node) []Node {
 // linkTarget returns the URL for a link destination, or "" if the destination is unsafe or
 // the URL budget is used up.
 func (c *treeConverter) linkTarget(destination []byte) string {
-	if c.urlBudget -= len(destination); c.urlBudget < 0 {
+	c.urlBudget -= len(destination)
+	if c.urlBudget < 0 {
 		return ""
 	}
 	return safeURL(unescape(destination))
@@ -238,7 +253,9 @@ var allowedScheme = regexp.MustCompile(`^(?i:https?://[^/\\]|mailto:.)`)
 func safeURL(url string) string {
 	var b strings.Builder
 	for _, c := range []byte(url) {
-		if c <= ' ' || c > '~' || strings.IndexByte("\"<>\\^`{|}", c) >= 0 {
+		isVisibleASCII := c > ' ' && c <= '~'
+		isDelimiter := strings.IndexByte("\"<>\\^`{|}", c) >= 0
+		if !isVisibleASCII || isDelimiter {
 			fmt.Fprintf(&b, "%%%02X", c)
 		} else {
 			b.WriteByte(c)

@@ -23,12 +23,15 @@ var unsupportedSyntax = []struct {
 }{
 	{regexp.MustCompile(`(\$\$|\$[^\s$](?:[^$\n]*[^\s$\\])?\$|\\\(.+?\\\)|\\begin\{)(?:\D|$)`),
 		"math is not rendered: write it as plain text or in backticks, such as `⌊n/2⌋ + 1`"},
-	{regexp.MustCompile(`(</?[a-zA-Z][a-zA-Z0-9]*(?:\s[^<>]*)?/?>|<!--)`), "HTML is not rendered: use Markdown, or put it in backticks"},
-	{regexp.MustCompile(`(!\[[^\]]*\])[(\[]`), "images are never loaded, so only the label is shown: describe the picture, or link to it with [label](https://…)"},
+	{regexp.MustCompile(`(</?[a-zA-Z][a-zA-Z0-9]*(?:\s[^<>]*)?/?>|<!--)`),
+		"HTML is not rendered: use Markdown, or put it in backticks"},
+	{regexp.MustCompile(`(!\[[^\]]*\])[(\[]`),
+		"images are never loaded, so only the label is shown: describe the picture, or link to it with [label](https://…)"},
 	{regexp.MustCompile(`(~~[^~\n]+~~)`), "strikethrough is not rendered: remove the tildes"},
 	{regexp.MustCompile(`(\[\^[^\]\s]+\])`), "footnotes are not supported: put the note in parentheses"},
 	{regexp.MustCompile(`(?m)^\s*[-*+] (\[[ xX]\]) `), "a check box is not rendered: use a plain list"},
-	{regexp.MustCompile(`(?m)^[>\s]*(\[![A-Z]+\]|:::|!!! )`), "an admonition is not rendered: use a quotation that starts with \">\""},
+	{regexp.MustCompile(`(?m)^[>\s]*(\[![A-Z]+\]|:::|!!! )`),
+		"an admonition is not rendered: use a quotation that starts with \">\""},
 }
 
 var (
@@ -36,30 +39,52 @@ var (
 	blockMarker = regexp.MustCompile("(?m)^ *(?:[-*+] |[0-9]+[.)] |#+ |> |```).*")
 )
 
+// drawnLanguages lists the languages of code blocks that other Markdown viewers draw as formulas or diagrams.
+var drawnLanguages = []string{"math", "latex", "mermaid", "plantuml", "dot"}
+
+// These constants hold the advice for the markup that unsupportedSyntax does not cover.
+const (
+	inlineBlockAdvice = "this text is shown as one line, without lists, tables, headings or code blocks: " +
+		"move them to a section's text"
+	brokenTableAdvice = "the table is not rendered: write the text after \"|\", " +
+		"with one line for each row and the same number of columns in the first two rows"
+	drawnBlockAdvice = "the block is shown as code, not drawn: describe it in words, or remove the name of the language"
+	unsafeLinkAdvice = "the link is shown as plain text: " +
+		"use a complete address that starts with https://, http:// or mailto:"
+)
+
 // FindUnsupported returns the first use of each kind of markup in source that [Parse] does not
 // display, or that [ParseInline] does not display if inline is true. It ignores code and escaped markup.
 func FindUnsupported(source string, inline bool) (found []Unsupported) {
 	add := func(markup, advice string) {
-		if !slices.ContainsFunc(found, func(u Unsupported) bool { return u.Advice == advice }) {
-			found = append(found, Unsupported{markup, advice})
+		isReported := slices.ContainsFunc(found, func(u Unsupported) bool { return u.Advice == advice })
+		if !isReported {
+			found = append(found, Unsupported{Markup: markup, Advice: advice})
 		}
 	}
+
+	// The prose is the source with its code blanked out, so the two have the same offsets.
 	prose, hasTable := inspectTree(source, add)
 	for _, syntax := range unsupportedSyntax {
-		for _, at := range syntax.pattern.FindAllSubmatchIndex(prose, -1) {
-			if at[2] == 0 || prose[at[2]-1] != '\\' {
-				add(source[at[2]:at[3]], syntax.advice)
+		for _, match := range syntax.pattern.FindAllSubmatchIndex(prose, -1) {
+			start, end := match[2], match[3] // The pattern's first group is the markup.
+			isEscaped := start > 0 && prose[start-1] == '\\'
+			if !isEscaped {
+				add(source[start:end], syntax.advice)
 			}
 		}
 	}
-	const notInline = "this text is shown as one line, without lists, tables, headings or code blocks: move them to a section's text"
-	switch rule, block := tableRule.Find(prose), blockMarker.Find(prose); {
-	case inline && rule != nil:
-		add(string(rule), notInline)
-	case inline && block != nil && strings.Contains(strings.TrimSpace(source), "\n"): // On a single line, "1. Yes" is meant as text.
-		add(string(block), notInline)
-	case rule != nil && !hasTable:
-		add(string(rule), "the table is not rendered: write the text after \"|\", with one line for each row and the same number of columns in the first two rows")
+
+	tableMarkup := tableRule.Find(prose)
+	blockMarkup := blockMarker.Find(prose)
+	isMultiline := strings.Contains(strings.TrimSpace(source), "\n")
+	switch {
+	case inline && tableMarkup != nil:
+		add(string(tableMarkup), inlineBlockAdvice)
+	case inline && blockMarkup != nil && isMultiline: // On a single line, "1. Yes" is meant as text.
+		add(string(blockMarkup), inlineBlockAdvice)
+	case tableMarkup != nil && !hasTable:
+		add(string(tableMarkup), brokenTableAdvice)
 	}
 	return found
 }
@@ -68,32 +93,42 @@ func FindUnsupported(source string, inline bool) (found []Unsupported) {
 // source with its code replaced by zero bytes, and reports whether source contains a table.
 func inspectTree(source string, add func(markup, advice string)) (prose []byte, hasTable bool) {
 	prose = []byte(source)
-	erase := func(code text.Segment) {
-		copy(prose[code.Start:code.Stop], strings.Repeat("\x00", code.Stop-code.Start))
-	}
-	_ = ast.Walk(blockParser.Parse(text.NewReader([]byte(source))), func(node ast.Node, _ bool) (ast.WalkStatus, error) { // The callback never fails.
+	visit := func(node ast.Node, _ bool) (ast.WalkStatus, error) {
+		eraseCode(prose, node)
 		switch n := node.(type) {
-		case *ast.Text:
-			if n.Parent().Kind() == ast.KindCodeSpan {
-				erase(n.Segment)
-			}
-		case *ast.CodeBlock, *ast.FencedCodeBlock:
-			for _, line := range n.Lines().Sliced(0, n.Lines().Len()) {
-				erase(line)
-			}
-			if fenced, ok := n.(*ast.FencedCodeBlock); ok {
-				if language := string(fenced.Language(prose)); slices.Contains([]string{"math", "latex", "mermaid", "plantuml", "dot"}, language) {
-					add("```"+language, "the block is shown as code, not drawn: describe it in words, or remove the name of the language")
-				}
+		case *ast.FencedCodeBlock:
+			language := string(n.Language(prose))
+			if slices.Contains(drawnLanguages, language) {
+				add("```"+language, drawnBlockAdvice)
 			}
 		case *ast.Link:
 			if safeURL(unescape(n.Destination)) == "" {
-				add("]("+string(n.Destination), "the link is shown as plain text: use a complete address that starts with https://, http:// or mailto:")
+				add("]("+string(n.Destination), unsafeLinkAdvice)
 			}
 		case *tableast.Table:
 			hasTable = true
 		}
 		return ast.WalkContinue, nil
-	})
+	}
+
+	document := blockParser.Parse(text.NewReader([]byte(source)))
+	_ = ast.Walk(document, visit) // The callback never fails.
 	return prose, hasTable
+}
+
+// eraseCode overwrites the content of node in source with zero bytes, if node is a code block or a part
+// of a code span.
+func eraseCode(source []byte, node ast.Node) {
+	switch n := node.(type) {
+	case *ast.Text:
+		if n.Parent().Kind() == ast.KindCodeSpan {
+			clear(source[n.Segment.Start:n.Segment.Stop])
+		}
+	case *ast.CodeBlock, *ast.FencedCodeBlock:
+		lines := n.Lines()
+		for i := range lines.Len() {
+			line := lines.At(i)
+			clear(source[line.Start:line.Stop])
+		}
+	}
 }
