@@ -28,55 +28,100 @@ type pendingRequest struct {
 
 // handleClientRequest passes a client's command to the node, or redirects the client (§8).
 func (n *node) handleClientRequest(m *raft.Message) error {
-	role := n.at.reply.State.Role
-	mayLead := role == leaderRole || role == ""
-	request, pending := &nodeproto.Request{Op: nodeproto.Propose, Command: formatCommand(m.Serial, m.Text)}, pendingRequest{id: m.Serial, kind: proposal}
-	target, problem, changesMembership := n.visible.Configuration.MembershipTarget(m.Text)
-	readsIndex := raft.IsRead(m.Text) && n.impl.Can(nodeproto.CanRead)
-	isLeaderOnlyRead := readsIndex && !n.impl.Can(nodeproto.CanForwardReads)
-	needsLeader := isLeaderOnlyRead || changesMembership
-	switch {
-	case needsLeader && !mayLead:
+	if raft.IsRead(m.Text) && n.impl.Can(nodeproto.CanRead) {
+		return n.handleRead(m)
+	}
+	if raft.IsMembershipCommand(m.Text) {
+		return n.handleMembershipCommand(m)
+	}
+
+	request := &nodeproto.Request{Op: nodeproto.Propose, Command: formatCommand(m.Serial, m.Text)}
+	return n.propose(request, pendingRequest{id: m.Serial, kind: proposal}, m.Resent)
+}
+
+// handleRead asks the node for the read index of the client's read m (diss. §6.4), or redirects the client.
+func (n *node) handleRead(m *raft.Message) error {
+	if !n.mayConfirmReads() {
 		n.redirect(m.Serial, !m.Resent)
 		return nil
-	case readsIndex:
-		// A retry has the same ID. The read index of an earlier attempt is also valid, because it was
-		// obtained after the client began the read.
-		n.addPending(pendingRequest{id: m.Serial, kind: unconfirmedRead, text: m.Text})
-		return n.send(&nodeproto.Request{Op: nodeproto.Read, ReadID: readID(m.Serial)})
-	case problem != "":
+	}
+
+	// A retry has the same ID. The read index of an earlier attempt is also valid, because it was
+	// obtained after the client began the read.
+	n.addPending(pendingRequest{id: m.Serial, kind: unconfirmedRead, text: m.Text})
+	return n.send(&nodeproto.Request{Op: nodeproto.Read, ReadID: readID(m.Serial)})
+}
+
+// handleMembershipCommand proposes the configuration that the client request m asks for. It redirects
+// the client if the node is not the leader, and rejects a change that is impossible.
+func (n *node) handleMembershipCommand(m *raft.Message) error {
+	if !n.mayBeLeader() {
+		n.redirect(m.Serial, !m.Resent)
+		return nil
+	}
+	target, problem, _ := n.visible.Configuration.MembershipTarget(m.Text)
+	if problem != "" {
 		n.respond(m.Serial, raft.Message{Status: raft.Rejected, Text: problem, NotApplied: !m.Resent})
 		return nil
-	case changesMembership:
-		pending.kind, pending.text = membershipChange, target.String()
-		if target == n.visible.Configuration { // The change has been made, although it may not be committed.
-			n.addPending(pending)
-			return nil
-		}
-		request = &nodeproto.Request{Op: nodeproto.Reconfigure,
-			Configuration: &nodeproto.Configuration{Voters: nodeList(target.Voters), Learners: nodeList(target.Learners)}}
 	}
+
+	pending := pendingRequest{id: m.Serial, kind: membershipChange, text: target.String()}
+	if target == n.visible.Configuration { // The change has been made, although it may not be committed.
+		n.addPending(pending)
+		return nil
+	}
+
+	request := &nodeproto.Request{
+		Op:            nodeproto.Reconfigure,
+		Configuration: &nodeproto.Configuration{Voters: nodeList(target.Voters), Learners: nodeList(target.Learners)},
+	}
+	return n.propose(request, pending, m.Resent)
+}
+
+// propose sends a Propose or Reconfigure request on behalf of the client request pending, and redirects
+// the client if the node refuses it. resent is the client's [raft.Message.Resent] flag.
+func (n *node) propose(request *nodeproto.Request, pending pendingRequest, resent bool) error {
 	// The request must be pending first, because a single node applies a command in the same step.
-	earlier := slices.ContainsFunc(n.pending, func(p pendingRequest) bool { return p.id == m.Serial })
-	if !earlier {
+	hasEarlierAttempt := n.isPending(pending.id)
+	if !hasEarlierAttempt {
 		n.addPending(pending)
 	}
 	if err := n.send(request); err != nil {
 		return err
 	}
-	i := slices.IndexFunc(n.pending, func(p pendingRequest) bool { return p.id == m.Serial })
-	switch accepted := n.at.reply.Accepted; {
-	case i < 0 || n.down:
-	case accepted != nil:
-		pending.index = accepted.Index
-		n.addPending(pending)
-	default:
-		if !earlier {
-			n.removePending(m.Serial)
-		}
-		n.redirect(m.Serial, !m.Resent && !earlier)
+
+	isAnswered := !n.isPending(pending.id)
+	if isAnswered || n.down {
+		return nil
 	}
+	if accepted := n.at.reply.Accepted; accepted != nil {
+		pending.index = accepted.Index
+		n.addPending(pending) // This replaces the request's previous record.
+		return nil
+	}
+
+	// The node refused this attempt, but an earlier one may still be applied.
+	if !hasEarlierAttempt {
+		n.removePending(pending.id)
+	}
+	notApplied := !resent && !hasEarlierAttempt
+	n.redirect(pending.id, notApplied)
 	return nil
+}
+
+// mayBeLeader reports whether the node says that it is the leader, or does not report its role.
+func (n *node) mayBeLeader() bool {
+	role := n.at.reply.State.Role
+	return role == leaderRole || role == ""
+}
+
+// mayConfirmReads reports whether the node may be able to obtain a read index in its current role.
+func (n *node) mayConfirmReads() bool {
+	return n.mayBeLeader() || n.impl.Can(nodeproto.CanForwardReads)
+}
+
+func (n *node) isPending(id raft.RequestID) bool {
+	return slices.ContainsFunc(n.pending, func(p pendingRequest) bool { return p.id == id })
 }
 
 // addPending adds a request, replacing any earlier attempt.
@@ -101,8 +146,9 @@ func (n *node) confirmReads(reads []nodeproto.ReadIndex) {
 	for _, read := range reads {
 		for _, p := range n.pending {
 			if p.kind == unconfirmedRead && readID(p.id) == read.ID {
-				p.kind, p.index = confirmedRead, read.Index
-				n.addPending(p)
+				p.kind = confirmedRead
+				p.index = read.Index
+				n.addPending(p) // This replaces the unconfirmed read, in a copy of n.pending.
 				break
 			}
 		}
@@ -115,26 +161,41 @@ func (n *node) settleRequests() {
 	if n.down {
 		return
 	}
-	applied, role := uint64(n.machine.lastApplied), n.at.reply.State.Role
-	for _, p := range n.pending {
-		switch {
-		case p.kind == unconfirmedRead:
-			if role == leaderRole || role == "" || n.impl.Can(nodeproto.CanForwardReads) {
-				continue
-			}
-			n.redirect(p.id, true)
-		case p.index > applied:
-			continue
-		case p.kind == confirmedRead:
-			n.respond(p.id, raft.Message{Status: raft.Result, Text: n.machine.Read(p.text)})
-		case p.kind == membershipChange && n.isChangingMembership():
-			continue
-		case p.kind == membershipChange && n.visible.Configuration.String() == p.text:
-			n.respond(p.id, raft.Message{Status: raft.Result, Text: "members " + p.text})
-		default: // Another entry or a snapshot took the request's place, so its outcome is unknown.
-			n.redirect(p.id, false)
+
+	// removePending replaces n.pending instead of modifying it, so the loop sees every request.
+	for _, request := range n.pending {
+		if n.canSettle(request) {
+			n.settle(request)
+			n.removePending(request.id)
 		}
-		n.removePending(p.id)
+	}
+}
+
+// canSettle reports whether the pending request has nothing left to wait for.
+func (n *node) canSettle(request pendingRequest) bool {
+	if request.kind == unconfirmedRead {
+		return !n.mayConfirmReads()
+	}
+
+	isIndexApplied := request.index <= uint64(n.machine.lastApplied)
+	if request.kind == membershipChange {
+		return isIndexApplied && !n.isChangingMembership()
+	}
+	return isIndexApplied
+}
+
+// settle responds to a request for which [node.canSettle] is true.
+func (n *node) settle(request pendingRequest) {
+	switch {
+	case request.kind == confirmedRead:
+		n.respond(request.id, raft.Message{Status: raft.Result, Text: n.machine.Read(request.text)})
+	case request.kind == membershipChange && n.visible.Configuration.String() == request.text:
+		n.respond(request.id, raft.Message{Status: raft.Result, Text: "members " + request.text})
+	default:
+		// An unconfirmed read has had no effect. The outcome of any other request is unknown, because
+		// another entry or a snapshot took its place.
+		notApplied := request.kind == unconfirmedRead
+		n.redirect(request.id, notApplied)
 	}
 }
 
@@ -149,17 +210,24 @@ func (n *node) isChangingMembership() bool {
 // redirect sends the client to the leader that the node reports, or asks it to retry. notApplied is
 // the response's [raft.Message.NotApplied] flag.
 func (n *node) redirect(id raft.RequestID, notApplied bool) {
-	if leader := raft.NodeID(valueOf(n.at.reply.State.Leader)); leader != raft.None && leader != n.visible.ID {
+	leader := raft.NodeID(valueOf(n.at.reply.State.Leader))
+	if leader != raft.None && leader != n.visible.ID {
 		n.addNote(raft.NoteRedirected, uint64(leader))
 		n.respond(id, raft.Message{Status: raft.Redirect, Leader: leader, NotApplied: notApplied})
 		return
 	}
-	n.out.Notes = append(n.out.Notes, raft.FreeTextNote(fmt.Sprintf("cannot complete request %s and tells the client to retry", id)))
+
+	note := raft.FreeTextNote(fmt.Sprintf("cannot complete request %s and tells the client to retry", id))
+	n.out.Notes = append(n.out.Notes, note)
 	n.respond(id, raft.Message{Status: raft.Retry, NotApplied: notApplied})
 }
 
+// respond sends m to the client as the response to the request id.
 func (n *node) respond(id raft.RequestID, m raft.Message) {
-	m.Type, m.From, m.To, m.Serial = raft.ClientReply, n.visible.ID, id.Client(), id
+	m.Type = raft.ClientReply
+	m.From = n.visible.ID
+	m.To = id.Client()
+	m.Serial = id
 	m.Term = raft.Term(valueOf(n.at.reply.State.Term))
 	n.out.Messages = append(n.out.Messages, m)
 }

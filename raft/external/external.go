@@ -67,29 +67,55 @@ const (
 // if that fails. The caller must call [Implementation.Close] unless the nodes are built in.
 func New(name string, newNode func() (nodeproto.Node, error), options Options) (*Implementation, error) {
 	impl := &Implementation{name: name, options: options}
-	t := newTree(newNode, maxSharedWorkers, maxHistoryBytes)
-	first, err := t.next(t.root, impl.startRequest(engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}}), nil)
-	if err == nil && first.reply.Version != nodeproto.Version {
-		err = fmt.Errorf("the node speaks version %d of the node protocol, but Raftplay speaks version %d", first.reply.Version, nodeproto.Version)
-	}
+	shared := newTree(newNode, maxSharedWorkers, maxHistoryBytes)
+	capabilities, err := impl.probeCapabilities(shared)
 	if err != nil {
-		_ = t.close() // The first error is the cause.
+		_ = shared.close() // The first error is the cause.
 		return nil, fmt.Errorf("cannot start a node of %s: %w", name, err)
 	}
-	impl.capabilities = knownCapabilities(first.reply.Capabilities)
+
 	if options.BuiltIn {
 		// Links to these runs hold only actions, and rely on a follower redirecting a read.
-		impl.capabilities = slices.DeleteFunc(impl.capabilities, func(c nodeproto.Capability) bool { return c == nodeproto.CanForwardReads })
-		unstarted, _ := newNode() // If this fails, the trees call newNode themselves and report the error.
-		impl.treeFor = func(raft.NodeID) *tree {
-			private := newTree(newNode, maxPrivateWorkers, maxBuiltInBytes)
-			private.root.node, _ = unstarted.(cloner)
-			return private
-		}
-	} else {
-		impl.treeFor, impl.shared = func(raft.NodeID) *tree { return t }, t
+		impl.capabilities = slices.DeleteFunc(capabilities, func(c nodeproto.Capability) bool {
+			return c == nodeproto.CanForwardReads
+		})
+		impl.treeFor = privateTrees(newNode)
+		return impl, nil
 	}
+
+	impl.capabilities = capabilities
+	impl.shared = shared
+	impl.treeFor = func(raft.NodeID) *tree { return shared }
 	return impl, nil
+}
+
+// probeCapabilities starts the first node of a three-node cluster in t, and returns the capabilities
+// that it declares. It returns an error if the node speaks another version of the protocol.
+func (impl *Implementation) probeCapabilities(t *tree) ([]nodeproto.Capability, error) {
+	options := engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}}
+	started, err := t.next(t.root, impl.startRequest(options), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	if version := started.reply.Version; version != nodeproto.Version {
+		return nil, fmt.Errorf("the node speaks version %d of the node protocol, but Raftplay speaks version %d",
+			version, nodeproto.Version)
+	}
+	return knownCapabilities(started.reply.Capabilities), nil
+}
+
+// privateTrees returns a function that gives each simulated node a tree of its own. If the protocol
+// nodes can be cloned, all trees clone one node that is never started.
+func privateTrees(newNode func() (nodeproto.Node, error)) func(raft.NodeID) *tree {
+	unstarted, _ := newNode() // If this fails, the trees call newNode themselves and report the error.
+	return func(raft.NodeID) *tree {
+		private := newTree(newNode, maxPrivateWorkers, maxBuiltInBytes)
+		if original, ok := unstarted.(cloner); ok {
+			private.root.node = original
+		}
+		return private
+	}
 }
 
 // knownCapabilities returns the declared capabilities that this package uses, without duplicates.
@@ -110,9 +136,14 @@ func (impl *Implementation) Can(c nodeproto.Capability) bool {
 // Capabilities translates the capabilities that the nodes have declared.
 func (impl *Implementation) Capabilities() engine.Capabilities {
 	return engine.Capabilities{
-		Restart: impl.Can(nodeproto.CanRestart), Snapshots: impl.Can(nodeproto.CanSnapshot), Transfer: impl.Can(nodeproto.CanTransfer),
-		Membership: impl.Can(nodeproto.CanReconfigure), Tick: impl.Can(nodeproto.CanTick), Loss: impl.Can(nodeproto.CanHandleLoss),
-		Wipe: impl.options.BuiltIn && impl.Can(nodeproto.CanRestart), Recorded: impl.recorded,
+		Restart:    impl.Can(nodeproto.CanRestart),
+		Snapshots:  impl.Can(nodeproto.CanSnapshot),
+		Transfer:   impl.Can(nodeproto.CanTransfer),
+		Membership: impl.Can(nodeproto.CanReconfigure),
+		Tick:       impl.Can(nodeproto.CanTick),
+		Loss:       impl.Can(nodeproto.CanHandleLoss),
+		Wipe:       impl.options.BuiltIn && impl.Can(nodeproto.CanRestart),
+		Recorded:   impl.recorded,
 	}
 }
 
@@ -137,14 +168,26 @@ const (
 	MaxPausePoint  = 63
 )
 
+// startRequest returns the Start request for a node. It decodes the settings in the high bits of the
+// run's seed; see [DelaysSeedBit] and [PauseSeedShift].
 func (impl *Implementation) startRequest(o engine.Options) *nodeproto.Request {
-	request := &nodeproto.Request{Op: nodeproto.Start, Version: nodeproto.Version, ID: int(o.ID), Peers: nodeList(o.Configuration.Voters),
-		Delays: o.Seed&DelaysSeedBit != 0, Options: impl.options.NodeOptions}
-	if point := o.Seed >> PauseSeedShift; point <= MaxPausePoint {
-		request.PausePoint, o.Seed = int(point), o.Seed&(1<<PauseSeedShift-1)
+	seed := o.Seed
+	pausePoint := 0
+	if highBits := seed >> PauseSeedShift; highBits <= MaxPausePoint {
+		pausePoint = int(highBits)
+		seed &= 1<<PauseSeedShift - 1 // The pause point must not affect the node's seed.
 	}
-	request.Seed = uint32(raft.Mix(o.Seed, uint64(o.ID)))
-	return request
+
+	return &nodeproto.Request{
+		Op:         nodeproto.Start,
+		Version:    nodeproto.Version,
+		ID:         int(o.ID),
+		Peers:      nodeList(o.Configuration.Voters),
+		Seed:       uint32(raft.Mix(seed, uint64(o.ID))),
+		Delays:     o.Seed&DelaysSeedBit != 0,
+		PausePoint: pausePoint,
+		Options:    impl.options.NodeOptions,
+	}
 }
 
 // Close closes the protocol nodes, after waiting for those that are busy. Runs that are still in
@@ -165,13 +208,17 @@ type NondeterminismError struct {
 	First, Replay *nodeproto.Reply
 }
 
+// Error names the first difference between the replies, and its likely cause.
 func (e *NondeterminismError) Error() string {
-	advice := "a node must not depend on the wall clock, the order of map iteration, global variables from an earlier run or randomness other than its seed"
+	advice := "a node must not depend on the wall clock, the order of map iteration, " +
+		"global variables from an earlier run or randomness other than its seed"
 	for _, v := range slices.Concat(e.First.Variables, e.Replay.Variables) {
-		if v.Name == nodeproto.LeftoverState {
+		if v.Name == nodeproto.LeftoverState { // The node's host knows of a more specific cause.
 			advice = v.Value
 		}
 	}
-	return fmt.Sprintf("the node is nondeterministic: when its inputs were replayed, the reply to request %d (%s) differed in %s; %s",
+
+	return fmt.Sprintf("the node is nondeterministic: when its inputs were replayed, "+
+		"the reply to request %d (%s) differed in %s; %s",
 		e.Number, e.Request.Op, firstDifference(e.First, e.Replay), advice)
 }

@@ -41,39 +41,51 @@ type node struct {
 	unreported bool
 }
 
+// startNode creates a simulated node at the root of t and sends its Start request. It stores any failure
+// in the node's err field.
 func startNode(impl *Implementation, t *tree, o engine.Options) *node {
-	n := &node{impl: impl, tree: t, at: t.root, start: impl.startRequest(o), initial: o.Configuration, maxID: raft.MaxNodes, unreported: true}
-	if !impl.Can(nodeproto.CanReconfigure) {
+	n := &node{
+		impl:       impl,
+		tree:       t,
+		at:         t.root,
+		start:      impl.startRequest(o),
+		initial:    o.Configuration,
+		maxID:      raft.MaxNodes,
+		unreported: true,
+	}
+	if !impl.Can(nodeproto.CanReconfigure) { // No other node can join.
 		n.maxID = max(int(o.ID), o.Configuration.Voters.Len())
 	}
-	n.visible.ID, n.log.prefix.Configuration = o.ID, o.Configuration
+	n.visible.ID = o.ID
+	n.log.prefix.Configuration = o.Configuration
+
 	n.err = n.send(n.start)
 	return n
 }
 
+// Step implements [engine.Node]. If the step cannot be performed, the node is rolled back, and the
+// output holds only the error.
 func (n *node) Step(in *engine.Input) *engine.Output {
 	before := *n
-	if !n.unreported || in.Kind == engine.Crash {
-		n.out = engine.Output{}
-	}
-	if in.Nodes > 0 {
-		n.maxID = in.Nodes
-	}
-	n.reply, n.unreported, n.log.Changed, n.machine.replaced = nil, false, 0, false
-	var err error
-	if d := n.out.Diagnostics; d != nil && d.Fault != nil {
-		n.reply = before.reply // The node failed when it started, so it cannot process the input.
+	n.beginStep(in)
+
+	var dispatchErr error
+	failedAtStart := n.out.Diagnostics != nil && n.out.Diagnostics.Fault != nil
+	if failedAtStart {
+		n.reply = before.reply // The node cannot process the input, so the step reports that fault.
 	} else {
-		n.request, n.yield = nil, in.Yield
-		err = n.dispatch(in)
+		n.request = nil
+		n.yield = in.Yield
+		dispatchErr = n.dispatch(in)
 		n.yield = nil
 	}
-	if err = cmp.Or(n.err, err); err != nil {
+	if err := cmp.Or(n.err, dispatchErr); err != nil {
 		*n = before
 		return &engine.Output{Diagnostics: &raft.Diagnostics{Err: err}}
 	}
-	if last := n.at.reply; n.reply == nil {
-		n.reply = &nodeproto.Reply{State: last.State, Inferred: last.Inferred, Hash: last.Hash, Variables: last.Variables, Waiting: last.Waiting, Paused: last.Paused}
+
+	if n.reply == nil { // The input needed no request to the protocol node.
+		n.reply = withoutEffects(n.at.reply)
 	}
 	n.settleRequests()
 	n.updateTimers(in, before.at.reply.State)
@@ -82,15 +94,46 @@ func (n *node) Step(in *engine.Input) *engine.Output {
 	return &n.out
 }
 
+// beginStep prepares the node for the input in, by clearing the record of the previous one.
+func (n *node) beginStep(in *engine.Input) {
+	// Creating a node has no output, so the first step reports its effects, unless a crash loses them.
+	keepsStartEffects := n.unreported && in.Kind != engine.Crash
+	if !keepsStartEffects {
+		n.out = engine.Output{}
+	}
+	n.unreported = false
+
+	n.reply = nil
+	n.log.Changed = 0
+	n.machine.replaced = false
+	if in.Nodes > 0 { // Zero means that the number of nodes has not changed.
+		n.maxID = in.Nodes
+	}
+}
+
+// withoutEffects returns a reply that has only the parts of r that describe the node's state.
+func withoutEffects(r *nodeproto.Reply) *nodeproto.Reply {
+	return &nodeproto.Reply{
+		State:     r.State,
+		Inferred:  r.Inferred,
+		Hash:      r.Hash,
+		Variables: r.Variables,
+		Waiting:   r.Waiting,
+		Paused:    r.Paused,
+	}
+}
+
+// dispatch translates an input of the simulator to requests of the node protocol, and sends them.
 func (n *node) dispatch(in *engine.Input) error {
 	switch in.Kind {
 	case engine.Receive:
-		if m := in.Message; m.Foreign != nil {
-			return n.send(&nodeproto.Request{Op: nodeproto.Receive, From: int(m.From), Payload: m.Foreign.Payload})
+		m := in.Message
+		if m.Foreign == nil { // Only messages between nodes have a payload.
+			return n.handleClientRequest(m)
 		}
-		return n.handleClientRequest(in.Message)
+		return n.send(&nodeproto.Request{Op: nodeproto.Receive, From: int(m.From), Payload: m.Foreign.Payload})
 	case engine.Lost:
-		n.lost = append(n.lost, in.Message)
+		n.lost = append(n.lost, in.Message) // The next call of fireTimer reports the loss.
 		return nil
 	case engine.ElectionTimeout:
 		return n.fireTimer(&nodeproto.Request{Op: nodeproto.ElectionTimeout})
@@ -124,14 +167,19 @@ func (n *node) wipe() error {
 	if err := n.send(n.start); err != nil {
 		return err
 	}
-	n.out, n.reply, n.down = engine.Output{}, nil, true
+	n.out = engine.Output{}
+	n.reply = nil
+
+	n.down = true
 	n.addNote(raft.NoteWiped)
 	n.loseVolatileState()
 	return n.send(&nodeproto.Request{Op: nodeproto.Crash})
 }
 
 func (n *node) loseVolatileState() {
-	n.machine, n.pending, n.lost = stateMachine{replaced: true}, nil, nil
+	n.machine = stateMachine{replaced: true}
+	n.pending = nil
+	n.lost = nil
 }
 
 // fireTimer reports the lost messages to the protocol node, and then sends request, which lets time
@@ -142,8 +190,12 @@ func (n *node) fireTimer(request *nodeproto.Request) error {
 	lost := n.lost
 	n.lost = nil
 	for _, m := range lost {
-		if err := n.send(&nodeproto.Request{Op: nodeproto.Lost, From: int(m.From), To: int(m.To), Payload: m.Foreign.Payload}); err != nil || n.down {
+		report := &nodeproto.Request{Op: nodeproto.Lost, From: int(m.From), To: int(m.To), Payload: m.Foreign.Payload}
+		if err := n.send(report); err != nil {
 			return err
+		}
+		if n.down { // The report caused a fault.
+			return nil
 		}
 	}
 	return n.send(request)
@@ -151,27 +203,36 @@ func (n *node) fireTimer(request *nodeproto.Request) error {
 
 // send passes a request to the protocol node, and adds the reply to the node's state and output.
 func (n *node) send(request *nodeproto.Request) error {
-	s, err := n.tree.next(n.at, request, n.yield)
+	next, err := n.tree.next(n.at, request, n.yield)
 	if err != nil {
 		return err
 	}
-	r := s.reply
-	if err := n.validateReply(r); err != nil {
+	reply := next.reply
+	if err := n.validateReply(reply); err != nil {
 		return fmt.Errorf("the reply to %s is invalid: %w", request.Op, err)
 	}
-	n.at, n.request, n.reply = s, request, combineReplies(n.reply, r)
-	if request.Op != nodeproto.Crash {
-		for i := range r.Messages {
-			n.out.Messages = append(n.out.Messages, n.toMessage(&r.Messages[i]))
-		}
-		n.confirmReads(r.Reads)
-		for _, a := range r.Applied {
-			n.apply(a)
-		}
-		n.addDiagnostics(r)
+
+	n.at = next
+	n.request = request
+	n.reply = combineReplies(n.reply, reply) // One input can take several requests.
+
+	if request.Op != nodeproto.Crash { // Nothing that a crashing node does is visible.
+		n.addEffects(reply)
 	}
-	n.updateView(r)
+	n.updateView(reply) // The view depends on the applied entries and on any fault, so it comes last.
 	return nil
+}
+
+// addEffects processes the messages, read indexes, applied entries and diagnostics of a valid reply.
+func (n *node) addEffects(reply *nodeproto.Reply) {
+	for i := range reply.Messages {
+		n.out.Messages = append(n.out.Messages, n.toMessage(&reply.Messages[i]))
+	}
+	n.confirmReads(reply.Reads)
+	for _, applied := range reply.Applied {
+		n.apply(applied)
+	}
+	n.addDiagnostics(reply)
 }
 
 // combineReplies returns a reply that has the effects of both replies and the state of the second.
@@ -180,11 +241,14 @@ func combineReplies(first, second *nodeproto.Reply) *nodeproto.Reply {
 	if first == nil {
 		return second
 	}
-	r := *second
-	r.Messages, r.Applied = slices.Concat(first.Messages, r.Messages), slices.Concat(first.Applied, r.Applied)
-	r.Reads, r.Debug = slices.Concat(first.Reads, r.Reads), slices.Concat(first.Debug, r.Debug)
-	r.ElapsedMs += first.ElapsedMs
-	return &r
+
+	combined := *second
+	combined.Messages = slices.Concat(first.Messages, second.Messages)
+	combined.Applied = slices.Concat(first.Applied, second.Applied)
+	combined.Reads = slices.Concat(first.Reads, second.Reads)
+	combined.Debug = slices.Concat(first.Debug, second.Debug)
+	combined.ElapsedMs = first.ElapsedMs + second.ElapsedMs
+	return &combined
 }
 
 // faultNames maps each kind of fault to its text in journals.
@@ -196,24 +260,28 @@ var faultNames = map[nodeproto.FaultKind]string{
 	nodeproto.Blocked:  "blocked call",
 }
 
-func (n *node) addDiagnostics(r *nodeproto.Reply) {
-	if len(r.Debug) == 0 && r.Fault == nil {
+// addDiagnostics adds the debug output and the fault of a reply to the node's output. A fault stops the node.
+func (n *node) addDiagnostics(reply *nodeproto.Reply) {
+	if len(reply.Debug) == 0 && reply.Fault == nil {
 		return
 	}
-	d := &raft.Diagnostics{Debug: r.Debug}
+
+	diagnostics := &raft.Diagnostics{Debug: reply.Debug}
 	if earlier := n.out.Diagnostics; earlier != nil {
-		d.Debug = slices.Concat(earlier.Debug, r.Debug)
+		diagnostics.Debug = slices.Concat(earlier.Debug, reply.Debug)
 	}
-	if f := r.Fault; f != nil {
-		d.Fault, n.down = &raft.Fault{Kind: faultNames[f.Kind], Detail: f.Stack}, true
-		if f.Message != "" {
-			d.Fault.Detail = append([]string{f.Message}, f.Stack...)
+
+	if fault := reply.Fault; fault != nil {
+		n.down = true
+		diagnostics.Fault = &raft.Fault{Kind: faultNames[fault.Kind], Detail: fault.Stack}
+		if fault.Message != "" {
+			diagnostics.Fault.Detail = append([]string{fault.Message}, fault.Stack...)
 		}
-		if n.impl.options.BuiltIn {
-			d.Fault.PublicMessage = f.Message
+		if n.impl.options.BuiltIn { // The messages of a user's own program are private.
+			diagnostics.Fault.PublicMessage = fault.Message
 		}
 	}
-	n.out.Diagnostics = d
+	n.out.Diagnostics = diagnostics
 }
 
 func (n *node) addNote(code raft.NoteCode, args ...uint64) {
@@ -226,17 +294,23 @@ func (n *node) addNote(code raft.NoteCode, args ...uint64) {
 // after it. It uses neither views nor inferred values, because they must not change the run.
 func (n *node) updateTimers(in *engine.Input, before nodeproto.State) {
 	after := &n.at.reply.State
-	wasLeader := before.Role == leaderRole && in.Kind != engine.Boot
+	wasLeader := before.Role == leaderRole && in.Kind != engine.Boot // Before a restart, the node was down.
+
 	switch {
 	case n.down:
-		n.out.Election, n.out.Heartbeat = raft.Stop, raft.Stop
+		n.out.Election = raft.Stop
+		n.out.Heartbeat = raft.Stop
 	case after.Role == leaderRole:
-		if n.out.Election = raft.Stop; !wasLeader || in.Kind == engine.HeartbeatTimeout {
+		n.out.Election = raft.Stop
+		if !wasLeader || in.Kind == engine.HeartbeatTimeout {
 			n.out.Heartbeat = raft.Restart
 		}
 	case wasLeader:
-		n.out.Election, n.out.Heartbeat = raft.Restart, raft.Stop
-	case in.Kind == engine.Boot, in.Kind == engine.ElectionTimeout, in.Kind == engine.Receive && mayPostponeElection(in.Message, &before, after):
+		n.out.Election = raft.Restart
+		n.out.Heartbeat = raft.Stop
+	case in.Kind == engine.Boot, in.Kind == engine.ElectionTimeout:
+		n.out.Election = raft.Restart
+	case in.Kind == engine.Receive && mayPostponeElection(in.Message, &before, after):
 		n.out.Election = raft.Restart
 	}
 }
@@ -256,32 +330,51 @@ func mayPostponeElection(m *raft.Message, before, after *nodeproto.State) bool {
 	return valueOf(after.VotedFor) == from && !hadVotedForSender
 }
 
+// Observe implements [engine.Node].
 func (n *node) Observe() engine.Observation {
 	isLeader := n.visible.Role == raft.Leader
 	return engine.Observation{
-		Visible: &n.visible, ElectionTimer: !n.down && !isLeader, HeartbeatTimer: isLeader,
-		Log: n.log.Log, Changed: n.log.Changed,
-		Pairs: n.machine.Pairs(), Responses: n.machine.Responses(), ResponsesEvicted: n.machine.replaced,
-		Request: n.request, Reply: n.reply, HistoryBytes: n.at.bytes, Err: n.err,
+		Visible:          &n.visible,
+		ElectionTimer:    !n.down && !isLeader,
+		HeartbeatTimer:   isLeader,
+		Log:              n.log.Log,
+		Changed:          n.log.Changed,
+		Pairs:            n.machine.Pairs(),
+		Responses:        n.machine.Responses(),
+		ResponsesEvicted: n.machine.replaced,
+		Request:          n.request,
+		Reply:            n.reply,
+		HistoryBytes:     n.at.bytes,
+		Err:              n.err,
 	}
 }
 
-// Fingerprint uses the node's own hash if it has one. Otherwise it uses the hash of the requests, so
-// that nodes that reached the same state by different paths count as different.
+// Fingerprint implements [engine.Node]. It uses the node's own hash if it has one. Otherwise it uses the
+// hash of the requests, so that nodes that reached the same state by different paths count as different.
 func (n *node) Fingerprint() uint64 {
 	h := n.at.history
-	if r := n.at.reply; r != nil && r.Hash != "" {
-		h = raft.MixString(uint64(n.visible.ID), r.Hash)
+	if reply := n.at.reply; reply != nil && reply.Hash != "" {
+		h = raft.MixString(uint64(n.visible.ID), reply.Hash)
 	}
+
+	// The rest is the state that this package keeps outside the protocol node.
+	const (
+		downTag           = 1
+		unsentMessagesTag = 2
+	)
 	if n.down {
-		h = raft.Mix(h, 1)
+		h = raft.Mix(h, downTag)
 	}
 	if n.unreported && len(n.out.Messages) > 0 {
-		h = raft.Mix(h, 2)
+		h = raft.Mix(h, unsentMessagesTag)
 	}
-	h = raft.Mix(raft.Mix(raft.Mix(h, n.machine.digest), uint64(n.machine.lastApplied)), uint64(n.machine.base.Index))
-	for _, p := range n.pending {
-		h = raft.Mix(raft.Mix(h, uint64(p.id)), p.index)
+
+	h = raft.Mix(h, n.machine.digest)
+	h = raft.Mix(h, uint64(n.machine.lastApplied))
+	h = raft.Mix(h, uint64(n.machine.base.Index))
+	for _, request := range n.pending {
+		h = raft.Mix(h, uint64(request.id))
+		h = raft.Mix(h, request.index)
 	}
 	for _, m := range n.lost {
 		h = raft.Mix(h, m.Digest())
@@ -289,11 +382,18 @@ func (n *node) Fingerprint() uint64 {
 	return h
 }
 
+// Clone implements [engine.Node].
 func (n *node) Clone() engine.Node {
 	c := *n
-	c.lost, c.log.Entries, c.log.digests = slices.Clip(n.lost), slices.Clip(n.log.Entries), slices.Clip(n.log.digests)
-	c.machine.StateMachine, c.machine.commands = n.machine.Clone(), slices.Clip(n.machine.commands)
-	c.out.Messages, c.out.Notes = slices.Clip(n.out.Messages), slices.Clip(n.out.Notes)
+	c.machine.StateMachine = n.machine.Clone()
+
+	// The two nodes share these slices. Without spare capacity, the clone copies a slice before it appends.
+	c.machine.commands = slices.Clip(n.machine.commands)
+	c.lost = slices.Clip(n.lost)
+	c.log.Entries = slices.Clip(n.log.Entries)
+	c.log.digests = slices.Clip(n.log.digests)
+	c.out.Messages = slices.Clip(n.out.Messages)
+	c.out.Notes = slices.Clip(n.out.Notes)
 	return &c
 }
 
@@ -302,19 +402,25 @@ func (n *node) Successor() engine.Node {
 	return &s
 }
 
+// UnsharedBytes implements [engine.Node] with an estimate. If the log or the state machine has changed
+// since prev, all of it counts.
 func (n *node) UnsharedBytes(prev engine.Node) int {
+	original, hasOriginal := prev.(*node)
+	sharesStep := hasOriginal && n.at == original.at
+	sharesLog := hasOriginal && n.log.Changed == 0
+	sharesMachine := hasOriginal && n.machine.digest == original.machine.digest
+
 	bytes := int(reflect.TypeFor[node]().Size()) + n.at.bytes
-	p, ok := prev.(*node)
-	if ok {
-		bytes -= p.at.bytes
+	if hasOriginal {
+		bytes -= original.at.bytes // A step's size includes that of its ancestors.
 	}
-	if n.at.node != nil && (!ok || n.at != p.at) {
+	if n.at.node != nil && !sharesStep { // The step holds its own copy of the protocol node.
 		bytes += cloneBytes
 	}
-	if !ok || n.log.Changed != 0 {
+	if !sharesLog {
 		bytes += elementBytes * len(n.log.Entries)
 	}
-	if !ok || n.machine.digest != p.machine.digest {
+	if !sharesMachine {
 		bytes += elementBytes * (len(n.machine.Pairs()) + len(n.machine.Responses()) + len(n.machine.commands))
 	}
 	return bytes

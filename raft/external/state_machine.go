@@ -26,7 +26,12 @@ func formatCommand(id raft.RequestID, text string) string {
 func parseCommand(command string) (id raft.RequestID, text string, ok bool) {
 	number, text, _ := strings.Cut(command, " ")
 	n, err := strconv.ParseUint(number, 10, 32)
-	if id = raft.RequestID(n); err != nil || !isValidRequest(id) || raft.CheckCommand(text) != nil {
+	if err != nil {
+		return 0, "", false
+	}
+
+	id = raft.RequestID(n)
+	if !isValidRequest(id) || raft.CheckCommand(text) != nil {
 		return 0, "", false
 	}
 	return id, text, true
@@ -66,28 +71,40 @@ type snapshot struct {
 // parseSnapshot decodes a snapshot that a node has returned. If the data is invalid, it returns an
 // empty snapshot and false.
 func parseSnapshot(data string) (s snapshot, ok bool) {
-	if json.Unmarshal([]byte(data), &s) != nil || s.Index == 0 || s.Log.Configuration.Members().Has(raft.None) {
+	if err := json.Unmarshal([]byte(data), &s); err != nil || !s.isValid() {
 		return snapshot{}, false
-	}
-	for i, p := range s.Pairs {
-		isInOrder := i == 0 || p.Key > s.Pairs[i-1].Key
-		isValidKey := p.Key != "" && p.Key == cleanText(p.Key)
-		if !isInOrder || !isValidKey || p.Value != cleanText(p.Value) {
-			return snapshot{}, false
-		}
-	}
-	for i, r := range s.Responses {
-		isInOrder := i == 0 || r.Serial > s.Responses[i-1].Serial
-		if !isInOrder || !isValidRequest(r.Serial) || r.Result != cleanText(r.Result) {
-			return snapshot{}, false
-		}
 	}
 	return s, true
 }
 
+// isValid reports whether s has the form of a snapshot that the simulator took. Its keys and request
+// IDs must be strictly increasing, as [raft.NewStateMachine] requires, and its text safe to display.
+func (s *snapshot) isValid() bool {
+	if s.Index == 0 || s.Log.Configuration.Members().Has(raft.None) {
+		return false
+	}
+
+	isClean := func(text string) bool { return text == cleanText(text) }
+	for i, pair := range s.Pairs {
+		isInOrder := i == 0 || pair.Key > s.Pairs[i-1].Key
+		isValidKey := pair.Key != "" && isClean(pair.Key)
+		if !isInOrder || !isValidKey || !isClean(pair.Value) {
+			return false
+		}
+	}
+	for i, response := range s.Responses {
+		isInOrder := i == 0 || response.Serial > s.Responses[i-1].Serial
+		if !isInOrder || !isValidRequest(response.Serial) || !isClean(response.Result) {
+			return false
+		}
+	}
+	return true
+}
+
 // restoreStateMachine returns the state machine that s describes.
 func restoreStateMachine(s snapshot) stateMachine {
-	return stateMachine{StateMachine: raft.NewStateMachine(s.Pairs, s.Responses), digest: s.Digest, base: s, replaced: true}
+	contents := raft.NewStateMachine(s.Pairs, s.Responses)
+	return stateMachine{StateMachine: contents, digest: s.Digest, base: s, replaced: true}
 }
 
 // execute applies a command unless it is a duplicate, and returns its result.
@@ -95,9 +112,12 @@ func (m *stateMachine) execute(c appliedCommand) string {
 	if result, done := m.CachedResult(c.id); done {
 		return result
 	}
+
 	result := m.Apply(c.text)
 	m.CacheResult(c.id, result)
-	m.digest, m.commands = raft.MixString(raft.Mix(m.digest, uint64(c.id)), c.text), append(m.commands, c)
+	m.digest = raft.Mix(m.digest, uint64(c.id))
+	m.digest = raft.MixString(m.digest, c.text)
+	m.commands = append(m.commands, c)
 	return result
 }
 
@@ -110,35 +130,64 @@ func (m *stateMachine) share() { m.Clone() }
 func (n *node) apply(a nodeproto.Applied) {
 	index := raft.Index(min(a.Index, maxNumber))
 	if a.Snapshot != nil {
-		s, _ := parseSnapshot(*a.Snapshot)
-		if n.validateIDs("", 1, nodeList(s.Log.Configuration.Members())...) != nil {
-			s = snapshot{}
-		}
-		n.machine = restoreStateMachine(s)
-	} else if id, text, ok := parseCommand(a.Command); ok {
-		result := n.machine.execute(appliedCommand{index, id, text})
-		if n.removePending(id) {
-			n.addNote(raft.NoteResponded, uint64(id), uint64(index))
-			n.respond(id, raft.Message{Status: raft.Result, Text: result})
-		}
+		n.applySnapshot(*a.Snapshot)
+	} else {
+		n.applyCommand(index, a.Command)
 	}
 	n.machine.lastApplied = index
+}
+
+// applySnapshot replaces the state machine with the snapshot in data. Invalid data leaves it empty.
+func (n *node) applySnapshot(data string) {
+	s, ok := parseSnapshot(data)
+	members := nodeList(s.Log.Configuration.Members())
+	if !ok || n.validateIDs("", minNodeID, members...) != nil {
+		s = snapshot{}
+	}
+	n.machine = restoreStateMachine(s)
+}
+
+// applyCommand executes the command of the entry at index, and responds if its client is waiting for
+// this node. It ignores a command that no client can have sent.
+func (n *node) applyCommand(index raft.Index, command string) {
+	id, text, ok := parseCommand(command)
+	if !ok {
+		return
+	}
+
+	result := n.machine.execute(appliedCommand{index: index, id: id, text: text})
+	wasPending := n.removePending(id)
+	if wasPending {
+		n.addNote(raft.NoteResponded, uint64(id), uint64(index))
+		n.respond(id, raft.Message{Status: raft.Result, Text: result})
+	}
+}
+
+// snapshotAt returns a snapshot of the state machine as it was at index, and the commands that were
+// applied later. It replays the commands on top of m.base, and leaves the snapshot's Log unset.
+func (m *stateMachine) snapshotAt(index raft.Index) (s snapshot, later []appliedCommand) {
+	past := restoreStateMachine(m.base)
+	later = m.commands
+	for len(later) > 0 && later[0].index <= index {
+		past.execute(later[0])
+		later = later[1:]
+	}
+
+	s = snapshot{Index: index, Digest: past.digest, Pairs: past.Pairs(), Responses: slices.Clip(past.Responses())}
+	return s, later
 }
 
 // takeSnapshot gives the node a snapshot of its state machine as it was at index upTo, or of its
 // current state if upTo is 0.
 func (n *node) takeSnapshot(upTo raft.Index) error {
-	m := &n.machine
-	index := cmp.Or(upTo, m.lastApplied)
-	if index <= m.base.Index || index > m.lastApplied {
-		n.addNote(raft.NoteNothingToCompact, uint64(m.lastApplied))
+	machine := &n.machine
+	index := cmp.Or(upTo, machine.lastApplied)
+	if index <= machine.base.Index || index > machine.lastApplied {
+		n.addNote(raft.NoteNothingToCompact, uint64(machine.lastApplied))
 		return nil
 	}
-	past, covered := restoreStateMachine(m.base), 0
-	for ; covered < len(m.commands) && m.commands[covered].index <= index; covered++ {
-		past.execute(m.commands[covered])
-	}
-	s := snapshot{Index: index, Digest: past.digest, Pairs: past.Pairs(), Responses: slices.Clip(past.Responses())}
+
+	s, laterCommands := machine.snapshotAt(index)
 	// The snapshot becomes part of a request, which must not depend on a guess. It therefore includes
 	// the digest of the log only if the node reported that log itself.
 	if n.at.reply.State.Log != nil {
@@ -148,6 +197,11 @@ func (n *node) takeSnapshot(upTo raft.Index) error {
 	if err != nil {
 		return fmt.Errorf("cannot encode the snapshot: %w", err)
 	}
-	m.base, m.commands = s, m.commands[covered:]
-	return n.send(&nodeproto.Request{Op: nodeproto.TakeSnapshot, Snapshot: &nodeproto.Snapshot{Index: uint64(index), Data: string(data)}})
+
+	machine.base = s
+	machine.commands = laterCommands
+	return n.send(&nodeproto.Request{
+		Op:       nodeproto.TakeSnapshot,
+		Snapshot: &nodeproto.Snapshot{Index: uint64(index), Data: string(data)},
+	})
 }

@@ -25,6 +25,7 @@ const (
 	workerBytes  = 32 << 10
 	stepBytes    = 1000
 	elementBytes = 64
+	messageBytes = 8 * elementBytes
 	cloneBytes   = 4 << 10 // cloneBytes is the memory of a [cloner] without its log.
 	// cloneEntryFactor is the memory of a log entry in a [cloner], as a multiple of its memory in the tree.
 	cloneEntryFactor = 4
@@ -49,88 +50,156 @@ type logBuffer struct {
 // the limit of t.
 func (s *step) setReply(reply *nodeproto.Reply, t *tree) error {
 	if len(reply.Messages) > maxMessages {
-		return fmt.Errorf("the node sent %d messages in one step, but the limit is %d", len(reply.Messages), maxMessages)
+		return fmt.Errorf("the node sent %d messages in one step, but the limit is %d",
+			len(reply.Messages), maxMessages)
 	}
-	r := *reply
-	s.reply, s.logs, s.bytes = &r, s.parent.logs, s.parent.bytes+stepBytes
-	var added []nodeproto.Entry
-	r.State.Log, added = s.shareLog(&s.logs.reported, r.State.Log)
-	lasting := cloneEntryFactor * entryBytes(added) // This is the memory that outlives the step of a cloner.
-	if r.Inferred != nil {
-		inferred := *r.Inferred
-		inferred.Log, _ = s.shareLog(&s.logs.inferred, inferred.Log)
-		r.Inferred = &inferred
-		s.bytes += elementBytes * len(inferred.Progress)
-	}
-	r.Debug, r.Handler = s.cleanLines(r.Debug), cleanText(r.Handler)
-	s.bytes += len(r.Handler)
-	if r.Fault != nil {
-		r.Fault = &nodeproto.Fault{Kind: r.Fault.Kind, Message: cleanText(r.Fault.Message), Stack: s.cleanLines(r.Fault.Stack)}
-	}
-	r.Variables = slices.Clone(r.Variables[:min(len(r.Variables), maxLines)])
-	for i, v := range r.Variables {
-		r.Variables[i] = nodeproto.Variable{Name: cleanText(v.Name), Value: cleanText(v.Value)}
-		s.bytes += elementBytes + len(v.Name) + len(v.Value)
-	}
-	r.Waiting = slices.Clone(r.Waiting[:min(len(r.Waiting), maxLines)])
-	for i, w := range r.Waiting {
-		r.Waiting[i].Position, r.Waiting[i].On = cleanText(w.Position), cleanText(w.On)
-		s.bytes += elementBytes + len(w.Position) + len(w.On)
-	}
-	r.Paused = slices.Clone(r.Paused[:min(len(r.Paused), maxLines)])
-	for i, p := range r.Paused {
-		r.Paused[i] = nodeproto.Pause{Goroutine: cleanText(p.Goroutine), Where: cleanText(p.Where), Since: cleanText(p.Since)}
-		s.bytes += elementBytes + len(p.Goroutine) + len(p.Where)
-	}
-	s.bytes += len(r.Name) + len(r.Hash) + elementBytes*(len(r.Capabilities)+len(r.Reads)+len(r.Applied)+len(r.State.Progress))
-	for _, read := range r.Reads {
-		s.bytes += len(read.ID)
-	}
-	if s.request.Snapshot != nil {
-		s.bytes += len(s.request.Snapshot.Data)
-		lasting += len(s.request.Snapshot.Data)
-	}
-	for _, a := range r.Applied {
-		if s.bytes += len(a.Command); a.Snapshot != nil {
-			s.bytes += 2 * len(*a.Snapshot) // The state machine holds a decoded copy.
-		}
-	}
-	for _, m := range r.Messages {
-		if s.bytes += 8*elementBytes + len(m.Payload) + len(m.Name) + len(m.Detail); m.View != nil {
-			s.bytes += entryBytes(m.View.Entries)
-		}
-		lasting += max(0, len(m.Payload)-2*elementBytes) // The charge for an event covers a short payload.
-	}
+
+	// shareLogs and cleanDiagnostics each add the memory of their part of the reply to s.bytes.
+	s.reply = new(*reply)
+	s.bytes = s.parent.bytes + stepBytes + s.effectBytes()
+	newEntries := s.shareLogs()
+	s.cleanDiagnostics()
+
+	// The steps of a node that can be cloned are not kept, so only the memory that outlives them counts.
 	if s.node != nil {
-		s.bytes = s.parent.bytes + lasting
+		s.bytes = s.parent.bytes + s.lastingBytes(newEntries)
 	}
 	if s.bytes > t.maxBytes {
-		return fmt.Errorf("the node's replies in this run exceed the limit of %d kB: go back and start a shorter branch", t.maxBytes>>10)
+		return fmt.Errorf("the node's replies in this run exceed the limit of %d kB: "+
+			"go back and start a shorter branch", t.maxBytes>>10)
 	}
 	return nil
 }
 
+// shareLogs replaces the logs in the step's reply with copies that share memory with the parent's, and
+// adds their size to the step's. It returns the entries that are new in the reported log.
+func (s *step) shareLogs() (newEntries []nodeproto.Entry) {
+	reply := s.reply
+	s.logs = s.parent.logs
+	reply.State.Log, newEntries = s.shareLog(&s.logs.reported, reply.State.Log)
+
+	if reply.Inferred != nil {
+		inferred := *reply.Inferred // The original belongs to the protocol node.
+		inferred.Log, _ = s.shareLog(&s.logs.inferred, inferred.Log)
+		reply.Inferred = &inferred
+	}
+	return newEntries
+}
+
+// cleanDiagnostics replaces the free text in the step's reply with short, printable copies, and adds an
+// estimate of their size to the step's.
+func (s *step) cleanDiagnostics() {
+	reply := s.reply
+	reply.Debug = s.cleanLines(reply.Debug)
+	reply.Handler = cleanText(reply.Handler)
+	s.bytes += len(reply.Handler)
+	if fault := reply.Fault; fault != nil {
+		stack := s.cleanLines(fault.Stack)
+		reply.Fault = &nodeproto.Fault{Kind: fault.Kind, Message: cleanText(fault.Message), Stack: stack}
+	}
+
+	reply.Variables = truncatedCopy(reply.Variables)
+	for i, variable := range reply.Variables {
+		reply.Variables[i] = nodeproto.Variable{Name: cleanText(variable.Name), Value: cleanText(variable.Value)}
+		s.bytes += elementBytes + len(variable.Name) + len(variable.Value)
+	}
+
+	reply.Waiting = truncatedCopy(reply.Waiting)
+	for i, wait := range reply.Waiting {
+		reply.Waiting[i].Position = cleanText(wait.Position)
+		reply.Waiting[i].On = cleanText(wait.On)
+		s.bytes += elementBytes + len(wait.Position) + len(wait.On)
+	}
+
+	reply.Paused = truncatedCopy(reply.Paused)
+	for i, pause := range reply.Paused {
+		reply.Paused[i] = nodeproto.Pause{
+			Goroutine: cleanText(pause.Goroutine),
+			Where:     cleanText(pause.Where),
+			Since:     cleanText(pause.Since),
+		}
+		s.bytes += elementBytes + len(pause.Goroutine) + len(pause.Where)
+	}
+}
+
+// truncatedCopy returns a copy of at most the first maxLines elements of list.
+func truncatedCopy[T any](list []T) []T { return slices.Clone(list[:min(len(list), maxLines)]) }
+
+// effectBytes estimates the memory of the step's request and reply, apart from the logs and the diagnostics.
+func (s *step) effectBytes() int {
+	reply := s.reply
+	elements := len(reply.Capabilities) + len(reply.Reads) + len(reply.Applied) + len(reply.State.Progress)
+	if reply.Inferred != nil {
+		elements += len(reply.Inferred.Progress)
+	}
+	bytes := elementBytes*elements + len(reply.Name) + len(reply.Hash)
+
+	if s.request.Snapshot != nil {
+		bytes += len(s.request.Snapshot.Data)
+	}
+	for _, read := range reply.Reads {
+		bytes += len(read.ID)
+	}
+	for _, applied := range reply.Applied {
+		bytes += len(applied.Command)
+		if applied.Snapshot != nil {
+			bytes += 2 * len(*applied.Snapshot) // The state machine holds a decoded copy.
+		}
+	}
+	for _, m := range reply.Messages {
+		bytes += messageBytes + len(m.Payload) + len(m.Name) + len(m.Detail)
+		if m.View != nil {
+			bytes += entryBytes(m.View.Entries)
+		}
+	}
+	return bytes
+}
+
+// lastingBytes estimates the memory that outlives the step of a [cloner], which added newEntries to its log.
+func (s *step) lastingBytes(newEntries []nodeproto.Entry) int {
+	bytes := cloneEntryFactor * entryBytes(newEntries)
+	if s.request.Snapshot != nil {
+		bytes += len(s.request.Snapshot.Data)
+	}
+
+	const shortPayloadBytes = 2 * elementBytes // The charge for an event covers a payload of this size.
+	for _, m := range s.reply.Messages {
+		bytes += max(0, len(m.Payload)-shortPayloadBytes)
+	}
+	return bytes
+}
+
 // shareLog returns a copy of log that shares its leading entries with the log in buffer, and stores
-// that copy in buffer. It also returns the entries that are not shared.
-func (s *step) shareLog(buffer *logBuffer, log *nodeproto.Log) (*nodeproto.Log, []nodeproto.Entry) {
+// that copy in buffer. It also returns the entries that are not shared, and adds the new memory to the
+// step's size.
+func (s *step) shareLog(buffer *logBuffer, log *nodeproto.Log) (shared *nodeproto.Log, added []nodeproto.Entry) {
 	if log == nil {
 		return nil, nil
 	}
+
 	old, common := alignLogs(buffer.log, log)
-	added := log.Entries[common:]
+	added = log.Entries[common:]
 	hasSameEntries := common == len(old) && len(added) == 0
-	if hasSameEntries && buffer.log != nil && buffer.log.Snapshot == log.Snapshot {
+	hasSameSnapshot := buffer.log != nil && buffer.log.Snapshot == log.Snapshot
+	if hasSameEntries && hasSameSnapshot {
 		return buffer.log, nil
 	}
+
 	entries := old[:common]
-	s.bytes += entryBytes(added)
-	if len(added) > 0 && !buffer.claimSpare(entries, len(added)) {
-		entries = slices.Grow(slices.Clip(entries), len(added))
-		s.bytes += elementBytes * common
-		buffer.spare = new(atomic.Int64)
-		buffer.spare.Store(int64(cap(entries) - len(log.Entries)))
+	if len(added) > 0 {
+		canAppendInPlace := buffer.claimSpare(entries, len(added))
+		if !canAppendInPlace {
+			// Clip forces Grow to allocate a new array, which needs its own count of spare elements.
+			entries = slices.Grow(slices.Clip(entries), len(added))
+			buffer.spare = new(atomic.Int64)
+			buffer.spare.Store(int64(cap(entries) - len(log.Entries)))
+			s.bytes += elementBytes * common
+		}
+		entries = append(entries, added...)
+		s.bytes += entryBytes(added)
 	}
-	buffer.log = &nodeproto.Log{Snapshot: log.Snapshot, Entries: append(entries, added...)}
+
+	buffer.log = &nodeproto.Log{Snapshot: log.Snapshot, Entries: entries}
 	return buffer.log, added
 }
 
@@ -151,17 +220,20 @@ func alignLogs(before, after *nodeproto.Log) (old []nodeproto.Entry, common int)
 	if before == nil || after.Snapshot.Index < before.Snapshot.Index {
 		return nil, 0
 	}
-	old = before.Entries[min(after.Snapshot.Index-before.Snapshot.Index, uint64(len(before.Entries))):]
+	compacted := min(after.Snapshot.Index-before.Snapshot.Index, uint64(len(before.Entries)))
+	old = before.Entries[compacted:]
+
+	// Logs that start at the same element of a shared array need no comparison.
 	limit := min(len(old), len(after.Entries))
 	if limit > 0 && &old[0] == &after.Entries[0] {
 		return old, limit
 	}
+
 	for ; common < limit; common++ {
 		a, b := &old[common], &after.Entries[common]
-		if a.Term != b.Term || a.Command != b.Command {
-			break
-		}
-		if a.Configuration != b.Configuration && !reflect.DeepEqual(a.Configuration, b.Configuration) {
+		// Comparing the pointers first avoids reflection for the many entries without a configuration.
+		sameConfiguration := a.Configuration == b.Configuration || reflect.DeepEqual(a.Configuration, b.Configuration)
+		if a.Term != b.Term || a.Command != b.Command || !sameConfiguration {
 			break
 		}
 	}

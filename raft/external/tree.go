@@ -23,7 +23,8 @@ type step struct {
 	history uint64 // history is the hash of this request and all earlier ones.
 	bytes   int    // bytes estimates the memory of this step and its ancestors.
 	logs    logBuffers
-	node    cloner // node is the protocol node after this step, if it can be cloned. The step then has no parent or children.
+	// node is the protocol node after this step, if it can be cloned. The step then has no parent or children.
+	node cloner
 
 	// The tree's mutex guards the following fields.
 	children []weak.Pointer[step]
@@ -68,59 +69,92 @@ func newTree(newNode func() (nodeproto.Node, error), maxWorkers, maxBytes int) *
 func (t *tree) next(parent *step, request *nodeproto.Request, yield func()) (*step, error) {
 	history := hashRequest(parent.history, request)
 	child := &step{parent: parent, request: request, number: parent.number + 1, history: history}
+
+	// A node that can be cloned never replays requests, so its steps need neither the cache nor the pool.
 	if parent.node != nil {
 		w := &worker{node: parent.node.Clone()}
 		child.node = w.node.(cloner)
 		err := t.execute(w, parent, child, nil)
-		child.parent = nil
+		child.parent = nil // The earlier steps can now be freed.
 		return child, err
 	}
+
 	t.mu.Lock()
-	for {
-		if child := parent.findChild(history, request); child != nil {
-			t.mu.Unlock()
-			return child, nil
-		}
-		if t.closed {
-			t.mu.Unlock()
-			return nil, errClosed
-		}
-		if t.busy < t.maxWorkers {
-			break
-		}
-		t.released.Wait()
+	cached, err := t.awaitStepOrWorker(child)
+	if cached != nil || err != nil {
+		t.mu.Unlock()
+		return cached, err
 	}
 	w, at := t.acquireWorker(parent)
 	t.mu.Unlock()
 
-	err := t.execute(w, at, child, yield)
+	// The mutex is not held here, so that other workers can run in parallel.
+	err = t.execute(w, at, child, yield)
 
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	defer t.released.Broadcast()
 	t.busy--
 	if err != nil {
-		return nil, err
+		return nil, err // The worker's node has been closed, so it does not return to the pool.
 	}
 	t.idle = append(t.idle, w)
-	if other := parent.findChild(history, request); other != nil { // Another goroutine has made the same step.
-		if firstDifference(other.reply, child.reply) != "" {
-			return nil, &NondeterminismError{child.number, request, other.reply, child.reply}
+	return parent.addChild(child, w)
+}
+
+// awaitStepOrWorker waits until the tree has a step that is equivalent to wanted, and returns that
+// step, or until a worker can be acquired, and returns nil. The caller must hold the mutex.
+func (t *tree) awaitStepOrWorker(wanted *step) (*step, error) {
+	for {
+		// The cache comes first, because a closed tree can still repeat its steps.
+		if cached := wanted.parent.findChild(wanted.history, wanted.request); cached != nil {
+			return cached, nil
+		}
+		if t.closed {
+			return nil, errClosed
+		}
+		if t.busy < t.maxWorkers {
+			return nil, nil
+		}
+		t.released.Wait()
+	}
+}
+
+// addChild caches and returns child, which the worker w has just executed. If another goroutine has
+// made the same step in the meantime, it returns that step instead. The caller must hold the tree's mutex.
+func (s *step) addChild(child *step, w *worker) (*step, error) {
+	if other := s.findChild(child.history, child.request); other != nil {
+		if err := other.checkReplay(child.reply); err != nil {
+			return nil, err
 		}
 		return other, nil
 	}
-	if len(parent.children) == cap(parent.children) {
-		parent.children = slices.DeleteFunc(parent.children, func(p weak.Pointer[step]) bool { return p.Value() == nil })
+
+	// Before the slice has to grow, make room by removing the children that have been freed.
+	if len(s.children) == cap(s.children) {
+		s.children = slices.DeleteFunc(s.children, func(p weak.Pointer[step]) bool { return p.Value() == nil })
 	}
-	child.worker, w.at = w, weak.Make(child)
-	parent.children = append(parent.children, w.at)
+
+	weakChild := weak.Make(child)
+	s.children = append(s.children, weakChild)
+	child.worker = w
+	w.at = weakChild
 	return child, nil
+}
+
+// checkReplay returns a [NondeterminismError] if reply, a second answer to the step's request, differs from the first.
+func (s *step) checkReplay(reply *nodeproto.Reply) error {
+	if firstDifference(s.reply, reply) != "" {
+		return &NondeterminismError{Number: s.number, Request: s.request, First: s.reply, Replay: reply}
+	}
+	return nil
 }
 
 // findChild returns the child that has the given request and history hash, or nil.
 func (s *step) findChild(history uint64, request *nodeproto.Request) *step {
 	for _, p := range s.children {
-		if child := p.Value(); child != nil && child.history == history && reflect.DeepEqual(child.request, request) {
+		child := p.Value() // The value is nil if the child has been freed.
+		if child != nil && child.history == history && reflect.DeepEqual(child.request, request) {
 			return child
 		}
 	}
@@ -131,24 +165,39 @@ func (s *step) findChild(history uint64, request *nodeproto.Request) *step {
 // worker and the step after which the worker must replay requests. The caller must hold the mutex.
 func (t *tree) acquireWorker(target *step) (w *worker, at *step) {
 	t.busy++
-	for at = target; at.worker == nil && at != t.root; {
+
+	// The best worker waits at target or at its nearest ancestor that has one.
+	at = target
+	for at.worker == nil && at != t.root {
 		at = at.parent
 	}
-	i := slices.Index(t.idle, at.worker)
-	if i < 0 {
-		i = slices.IndexFunc(t.idle, func(w *worker) bool { return w.at.Value() == nil })
+	if i := slices.Index(t.idle, at.worker); i >= 0 {
+		return t.takeIdleWorker(i), at
 	}
-	if i < 0 && t.busy+len(t.idle) <= t.maxWorkers {
+
+	// Any other worker must start over, so prefer one whose position is of no use to another branch.
+	hasNoStep := func(w *worker) bool { return w.at.Value() == nil }
+	if i := slices.IndexFunc(t.idle, hasNoStep); i >= 0 {
+		return t.takeIdleWorker(i), at
+	}
+	if t.busy+len(t.idle) <= t.maxWorkers { // t.busy already counts the new worker.
 		return new(worker), at
 	}
-	i = max(i, 0)
-	w = t.idle[i]
+	const leastRecentlyUsed = 0
+	return t.takeIdleWorker(leastRecentlyUsed), at
+}
+
+// takeIdleWorker removes t.idle[i] from the pool, detaches it from its step and returns it. The caller
+// must hold the mutex.
+func (t *tree) takeIdleWorker(i int) *worker {
+	w := t.idle[i]
 	t.idle = slices.Delete(t.idle, i, i+1)
+
 	if s := w.at.Value(); s != nil {
 		s.worker = nil
 	}
 	w.at = weak.Pointer[step]{}
-	return w, at
+	return w
 }
 
 // execute brings w from the step at to the parent of child by replaying the requests in between. It
@@ -162,6 +211,7 @@ func (t *tree) execute(w *worker, at, child *step, yield func()) (err error) {
 			_ = w.node.Close() // The first error is the cause.
 		}
 	}()
+
 	if w.node == nil {
 		node, err := t.newNode()
 		if err != nil {
@@ -169,7 +219,21 @@ func (t *tree) execute(w *worker, at, child *step, yield func()) (err error) {
 		}
 		w.node = node
 	}
-	for _, s := range child.parent.since(at) {
+	if err := w.replay(child.parent.since(at), yield); err != nil {
+		return err
+	}
+
+	reply, err := w.handle(child.request)
+	if err != nil {
+		return err
+	}
+	return child.setReply(reply, t)
+}
+
+// replay sends the requests of steps to the worker's node, and checks that it repeats their replies. If
+// yield is not nil, replay calls it before each request.
+func (w *worker) replay(steps []*step, yield func()) error {
+	for _, s := range steps {
 		if yield != nil {
 			yield()
 		}
@@ -177,15 +241,11 @@ func (t *tree) execute(w *worker, at, child *step, yield func()) (err error) {
 		if err != nil {
 			return err
 		}
-		if firstDifference(s.reply, reply) != "" {
-			return &NondeterminismError{s.number, s.request, s.reply, reply}
+		if err := s.checkReplay(reply); err != nil {
+			return err
 		}
 	}
-	reply, err := w.handle(child.request)
-	if err != nil {
-		return err
-	}
-	return child.setReply(reply, t)
+	return nil
 }
 
 func (w *worker) handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
@@ -200,17 +260,22 @@ func (w *worker) handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 func (s *step) since(ancestor *step) []*step {
 	path := make([]*step, s.number-ancestor.number)
 	for i := len(path) - 1; i >= 0; i-- {
-		path[i], s = s, s.parent
+		path[i] = s
+		s = s.parent
 	}
 	return path
 }
 
+// close refuses new steps, waits for the busy workers, and then closes all protocol nodes.
 func (t *tree) close() (err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for t.closed = true; t.busy > 0; {
+
+	t.closed = true
+	for t.busy > 0 {
 		t.released.Wait()
 	}
+
 	for _, w := range t.idle {
 		err = errors.Join(err, w.node.Close())
 	}
@@ -240,16 +305,13 @@ func hashRequest(h uint64, r *nodeproto.Request) uint64 {
 // firstDifference names the first field in which two replies differ, or returns "" if they are
 // equivalent. It ignores the fields that are only displayed, which may hold addresses and times.
 func firstDifference(a, b *nodeproto.Reply) string {
-	stateA, stateB := a.State, b.State
-	stateA.Log, stateB.Log = nil, nil
+	hasApplied := len(a.Applied) > 0 || len(b.Applied) > 0 // DeepEqual tells an empty list from a nil one.
 	switch {
-	case (a.Fault == nil) != (b.Fault == nil):
+	case !isSameFault(a.Fault, b.Fault):
 		return "fault"
-	case a.Fault != nil && a.Fault.Kind != b.Fault.Kind:
-		return "fault"
-	case !slices.EqualFunc(a.Messages, b.Messages, func(a, b nodeproto.Message) bool { return a.To == b.To && a.Payload == b.Payload && a.Reply == b.Reply }):
+	case !slices.EqualFunc(a.Messages, b.Messages, isSameMessage):
 		return "messages"
-	case len(a.Applied)+len(b.Applied) > 0 && !reflect.DeepEqual(a.Applied, b.Applied):
+	case hasApplied && !reflect.DeepEqual(a.Applied, b.Applied):
 		return "applied"
 	case !reflect.DeepEqual(a.Accepted, b.Accepted):
 		return "accepted"
@@ -257,10 +319,28 @@ func firstDifference(a, b *nodeproto.Reply) string {
 		return "reads"
 	case a.ElapsedMs != b.ElapsedMs:
 		return "elapsedMs"
-	case !reflect.DeepEqual(stateA, stateB) || !isSameLog(a.State.Log, b.State.Log):
+	case !isSameState(a.State, b.State):
 		return "state"
 	case a.Hash != b.Hash:
 		return "hash"
 	}
 	return ""
+}
+
+func isSameFault(a, b *nodeproto.Fault) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Kind == b.Kind
+}
+
+func isSameMessage(a, b nodeproto.Message) bool {
+	return a.To == b.To && a.Payload == b.Payload && a.Reply == b.Reply
+}
+
+// isSameState compares the logs with isSameLog, and the rest of the states by reflection.
+func isSameState(a, b nodeproto.State) bool {
+	logA, logB := a.Log, b.Log
+	a.Log, b.Log = nil, nil
+	return reflect.DeepEqual(a, b) && isSameLog(logA, logB)
 }

@@ -16,11 +16,17 @@ const (
 	maxLogIndex = 100_000
 )
 
+// These are the lower bounds of a node ID, for [node.validateIDs].
+const (
+	minNodeID     = 1
+	minOptionalID = 0 // An ID of 0 means no node.
+)
+
 // validateReply returns an error if the simulator cannot represent a reply. Values that are only
 // wrong, such as an applied index that skips an entry, are valid, because they are evidence of a bug.
 func (n *node) validateReply(r *nodeproto.Reply) error {
 	for i := range r.Messages {
-		if err := n.validateIDs("messages.to", 1, r.Messages[i].To); err != nil {
+		if err := n.validateIDs("messages.to", minNodeID, r.Messages[i].To); err != nil {
 			return err
 		}
 	}
@@ -30,14 +36,27 @@ func (n *node) validateReply(r *nodeproto.Reply) error {
 	if r.ElapsedMs < 0 || r.ElapsedMs > maxNumber {
 		return fmt.Errorf("elapsedMs is %d: it must be from 0 to %d", r.ElapsedMs, maxNumber)
 	}
-	s := &r.State
-	if _, known := roles[s.Role]; !known && s.Role != "" && s.Role != notLeaderRole {
-		return fmt.Errorf("state.role is %.20q: it must be follower, preCandidate, candidate, leader or notLeader", s.Role)
+	return n.validateState(&r.State)
+}
+
+// validateState returns an error for the first part of a reported state that the simulator cannot
+// represent. Any part may be missing.
+func (n *node) validateState(s *nodeproto.State) error {
+	_, isSpecificRole := roles[s.Role]
+	if !isSpecificRole && s.Role != "" && s.Role != notLeaderRole {
+		return fmt.Errorf("state.role is %.20q: it must be follower, preCandidate, candidate, leader or notLeader",
+			s.Role)
 	}
+
 	return cmp.Or(
-		validateNumber("state.term", valueOf(s.Term)), validateNumber("state.commitIndex", valueOf(s.CommitIndex)),
-		n.validateIDs("state.votedFor", 0, valueOf(s.VotedFor)), n.validateIDs("state.leader", 0, valueOf(s.Leader)),
-		n.validateLog(s.Log), n.validateProgress(s.Progress), n.validateConfiguration(s.Configuration))
+		validateNumber("state.term", valueOf(s.Term)),
+		validateNumber("state.commitIndex", valueOf(s.CommitIndex)),
+		n.validateIDs("state.votedFor", minOptionalID, valueOf(s.VotedFor)),
+		n.validateIDs("state.leader", minOptionalID, valueOf(s.Leader)),
+		n.validateLog(s.Log),
+		n.validateProgress(s.Progress),
+		n.validateConfiguration(s.Configuration),
+	)
 }
 
 // usableGuess returns the valid parts of an inferred state, which may be nil. A bad guess must not
@@ -46,8 +65,8 @@ func (n *node) usableGuess(inferred *nodeproto.State) nodeproto.State {
 	s := valueOf(inferred)
 	clearIf(&s.Term, valueOf(s.Term) > maxNumber)
 	clearIf(&s.CommitIndex, valueOf(s.CommitIndex) > maxNumber)
-	clearIf(&s.VotedFor, n.validateIDs("", 0, valueOf(s.VotedFor)) != nil)
-	clearIf(&s.Leader, n.validateIDs("", 0, valueOf(s.Leader)) != nil)
+	clearIf(&s.VotedFor, n.validateIDs("", minOptionalID, valueOf(s.VotedFor)) != nil)
+	clearIf(&s.Leader, n.validateIDs("", minOptionalID, valueOf(s.Leader)) != nil)
 	clearIf(&s.Log, n.validateLog(s.Log) != nil)
 	clearIf(&s.Progress, n.validateProgress(s.Progress) != nil)
 	clearIf(&s.Configuration, n.validateConfiguration(s.Configuration) != nil)
@@ -78,30 +97,48 @@ func validateNumber(field string, v uint64) error {
 	return nil
 }
 
+// validateLog returns an error if the simulator cannot represent log, which may be nil. It skips the
+// entries that the node's current log also has, because they were validated earlier.
 func (n *node) validateLog(log *nodeproto.Log) error {
 	if log == nil || log == n.log.source {
 		return nil
 	}
-	if index := log.Snapshot.Index; index > maxLogIndex || index+uint64(len(log.Entries)) > maxLogIndex {
-		return fmt.Errorf("state.log has %d entries after index %d: the maximum index is %d", len(log.Entries), index, maxLogIndex)
+
+	// The snapshot's index is also checked alone, because the sum can overflow.
+	lastIndex := log.Snapshot.Index + uint64(len(log.Entries))
+	if log.Snapshot.Index > maxLogIndex || lastIndex > maxLogIndex {
+		return fmt.Errorf("state.log has %d entries after index %d: the maximum index is %d",
+			len(log.Entries), log.Snapshot.Index, maxLogIndex)
 	}
+	if err := validateNumber("state.log.snapshot.term", log.Snapshot.Term); err != nil {
+		return err
+	}
+
 	_, validated := alignLogs(n.log.source, log)
-	return cmp.Or(validateNumber("state.log.snapshot.term", log.Snapshot.Term), n.validateEntries(log.Entries[validated:]))
+	return n.validateEntries(log.Entries[validated:])
 }
 
+// validateEntries returns an error if a term or a node ID in entries is out of range.
 func (n *node) validateEntries(entries []nodeproto.Entry) error {
 	for _, e := range entries {
-		if err := cmp.Or(validateNumber("the term of an entry", e.Term), n.validateConfiguration(e.Configuration)); err != nil {
+		if err := validateNumber("the term of an entry", e.Term); err != nil {
+			return err
+		}
+		if err := n.validateConfiguration(e.Configuration); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// validateProgress returns an error if a node ID or an index in progress is out of range.
 func (n *node) validateProgress(progress []nodeproto.Progress) error {
 	for _, p := range progress {
-		err := cmp.Or(n.validateIDs("state.progress.id", 1, p.ID),
-			validateNumber("state.progress.nextIndex", p.NextIndex), validateNumber("state.progress.matchIndex", p.MatchIndex))
+		err := cmp.Or(
+			n.validateIDs("state.progress.id", minNodeID, p.ID),
+			validateNumber("state.progress.nextIndex", p.NextIndex),
+			validateNumber("state.progress.matchIndex", p.MatchIndex),
+		)
 		if err != nil {
 			return err
 		}
@@ -109,10 +146,15 @@ func (n *node) validateProgress(progress []nodeproto.Progress) error {
 	return nil
 }
 
+// validateConfiguration returns an error if a node ID in c, which may be nil, is out of range.
 func (n *node) validateConfiguration(c *nodeproto.Configuration) error {
 	if c == nil {
 		return nil
 	}
 	const field = "a member of a configuration"
-	return cmp.Or(n.validateIDs(field, 1, c.Voters...), n.validateIDs(field, 1, c.OldVoters...), n.validateIDs(field, 1, c.Learners...))
+	return cmp.Or(
+		n.validateIDs(field, minNodeID, c.Voters...),
+		n.validateIDs(field, minNodeID, c.OldVoters...),
+		n.validateIDs(field, minNodeID, c.Learners...),
+	)
 }

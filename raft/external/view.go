@@ -19,61 +19,112 @@ const (
 )
 
 // roles maps the specific roles of the node protocol to those of package raft.
-var roles = map[string]raft.Role{"follower": raft.Follower, "preCandidate": raft.PreCandidate, "candidate": raft.Candidate, leaderRole: raft.Leader}
+var roles = map[string]raft.Role{
+	"follower":     raft.Follower,
+	"preCandidate": raft.PreCandidate,
+	"candidate":    raft.Candidate,
+	leaderRole:     raft.Leader,
+}
 
 // updateView sets the node's visible state from a reply. Each part comes from the reported state
 // if possible, and otherwise from the inferred one.
 func (n *node) updateView(r *nodeproto.Reply) {
-	reported, guess := &r.State, n.usableGuess(r.Inferred)
-	if n.down { // A stopped node may report nothing, so keep showing what its disk should hold.
-		if old := &n.visible; old.Unknown&raft.TermPart == 0 && guess.Term == nil {
-			guess.Term = new(uint64(old.CurrentTerm))
-		}
-		if old := &n.visible; old.Unknown&raft.VotePart == 0 && guess.VotedFor == nil {
-			guess.VotedFor = new(int(old.VotedFor))
-		}
-		guess.Log = cmp.Or(guess.Log, n.log.source)
+	reported := &r.State
+	guess := n.usableGuess(r.Inferred)
+	if n.down {
+		n.guessPersistentState(&guess)
 	}
-	v := raft.Visible{ID: n.visible.ID, LastApplied: n.machine.lastApplied}
+
+	// Each call of choose also marks its part of v as inferred or unknown, if it is.
+	v := raft.Visible{ID: n.visible.ID, Role: raft.Follower, LastApplied: n.machine.lastApplied}
 	v.CurrentTerm = raft.Term(valueOf(choose(&v, raft.TermPart, reported.Term, guess.Term)))
 	v.VotedFor = raft.NodeID(valueOf(choose(&v, raft.VotePart, reported.VotedFor, guess.VotedFor)))
 	v.Leader = raft.NodeID(valueOf(choose(&v, raft.LeaderPart, reported.Leader, guess.Leader)))
 	v.CommitIndex = raft.Index(valueOf(choose(&v, raft.CommitPart, reported.CommitIndex, guess.CommitIndex)))
 
-	// The simulator acts on the leader role, so that role is never guessed.
-	if role, known := roles[reported.Role]; n.down {
-		v.Role = raft.Follower
-	} else if known {
-		v.Role = role
-	} else if role, guessed := roles[guess.Role]; guessed && role != raft.Leader {
-		v.Role, v.Inferred = role, v.Inferred|raft.RolePart
-	} else {
-		v.Unknown |= raft.RolePart
+	if !n.down {
+		setRole(&v, reported.Role, guess.Role)
 	}
-
 	if v.Role == raft.Leader {
-		progress := reported.Progress
-		if len(progress) == 0 && len(guess.Progress) > 0 {
-			progress, v.Inferred = guess.Progress, v.Inferred|raft.ProgressPart
-		} else if len(progress) == 0 {
-			v.Unknown |= raft.ProgressPart
-		}
-		for _, p := range progress {
-			v.Progress[p.ID] = raft.Progress{NextIndex: raft.Index(p.NextIndex), MatchIndex: raft.Index(p.MatchIndex)}
-		}
+		setProgress(&v, reported.Progress, guess.Progress)
+	}
+	n.setConfiguration(&v, reported.Configuration, guess.Configuration)
+
+	log := choose(&v, raft.LogPart, reported.Log, guess.Log)
+	n.log.update(log, &n.machine.base, n.initial)
+	if reported.Log != nil && n.log.hasUnknownPrefix() {
+		v.Inferred |= raft.LogPart // Such a log cannot be compared with others.
 	}
 
-	if reported.Configuration == nil && !n.impl.Can(nodeproto.CanReconfigure) {
-		v.Configuration = n.initial
-	} else if c := choose(&v, raft.ConfigurationPart, reported.Configuration, guess.Configuration); c != nil {
-		v.Configuration = monitor.ToConfiguration(c)
-	}
-
-	n.log.update(choose(&v, raft.LogPart, reported.Log, guess.Log), &n.machine.base, n.initial)
-	if reported.Log != nil && n.log.SnapshotIndex > 0 && n.log.prefix.Digest == 0 {
-		v.Inferred |= raft.LogPart // The entries behind the snapshot are unknown, so the log cannot be compared with others.
-	}
 	n.visible = v
+}
+
+// guessPersistentState fills the gaps in guess with the last visible term, vote and log. A stopped node
+// may report nothing, so its view keeps showing what its disk should hold.
+func (n *node) guessPersistentState(guess *nodeproto.State) {
+	last := &n.visible
+	hadTerm := last.Unknown&raft.TermPart == 0
+	hadVote := last.Unknown&raft.VotePart == 0
+
+	if guess.Term == nil && hadTerm {
+		guess.Term = new(uint64(last.CurrentTerm))
+	}
+	if guess.VotedFor == nil && hadVote {
+		guess.VotedFor = new(int(last.VotedFor))
+	}
+	if guess.Log == nil {
+		guess.Log = n.log.source
+	}
+}
+
+// setRole sets v.Role to the reported role, or else to the guess. It marks the role as inferred or
+// unknown accordingly.
+func setRole(v *raft.Visible, reported, guess string) {
+	if role, ok := roles[reported]; ok {
+		v.Role = role
+		return
+	}
+
+	// The simulator acts on the leader role, so that role is never guessed.
+	if role, ok := roles[guess]; ok && role != raft.Leader {
+		v.Role = role
+		v.Inferred |= raft.RolePart
+		return
+	}
+	v.Unknown |= raft.RolePart
+}
+
+// setProgress sets v.Progress from the reported list, or else from the guess. It marks the progress as
+// inferred or unknown accordingly.
+func setProgress(v *raft.Visible, reported, guess []nodeproto.Progress) {
+	var progress []nodeproto.Progress
+	switch {
+	case len(reported) > 0:
+		progress = reported
+	case len(guess) > 0:
+		progress = guess
+		v.Inferred |= raft.ProgressPart
+	default:
+		v.Unknown |= raft.ProgressPart
+	}
+
+	for _, p := range progress {
+		v.Progress[p.ID] = raft.Progress{NextIndex: raft.Index(p.NextIndex), MatchIndex: raft.Index(p.MatchIndex)}
+	}
+}
+
+// setConfiguration sets v.Configuration to the reported configuration, or else to the guess. It marks
+// the configuration as inferred or unknown accordingly.
+func (n *node) setConfiguration(v *raft.Visible, reported, guess *nodeproto.Configuration) {
+	if reported == nil && !n.impl.Can(nodeproto.CanReconfigure) {
+		v.Configuration = n.initial // The membership cannot have changed, so there is no need to guess.
+		return
+	}
+
+	config := choose(v, raft.ConfigurationPart, reported, guess)
+	if config != nil {
+		v.Configuration = monitor.ToConfiguration(config)
+	}
 }
 
 // choose returns the reported value, or else the guess. It marks the part as inferred or unknown in
@@ -103,27 +154,33 @@ type logView struct {
 // logPrefix summarizes a log through some index, so that a snapshot can be matched with the logs of
 // other nodes.
 type logPrefix struct {
-	Digest        uint64             `json:"digest,omitempty"` // Digest is 0 if the prefix is empty or its entries are unknown.
+	// Digest is 0 if the prefix is empty or its entries are unknown.
+	Digest        uint64             `json:"digest,omitempty"`
 	Configuration raft.Configuration `json:"configuration"`
 }
+
+// hasUnknownPrefix reports whether the log has a snapshot that covers unknown entries.
+func (l *logView) hasUnknownPrefix() bool { return l.SnapshotIndex > 0 && l.prefix.Digest == 0 }
 
 // prefixThrough summarizes the log through index. The digest is 0 if the log does not reach index
 // or has compacted it.
 func (l *logView) prefixThrough(index raft.Index) logPrefix {
-	p := l.prefix
 	if index < l.SnapshotIndex || index > l.LastIndex() {
-		return logPrefix{Configuration: p.Configuration}
+		return logPrefix{Configuration: l.prefix.Configuration}
 	}
+
+	// Extend the snapshot's summary by the entries through index. An unknown digest stays unknown.
+	prefix := l.prefix
 	entries := l.Entries[:index-l.SnapshotIndex]
-	if len(entries) > 0 && (l.SnapshotIndex == 0 || p.Digest != 0) {
-		p.Digest = l.digests[len(entries)-1]
+	if len(entries) > 0 && !l.hasUnknownPrefix() {
+		prefix.Digest = l.digests[len(entries)-1]
 	}
 	for _, e := range entries {
 		if e.Kind == raft.ConfigurationEntry {
-			p.Configuration = raft.ConfigurationOf(e)
+			prefix.Configuration = raft.ConfigurationOf(e)
 		}
 	}
-	return p
+	return prefix
 }
 
 // update makes the view show source, which is nil if the log is unknown. latest is the last snapshot
@@ -133,64 +190,105 @@ func (l *logView) update(source *nodeproto.Log, latest *snapshot, initial raft.C
 	if source == before {
 		return
 	}
-	if l.source = source; source == nil {
-		source = new(nodeproto.Log)
+	l.source = source
+	if source == nil {
+		source = new(nodeproto.Log) // An unknown log is shown as empty.
 	}
+
 	old, common := alignLogs(before, source)
-	if index := raft.Index(source.Snapshot.Index); index != l.SnapshotIndex {
-		switch {
-		case index == 0:
-			l.prefix = logPrefix{Configuration: initial}
-		case index == latest.Index && latest.Log.Digest != 0:
-			l.prefix = latest.Log
-		case index > l.SnapshotIndex && index <= l.LastIndex() && uint64(l.EntriesFrom(index)[0].Term) == source.Snapshot.Term:
-			l.prefix = l.prefixThrough(index)
-		default:
-			l.prefix.Digest = 0
-		}
-		if index < l.SnapshotIndex {
-			l.Changed = index + 1
-		}
-		skip := len(l.Entries) - len(old)
-		l.Log, l.digests = trace.Log{Entries: l.Entries[skip:]}, l.digests[skip:]
-		if index > 0 {
-			l.SnapshotIndex, l.SnapshotTerm = index, raft.Term(source.Snapshot.Term)
-			l.SnapshotDigest, l.SnapshotConfiguration = trace.TruncateDigest(l.prefix.Digest), l.prefix.Configuration
-		}
+	if raft.Index(source.Snapshot.Index) != l.SnapshotIndex {
+		prefix := l.prefixOfSnapshot(source.Snapshot, latest, initial)
+		l.replaceSnapshot(source.Snapshot, prefix, len(old))
 	}
-	if common == len(old) && common == len(source.Entries) {
-		return
-	}
-	if first := l.FirstIndex() + raft.Index(common); l.Changed == 0 || first < l.Changed {
-		l.Changed = first
-	}
-	if common < len(old) { // Clones and the journal still refer to the removed entries.
-		l.Entries, l.digests = slices.Clip(l.Entries[:common]), slices.Clip(l.digests[:common])
-	}
-	digest := l.prefix.Digest
-	if common > 0 {
-		digest = l.digests[common-1]
-	}
-	for _, e := range source.Entries[common:] {
-		entry := toEntry(e)
-		digest = entry.DigestAfter(digest)
-		l.Entries, l.digests = append(l.Entries, entry), append(l.digests, digest)
+
+	hasSameEntries := common == len(old) && common == len(source.Entries)
+	if !hasSameEntries {
+		l.replaceEntries(common, source.Entries[common:])
 	}
 }
 
-func toEntry(e nodeproto.Entry) raft.Entry {
-	entry := raft.Entry{Term: raft.Term(e.Term)}
-	switch id, text, ok := parseCommand(e.Command); {
-	case e.Configuration != nil:
-		entry.Kind, entry.Command = raft.ConfigurationEntry, monitor.ToConfiguration(e.Configuration).String()
-	case e.Command == "":
-		entry.Kind = raft.NoOpEntry
-	case ok:
-		entry.Serial, entry.Command = id, text
-	default:
-		entry.Command = unknownCommand
+// prefixOfSnapshot summarizes the entries that a new snapshot covers, given the position of the last
+// one. latest and initial are the arguments of [logView.update].
+func (l *logView) prefixOfSnapshot(last nodeproto.Position, latest *snapshot, initial raft.Configuration) logPrefix {
+	index := raft.Index(last.Index)
+	if index == 0 { // The log no longer has a snapshot.
+		return logPrefix{Configuration: initial}
 	}
-	return entry
+	if index == latest.Index && latest.Log.Digest != 0 { // The snapshot's data includes a summary.
+		return latest.Log
+	}
+
+	// If the log has the snapshot's last entry, Log Matching says that it has the earlier ones too (§5.3).
+	isInLog := index > l.SnapshotIndex && index <= l.LastIndex()
+	if isInLog && uint64(l.EntriesFrom(index)[0].Term) == last.Term {
+		return l.prefixThrough(index)
+	}
+
+	return logPrefix{Configuration: l.prefix.Configuration} // Without a digest, the entries are unknown.
+}
+
+// replaceSnapshot gives the view a snapshot that ends at last and that prefix summarizes, or none if
+// last.Index is 0. Only the final keptEntries entries of the view remain.
+func (l *logView) replaceSnapshot(last nodeproto.Position, prefix logPrefix, keptEntries int) {
+	index := raft.Index(last.Index)
+	if index < l.SnapshotIndex { // Compacting entries is no change to the log, but losing them is.
+		l.Changed = index + 1
+	}
+
+	dropped := len(l.Entries) - keptEntries
+	l.Log = trace.Log{Entries: l.Entries[dropped:]}
+	l.digests = l.digests[dropped:]
+
+	l.prefix = prefix
+	if index > 0 {
+		l.SnapshotIndex = index
+		l.SnapshotTerm = raft.Term(last.Term)
+		l.SnapshotDigest = trace.TruncateDigest(prefix.Digest)
+		l.SnapshotConfiguration = prefix.Configuration
+	}
+}
+
+// replaceEntries replaces all but the first kept entries of the view with added.
+func (l *logView) replaceEntries(kept int, added []nodeproto.Entry) {
+	firstChanged := l.FirstIndex() + raft.Index(kept)
+	if l.Changed == 0 || firstChanged < l.Changed {
+		l.Changed = firstChanged
+	}
+
+	// Clones and the journal still refer to the removed entries, so appending must not overwrite them.
+	if kept < len(l.Entries) {
+		l.Entries = slices.Clip(l.Entries[:kept])
+		l.digests = slices.Clip(l.digests[:kept])
+	}
+
+	digest := l.prefix.Digest
+	if kept > 0 {
+		digest = l.digests[kept-1]
+	}
+	for _, e := range added {
+		entry := toEntry(e)
+		digest = entry.DigestAfter(digest)
+		l.Entries = append(l.Entries, entry)
+		l.digests = append(l.digests, digest)
+	}
+}
+
+// toEntry converts an entry of the node protocol. It hides a command that no client can have sent.
+func toEntry(e nodeproto.Entry) raft.Entry {
+	term := raft.Term(e.Term)
+	if e.Configuration != nil {
+		config := monitor.ToConfiguration(e.Configuration)
+		return raft.Entry{Term: term, Kind: raft.ConfigurationEntry, Command: config.String()}
+	}
+	if e.Command == "" {
+		return raft.Entry{Term: term, Kind: raft.NoOpEntry}
+	}
+
+	id, text, ok := parseCommand(e.Command)
+	if !ok {
+		return raft.Entry{Term: term, Kind: raft.CommandEntry, Command: unknownCommand}
+	}
+	return raft.Entry{Term: term, Kind: raft.CommandEntry, Serial: id, Command: text}
 }
 
 func nodeList(s raft.NodeSet) (ids []int) {
@@ -210,35 +308,67 @@ var viewTypes = map[string]raft.MessageType{
 }
 
 // toMessage converts a message that the node sends. It treats the invalid parts of a view as unknown.
-func (n *node) toMessage(from *nodeproto.Message) raft.Message {
-	v := valueOf(from.View)
-	f := &raft.Foreign{Payload: from.Payload, Name: cleanText(from.Name), Reply: from.Reply}
-	m := raft.Message{Type: cmp.Or(viewTypes[v.Type], raft.OtherMessage), From: n.visible.ID, To: raft.NodeID(from.To), Foreign: f}
-	// uses reports whether the message's type has the field, and marks the field as unknown unless it
-	// is known.
-	uses := func(key string, known bool) bool {
-		used := slices.ContainsFunc(m.Type.Kind().Fields, func(r raft.MessageFieldRef) bool { return r.Key == key })
-		if used && !known {
-			f.Unknown |= raft.MessageFieldSetOf(key)
-		}
-		return used && known
+func (n *node) toMessage(sent *nodeproto.Message) raft.Message {
+	view := valueOf(sent.View)
+	m := raft.Message{
+		Type:    cmp.Or(viewTypes[view.Type], raft.OtherMessage),
+		From:    n.visible.ID,
+		To:      raft.NodeID(sent.To),
+		Foreign: &raft.Foreign{Payload: sent.Payload, Name: cleanText(sent.Name), Reply: sent.Reply},
 	}
+	setNumberFields(&m, &view)
+
+	if view.OK == nil {
+		markUnknown(&m, "ok")
+	} else if hasField(m.Type, "ok") {
+		m.OK = *view.OK
+	}
+
+	if err := n.validateEntries(view.Entries); err != nil {
+		markUnknown(&m, "entries")
+	} else if hasField(m.Type, "entries") {
+		for _, e := range view.Entries {
+			m.Entries = append(m.Entries, toEntry(e))
+		}
+	}
+
+	// The node protocol has no chunks, and a view does not show the contents of a snapshot.
+	m.Done = m.Type == raft.InstallSnapshot
+	markUnknown(&m, "data")
+	return m
+}
+
+// setNumberFields copies the terms and indexes that m's type has from view. It marks those that are
+// missing or too large as unknown, and leaves them zero.
+func setNumberFields(m *raft.Message, view *nodeproto.View) {
 	number := func(key string, value *uint64) uint64 {
-		if !uses(key, value != nil && *value <= maxNumber) {
+		if value == nil || *value > maxNumber {
+			markUnknown(m, key)
+			return 0
+		}
+		if !hasField(m.Type, key) {
 			return 0
 		}
 		return *value
 	}
-	m.Term, m.OK = raft.Term(number("term", v.Term)), uses("ok", v.OK != nil) && *v.OK
-	m.LastLogIndex, m.LastLogTerm = raft.Index(number("lastLogIndex", v.LastLogIndex)), raft.Term(number("lastLogTerm", v.LastLogTerm))
-	m.PrevLogIndex, m.PrevLogTerm = raft.Index(number("prevLogIndex", v.PrevLogIndex)), raft.Term(number("prevLogTerm", v.PrevLogTerm))
-	m.LeaderCommit, m.MatchIndex = raft.Index(number("leaderCommit", v.LeaderCommit)), raft.Index(number("matchIndex", v.MatchIndex))
-	if uses("entries", n.validateEntries(v.Entries) == nil) {
-		for _, e := range v.Entries {
-			m.Entries = append(m.Entries, toEntry(e))
-		}
+
+	m.Term = raft.Term(number("term", view.Term))
+	m.LastLogIndex = raft.Index(number("lastLogIndex", view.LastLogIndex))
+	m.LastLogTerm = raft.Term(number("lastLogTerm", view.LastLogTerm))
+	m.PrevLogIndex = raft.Index(number("prevLogIndex", view.PrevLogIndex))
+	m.PrevLogTerm = raft.Term(number("prevLogTerm", view.PrevLogTerm))
+	m.LeaderCommit = raft.Index(number("leaderCommit", view.LeaderCommit))
+	m.MatchIndex = raft.Index(number("matchIndex", view.MatchIndex))
+}
+
+// hasField reports whether messages of type t have the field with the given key.
+func hasField(t raft.MessageType, key string) bool {
+	return slices.ContainsFunc(t.Kind().Fields, func(ref raft.MessageFieldRef) bool { return ref.Key == key })
+}
+
+// markUnknown marks the field with the given key as unknown, provided that m's type has that field.
+func markUnknown(m *raft.Message, key string) {
+	if hasField(m.Type, key) {
+		m.Foreign.Unknown |= raft.MessageFieldSetOf(key)
 	}
-	m.Done = m.Type == raft.InstallSnapshot // The node protocol has no chunks.
-	uses("data", false)
-	return m
 }

@@ -22,6 +22,7 @@ var constructors = map[string]func() (nodeproto.Node, error){}
 // that implementation is not built in.
 func NodeConstructor(name string) func() (nodeproto.Node, error) { return constructors[name] }
 
+// register makes the built-in implementation whose nodes newNode creates selectable by name.
 func register(name string, newNode func() nodeproto.Node) {
 	constructors[name] = func() (nodeproto.Node, error) { return newNode(), nil }
 	impl, err := external.New(name, constructors[name], external.Options{BuiltIn: true})

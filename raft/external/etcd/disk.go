@@ -3,6 +3,7 @@ package etcd
 import (
 	"crypto/sha256"
 	"fmt"
+	"math"
 	"slices"
 
 	etcdraft "go.etcd.io/raft/v3"
@@ -29,7 +30,8 @@ type disk struct {
 }
 
 func newDisk(voters []int) *disk {
-	d := &disk{MemoryStorage: etcdraft.NewMemoryStorage(), base: &nodeproto.Configuration{Voters: slices.Sorted(slices.Values(voters))}}
+	initial := &nodeproto.Configuration{Voters: slices.Sorted(slices.Values(voters))}
+	d := &disk{MemoryStorage: etcdraft.NewMemoryStorage(), base: initial}
 	d.reloadLog()
 	return d
 }
@@ -48,6 +50,7 @@ func (d *disk) save(ready *etcdraft.Ready) {
 		d.base = fromConfState(ready.Snapshot.GetMetadata().GetConfState())
 		d.reloadLog()
 	}
+
 	if len(ready.Entries) > 0 {
 		truncates := ready.Entries[0].GetIndex() <= must(d.LastIndex())
 		mustSucceed(d.Append(ready.Entries))
@@ -57,6 +60,7 @@ func (d *disk) save(ready *etcdraft.Ready) {
 			d.extendLog(ready.Entries)
 		}
 	}
+
 	if !etcdraft.IsEmptyHardState(ready.HardState) {
 		mustSucceed(d.SetHardState(ready.HardState))
 	}
@@ -89,14 +93,22 @@ func (d *disk) configurationAt(index uint64) *nodeproto.Configuration {
 // reloadLog rebuilds the copy of the log after entries have been removed.
 func (d *disk) reloadLog() {
 	snapshot := must(d.Snapshot())
-	position := nodeproto.Position{Index: snapshot.GetMetadata().GetIndex(), Term: snapshot.GetMetadata().GetTerm()}
-	d.log, d.latest, d.logBytes = nodeproto.Log{Snapshot: position, Entries: []nodeproto.Entry{}}, d.base, 0
+	metadata := snapshot.GetMetadata()
+	position := nodeproto.Position{Index: metadata.GetIndex(), Term: metadata.GetTerm()}
+
+	d.log = nodeproto.Log{Snapshot: position, Entries: []nodeproto.Entry{}}
+	d.latest = d.base
+	d.logBytes = 0
 	d.logHash = sha256.Sum256(fmt.Appendf(nil, "%v %v %s", position, *d.base, snapshot.GetData()))
+
 	if last := must(d.LastIndex()); last > position.Index {
-		d.extendLog(must(d.Entries(position.Index+1, last+1, ^uint64(0))))
+		const noSizeLimit = math.MaxUint64
+		entries := must(d.Entries(position.Index+1, last+1, noSizeLimit))
+		d.extendLog(entries)
 	}
 }
 
+// extendLog appends entries to the copy of the log, and updates its size, hash and latest configuration.
 func (d *disk) extendLog(entries []*pb.Entry) {
 	for _, stored := range entries {
 		entry := nodeproto.Entry{Term: stored.GetTerm()}
@@ -108,7 +120,9 @@ func (d *disk) extendLog(entries []*pb.Entry) {
 		}
 		d.log.Entries = append(d.log.Entries, entry)
 		d.logBytes += len(stored.GetData()) + entryOverheadBytes
-		d.logHash = sha256.Sum256(fmt.Appendf(nil, "%s %d %d %s", d.logHash[:], stored.GetTerm(), stored.GetType(), stored.GetData()))
+
+		chained := fmt.Appendf(nil, "%s %d %d %s", d.logHash[:], stored.GetTerm(), stored.GetType(), stored.GetData())
+		d.logHash = sha256.Sum256(chained)
 	}
 }
 

@@ -39,14 +39,19 @@ func (l logger) Panicf(format string, v ...any)   { l.Panic(fmt.Sprintf(format, 
 // library's frames, without directories, so that it is the same on every machine.
 func newFault(cause any) *nodeproto.Fault {
 	fault := &nodeproto.Fault{Kind: nodeproto.Panic, Message: fmt.Sprint(cause)}
-	callers := make([]uintptr, 32)
-	frames := runtime.CallersFrames(callers[:runtime.Callers(0, callers)])
-	for more := true; more; {
-		var frame runtime.Frame
-		frame, more = frames.Next()
-		if function, ok := strings.CutPrefix(frame.Function, "go.etcd.io/raft/v3"); ok {
-			fault.Stack = append(fault.Stack, fmt.Sprintf("%s:%d %s", path.Base(frame.File), frame.Line, strings.TrimLeft(function, "./")))
+
+	const maxFrames = 32
+	callers := make([]uintptr, maxFrames)
+	count := runtime.Callers(0, callers)
+	frames := runtime.CallersFrames(callers[:count])
+	for {
+		frame, more := frames.Next()
+		if function, isLibrary := strings.CutPrefix(frame.Function, "go.etcd.io/raft/v3"); isLibrary {
+			position := fmt.Sprintf("%s:%d %s", path.Base(frame.File), frame.Line, strings.TrimLeft(function, "./"))
+			fault.Stack = append(fault.Stack, position)
+		}
+		if !more {
+			return fault
 		}
 	}
-	return fault
 }

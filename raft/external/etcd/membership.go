@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"maps"
 	"slices"
 
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -12,14 +13,10 @@ import (
 // reconfigure proposes the changes that lead to target. The library applies a single change
 // directly. For several changes, it enters a joint configuration and later leaves it by itself. In
 // contrast to §6, a configuration takes effect when a node applies its entry.
+//
+// If the node refuses the request, its reply has no accepted position.
 func (n *node) reconfigure(target *nodeproto.Configuration) {
-	current := n.configuration()
-	change := &pb.ConfChangeV2{}
-	for _, id := range sortedSet(current.Voters, current.Learners, target.Voters, target.Learners) {
-		if kind := changeToReach(target, id); id >= 1 && kind != changeToReach(current, id) {
-			change.Changes = append(change.Changes, &pb.ConfChangeSingle{Type: kind.Enum(), NodeId: new(uint64(id))})
-		}
-	}
+	change := changeBetween(n.configuration(), target)
 	if len(change.Changes) == 0 || len(target.Voters) == 0 {
 		return
 	}
@@ -27,12 +24,28 @@ func (n *node) reconfigure(target *nodeproto.Configuration) {
 		return
 	}
 	if err := n.raft.ProposeConfChange(change); err != nil {
-		return // The reply shows the refusal, because it has no accepted position.
+		return
 	}
+
 	// The library replaces the change with a no-op if an earlier change may be unfinished.
-	if position := n.persistProposal(); n.disk.entriesAfter(position.Index-1, 1)[0].Configuration != nil {
+	position := n.persistProposal()
+	appended := n.disk.entriesAfter(position.Index-1, 1)[0]
+	if appended.Configuration != nil {
 		n.reply.Accepted = position
 	}
+}
+
+// changeBetween returns one change for each node whose status differs between current and target.
+func changeBetween(current, target *nodeproto.Configuration) *pb.ConfChangeV2 {
+	change := &pb.ConfChangeV2{}
+	for _, id := range sortedSet(current.Voters, current.Learners, target.Voters, target.Learners) {
+		isValidID := id >= 1
+		kind := changeToReach(target, id)
+		if isValidID && kind != changeToReach(current, id) {
+			change.Changes = append(change.Changes, &pb.ConfChangeSingle{Type: kind.Enum(), NodeId: new(uint64(id))})
+		}
+	}
+	return change
 }
 
 // changeToReach returns the change that makes the node id a voter, a learner or a non-member,
@@ -49,19 +62,24 @@ func changeToReach(c *nodeproto.Configuration, id int) pb.ConfChangeType {
 
 // configuration returns the configuration that a running node uses.
 func (n *node) configuration() *nodeproto.Configuration {
-	config := n.raft.Status().Config
-	state := &pb.ConfState{Voters: config.Voters[0].Slice(), VotersOutgoing: config.Voters[1].Slice()}
-	for _, learners := range []map[uint64]struct{}{config.Learners, config.LearnersNext} {
-		for id := range learners {
-			state.Learners = append(state.Learners, id)
+	tracked := n.raft.Status().Config
+	incoming, outgoing := tracked.Voters[0], tracked.Voters[1]
+	config := fromConfState(&pb.ConfState{
+		Voters:         incoming.Slice(),
+		VotersOutgoing: outgoing.Slice(),
+		Learners:       slices.Collect(maps.Keys(tracked.Learners)),
+		LearnersNext:   slices.Collect(maps.Keys(tracked.LearnersNext)),
+	})
+
+	// The library may list this node as a learner only because of admitReceiver, which the disk does not see.
+	self := int(n.id)
+	if i := slices.Index(config.Learners, self); i >= 0 {
+		onDisk := n.disk.configurationAt(n.raft.BasicStatus().Applied)
+		if !slices.Contains(onDisk.Learners, self) {
+			config.Learners = sortedSet(slices.Delete(config.Learners, i, i+1))
 		}
 	}
-	c := fromConfState(state)
-	// The library may list this node as a learner only because of admitReceiver.
-	if i := slices.Index(c.Learners, int(n.id)); i >= 0 && !slices.Contains(n.disk.configurationAt(n.raft.BasicStatus().Applied).Learners, int(n.id)) {
-		c.Learners = sortedSet(slices.Delete(c.Learners, i, i+1))
-	}
-	return c
+	return config
 }
 
 // configurationAfter returns the result of applying change to before.
@@ -70,17 +88,24 @@ func configurationAfter(before *nodeproto.Configuration, change *pb.ConfChangeV2
 	if _, isJoint := change.EnterJoint(); isJoint {
 		after.OldVoters = before.Voters
 	}
+
+	// Each change takes its node out of both lists, and then adds it to at most one.
 	for _, single := range change.GetChanges() {
 		id := int(single.GetNodeId())
 		isChanged := func(other int) bool { return other == id }
-		after.Voters, after.Learners = slices.DeleteFunc(after.Voters, isChanged), slices.DeleteFunc(after.Learners, isChanged)
-		if single.GetType() == pb.ConfChangeAddNode {
+		after.Voters = slices.DeleteFunc(after.Voters, isChanged)
+		after.Learners = slices.DeleteFunc(after.Learners, isChanged)
+
+		switch single.GetType() {
+		case pb.ConfChangeAddNode:
 			after.Voters = append(after.Voters, id)
-		} else if single.GetType() == pb.ConfChangeAddLearnerNode {
+		case pb.ConfChangeAddLearnerNode:
 			after.Learners = append(after.Learners, id)
 		}
 	}
-	after.Voters, after.Learners = sortedSet(after.Voters), sortedSet(after.Learners)
+
+	after.Voters = sortedSet(after.Voters)
+	after.Learners = sortedSet(after.Learners)
 	return after
 }
 
@@ -102,8 +127,15 @@ func decodeChange(entry *pb.Entry) *pb.ConfChangeV2 {
 	return change
 }
 
+// toConfState converts c to the library's form. The library leaves a joint configuration by itself.
 func toConfState(c *nodeproto.Configuration) *pb.ConfState {
-	state := &pb.ConfState{Voters: convertIDs[uint64](c.Voters), VotersOutgoing: convertIDs[uint64](c.OldVoters), AutoLeave: new(len(c.OldVoters) > 0)}
+	isJoint := len(c.OldVoters) > 0
+	state := &pb.ConfState{
+		Voters:         convertIDs[uint64](c.Voters),
+		VotersOutgoing: convertIDs[uint64](c.OldVoters),
+		AutoLeave:      &isJoint,
+	}
+
 	for _, id := range c.Learners {
 		// A demoted voter becomes a learner only when the joint configuration ends.
 		if slices.Contains(c.OldVoters, id) {

@@ -28,15 +28,17 @@ var viewTypes = map[pb.MessageType]string{
 
 // send adds m to the reply. The payload is the library's protocol buffer in base64.
 func (n *node) send(m *pb.Message) {
+	data := must(proto.MarshalOptions{Deterministic: true}.Marshal(m))
 	n.reply.Messages = append(n.reply.Messages, nodeproto.Message{
 		To:      int(m.GetTo()),
-		Payload: base64.StdEncoding.EncodeToString(must(proto.MarshalOptions{Deterministic: true}.Marshal(m))),
+		Payload: base64.StdEncoding.EncodeToString(data),
 		Name:    m.GetType().String(),
 		Reply:   etcdraft.IsResponseMsg(m.GetType()),
 		View:    n.describeMessage(m),
 	})
 }
 
+// decodePayload decodes a payload that [node.send] has encoded.
 func decodePayload(payload string) (*pb.Message, error) {
 	m := &pb.Message{}
 	data, err := base64.StdEncoding.DecodeString(payload)
@@ -56,13 +58,18 @@ func (n *node) describeMessage(m *pb.Message) *nodeproto.View {
 	if m.GetTerm() != 0 {
 		view.Term = new(m.GetTerm())
 	}
+
 	switch m.GetType() {
 	case pb.MsgVote, pb.MsgPreVote:
-		view.LastLogIndex, view.LastLogTerm = new(m.GetIndex()), new(m.GetLogTerm())
+		view.LastLogIndex = new(m.GetIndex())
+		view.LastLogTerm = new(m.GetLogTerm())
 	case pb.MsgVoteResp, pb.MsgPreVoteResp, pb.MsgHeartbeatResp:
 		view.OK = new(!m.GetReject())
 	case pb.MsgApp:
-		view.PrevLogIndex, view.PrevLogTerm, view.LeaderCommit = new(m.GetIndex()), new(m.GetLogTerm()), new(m.GetCommit())
+		view.PrevLogIndex = new(m.GetIndex())
+		view.PrevLogTerm = new(m.GetLogTerm())
+		view.LeaderCommit = new(m.GetCommit())
+		// The entries are persisted before they are sent, so the disk has them in the protocol's terms.
 		view.Entries = n.disk.entriesAfter(m.GetIndex(), len(m.GetEntries()))
 	case pb.MsgAppResp:
 		view.OK = new(!m.GetReject())
@@ -73,7 +80,8 @@ func (n *node) describeMessage(m *pb.Message) *nodeproto.View {
 		view.LeaderCommit = new(m.GetCommit())
 	case pb.MsgSnap:
 		metadata := m.GetSnapshot().GetMetadata()
-		view.LastLogIndex, view.LastLogTerm = new(metadata.GetIndex()), new(metadata.GetTerm())
+		view.LastLogIndex = new(metadata.GetIndex())
+		view.LastLogTerm = new(metadata.GetTerm())
 	}
 	return view
 }

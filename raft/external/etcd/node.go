@@ -63,11 +63,13 @@ func (n *node) Close() error {
 	return nil
 }
 
-// Handle implements [nodeproto.Node].
+// Handle implements [nodeproto.Node]. A panic stops the node, and is reported as a fault in the reply
+// together with the effects that preceded it.
 func (n *node) Handle(req *nodeproto.Request) (reply *nodeproto.Reply, err error) {
 	if n.disk == nil && req.Op != nodeproto.Start {
 		return nil, fmt.Errorf("etcd: received %q before %q", req.Op, nodeproto.Start)
 	}
+
 	n.reply = &nodeproto.Reply{}
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -77,6 +79,7 @@ func (n *node) Handle(req *nodeproto.Request) (reply *nodeproto.Reply, err error
 			reply, err = n.reply, nil
 		}
 	}()
+
 	if err := n.dispatch(req); err != nil {
 		return nil, fmt.Errorf("etcd: %s: %w", req.Op, err)
 	}
@@ -85,6 +88,7 @@ func (n *node) Handle(req *nodeproto.Request) (reply *nodeproto.Reply, err error
 	return n.reply, nil
 }
 
+// dispatch performs a request. Only Start, Crash and Restart are allowed while the node is down.
 func (n *node) dispatch(req *nodeproto.Request) error {
 	switch req.Op {
 	case nodeproto.Start:
@@ -95,9 +99,16 @@ func (n *node) dispatch(req *nodeproto.Request) error {
 	case nodeproto.Restart:
 		return n.boot()
 	}
+
 	if n.raft == nil {
 		return errors.New("the node is down; restart it first")
 	}
+	return n.dispatchToLibrary(req)
+}
+
+// dispatchToLibrary performs a request on a running node. It is not an error if the node ignores a
+// valid request, because it is not the leader or has reached a limit.
+func (n *node) dispatchToLibrary(req *nodeproto.Request) error {
 	switch req.Op {
 	case nodeproto.Receive:
 		return n.receive(req.Payload)
@@ -105,12 +116,11 @@ func (n *node) dispatch(req *nodeproto.Request) error {
 		return n.raft.Campaign()
 	case nodeproto.HeartbeatTimeout:
 		if n.isLeader() {
+			// RawNode.Tick would tick the node that this one was cloned from.
 			tickHeartbeat(n.internals().Addr().UnsafePointer())
 		}
 	case nodeproto.Propose:
-		if n.disk.logBytes+len(req.Command) <= maxLogBytes && n.raft.Propose([]byte(req.Command)) == nil {
-			n.reply.Accepted = n.persistProposal()
-		}
+		n.propose(req.Command)
 	case nodeproto.Read:
 		if n.pendingReads() < maxPendingReads {
 			n.raft.ReadIndex([]byte(req.ReadID))
@@ -135,14 +145,32 @@ func (n *node) dispatch(req *nodeproto.Request) error {
 	return nil
 }
 
+// propose asks the library to append command. If the log is full or the library refuses, the reply has
+// no accepted position.
+func (n *node) propose(command string) {
+	if n.disk.logBytes+len(command) > maxLogBytes {
+		return
+	}
+	if err := n.raft.Propose([]byte(command)); err != nil {
+		return
+	}
+	n.reply.Accepted = n.persistProposal()
+}
+
+// start boots the node with an empty disk, and declares its capabilities in the reply.
 func (n *node) start(req *nodeproto.Request) error {
-	if req.ID < 1 || slices.ContainsFunc(req.Peers, func(id int) bool { return id < 1 }) {
+	isInvalidID := func(id int) bool { return id < 1 }
+	if isInvalidID(req.ID) || slices.ContainsFunc(req.Peers, isInvalidID) {
 		return errors.New("node IDs must be at least 1")
 	}
-	n.id, n.disk = uint64(req.ID), newDisk(req.Peers)
-	n.reply.Version, n.reply.Name = nodeproto.Version, Name
+	n.id = uint64(req.ID)
+	n.disk = newDisk(req.Peers)
+
+	n.reply.Version = nodeproto.Version
+	n.reply.Name = Name
 	n.reply.Capabilities = []nodeproto.Capability{
-		nodeproto.CanRestart, nodeproto.CanRead, nodeproto.CanForwardReads, nodeproto.CanSnapshot, nodeproto.CanTransfer, nodeproto.CanReconfigure,
+		nodeproto.CanRestart, nodeproto.CanRead, nodeproto.CanForwardReads,
+		nodeproto.CanSnapshot, nodeproto.CanTransfer, nodeproto.CanReconfigure,
 	}
 	return n.boot()
 }
@@ -177,36 +205,48 @@ func (n *node) internals() reflect.Value {
 
 // pendingReads returns the length of the library's read queues, which it does not limit itself.
 func (n *node) pendingReads() int {
-	r := n.internals()
-	return r.FieldByName("pendingReadIndexMessages").Len() + r.FieldByName("readOnly").Elem().FieldByName("unconfirmedReads").Len()
+	state := n.internals()
+	postponed := state.FieldByName("pendingReadIndexMessages")
+	unconfirmed := state.FieldByName("readOnly").Elem().FieldByName("unconfirmedReads")
+	return postponed.Len() + unconfirmed.Len()
 }
 
+// receive passes another node's message to the library. It returns an error only if payload is malformed.
 func (n *node) receive(payload string) error {
 	m, err := decodePayload(payload)
 	if err != nil {
 		return err
 	}
 	if m.GetType() == pb.MsgReadIndex && n.pendingReads() >= maxPendingReads {
-		return nil
+		return nil // The library does not limit its read queues itself.
 	}
-	isStale := m.GetTerm() < n.raft.BasicStatus().GetTerm()
 	if m.GetType() == pb.MsgSnap {
+		// admitReceiver can change the snapshot's configuration, which processReady restores from this copy.
 		n.snapshotConfiguration = fromConfState(m.GetSnapshot().GetMetadata().GetConfState())
 		admitReceiver(m)
 	}
-	// The library refuses some valid messages, such as a late reply from a removed member.
+
+	isStale := m.GetTerm() < n.raft.BasicStatus().GetTerm()
 	if err := n.raft.Step(m); err != nil {
+		// The library refuses some valid messages, such as a late reply from a removed member.
 		logger{n}.Debugf("%x dropped %s from %x: %v", n.id, m.GetType(), m.GetFrom(), err)
 	}
 	n.processReady()
-	// The library answers a stale leader with a MsgAppResp that carries only the newer term. Its
-	// Reject field is unset, although it accepts nothing.
-	for _, sent := range n.reply.Messages {
-		if isStale && sent.Name == pb.MsgAppResp.String() {
-			sent.View.OK, sent.View.MatchIndex = new(false), nil
-		}
+	if isStale {
+		n.showAppendRepliesAsRejections()
 	}
 	return nil
+}
+
+// showAppendRepliesAsRejections corrects the views of the replies to a stale leader. The library answers
+// with a MsgAppResp that carries only the newer term. Its Reject field is unset, although it accepts nothing.
+func (n *node) showAppendRepliesAsRejections() {
+	for _, sent := range n.reply.Messages {
+		if sent.Name == pb.MsgAppResp.String() {
+			sent.View.OK = new(false)
+			sent.View.MatchIndex = nil
+		}
+	}
 }
 
 // persistProposal persists the entry that a leader has just appended, and returns its position.
@@ -220,23 +260,9 @@ func (n *node) persistProposal() *nodeproto.Position {
 func (n *node) processReady() {
 	for n.raft != nil && n.raft.HasReady() {
 		ready := n.raft.Ready()
-		if !etcdraft.IsEmptySnap(ready.Snapshot) {
-			ready.Snapshot.Metadata.ConfState = toConfState(n.snapshotConfiguration) // Undo admitReceiver.
-		}
-		n.disk.save(&ready)
-		if !etcdraft.IsEmptySnap(ready.Snapshot) {
-			n.applySnapshot(ready.Snapshot)
-		}
-		for _, m := range ready.Messages {
-			n.send(m)
-		}
-		for _, entry := range ready.CommittedEntries {
-			n.applyEntry(entry)
-		}
-		for _, read := range ready.ReadStates {
-			n.reply.Reads = append(n.reply.Reads, nodeproto.ReadIndex{ID: string(read.RequestCtx), Index: read.Index})
-		}
+		n.handleReady(&ready)
 		n.raft.Advance(ready)
+
 		// After it sends a snapshot, a leader sends the follower only heartbeats until the application
 		// reports the result. After this report, the leader probes the follower, so it sends the snapshot
 		// again if the first one was lost.
@@ -248,11 +274,36 @@ func (n *node) processReady() {
 	}
 }
 
+// handleReady persists one batch of the library's output, and then adds its effects to the reply. The
+// library requires that order.
+func (n *node) handleReady(ready *etcdraft.Ready) {
+	hasSnapshot := !etcdraft.IsEmptySnap(ready.Snapshot)
+	if hasSnapshot {
+		// Store the configuration as it was received, without the learner that admitReceiver may have added.
+		ready.Snapshot.Metadata.ConfState = toConfState(n.snapshotConfiguration)
+	}
+	n.disk.save(ready)
+
+	if hasSnapshot {
+		n.applySnapshot(ready.Snapshot)
+	}
+	for _, m := range ready.Messages {
+		n.send(m)
+	}
+	for _, entry := range ready.CommittedEntries {
+		n.applyEntry(entry)
+	}
+	for _, read := range ready.ReadStates {
+		n.reply.Reads = append(n.reply.Reads, nodeproto.ReadIndex{ID: string(read.RequestCtx), Index: read.Index})
+	}
+}
+
 func (n *node) applySnapshot(snapshot *pb.Snapshot) {
 	applied := nodeproto.Applied{Index: snapshot.GetMetadata().GetIndex(), Snapshot: new(string(snapshot.GetData()))}
 	n.reply.Applied = append(n.reply.Applied, applied)
 }
 
+// applyEntry adds a committed entry to the reply. A configuration change takes effect in the library now.
 func (n *node) applyEntry(entry *pb.Entry) {
 	applied := nodeproto.Applied{Index: entry.GetIndex()}
 	if entry.GetType() == pb.EntryConfChangeV2 {

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -54,25 +55,49 @@ func Rules(off ...string) raft.Rules {
 	return rules
 }
 
+// These are the defaults of [Options.ElectionMs] and [Options.HeartbeatMs].
+const (
+	defaultElectionMs  = 300
+	defaultHeartbeatMs = 100
+)
+
 // New returns a node that waits for its [nodeproto.Start] request.
 func New(o Options) nodeproto.Node {
 	if o.Rules == (raft.Rules{}) {
 		o.Rules = Rules()
 	}
-	r := &o.Rules
-	r.ReadIndex, r.ExactlyOnce, r.Sessions, r.DiscardsResponses, r.ChunkedSnapshots, r.SnapshotAfter = true, false, false, false, false, 0
-	r.LearnerCatchUp = false // A node must append a configuration in the step that accepts it.
-	o.ElectionMs, o.HeartbeatMs = cmp.Or(o.ElectionMs, 300), cmp.Or(o.HeartbeatMs, 100)
+	o.ElectionMs = cmp.Or(o.ElectionMs, defaultElectionMs)
+	o.HeartbeatMs = cmp.Or(o.HeartbeatMs, defaultHeartbeatMs)
 	if o.Capabilities == nil {
-		o.Capabilities = []nodeproto.Capability{nodeproto.CanRestart, nodeproto.CanTick, nodeproto.CanHandleLoss, nodeproto.CanSnapshot}
-		if !o.Opaque {
-			o.Capabilities = append(o.Capabilities, nodeproto.CanRead, nodeproto.CanTransfer, nodeproto.CanReconfigure)
-		}
-		if !o.Opaque && r.FollowerReads {
-			o.Capabilities = append(o.Capabilities, nodeproto.CanForwardReads)
-		}
+		o.Capabilities = defaultCapabilities(o)
 	}
+
+	// The simulator owns the state machine and its snapshots.
+	o.Rules.ExactlyOnce = false
+	o.Rules.Sessions = false
+	o.Rules.DiscardsResponses = false
+	o.Rules.ChunkedSnapshots = false
+	o.Rules.SnapshotAfter = 0
+
+	o.Rules.ReadIndex = true       // A Read request must not add an entry to the log.
+	o.Rules.LearnerCatchUp = false // A node must append a configuration in the step that accepts it.
 	return &node{options: o}
+}
+
+// defaultCapabilities returns the capabilities that a node declares if o lists none.
+func defaultCapabilities(o Options) []nodeproto.Capability {
+	capabilities := []nodeproto.Capability{
+		nodeproto.CanRestart, nodeproto.CanTick, nodeproto.CanHandleLoss, nodeproto.CanSnapshot,
+	}
+	if o.Opaque {
+		return capabilities
+	}
+
+	capabilities = append(capabilities, nodeproto.CanRead, nodeproto.CanTransfer, nodeproto.CanReconfigure)
+	if o.Rules.FollowerReads {
+		capabilities = append(capabilities, nodeproto.CanForwardReads)
+	}
+	return capabilities
 }
 
 // Factory returns a function that calls [New], as package external expects.
@@ -88,6 +113,12 @@ const commandPrefix = "#"
 
 // stopped is stored in place of a timer's start time while the timer is not running.
 const stopped = -1
+
+const (
+	never       = math.MaxInt64 // never is the time at which a stopped timer expires.
+	noSnapshot  = ""            // noSnapshot is the snapshot data of an input that has none.
+	noRequestID = 0             // noRequestID marks a command whose result no client needs from the Raft node.
+)
 
 type node struct {
 	options Options
@@ -109,15 +140,18 @@ type payload struct {
 
 func (n *node) Close() error { return nil }
 
+// Handle implements [nodeproto.Node].
 func (n *node) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 	if n.raft == nil && request.Op != nodeproto.Start {
 		return nil, errors.New("the node has not been started")
 	}
+
 	reply := new(nodeproto.Reply)
 	if err := n.dispatch(request, reply); err != nil {
 		return nil, err
 	}
 	n.reportState(reply)
+
 	if n.options.Intercept != nil {
 		if err := n.options.Intercept(n.id, request, reply); err != nil {
 			return nil, err
@@ -126,13 +160,11 @@ func (n *node) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 	return reply, nil
 }
 
+// dispatch translates request to inputs of the Raft node, and adds their effects to reply.
 func (n *node) dispatch(request *nodeproto.Request, reply *nodeproto.Reply) error {
 	switch request.Op {
 	case nodeproto.Start:
-		*n = node{options: n.options, id: request.ID, seed: request.Seed, heartbeatStart: stopped}
-		n.raft = engine.Raftplay{}.New(engine.Options{ID: raft.NodeID(request.ID), Rules: n.options.Rules,
-			Configuration: raft.Configuration{Voters: nodeSet(request.Peers)}, MinElectionTimeout: n.options.ElectionMs})
-		reply.Version, reply.Name, reply.Capabilities = nodeproto.Version, "test double", n.options.Capabilities
+		n.start(request, reply)
 	case nodeproto.Receive:
 		var p payload
 		if err := json.Unmarshal([]byte(request.Payload), &p); err != nil {
@@ -140,30 +172,24 @@ func (n *node) dispatch(request *nodeproto.Request, reply *nodeproto.Reply) erro
 		}
 		n.step(engine.Input{Kind: engine.Receive, Message: &p.Message}, p.Snapshot, reply)
 	case nodeproto.ElectionTimeout:
-		n.step(engine.Input{Kind: engine.ElectionTimeout}, "", reply)
+		n.step(engine.Input{Kind: engine.ElectionTimeout}, noSnapshot, reply)
 	case nodeproto.HeartbeatTimeout:
-		n.step(engine.Input{Kind: engine.HeartbeatTimeout}, "", reply)
+		n.step(engine.Input{Kind: engine.HeartbeatTimeout}, noSnapshot, reply)
 	case nodeproto.Propose:
-		n.propose(commandPrefix+request.Command, 0, reply)
+		n.propose(commandPrefix+request.Command, noRequestID, reply)
 	case nodeproto.Reconfigure:
-		target := raft.Configuration{Voters: nodeSet(request.Configuration.Voters), Learners: nodeSet(request.Configuration.Learners)}
-		log := n.raft.Observe().Log // Each change needs its own ID, or the Raft node would take it for a retry.
-		n.propose("members "+target.String(), raft.NewRequestID(raft.Client+1, uint32(log.LastIndex()+1)), reply)
+		n.reconfigure(request.Configuration, reply)
 	case nodeproto.Read:
-		n.readIDs = append(n.readIDs, request.ReadID)
-		n.submit("get x", raft.RequestID(len(n.readIDs)), reply)
+		n.read(request.ReadID, reply)
 	case nodeproto.Crash:
-		n.step(engine.Input{Kind: engine.Crash}, "", reply)
+		n.step(engine.Input{Kind: engine.Crash}, noSnapshot, reply)
 	case nodeproto.Restart:
-		if index := n.raft.Observe().Log.SnapshotIndex; index > 0 {
-			data := n.snapshot
-			reply.Applied = append(reply.Applied, nodeproto.Applied{Index: uint64(index), Snapshot: &data})
-		}
-		n.step(engine.Input{Kind: engine.Boot}, "", reply)
+		n.restart(reply)
 	case nodeproto.TakeSnapshot:
-		n.step(engine.Input{Kind: engine.Compact, UpTo: raft.Index(request.Snapshot.Index)}, request.Snapshot.Data, reply)
+		snapshot := request.Snapshot
+		n.step(engine.Input{Kind: engine.Compact, UpTo: raft.Index(snapshot.Index)}, snapshot.Data, reply)
 	case nodeproto.Transfer:
-		n.step(engine.Input{Kind: engine.Transfer, To: raft.NodeID(request.To)}, "", reply)
+		n.step(engine.Input{Kind: engine.Transfer, To: raft.NodeID(request.To)}, noSnapshot, reply)
 	case nodeproto.Tick:
 		n.tick(request.Ms, reply)
 	case nodeproto.Lost: // The Raft node retries on its next heartbeat.
@@ -173,6 +199,49 @@ func (n *node) dispatch(request *nodeproto.Request, reply *nodeproto.Reply) erro
 	return nil
 }
 
+// start discards all state except the options, creates the Raft node, and describes it in reply.
+func (n *node) start(request *nodeproto.Request, reply *nodeproto.Reply) {
+	*n = node{options: n.options, id: request.ID, seed: request.Seed, heartbeatStart: stopped}
+	n.raft = engine.Raftplay{}.New(engine.Options{
+		ID:                 raft.NodeID(request.ID),
+		Rules:              n.options.Rules,
+		Configuration:      raft.Configuration{Voters: nodeSet(request.Peers)},
+		MinElectionTimeout: n.options.ElectionMs,
+	})
+
+	reply.Version = nodeproto.Version
+	reply.Name = "test double"
+	reply.Capabilities = n.options.Capabilities
+}
+
+// restart boots the Raft node, after passing its snapshot, if any, to the simulator's state machine.
+func (n *node) restart(reply *nodeproto.Reply) {
+	if index := n.raft.Observe().Log.SnapshotIndex; index > 0 {
+		reply.Applied = append(reply.Applied, nodeproto.Applied{Index: uint64(index), Snapshot: new(n.snapshot)})
+	}
+	n.step(engine.Input{Kind: engine.Boot}, noSnapshot, reply)
+}
+
+// read submits a read as a request of the first client. The key is arbitrary, because the response
+// only signals that the read may be served.
+func (n *node) read(id string, reply *nodeproto.Reply) {
+	n.readIDs = append(n.readIDs, id)
+	n.submit("get x", raft.RequestID(len(n.readIDs)), reply)
+}
+
+// reconfigure proposes a membership change to config.
+func (n *node) reconfigure(config *nodeproto.Configuration, reply *nodeproto.Reply) {
+	target := raft.Configuration{Voters: nodeSet(config.Voters), Learners: nodeSet(config.Learners)}
+
+	// Each change needs its own ID, or the Raft node would take it for a retry. The first client's IDs
+	// are reserved for reads.
+	const secondClient = raft.Client + 1
+	log := n.raft.Observe().Log
+	serial := raft.NewRequestID(secondClient, uint32(log.LastIndex()+1))
+	n.propose("members "+target.String(), serial, reply)
+}
+
+// propose submits command, and sets reply.Accepted if the Raft node appends it.
 func (n *node) propose(command string, serial raft.RequestID, reply *nodeproto.Reply) {
 	before := n.raft.Observe().Log
 	n.submit(command, serial, reply)
@@ -182,63 +251,115 @@ func (n *node) propose(command string, serial raft.RequestID, reply *nodeproto.R
 }
 
 func (n *node) submit(command string, serial raft.RequestID, reply *nodeproto.Reply) {
-	m := &raft.Message{Type: raft.ClientRequest, From: raft.Client, To: raft.NodeID(n.id), Serial: serial, Text: command}
-	n.step(engine.Input{Kind: engine.Receive, Message: m}, "", reply)
+	m := raft.Message{Type: raft.ClientRequest, From: raft.Client, To: raft.NodeID(n.id), Serial: serial, Text: command}
+	n.step(engine.Input{Kind: engine.Receive, Message: &m}, noSnapshot, reply)
 }
 
-// tick advances the node's clock by ms milliseconds and fires the timers that expire on the way.
+// tick advances the node's clock by ms milliseconds and fires the timers that expire on the way. If
+// both expire at once, the election timer fires first.
 func (n *node) tick(ms int64, reply *nodeproto.Reply) {
-	for end := n.now + ms; ; {
-		due, kind, timer := end+1, engine.ElectionTimeout, &n.electionStart
-		if n.electionStart != stopped {
-			random := raft.Mix(raft.Mix(uint64(n.seed), uint64(n.id)), uint64(n.electionStart))
-			due = n.electionStart + n.options.ElectionMs + int64(random%uint64(n.options.ElectionMs))
+	end := n.now + ms
+	for min(n.electionDue(), n.heartbeatDue()) <= end {
+		if n.electionDue() <= n.heartbeatDue() {
+			n.now = n.electionDue()
+			n.electionStart = stopped
+			n.step(engine.Input{Kind: engine.ElectionTimeout}, noSnapshot, reply)
+		} else {
+			n.now = n.heartbeatDue()
+			n.heartbeatStart = stopped
+			n.step(engine.Input{Kind: engine.HeartbeatTimeout}, noSnapshot, reply)
 		}
-		if at := n.heartbeatStart + n.options.HeartbeatMs; n.heartbeatStart != stopped && at < due {
-			due, kind, timer = at, engine.HeartbeatTimeout, &n.heartbeatStart
-		}
-		if due > end {
-			n.now, reply.ElapsedMs = end, ms
-			return
-		}
-		n.now, *timer = due, stopped
-		n.step(engine.Input{Kind: kind}, "", reply)
 	}
+
+	n.now = end
+	reply.ElapsedMs = ms
+}
+
+// electionDue returns the time at which the election timer expires. The random part of the timeout
+// depends only on the seed, the node and the timer's start, so repeated calls agree.
+func (n *node) electionDue() int64 {
+	if n.electionStart == stopped {
+		return never
+	}
+
+	nodeSeed := raft.Mix(uint64(n.seed), uint64(n.id))
+	random := raft.Mix(nodeSeed, uint64(n.electionStart))
+	jitter := int64(random % uint64(n.options.ElectionMs))
+	return n.electionStart + n.options.ElectionMs + jitter
+}
+
+// heartbeatDue returns the time at which the heartbeat timer expires.
+func (n *node) heartbeatDue() int64 {
+	if n.heartbeatStart == stopped {
+		return never
+	}
+	return n.heartbeatStart + n.options.HeartbeatMs
 }
 
 // step passes an input to the Raft node and adds its effects to reply. snapshot is the data of the
 // snapshot that the input takes or carries, if any.
 func (n *node) step(in engine.Input, snapshot string, reply *nodeproto.Reply) {
+	// An observation is valid only until the next step, so these values are copied.
 	before := n.raft.Observe()
-	applied := before.LastApplied
+	oldLastApplied := before.LastApplied
+	oldSnapshotIndex := before.Log.SnapshotIndex
+
 	in.Now = n.now
 	out := n.raft.Step(&in)
 	after := n.raft.Observe()
-	if n.options.MarksDeviations && slices.ContainsFunc(out.Notes, func(note raft.Note) bool { return note.Code.Kind().Flags&raft.Deviates != 0 }) {
-		reply.Debug = append(reply.Debug, Deviated)
-	}
+
 	n.updateTimer(&n.electionStart, out.Election)
 	n.updateTimer(&n.heartbeatStart, out.Heartbeat)
-	if after.Log.SnapshotIndex != before.Log.SnapshotIndex {
+	if after.Log.SnapshotIndex != oldSnapshotIndex {
 		n.snapshot = snapshot
 	}
+
 	// The Raft node evicts its cached responses exactly when it replaces its state machine.
-	if m := in.Message; m != nil && m.Type == raft.InstallSnapshot && after.ResponsesEvicted {
-		reply.Applied = append(reply.Applied, nodeproto.Applied{Index: uint64(m.LastLogIndex), Snapshot: &snapshot})
+	receivedSnapshot := in.Message != nil && in.Message.Type == raft.InstallSnapshot
+	if receivedSnapshot && after.ResponsesEvicted {
+		installed := nodeproto.Applied{Index: uint64(in.Message.LastLogIndex), Snapshot: &snapshot}
+		reply.Applied = append(reply.Applied, installed)
 	}
-	for i := max(applied, after.Log.SnapshotIndex) + 1; i <= min(after.LastApplied, after.Log.LastIndex()); i++ {
-		reply.Applied = append(reply.Applied, nodeproto.Applied{Index: uint64(i), Command: viewEntry(after.Log.EntriesFrom(i)[0]).Command})
+	reportAppliedEntries(&after, oldLastApplied, reply)
+	n.reportMessages(out.Messages, after.LastApplied, reply)
+	if n.options.MarksDeviations && slices.ContainsFunc(out.Notes, isDeviation) {
+		reply.Debug = append(reply.Debug, Deviated)
 	}
-	for i := range out.Messages {
-		switch m := &out.Messages[i]; {
-		case m.Type != raft.ClientReply:
+}
+
+func isDeviation(note raft.Note) bool { return note.Code.Kind().Flags&raft.Deviates != 0 }
+
+// reportAppliedEntries adds the entries that the observed node has applied after the index
+// oldLastApplied to reply, as far as its log still holds them.
+func reportAppliedEntries(o *engine.Observation, oldLastApplied raft.Index, reply *nodeproto.Reply) {
+	first := max(oldLastApplied, o.Log.SnapshotIndex) + 1
+	last := min(o.LastApplied, o.Log.LastIndex())
+	for i := first; i <= last; i++ {
+		entry := viewEntry(o.Log.EntriesFrom(i)[0])
+		reply.Applied = append(reply.Applied, nodeproto.Applied{Index: uint64(i), Command: entry.Command})
+	}
+}
+
+// reportMessages adds the Raft node's messages to reply. The result of a read becomes a read index of
+// lastApplied. Other client responses are dropped, because the simulator answers the clients.
+func (n *node) reportMessages(messages []raft.Message, lastApplied raft.Index, reply *nodeproto.Reply) {
+	for i := range messages {
+		m := &messages[i]
+		if m.Type != raft.ClientReply {
 			reply.Messages = append(reply.Messages, n.encode(m))
-		case m.Serial != 0 && m.Serial.Client() == raft.Client && m.Status == raft.Result:
-			reply.Reads = append(reply.Reads, nodeproto.ReadIndex{ID: n.readIDs[m.Serial-1], Index: uint64(after.LastApplied)})
+			continue
+		}
+
+		// Reads are the requests of the first client, numbered from 1.
+		answersRead := m.Serial != noRequestID && m.Serial.Client() == raft.Client
+		if answersRead && m.Status == raft.Result {
+			read := nodeproto.ReadIndex{ID: n.readIDs[m.Serial-1], Index: uint64(lastApplied)}
+			reply.Reads = append(reply.Reads, read)
 		}
 	}
 }
 
+// updateTimer applies op to the timer whose start time is stored in start.
 func (n *node) updateTimer(start *int64, op raft.TimerOp) {
 	switch op {
 	case raft.Restart, raft.RestartMax:
@@ -249,12 +370,14 @@ func (n *node) updateTimer(start *int64, op raft.TimerOp) {
 	}
 }
 
+// encode converts m to a message of the node protocol. An InstallSnapshot also carries the simulator's data.
 func (n *node) encode(m *raft.Message) nodeproto.Message {
 	p := payload{Message: *m}
 	if m.Type == raft.InstallSnapshot {
 		p.Snapshot = n.snapshot
 	}
 	data, _ := json.Marshal(&p) // A message holds only numbers and strings.
+
 	kind := m.Type.Kind()
 	encoded := nodeproto.Message{To: int(m.To), Payload: string(data), Name: kind.Name, Reply: kind.Reply}
 	if !n.options.NoViews {
@@ -263,56 +386,91 @@ func (n *node) encode(m *raft.Message) nodeproto.Message {
 	return encoded
 }
 
+// viewMessage describes m in the terms of the node protocol.
 func viewMessage(m *raft.Message) *nodeproto.View {
-	v := &nodeproto.View{Type: m.Type.Kind().Name, Term: number(m.Term)}
+	view := &nodeproto.View{Type: m.Type.Kind().Name, Term: number(m.Term)}
 	switch m.Type {
 	case raft.PreVote, raft.RequestVote, raft.InstallSnapshot:
-		v.LastLogIndex, v.LastLogTerm = number(m.LastLogIndex), number(m.LastLogTerm)
+		view.LastLogIndex = number(m.LastLogIndex)
+		view.LastLogTerm = number(m.LastLogTerm)
 	case raft.PreVoteReply, raft.RequestVoteReply, raft.AppendEntriesReply, raft.InstallSnapshotReply:
-		ok := m.OK
-		v.OK = &ok
+		view.OK = new(m.OK)
 	case raft.AppendEntries:
-		v.PrevLogIndex, v.PrevLogTerm, v.LeaderCommit = number(m.PrevLogIndex), number(m.PrevLogTerm), number(m.LeaderCommit)
-		v.Entries = viewEntries(m.Entries)
+		view.PrevLogIndex = number(m.PrevLogIndex)
+		view.PrevLogTerm = number(m.PrevLogTerm)
+		view.LeaderCommit = number(m.LeaderCommit)
+		view.Entries = viewEntries(m.Entries)
 	case raft.TimeoutNow:
+		// The view has only the type and the term.
 	default:
-		v.Type = ""
+		view.Type = "" // The protocol has no name for the other types.
 	}
-	return v
+	return view
 }
 
+// reportState adds as much of the node's state to reply as its options allow.
 func (n *node) reportState(reply *nodeproto.Reply) {
-	o := n.raft.Observe()
-	vote, leader := int(o.VotedFor), int(o.Leader)
+	observed := n.raft.Observe()
+	state := viewState(&observed)
+	if !n.options.Opaque {
+		reply.State = state
+		reply.Hash = n.hashState()
+		return
+	}
+
+	// Like a solution to the lab, an opaque node reports only its term and whether it is the leader.
+	reply.State = nodeproto.State{Role: "notLeader", Term: state.Term}
+	if observed.Role == raft.Leader {
+		reply.State.Role = state.Role
+	}
+	if !n.options.NoInferred {
+		state.Leader = nil
+		state.Configuration = nil
+		reply.Inferred = &state
+	}
+}
+
+// hashState returns a hash of the Raft node and of the state that this wrapper adds to it.
+func (n *node) hashState() string {
+	h := n.raft.Fingerprint()
+	h = raft.MixString(h, n.snapshot+strings.Join(n.readIDs, " "))
+	h = raft.Mix(h, uint64(n.now))
+	h = raft.Mix(h, uint64(n.electionStart))
+	h = raft.Mix(h, uint64(n.heartbeatStart))
+	return strconv.FormatUint(h, 16)
+}
+
+// roleNames holds the node protocol's name for each role.
+var roleNames = [...]string{
+	raft.Follower: "follower", raft.PreCandidate: "preCandidate", raft.Candidate: "candidate", raft.Leader: "leader",
+}
+
+// viewState converts the observed state of a Raft node to the terms of the node protocol.
+func viewState(o *engine.Observation) nodeproto.State {
 	state := nodeproto.State{
-		Role: [...]string{"follower", "preCandidate", "candidate", "leader"}[o.Role],
-		Term: number(o.CurrentTerm), VotedFor: &vote, Leader: &leader, CommitIndex: number(o.CommitIndex),
+		Role:        roleNames[o.Role],
+		Term:        number(o.CurrentTerm),
+		VotedFor:    new(int(o.VotedFor)),
+		Leader:      new(int(o.Leader)),
+		CommitIndex: number(o.CommitIndex),
 		Log: &nodeproto.Log{
 			Snapshot: nodeproto.Position{Index: uint64(o.Log.SnapshotIndex), Term: uint64(o.Log.SnapshotTerm)},
 			Entries:  viewEntries(o.Log.Entries),
 		},
 		Configuration: viewConfiguration(o.Configuration),
 	}
+
 	if o.Role == raft.Leader {
-		for _, id := range o.Configuration.Members().Without(o.ID).IDs() {
-			p := o.Progress[id]
-			state.Progress = append(state.Progress, nodeproto.Progress{ID: int(id), NextIndex: uint64(p.NextIndex), MatchIndex: uint64(p.MatchIndex)})
+		followers := o.Configuration.Members().Without(o.ID)
+		for _, id := range followers.IDs() {
+			state.Progress = append(state.Progress, nodeproto.Progress{
+				ID:         int(id),
+				NextIndex:  uint64(o.Progress[id].NextIndex),
+				MatchIndex: uint64(o.Progress[id].MatchIndex),
+			})
 		}
 	}
-	if !n.options.Opaque {
-		h := raft.MixString(n.raft.Fingerprint(), n.snapshot+strings.Join(n.readIDs, " "))
-		h = raft.Mix(raft.Mix(raft.Mix(h, uint64(n.now)), uint64(n.electionStart)), uint64(n.heartbeatStart))
-		reply.State, reply.Hash = state, strconv.FormatUint(h, 16)
-		return
-	}
-	reply.State = nodeproto.State{Role: "notLeader", Term: state.Term}
-	if o.Role == raft.Leader {
-		reply.State.Role = state.Role
-	}
-	if !n.options.NoInferred {
-		state.Leader, state.Configuration = nil, nil
-		reply.Inferred = &state
-	}
+	return state
 }
 
 func viewEntries(entries []raft.Entry) []nodeproto.Entry {
@@ -331,7 +489,11 @@ func viewEntry(e raft.Entry) nodeproto.Entry {
 }
 
 func viewConfiguration(c raft.Configuration) *nodeproto.Configuration {
-	return &nodeproto.Configuration{Voters: nodeList(c.Voters), OldVoters: nodeList(c.Old), Learners: nodeList(c.Learners)}
+	return &nodeproto.Configuration{
+		Voters:    nodeList(c.Voters),
+		OldVoters: nodeList(c.Old),
+		Learners:  nodeList(c.Learners),
+	}
 }
 
 func nodeList(s raft.NodeSet) (ids []int) {
