@@ -26,12 +26,16 @@ import (
 // Editing a node or wiping its disk is an intervention from outside the protocol, and is not itself a
 // violation. The checker does not look for causes. Package violation does.
 type Checker struct {
-	nodes         [raft.MaxNodes + 1]node
-	progress      [raft.MaxNodes + 1][raft.MaxNodes + 1]raft.Progress // progress[l][f] is leader l's nextIndex and matchIndex for follower f.
-	maxID         raft.NodeID                                         // maxID is the highest node ID in the cluster.
-	initialConfig raft.Configuration                                  // initialConfig is the configuration that the cluster was created with.
-	appendTerms   []appendTermRange                                   // appendTerms has the term and sender of each AppendEntries, by message ID.
-	leaders       []leaderRecord                                      // leaders lists every elected leader, sorted by term and then by time of election.
+	nodes [raft.MaxNodes + 1]node
+	// progress[l][f] is leader l's nextIndex and matchIndex for follower f.
+	progress [raft.MaxNodes + 1][raft.MaxNodes + 1]raft.Progress
+	maxID    raft.NodeID // maxID is the highest node ID in the cluster.
+	// initialConfig is the configuration that the cluster was created with.
+	initialConfig raft.Configuration
+	// appendTerms has the term and sender of each AppendEntries, by message ID.
+	appendTerms []appendTermRange
+	// leaders lists every elected leader, sorted by term and then by time of election.
+	leaders []leaderRecord
 	// commits lists the committed log prefixes, sorted by term. Each prefix is longer than the one before.
 	commits []commitRecord
 	// conflictingCommit is a committed log that diverges from a log in commits, or nil. No later leader can contain both logs.
@@ -81,10 +85,11 @@ type appliedEntry struct {
 
 // NewChecker returns a checker for a run that starts with the given number of nodes and has no events yet.
 func NewChecker(nodes int) *Checker {
-	first := raft.Configuration{Voters: raft.FirstNodes(nodes)}
-	c := &Checker{maxID: raft.NodeID(nodes), initialConfig: first}
+	initial := raft.Configuration{Voters: raft.FirstNodes(nodes)}
+	c := &Checker{maxID: raft.NodeID(nodes), initialConfig: initial}
 	for id := 1; id <= nodes; id++ {
-		c.nodes[id].config, c.nodes[id].configEntries = first, []configEntry{{0, first}}
+		c.nodes[id].config = initial
+		c.nodes[id].configEntries = []configEntry{{index: 0, config: initial}}
 	}
 	return c
 }
@@ -92,15 +97,25 @@ func NewChecker(nodes int) *Checker {
 // Clone returns an independent copy of the checker. The copy shares immutable data with c, so the
 // cost does not depend on the length of the run.
 func (c *Checker) Clone() *Checker {
-	d := *c
-	for i := range d.nodes {
-		n := &d.nodes[i]
-		n.votes, n.configEntries = slices.Clip(n.votes), slices.Clip(n.configEntries)
+	clone := *c
+
+	// The elements of these slices never change in place, so they can be shared. Clipping makes the
+	// clone's next append allocate a new array.
+	for i := range clone.nodes {
+		n := &clone.nodes[i]
+		n.votes = slices.Clip(n.votes)
+		n.configEntries = slices.Clip(n.configEntries)
 	}
-	d.appendTerms, d.leaders, d.applied = slices.Clip(c.appendTerms), slices.Clip(c.leaders), slices.Clip(c.applied)
-	d.history = c.history.clone()
-	d.commits, d.violations, d.warnings = slices.Clone(c.commits), slices.Clone(c.violations), slices.Clone(c.warnings)
-	return &d
+	clone.appendTerms = slices.Clip(c.appendTerms)
+	clone.leaders = slices.Clip(c.leaders)
+	clone.applied = slices.Clip(c.applied)
+
+	// These do change in place.
+	clone.history = c.history.clone()
+	clone.commits = slices.Clone(c.commits)
+	clone.violations = slices.Clone(c.violations)
+	clone.warnings = slices.Clone(c.warnings)
+	return &clone
 }
 
 // Violations returns the first violation of each violated invariant, in event order. The caller
@@ -115,42 +130,51 @@ func (c *Checker) Warnings() []Warning { return c.warnings }
 func (c *Checker) Check(e *trace.Event) {
 	if e.Kind == trace.AddNode {
 		c.maxID = e.Node
-		c.nodes[e.Node].configEntries = []configEntry{{0, c.initialConfig}}
+		c.nodes[e.Node].configEntries = []configEntry{{index: 0, config: c.initialConfig}}
 	}
 	c.trackClients(e)
-	if e.Node == raft.None || e.Node > c.maxID {
-		return
+
+	isNodeEvent := e.Node != raft.None && e.Node <= c.maxID
+	if isNodeEvent {
+		n := &c.nodes[e.Node]
+		trusted := c.withoutUnknowns(e, n)
+		c.checkNodeEvent(trusted, n)
 	}
-	n := &c.nodes[e.Node]
-	isIntervention := e.Kind == trace.Edit || e.Kind == trace.Wipe
-	e = c.withoutUnknowns(e, n)
+}
+
+// checkNodeEvent applies e to n, the checker's copy of the event's node, and checks the result.
+func (c *Checker) checkNodeEvent(e *trace.Event, n *node) {
 	old := *n
 	c.checkSnapshot(e, n)
 	c.applyChanges(e, n)
+
+	isIntervention := e.Kind == trace.Edit || e.Kind == trace.Wipe
 	switch {
 	case isIntervention:
+	// A change from outside the protocol may take the node's state backward.
 	case c.foreign:
 		c.checkReportedState(e, &old, n)
 	default:
 		c.checkLocalInvariants(e, &old, n)
 		c.recordVotes(e, &old, n)
 	}
+
+	// So far, the log reflects the event's truncation, but not its new entries.
 	c.recordAppendTerms(e)
-	stored := min(old.durableIndex(), raft.Index(n.log.len))
+	alreadyStored := min(old.durableIndex(), raft.Index(n.log.len))
 	if len(e.Entries) > 0 {
 		c.appendEntries(e, old.log, n)
 	}
-	if n.role == raft.Leader && (old.role != raft.Leader || old.term != n.term) {
-		c.checkNewLeader(e, &old, n)
-	} else if n.role == raft.Leader && old.config != n.config {
-		c.updateLeaderConfig(n)
-	}
-	c.trackReplication(e, n, stored)
+
+	// A new leader is recorded first, because its configuration decides what counts as a majority.
+	c.trackLeader(e, &old, n)
+	c.trackReplication(e, n, alreadyStored)
 	c.trackCommitIndex(e, &old, n)
 	if n.applied > old.applied {
 		c.checkApplied(e, n, old.applied)
 	}
 	c.history.trackEditedCommands(e, n)
+
 	if !c.foreign {
 		c.checkConfiguration(e, &old, n)
 	}
@@ -159,6 +183,19 @@ func (c *Checker) Check(e *trace.Event) {
 	}
 	if c.foreign {
 		c.reportProblems(e) // This comes last, because a violation that cites the logs has the fuller explanation.
+	}
+}
+
+// trackLeader records that the event's node has won an election, or has changed its configuration as leader.
+func (c *Checker) trackLeader(e *trace.Event, old, n *node) {
+	if n.role != raft.Leader {
+		return
+	}
+	isNewLeader := old.role != raft.Leader || old.term != n.term
+	if isNewLeader {
+		c.checkNewLeader(e, old, n)
+	} else if old.config != n.config {
+		c.updateLeaderConfig(n)
 	}
 }
 
@@ -218,8 +255,15 @@ func (c *Checker) trackReplication(e *trace.Event, n *node, stored raft.Index) {
 	if replicated == 0 || !c.knows(raft.ConfigurationPart) {
 		return
 	}
+
 	last := n.log.at(int(replicated) - 1)
-	c.recordCommit(e, commitRecord{term: last.term, log: n.log.prefix(int(replicated)), node: last.originalLeader, event: e.Seq, byReplication: true})
+	c.recordCommit(e, commitRecord{
+		term:          last.term,
+		log:           n.log.prefix(int(replicated)),
+		node:          last.originalLeader,
+		event:         e.Seq,
+		byReplication: true,
+	})
 }
 
 // trackCommitIndex records and checks the commit if the event has raised the node's commit index.
@@ -247,31 +291,41 @@ func (c *Checker) checkLocalInvariants(e *trace.Event, old, n *node) {
 			f.Text = fmt.Sprintf("currentTerm of %s decreases from %d to %d", e.Node, old.term, n.term)
 		})
 	}
-	if n.commit < old.commit && e.Kind != trace.Crash && e.Kind != trace.Restart {
+
+	// commitIndex is volatile (Figure 2), so it need not survive a crash.
+	resetsVolatileState := e.Kind == trace.Crash || e.Kind == trace.Restart
+	if n.commit < old.commit && !resetsVolatileState {
 		c.reportViolation(CommitNeverGoesBack, e, func(f *Finding) {
 			f.Text = fmt.Sprintf("commitIndex of %s decreases from %d to %d", e.Node, old.commit, n.commit)
 		})
 	}
+
 	mayApply := e.Kind == trace.Handle || e.Kind == trace.Timeout || e.Kind == trace.Heartbeat
 	writesKey := len(e.Writes) > 0 && e.Writes[0].Request == 0
 	if mayApply && writesKey && n.applied == old.applied {
 		c.reportViolation(StateNeverGoesBack, e, func(f *Finding) {
-			f.Text = fmt.Sprintf("the state machine of %s changes without applying an entry (lastApplied is still %d)", e.Node, n.applied)
+			f.Text = fmt.Sprintf("the state machine of %s changes without applying an entry (lastApplied is still %d)",
+				e.Node, n.applied)
 		})
 	}
+
 	c.checkAppendOnly(e, old, n)
 }
 
 // checkAppendOnly checks Leader Append-Only for the event's node.
 func (c *Checker) checkAppendOnly(e *trace.Event, old, n *node) {
-	if retained := commonPrefixLen(old.log, n.log); n.role == raft.Leader && retained < old.log.len {
-		c.reportViolation(LeaderAppendOnly, e, func(f *Finding) {
-			for i := retained; i < old.log.len; i++ {
-				f.Entries = append(f.Entries, EntryID{raft.Index(i + 1), old.log.at(i).term})
-			}
-			f.Text = fmt.Sprintf("%s, leader of term %d, removes %s from its log", e.Node, n.term, formatEntries(f.Entries))
-		})
+	retained := commonPrefixLen(old.log, n.log)
+	if n.role != raft.Leader || retained >= old.log.len {
+		return
 	}
+
+	c.reportViolation(LeaderAppendOnly, e, func(f *Finding) {
+		for i := retained; i < old.log.len; i++ {
+			f.Entries = append(f.Entries, old.log.entryID(raft.Index(i+1)))
+		}
+		removed := formatEntries(f.Entries)
+		f.Text = fmt.Sprintf("%s, leader of term %d, removes %s from its log", e.Node, n.term, removed)
+	})
 }
 
 // commonPrefixLen returns the number of leading entries that two logs have in common.
@@ -283,46 +337,61 @@ func commonPrefixLen(old, current entryLog) int {
 	return n
 }
 
-// appendEntries adds the event's entries to the node's log and checks Log Matching, which requires
-// two logs that have an entry with the same index and term to be identical up to that entry.
-func (c *Checker) appendEntries(e *trace.Event, old entryLog, n *node) {
-	var chain uint64
+// appendEntries adds the event's entries to the log of n, and checks Log Matching for each of them.
+// oldLog is the node's log before the event.
+func (c *Checker) appendEntries(e *trace.Event, oldLog entryLog, n *node) {
+	var prefixDigest uint64
 	if n.log.len > 0 {
-		chain = n.log.at(n.log.len - 1).prefixDigest
+		prefixDigest = n.log.at(n.log.len - 1).prefixDigest
 	}
 	source, sourceTerm := c.sourceLeader(e, n)
+
 	for i := range e.Entries {
-		s := logEntry{term: e.Entries[i].Term, digest: e.Entries[i].Digest()}
-		chain = e.Entries[i].DigestAfter(chain)
-		at := n.log.len
-		s.prefixDigest = chain
-		if s.term == sourceTerm {
-			s.originalLeader = source
+		entry := &e.Entries[i]
+		position := n.log.len
+		prefixDigest = entry.DigestAfter(prefixDigest)
+		summary := logEntry{term: entry.Term, digest: entry.Digest(), prefixDigest: prefixDigest}
+
+		if entry.Term == sourceTerm {
+			summary.originalLeader = source
 		}
 		// An entry that is truncated and appended again still counts as coming from its original leader.
-		if s.originalLeader == 0 && at < old.len && old.at(at).prefixDigest == chain {
-			s.originalLeader = old.at(at).originalLeader
-		}
-		n.log = n.log.with(s)
-		if e.Entries[i].Kind == raft.ConfigurationEntry {
-			n.configEntries = append(n.configEntries, configEntry{raft.Index(at + 1), raft.ConfigurationOf(e.Entries[i])})
-		}
-		for id := raft.NodeID(1); id <= c.maxID; id++ {
-			other := &c.nodes[id]
-			switch {
-			case at >= other.log.len || other.log.at(at).term != s.term:
-			case other.log.at(at).prefixDigest != s.prefixDigest:
-				c.reportViolation(LogMatching, e, func(f *Finding) {
-					differ := at
-					for differ > 0 && other.log.at(differ-1).prefixDigest != n.log.at(differ-1).prefixDigest {
-						differ--
-					}
-					f.Nodes = append(f.Nodes, id)
-					f.Entries = []EntryID{{raft.Index(at + 1), s.term}, {raft.Index(differ + 1), n.log.at(differ).term}}
-					f.Text = fmt.Sprintf("%s and %s both have entry %s, but their logs differ at index %d", e.Node, id, f.Entries[0], differ+1)
-				})
+		if summary.originalLeader == raft.None && position < oldLog.len {
+			if previous := oldLog.at(position); previous.prefixDigest == prefixDigest {
+				summary.originalLeader = previous.originalLeader
 			}
 		}
+
+		n.log = n.log.with(summary)
+		if entry.Kind == raft.ConfigurationEntry {
+			added := configEntry{index: raft.Index(position + 1), config: raft.ConfigurationOf(*entry)}
+			n.configEntries = append(n.configEntries, added)
+		}
+		c.checkLogMatching(e, n.log)
+	}
+}
+
+// checkLogMatching checks Log Matching for the last entry of log, which the event's node has just appended.
+// Two logs that have an entry with the same index and term must be identical up to that entry.
+func (c *Checker) checkLogMatching(e *trace.Event, log entryLog) {
+	for id := raft.NodeID(1); id <= c.maxID; id++ {
+		otherLog := c.nodes[id].log
+		if otherLog.len < log.len {
+			continue
+		}
+		counterpart := otherLog.at(log.len - 1)
+		if counterpart.term != log.last.term || counterpart.prefixDigest == log.last.prefixDigest {
+			continue
+		}
+
+		c.reportViolation(LogMatching, e, func(f *Finding) {
+			shared := log.entryID(raft.Index(log.len))
+			firstDifference := raft.Index(commonPrefixLen(otherLog, log) + 1)
+			f.Nodes = append(f.Nodes, id)
+			f.Entries = []EntryID{shared, log.entryID(firstDifference)}
+			f.Text = fmt.Sprintf("%s and %s both have entry %s, but their logs differ at index %d",
+				e.Node, id, shared, firstDifference)
+		})
 	}
 }
 
@@ -346,52 +415,65 @@ func (n *node) truncateConfigEntries() {
 // majorityStoredIndex returns the highest log index, greater than the argument after, whose entry is
 // stored on a majority and is therefore committed (§5.3). It counts only copies that came from the
 // leader of the entry's term. It returns 0 if there is no such index.
-func (c *Checker) majorityStoredIndex(n *node, after raft.Index) (last raft.Index) {
-	for i := n.durableIndex(); i > after; i-- {
-		s := n.log.at(int(i) - 1)
-		l := c.leaderOf(s.term)
-		if s.originalLeader == 0 || l == nil {
+func (c *Checker) majorityStoredIndex(n *node, after raft.Index) raft.Index {
+	for index := n.durableIndex(); index > after; index-- {
+		entry := n.log.at(int(index) - 1)
+		leader := c.leaderOf(entry.term)
+		if entry.originalLeader == raft.None || leader == nil {
 			continue
 		}
-		var replicas raft.NodeSet
-		for id := raft.NodeID(1); id <= c.maxID; id++ {
-			other := &c.nodes[id]
-			if i > other.durableIndex() || i <= other.installedUpTo {
-				continue
-			}
-			if stored := other.log.at(int(i) - 1); stored.originalLeader != 0 && stored.prefixDigest == s.prefixDigest {
-				replicas = replicas.With(id)
-			}
-		}
-		if l.config.IsQuorum(replicas) {
-			return i
+		if leader.config.IsQuorum(c.directReplicas(index, entry)) {
+			return index
 		}
 	}
 	return 0
 }
 
+// directReplicas returns the nodes that durably store entry at index, and that got it from the leader of
+// its term rather than from a later leader or a snapshot.
+func (c *Checker) directReplicas(index raft.Index, entry *logEntry) raft.NodeSet {
+	var replicas raft.NodeSet
+	for id := raft.NodeID(1); id <= c.maxID; id++ {
+		n := &c.nodes[id]
+		if index > n.durableIndex() || index <= n.installedUpTo {
+			continue
+		}
+		stored := n.log.at(int(index) - 1)
+		if stored.originalLeader != raft.None && stored.prefixDigest == entry.prefixDigest {
+			replicas = replicas.With(id)
+		}
+	}
+	return replicas
+}
+
 // checkApplied records the entries that the node has applied after index before. It checks State
 // Machine Safety, which forbids applying different entries at the same index.
 func (c *Checker) checkApplied(e *trace.Event, n *node, before raft.Index) {
+	// Position i of the log and of c.applied holds the entry with index i+1.
 	for i := before; i < n.applied && int(i) < n.log.len; i++ {
-		s := n.log.at(int(i))
+		entry := n.log.at(int(i))
 		if int(i) > len(c.applied) {
 			return // The node skipped entries that no node has applied.
 		}
 		if int(i) == len(c.applied) {
-			c.applied = append(c.applied, appliedEntry{s.term, s.digest, e.Node, e.Seq})
+			first := appliedEntry{term: entry.term, digest: entry.digest, node: e.Node, event: e.Seq}
+			c.applied = append(c.applied, first)
 			continue
 		}
-		if first := &c.applied[i]; first.digest != s.digest {
-			c.reportViolation(StateMachineSafety, e, func(f *Finding) {
-				if first.node != e.Node {
-					f.Nodes = append(f.Nodes, first.node)
-				}
-				f.Entries, f.Related = []EntryID{{i + 1, s.term}, {i + 1, first.term}}, []int{first.event}
-				f.Text = fmt.Sprintf("%s applies entry %s, but %s applied entry %s at event %d",
-					e.Node, f.Entries[0], first.node, f.Entries[1], first.event)
-			})
+
+		first := &c.applied[i]
+		if first.digest == entry.digest {
+			continue
 		}
+		c.reportViolation(StateMachineSafety, e, func(f *Finding) {
+			if first.node != e.Node {
+				f.Nodes = append(f.Nodes, first.node)
+			}
+			f.Entries = []EntryID{{Index: i + 1, Term: entry.term}, {Index: i + 1, Term: first.term}}
+			f.Related = []int{first.event}
+			f.Text = fmt.Sprintf("%s applies entry %s, but %s applied entry %s at event %d",
+				e.Node, f.Entries[0], first.node, f.Entries[1], first.event)
+		})
 	}
 }
 

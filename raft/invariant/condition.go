@@ -31,7 +31,7 @@ type Effect struct {
 // EffectOf returns the effect of an event.
 func EffectOf(e *trace.Event) Effect {
 	role, changed := e.Value(trace.Role)
-	return Effect{e.Node, changed && raft.Role(role) == raft.Leader, e.Notes.All()}
+	return Effect{Node: e.Node, Elected: changed && raft.Role(role) == raft.Leader, Notes: e.Notes.All()}
 }
 
 // EventPattern describes an event that must have happened, or must not have happened if Forbidden
@@ -88,15 +88,21 @@ func (p *EventCondition) MatchEvents(e Effect) (matched uint16) {
 // AfterResponse returns the progress after a client receives m.
 func (p *EventCondition) AfterResponse(progress Progress, m *raft.Message) Progress {
 	if m.Status == raft.Result && m.Text == raft.Registered {
-		return progress
+		return progress // Responses to session registrations do not count.
 	}
+
 	for i, pattern := range p.Responses {
-		switch n := &progress.Responses[i]; {
-		case pattern.Client != raft.None && pattern.Client != m.To:
-		case int(*n) < len(pattern.Matches) && pattern.Matches[*n](m):
-			*n++
-		default:
-			*n = mismatch
+		isForOtherClient := pattern.Client != raft.None && pattern.Client != m.To
+		if isForOtherClient {
+			continue
+		}
+
+		// A pattern lists all of the client's responses, so one wrong or extra response fails it for good.
+		matched := int(progress.Responses[i])
+		if matched < len(pattern.Matches) && pattern.Matches[matched](m) {
+			progress.Responses[i]++
+		} else {
+			progress.Responses[i] = mismatch
 		}
 	}
 	return progress
@@ -114,7 +120,9 @@ func (p *EventCondition) AfterEvent(progress Progress, j *trace.Journal, e *trac
 // IsMet reports whether the condition is met at the given progress.
 func (p *EventCondition) IsMet(progress Progress) bool {
 	for i, pattern := range p.Events {
-		if happened := progress.Events&(1<<i) != 0; happened == pattern.Forbidden {
+		happened := progress.Events&(1<<i) != 0
+		mustHappen := !pattern.Forbidden
+		if happened != mustHappen {
 			return false
 		}
 	}

@@ -21,24 +21,45 @@ func (c *Checker) checkConfiguration(e *trace.Event, old, n *node) {
 	if n.log.len > 0 && n.log.at(0) == unknownEntry {
 		return // The node's snapshot matches no log, so the entries that it covers are unknown.
 	}
+
 	if _, changed := e.Value(trace.SnapshotVoters); changed && n.snapshotIndex > 0 {
-		if want := n.configsFrom(n.snapshotIndex)[0]; want.config != n.snapshotConfig {
-			c.reportViolation(ConfigurationAgreement, e, func(f *Finding) {
-				last := EntryID{n.snapshotIndex, n.log.at(int(n.snapshotIndex) - 1).term}
-				source := n.citeConfig(f, want)
-				f.Entries = append(f.Entries, last)
-				f.Text = fmt.Sprintf("%s has a snapshot through entry %s with %s, but %s", e.Node, last, describeConfig(n.snapshotConfig), source)
-			})
-		}
+		c.checkSnapshotConfig(e, n)
 	}
+	c.checkCurrentConfig(e, n)
+}
+
+// checkSnapshotConfig checks that the snapshot of n stores the configuration as of its last entry.
+func (c *Checker) checkSnapshotConfig(e *trace.Event, n *node) {
+	want := n.configsFrom(n.snapshotIndex)[0]
+	if want.config == n.snapshotConfig {
+		return
+	}
+
+	c.reportViolation(ConfigurationAgreement, e, func(f *Finding) {
+		last := n.log.entryID(n.snapshotIndex)
+		source := n.citeConfig(f, want)
+		f.Entries = append(f.Entries, last)
+		f.Text = fmt.Sprintf("%s has a snapshot through entry %s with %s, but %s",
+			e.Node, last, describeConfig(n.snapshotConfig), source)
+	})
+}
+
+// checkCurrentConfig checks that n uses the last configuration that it has applied, or a later one in its log.
+func (c *Checker) checkCurrentConfig(e *trace.Event, n *node) {
 	allowed := n.configsFrom(n.applied)
+	isAllowed := slices.ContainsFunc(allowed, func(entry configEntry) bool { return entry.config == n.config })
+
+	// A node that joins the cluster later starts with an empty configuration.
 	hasAppliedNoConfig := allowed[0].index == 0 && n.snapshotIndex == 0
 	isNew := n.config == raft.Configuration{} && hasAppliedNoConfig && !c.initialConfig.Voters.Has(e.Node)
-	if !isNew && !slices.ContainsFunc(allowed, func(entry configEntry) bool { return entry.config == n.config }) {
-		c.reportViolation(ConfigurationAgreement, e, func(f *Finding) {
-			f.Text = fmt.Sprintf("%s has %s, but %s", e.Node, describeConfig(n.config), n.citeConfig(f, allowed[len(allowed)-1]))
-		})
+	if isAllowed || isNew {
+		return
 	}
+
+	c.reportViolation(ConfigurationAgreement, e, func(f *Finding) {
+		source := n.citeConfig(f, allowed[len(allowed)-1])
+		f.Text = fmt.Sprintf("%s has %s, but %s", e.Node, describeConfig(n.config), source)
+	})
 }
 
 // configsFrom returns the configuration that is in effect at index, followed by all later ones in
@@ -57,7 +78,7 @@ func (n *node) citeConfig(f *Finding, entry configEntry) string {
 	if entry.index == 0 {
 		return "the cluster was created with " + describeConfig(entry.config)
 	}
-	id := EntryID{entry.index, n.log.at(int(entry.index) - 1).term}
+	id := n.log.entryID(entry.index)
 	f.Entries = append(f.Entries, id)
 	return fmt.Sprintf("entry %s holds %s", id, describeConfig(entry.config))
 }

@@ -34,32 +34,20 @@ type editedCommand struct {
 // applied them responds with a result. The argument n is the event's node after the event.
 func (h *history) trackEditedCommands(e *trace.Event, n *node) {
 	if e.Kind == trace.Edit {
-		first := n.log.len - len(e.Entries)
-		for i, entry := range e.Entries {
-			if index := raft.Index(first + i + 1); index > h.observedIndex {
-				h.edited = append(h.edited, editedCommand{index, n.log.at(int(index) - 1).prefixDigest, entry.Command})
-			}
-		}
+		h.recordEditedCommands(e, n)
 	}
-	if len(h.replies) == 0 || len(e.NewMessages) == 0 || h.replies[len(h.replies)-1].message < e.NewMessages[0].ID {
-		return // The event created no result.
+	if !h.createsReply(e) {
+		return
 	}
+
 	applied := min(n.applied, raft.Index(n.log.len))
 	h.observedIndex = max(h.observedIndex, applied)
 	if len(h.edited) == 0 {
 		return
 	}
-	var observed, remaining []editedCommand
-	for _, c := range h.edited {
-		if c.index > applied {
-			remaining = append(remaining, c)
-		} else if n.log.at(int(c.index)-1).prefixDigest == c.prefixDigest {
-			observed = append(observed, c)
-		}
-	}
-	h.edited = remaining
-	slices.SortFunc(observed, func(a, b editedCommand) int { return cmp.Compare(a.index, b.index) })
-	observed = slices.Compact(observed) // Several nodes can receive the same edit.
+
+	// Each run of consecutive indexes is added separately.
+	observed := h.takeObservedCommands(n.log, applied)
 	for len(observed) > 0 {
 		end := 1
 		for end < len(observed) && observed[end].index == observed[end-1].index+1 {
@@ -68,6 +56,46 @@ func (h *history) trackEditedCommands(e *trace.Event, n *node) {
 		h.addEditedOperations(observed[:end], e.Seq)
 		observed = observed[end:]
 	}
+}
+
+// recordEditedCommands remembers the commands that the edit e has appended to the log of n, except for
+// those at indexes that clients could already observe.
+func (h *history) recordEditedCommands(e *trace.Event, n *node) {
+	firstPosition := n.log.len - len(e.Entries)
+	for i, entry := range e.Entries {
+		position := firstPosition + i
+		index := raft.Index(position + 1)
+		if index > h.observedIndex {
+			digest := n.log.at(position).prefixDigest
+			h.edited = append(h.edited, editedCommand{index: index, prefixDigest: digest, command: entry.Command})
+		}
+	}
+}
+
+// createsReply reports whether e, the latest event, created one of h.replies.
+func (h *history) createsReply(e *trace.Event) bool {
+	if len(h.replies) == 0 || len(e.NewMessages) == 0 {
+		return false
+	}
+	// Message IDs only increase.
+	return h.replies[len(h.replies)-1].message >= e.NewMessages[0].ID
+}
+
+// takeObservedCommands removes the commands through index applied from h.edited. It returns those that
+// are in log, in index order.
+func (h *history) takeObservedCommands(log entryLog, applied raft.Index) []editedCommand {
+	var observed, remaining []editedCommand
+	for _, c := range h.edited {
+		if c.index > applied {
+			remaining = append(remaining, c)
+		} else if log.at(int(c.index)-1).prefixDigest == c.prefixDigest {
+			observed = append(observed, c)
+		}
+	}
+	h.edited = remaining
+
+	slices.SortFunc(observed, func(a, b editedCommand) int { return cmp.Compare(a.index, b.index) })
+	return slices.Compact(observed) // Several nodes can receive the same edit.
 }
 
 // addEditedOperations adds consecutive edited commands to the history as one operation per key,
@@ -83,9 +111,12 @@ func (h *history) addEditedOperations(commands []editedCommand, seq int) {
 			operations[i].laterCommands = append(operations[i].laterCommands, c.command)
 		}
 	}
+
 	for _, o := range operations {
 		h.beginOperation(o)
-		if i := slices.IndexFunc(h.registers, func(r register) bool { return r.key == commandKey(o.command) }); i >= 0 {
+
+		// No response will complete the operation, so it takes its place in the completion order now.
+		if i := h.registerIndex(commandKey(o.command)); i >= 0 {
 			r := &h.registers[i]
 			r.sequentialValue, _ = o.apply(r.key, r.sequentialValue)
 		}

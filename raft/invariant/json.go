@@ -2,10 +2,11 @@ package invariant
 
 // FindingJSON is the form of a [Finding] that exports and the server's API use.
 type FindingJSON struct {
-	Section  string `json:"section"` // Section is the relevant section of the Raft paper.
-	Event    int    `json:"event"`
-	Nodes    []int  `json:"nodes"`              // A slice of raft.NodeID, which is a byte, would be encoded in base64.
-	Requests []int  `json:"requests,omitempty"` // Requests holds the event numbers of the client requests involved in a linearizability violation.
+	Section string `json:"section"` // Section is the relevant section of the Raft paper.
+	Event   int    `json:"event"`
+	Nodes   []int  `json:"nodes"` // A slice of raft.NodeID, which is a byte, would be encoded in base64.
+	// Requests holds the event numbers of the client requests involved in a linearizability violation.
+	Requests []int  `json:"requests,omitempty"`
 	Text     string `json:"text"`
 }
 

@@ -34,18 +34,28 @@ var Lemmas = [...]Lemma{OneVote, ElectedByMajority, CommittedIsStored, MatchIsSt
 var ForeignLemmas = [...]Lemma{SentTermIsStored, AppliedOnce, SameVoters, CommitIndexGrows, BecomesIdle}
 
 var lemmaTexts = [numLemmas]struct{ name, section, statement, violation string }{
-	{"One Vote Per Term", "§5.2", "A node votes for at most one candidate per term.", "a node votes twice in one term"},
-	{"Elected By a Majority", "§5.2", "Every leader has received votes from a majority of the voters in its term.", "a leader is elected without a majority"},
-	{"Committed Is Stored", "§5.3", "Every entry that a node considers committed is stored on a majority of the voters.",
+	{"One Vote Per Term", "§5.2", "A node votes for at most one candidate per term.",
+		"a node votes twice in one term"},
+	{"Elected By a Majority", "§5.2", "Every leader has received votes from a majority of the voters in its term.",
+		"a leader is elected without a majority"},
+	{"Committed Is Stored", "§5.3",
+		"Every entry that a node considers committed is stored on a majority of the voters.",
 		"a committed entry is not on a majority"},
-	{"Match Is Stored", "§5.3", "A follower's log matches the leader's log up to the leader's matchIndex for that follower.",
+	{"Match Is Stored", "§5.3",
+		"A follower's log matches the leader's log up to the leader's matchIndex for that follower.",
 		"a leader’s matchIndex is too high"},
-	{"Next Is Above Match", "Figure 2", "A leader's nextIndex for a follower is greater than its matchIndex.", "a leader’s nextIndex is too low"},
-	{"Sent Term Is Stored", "Figure 2", "A node stores its term before it sends a message in that term.", "a node forgets its term"},
-	{"Applied Once", "Figure 2", "A running node applies each entry once.", "a node applies an entry again"},
-	{"Same Voters", "§6", "Nodes that have applied the same log have the same voters.", "nodes disagree about the voters"},
-	{"Commit Index Grows", "Figure 2", "The commitIndex that a running node reports never decreases.", "a commit index decreases"},
-	{"Becomes Idle", "Figure 2", "A node is idle between messages, timeouts and commands.", "a node never becomes idle"},
+	{"Next Is Above Match", "Figure 2", "A leader's nextIndex for a follower is greater than its matchIndex.",
+		"a leader’s nextIndex is too low"},
+	{"Sent Term Is Stored", "Figure 2", "A node stores its term before it sends a message in that term.",
+		"a node forgets its term"},
+	{"Applied Once", "Figure 2", "A running node applies each entry once.",
+		"a node applies an entry again"},
+	{"Same Voters", "§6", "Nodes that have applied the same log have the same voters.",
+		"nodes disagree about the voters"},
+	{"Commit Index Grows", "Figure 2", "The commitIndex that a running node reports never decreases.",
+		"a commit index decreases"},
+	{"Becomes Idle", "Figure 2", "A node is idle between messages, timeouts and commands.",
+		"a node never becomes idle"},
 }
 
 // String returns the lemma's name.
@@ -95,26 +105,31 @@ type vote struct {
 func (c *Checker) recordVotes(e *trace.Event, old, n *node) {
 	// A node's vote for itself counts only once it is durable, because no other node can learn of
 	// it earlier.
+	durable := n.durableVote()
+	oldDurable := old.durableVote()
+	storesOwnVote := durable.candidate == e.Node && durable.term != oldDurable.term
 	campaigns := n.role == raft.Candidate || n.role == raft.Leader
-	durable, before := n.durableVote(), old.durableVote()
-	hasUnflushedVote := durable != (vote{n.term, n.votedFor}) || before != (vote{old.term, old.votedFor})
-	storesOwnVote := durable.candidate == e.Node && durable.term != before.term
+	hasUnflushedVote := durable != n.currentVote() || oldDurable != old.currentVote()
 	if storesOwnVote && (campaigns || hasUnflushedVote) {
 		c.recordVote(e, e.Node, durable)
 	}
+
 	for i := range e.NewMessages {
 		if m := &e.NewMessages[i]; m.Type == raft.RequestVoteReply && m.OK {
-			c.recordVote(e, m.From, vote{m.Term, m.To})
+			c.recordVote(e, m.From, vote{term: m.Term, candidate: m.To})
 		}
 	}
 }
+
+// currentVote returns the term and vote that the node has in memory.
+func (n *node) currentVote() vote { return vote{term: n.term, candidate: n.votedFor} }
 
 // durableVote returns the term and vote that would survive a crash of the node.
 func (n *node) durableVote() vote {
 	if n.disk.Writes > 0 {
 		return vote{n.disk.Term, n.disk.VotedFor}
 	}
-	return vote{n.term, n.votedFor}
+	return n.currentVote()
 }
 
 // recordVote records that the node voter granted v, ignoring repeats, and checks the lemma One Vote
@@ -124,9 +139,13 @@ func (c *Checker) recordVote(e *trace.Event, voter raft.NodeID, v vote) {
 	if n.hasVoted(v) {
 		return
 	}
-	if at := n.addVote(v); at > 0 && n.votes[at-1].term == v.term {
+
+	// Votes are sorted by term, so an earlier vote in the same term directly precedes the new one.
+	position := n.addVote(v)
+	if position > 0 && n.votes[position-1].term == v.term {
 		c.reportWarning(OneVote, e, func(f *Finding) {
-			f.Text = fmt.Sprintf("%s votes for %s in term %d, but it already voted for %s in that term", voter, v.candidate, v.term, n.votes[at-1].candidate)
+			f.Text = fmt.Sprintf("%s votes for %s in term %d, but it already voted for %s in that term",
+				voter, v.candidate, v.term, n.votes[position-1].candidate)
 		})
 	}
 }
@@ -158,13 +177,17 @@ func (c *Checker) checkElection(e *trace.Event, old, n *node) {
 	if !c.knows(raft.VotePart | raft.TermPart | raft.ConfigurationPart) {
 		return
 	}
-	votes := c.nodesWhere(func(voter *node) bool { return voter.hasVoted(vote{n.term, e.Node}) })
+
+	voteForLeader := vote{term: n.term, candidate: e.Node}
+	votes := c.nodesWhere(func(voter *node) bool { return voter.hasVoted(voteForLeader) })
+
 	// With the rule KeepsOldVote, a candidate counts its own vote without recording it.
 	campaigned := old.role == raft.Candidate && old.term == n.term
 	hasUnrecordedVote := campaigned && !n.hasVotedIn(n.term)
 	if n.disk.Writes > 0 || c.foreign || hasUnrecordedVote {
 		votes = votes.With(e.Node) // The leader's vote for itself may not be durable yet, or may not be visible.
 	}
+
 	if !n.config.IsQuorum(votes) {
 		c.reportWarning(ElectedByMajority, e, func(f *Finding) {
 			f.Text = fmt.Sprintf("%s becomes leader of term %d with votes from only %d of %d voters",
@@ -187,10 +210,11 @@ func (c *Checker) nodesWhere(match func(*node) bool) raft.NodeSet {
 // checkCommit checks the lemma Committed Is Stored for a node whose commitIndex has advanced to
 // index.
 func (c *Checker) checkCommit(e *trace.Event, n *node, index raft.Index) {
-	replicas := c.nodesWhere(func(voter *node) bool { return hasPrefix(voter.log, n.log.prefix(int(index))) })
+	committed := n.log.prefix(int(index))
+	replicas := c.nodesWhere(func(voter *node) bool { return hasPrefix(voter.log, committed) })
 	if c.knows(raft.ConfigurationPart) && !c.isQuorumAt(n, index, replicas) {
 		c.reportWarning(CommittedIsStored, e, func(f *Finding) {
-			f.Entries = []EntryID{{index, n.log.at(int(index) - 1).term}}
+			f.Entries = []EntryID{n.log.entryID(index)}
 			f.Text = fmt.Sprintf("%s considers entry %s committed, but it is stored on only %d of %d voters",
 				e.Node, f.Entries[0], (replicas & n.config.Voters).Len(), n.config.Voters.Len())
 		})
@@ -203,20 +227,27 @@ func (c *Checker) checkCommit(e *trace.Event, n *node, index raft.Index) {
 // erased from every log. Another implementation may switch to a configuration only when it applies
 // the entry, as etcd's library does, so there the preceding configuration counts too.
 func (c *Checker) isQuorumAt(n *node, index raft.Index, replicas raft.NodeSet) bool {
-	if l := c.leaderOf(n.term); n.config.IsQuorum(replicas) || l != nil && l.config.IsQuorum(replicas) {
+	if n.config.IsQuorum(replicas) {
 		return true
 	}
+	if leader := c.leaderOf(n.term); leader != nil && leader.config.IsQuorum(replicas) {
+		return true
+	}
+
 	for id := raft.NodeID(1); id <= c.maxID; id++ {
+		// Go back to the configuration that is in effect at index, or one further for another implementation.
 		configs := c.nodes[id].configEntries
-		for i := len(configs) - 1; i >= 0; i-- {
-			if configs[i].config.IsQuorum(replicas) {
+		oldest := len(configs) - 1
+		for oldest > 0 && configs[oldest].index > index {
+			oldest--
+		}
+		if c.foreign {
+			oldest--
+		}
+
+		for _, entry := range configs[max(oldest, 0):] {
+			if entry.config.IsQuorum(replicas) {
 				return true
-			}
-			if configs[i].index <= index {
-				if c.foreign && i > 0 && configs[i-1].config.IsQuorum(replicas) {
-					return true
-				}
-				break
 			}
 		}
 	}
@@ -248,10 +279,13 @@ func (c *Checker) checkProgress(e *trace.Event, n *node) {
 
 // checkNextIndex checks the lemma Next Is Above Match for the event's leader and the given follower.
 func (c *Checker) checkNextIndex(e *trace.Event, follower raft.NodeID) {
-	if p := c.progress[e.Node][follower]; p.NextIndex <= p.MatchIndex && p != (raft.Progress{}) {
+	p := c.progress[e.Node][follower]
+	isTracked := p != raft.Progress{}
+	if isTracked && p.NextIndex <= p.MatchIndex {
 		c.reportWarning(NextAboveMatch, e, func(f *Finding) {
 			f.Nodes = append(f.Nodes, follower)
-			f.Text = fmt.Sprintf("%s has nextIndex %d and matchIndex %d for %s", e.Node, p.NextIndex, p.MatchIndex, follower)
+			f.Text = fmt.Sprintf("%s has nextIndex %d and matchIndex %d for %s",
+				e.Node, p.NextIndex, p.MatchIndex, follower)
 		})
 	}
 }
@@ -259,12 +293,20 @@ func (c *Checker) checkNextIndex(e *trace.Event, follower raft.NodeID) {
 // checkMatchIndex checks the lemma Match Is Stored. It skips a follower in a later term, which may
 // legitimately have replaced entries that it acknowledged to this leader.
 func (c *Checker) checkMatchIndex(e *trace.Event, leader, follower raft.NodeID) {
-	l, n, match := &c.nodes[leader], &c.nodes[follower], c.progress[leader][follower].MatchIndex
-	if n.term > l.term || int(match) <= l.log.len && hasPrefix(n.log, l.log.prefix(int(match))) {
+	if c.nodes[follower].term > c.nodes[leader].term {
 		return
 	}
+
+	leaderLog := c.nodes[leader].log
+	followerLog := c.nodes[follower].log
+	match := c.progress[leader][follower].MatchIndex
+	if int(match) <= leaderLog.len && hasPrefix(followerLog, leaderLog.prefix(int(match))) {
+		return
+	}
+
 	c.reportWarning(MatchIsStored, e, func(f *Finding) {
 		f.Nodes = []raft.NodeID{leader, follower}
-		f.Text = fmt.Sprintf("%s has matchIndex %d for %s, but their logs match only up to index %d", leader, match, follower, commonPrefixLen(n.log, l.log))
+		f.Text = fmt.Sprintf("%s has matchIndex %d for %s, but their logs match only up to index %d",
+			leader, match, follower, commonPrefixLen(followerLog, leaderLog))
 	})
 }

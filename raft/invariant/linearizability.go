@@ -21,11 +21,12 @@ const (
 
 // operation is one client command on a single key of the state machine, and its result.
 type operation struct {
-	request  raft.RequestID
-	command  string
-	result   string
-	invoked  int // invoked is the sequence number of the event in which the client sent the command.
-	returned int // returned is the sequence number of the event in which the client received the result, or 0 if the operation is pending.
+	request raft.RequestID
+	command string
+	result  string
+	invoked int // invoked is the sequence number of the event in which the client sent the command.
+	// returned is the sequence number of the event in which the client received the result, or 0 if the operation is pending.
+	returned int
 	attempts int // attempts counts the copies of the request that no node has reported as not applied.
 	// laterCommands are applied atomically after command. Only an operation that comes from an edit
 	// has them. Such an operation has no request and no result.
@@ -52,7 +53,8 @@ type register struct {
 	// sequentialValue is the key's value if operations take effect in completion order. While every
 	// result matches that order, the history is linearizable and the full search is skipped.
 	sequentialValue string
-	needsSearch     bool // needsSearch is true once a result differs from the result of running the operations in completion order.
+	// needsSearch is true once a result differs from the result of running the operations in completion order.
+	needsSearch bool
 }
 
 // reply is a response that is in flight to a client. It either has a result or reports that an
@@ -68,21 +70,26 @@ type reply struct {
 // history holds the client operations needed to check linearizability (§8). Clones share the
 // elements of its slices other than registers, so those must not be modified in place.
 type history struct {
-	registers      []register
-	replies        []reply
-	latestRequest  [raft.MaxClients]uint32 // latestRequest is each client's highest request number so far.
-	refused        []raft.RequestID        // refused lists the requests that were removed from the history, because no attempt was applied.
+	registers     []register
+	replies       []reply
+	latestRequest [raft.MaxClients]uint32 // latestRequest is each client's highest request number so far.
+	// refused lists the requests that were removed from the history, because no attempt was applied.
+	refused        []raft.RequestID
 	uncheckedSince int
 	edited         []editedCommand // edited holds the commands from edits that no client could observe yet.
-	observedIndex  raft.Index      // observedIndex is the highest lastApplied of any node at the time that it responded with a result.
+	// observedIndex is the highest lastApplied of any node at the time that it responded with a result.
+	observedIndex raft.Index
 }
 
 // clone returns a copy that has its own registers. The original can continue to append to its
 // slices in place.
 func (h *history) clone() history {
 	c := *h
-	c.replies, c.refused, c.registers = slices.Clip(h.replies), slices.Clip(h.refused), slices.Clone(h.registers)
+	c.replies = slices.Clip(h.replies)
+	c.refused = slices.Clip(h.refused)
 	c.edited = slices.Clip(h.edited)
+
+	c.registers = slices.Clone(h.registers)
 	for i := range c.registers {
 		c.registers[i].operations = slices.Clone(c.registers[i].operations)
 	}
@@ -98,7 +105,30 @@ func (c *Checker) UncheckedSince() int { return c.history.uncheckedSince }
 // linearizability whenever a client receives a result. A retry counts as the same operation as the
 // original request, unless all earlier attempts were reported as not applied.
 func (c *Checker) trackClients(e *trace.Event) {
-	h := &c.history
+	c.history.recordNewMessages(e)
+	if !e.Node.IsClient() || e.Message == 0 {
+		return
+	}
+	leavesNetwork := e.Kind == trace.Handle || e.Kind == trace.Lose || e.Kind == trace.Drop
+	if !leavesNetwork {
+		return
+	}
+
+	// A lost reply is taken off the list too, but the client learns nothing from it.
+	response, found := c.history.takeReply(e.Message)
+	if !found || e.Kind != trace.Handle {
+		return
+	}
+	if response.notApplied {
+		c.refuseAttempt(e, response)
+	} else {
+		c.completeOperation(e, response)
+	}
+}
+
+// recordNewMessages records the client requests that e creates, and the replies that tell a client the
+// outcome of an attempt.
+func (h *history) recordNewMessages(e *trace.Event) {
 	for i := range e.NewMessages {
 		m := &e.NewMessages[i]
 		isConclusive := m.Status == raft.Result || m.NotApplied
@@ -106,52 +136,60 @@ func (c *Checker) trackClients(e *trace.Event) {
 		case m.Type == raft.ClientRequest:
 			h.addAttempt(operation{request: m.Serial, command: m.Text, invoked: e.Seq, attempts: 1})
 		case m.Type == raft.ClientReply && isConclusive && e.Kind != trace.Duplicate:
-			h.replies = append(h.replies, reply{m.ID, m.Serial, m.Text, m.From, m.NotApplied})
+			r := reply{message: m.ID, request: m.Serial, result: m.Text, from: m.From, notApplied: m.NotApplied}
+			h.replies = append(h.replies, r)
 		}
 	}
-	if !e.Node.IsClient() || e.Message == 0 {
-		return
+}
+
+// takeReply removes and returns the reply in flight that has the given message ID, if there is one.
+func (h *history) takeReply(id trace.MessageID) (taken reply, found bool) {
+	i := slices.IndexFunc(h.replies, func(r reply) bool { return r.message == id })
+	if i < 0 {
+		return reply{}, false
 	}
-	i := slices.IndexFunc(h.replies, func(r reply) bool { return r.message == e.Message })
-	leavesNetwork := e.Kind == trace.Handle || e.Kind == trace.Lose || e.Kind == trace.Drop
-	if i < 0 || !leavesNetwork {
-		return
-	}
-	r := h.replies[i]
+
+	taken = h.replies[i]
 	if i == 0 {
 		h.replies = h.replies[1:]
 	} else { // Copy the list, because clones share it.
 		h.replies = slices.Concat(h.replies[:i], h.replies[i+1:])
 	}
-	switch {
-	case e.Kind != trace.Handle:
-	case r.notApplied:
-		c.refuseAttempt(e, r)
-	default:
-		c.completeOperation(e, r)
-	}
+	return taken, true
 }
 
 // addAttempt records that a copy of the request for o is in flight. o is a new operation unless it
 // retries an operation that may have taken effect.
 func (h *history) addAttempt(o operation) {
-	if newest := &h.latestRequest[o.request.Client()-raft.Client]; o.request.Number() > *newest {
-		*newest = o.request.Number()
+	client := o.request.Client() - raft.Client
+	isFirstAttempt := o.request.Number() > h.latestRequest[client]
+	if isFirstAttempt {
+		h.latestRequest[client] = o.request.Number()
 		h.beginOperation(o)
-	} else if i := slices.Index(h.refused, o.request); i >= 0 {
-		h.refused = slices.Concat(h.refused[:i], h.refused[i+1:])
+		return
+	}
+
+	// A refused request has had no effect, so its retry starts over.
+	if i := slices.Index(h.refused, o.request); i >= 0 {
+		h.refused = slices.Concat(h.refused[:i], h.refused[i+1:]) // Copy the list, because clones share it.
 		h.beginOperation(o)
-	} else if r, at := h.pendingOperation(o.request); r != nil {
+		return
+	}
+
+	if r, at := h.pendingOperation(o.request); r != nil {
 		r.operations[at].attempts++
 	}
 }
 
 // pendingOperation returns the register and the position of the request's operation, which the
 // caller may modify. The register is nil if the operation has returned or is not being checked.
-func (h *history) pendingOperation(request raft.RequestID) (r *register, at int) {
+func (h *history) pendingOperation(request raft.RequestID) (*register, int) {
 	for i := range h.registers {
-		r = &h.registers[i]
-		for at := 0; at < len(r.operations) && !r.disabled; at++ {
+		r := &h.registers[i]
+		if r.disabled {
+			continue
+		}
+		for at := range r.operations {
 			if o := &r.operations[at]; o.request == request && o.returned == 0 {
 				return r, at
 			}
@@ -168,25 +206,35 @@ func (c *Checker) refuseAttempt(e *trace.Event, response reply) {
 	if r == nil {
 		return
 	}
-	if r.operations[at].attempts--; r.operations[at].attempts > 0 {
+	r.operations[at].attempts--
+	if r.operations[at].attempts > 0 {
 		return
 	}
-	r.operations, h.refused = slices.Delete(r.operations, at, at+1), append(h.refused, response.request)
+
+	r.operations = slices.Delete(r.operations, at, at+1)
+	h.refused = append(h.refused, response.request)
+
+	// While the completion order explains every result, none of them depends on a pending operation.
 	if r.needsSearch {
 		holds, known := r.isLinearizable(r.operations)
 		c.recordVerdict(e, response, r, holds, known)
 	}
 }
 
-// recordVerdict acts on the result of checking the register r after the response in event e. It
-// reports whether the register is still being checked.
+// recordVerdict acts on holds and known, the results of [register.isLinearizable] for r after the response
+// in event e. It reports whether the register is still being checked.
 func (c *Checker) recordVerdict(e *trace.Event, response reply, r *register, holds, known bool) bool {
 	switch {
 	case !known:
 		c.history.stopChecking(r, e.Seq)
 	case !holds:
 		r.disabled = true
-		c.reportViolation(Linearizability, &trace.Event{Seq: e.Seq, Node: response.from}, func(f *Finding) { f.Text, f.Requests = r.describeViolation() })
+
+		// The violation names the node that responded, whereas e belongs to the client.
+		atResponder := &trace.Event{Seq: e.Seq, Node: response.from}
+		c.reportViolation(Linearizability, atResponder, func(f *Finding) {
+			f.Text, f.Requests = r.describeViolation()
+		})
 	}
 	return !r.disabled
 }
@@ -202,12 +250,20 @@ func commandKey(command string) string {
 	return ""
 }
 
+// registerIndex returns the position of the key's register in h.registers, or -1 if it has none.
+func (h *history) registerIndex(key string) int {
+	return slices.IndexFunc(h.registers, func(r register) bool { return r.key == key })
+}
+
+// beginOperation adds o to the register of its key, which it creates if necessary. It ignores a command
+// that has no key.
 func (h *history) beginOperation(o operation) {
 	key := commandKey(o.command)
 	if key == "" {
 		return
 	}
-	i := slices.IndexFunc(h.registers, func(r register) bool { return r.key == key })
+
+	i := h.registerIndex(key)
 	if i < 0 {
 		i = len(h.registers)
 		h.registers = append(h.registers, register{key: key})
@@ -216,7 +272,9 @@ func (h *history) beginOperation(o operation) {
 	if r.disabled {
 		return
 	}
-	if r.operations = append(r.operations, o); len(r.operations) > maxOperations {
+
+	r.operations = append(r.operations, o)
+	if len(r.operations) > maxOperations {
 		h.stopChecking(r, o.invoked)
 	}
 }
@@ -224,7 +282,8 @@ func (h *history) beginOperation(o operation) {
 // stopChecking disables the linearizability check for the register r. The argument at is the
 // sequence number of the current event.
 func (h *history) stopChecking(r *register, at int) {
-	if r.disabled = true; h.uncheckedSince == 0 {
+	r.disabled = true
+	if h.uncheckedSince == 0 {
 		h.uncheckedSince = at
 	}
 }
@@ -236,8 +295,12 @@ func (c *Checker) completeOperation(e *trace.Event, response reply) {
 	if r == nil {
 		return
 	}
-	r.operations[at].result, r.operations[at].returned = response.result, e.Seq
-	if holds, known := r.checkResult(r.operations[at]); c.recordVerdict(e, response, r, holds, known) {
+	r.operations[at].result = response.result
+	r.operations[at].returned = e.Seq
+
+	holds, known := r.checkResult(r.operations[at])
+	isStillChecked := c.recordVerdict(e, response, r, holds, known)
+	if isStillChecked {
 		r.collapseOperations(at)
 	}
 }
@@ -248,24 +311,32 @@ func (c *Checker) completeOperation(e *trace.Event, response reply) {
 func (r *register) collapseOperations(at int) {
 	o := r.operations[at]
 	for i, other := range r.operations {
-		if i != at && (other.returned == 0 || other.returned > o.invoked) {
+		returnedEarlier := other.returned != 0 && other.returned <= o.invoked
+		if i != at && !returnedEarlier {
 			return
 		}
 	}
+
+	// Two kinds of result from [raft.ApplyToKey] quote the value. After any other, the key counts as unset.
 	value, found := strings.CutPrefix(o.result, r.key+" = ")
 	if !found {
 		_, value, _ = strings.Cut(o.result, " holds no number: ")
 	}
-	r.value, r.operations = value, nil
-	r.sequentialValue, r.needsSearch = value, false
+
+	r.value = value
+	r.sequentialValue = value
+	r.operations = nil
+	r.needsSearch = false
 }
 
 // checkResult reports whether the key's history is still linearizable after the operation o
 // returns. known is false if the search exceeded maxSteps.
 func (r *register) checkResult(o operation) (holds, known bool) {
+	// As long as the completion order explains every result, no other order needs to be tried.
 	if !r.needsSearch {
 		after, result := raft.ApplyToKey(r.key, r.sequentialValue, o.command)
-		if r.sequentialValue = after; result == o.result {
+		r.sequentialValue = after
+		if result == o.result {
 			return true, true
 		}
 		r.needsSearch = true
@@ -280,57 +351,85 @@ func (r *register) isLinearizable(operations []operation) (holds, known bool) {
 	model := porcupine.Model{
 		Init: func() any { return r.value },
 		Step: func(state, input, output any) (bool, any) {
-			if steps++; steps > maxSteps {
-				return false, state
+			steps++
+			if steps > maxSteps {
+				return false, state // Rejecting every further step ends the search.
 			}
 			value, result := input.(*operation).apply(r.key, state.(string))
-			return output.(string) == "" || output.(string) == result, value
+			received := output.(string) // It is empty if no client has received a result.
+			return received == "" || received == result, value
 		},
 	}
+
 	history := make([]porcupine.Operation, len(operations))
 	for i, o := range operations {
-		history[i] = porcupine.Operation{Input: &operations[i], Call: int64(o.invoked), Output: o.result, Return: math.MaxInt64}
+		returned := int64(math.MaxInt64) // A pending operation may take effect at any later time.
 		if o.returned > 0 {
-			history[i].Return = int64(o.returned)
+			returned = int64(o.returned)
+		}
+		history[i] = porcupine.Operation{
+			Input:  &operations[i],
+			Call:   int64(o.invoked),
+			Output: o.result,
+			Return: returned,
 		}
 	}
+
 	holds = porcupine.CheckOperations(model, history)
 	return holds, holds || steps <= maxSteps
 }
 
-// describeViolation shrinks a non-linearizable history by dropping every result that is not needed
-// for the contradiction. It returns a description of the remaining operations and the event numbers
-// of their invocations.
-func (r *register) describeViolation() (text string, events []int) {
+// shrinkViolation returns a copy of the register's non-linearizable history in which every operation is
+// pending unless its result is needed for the contradiction.
+func (r *register) shrinkViolation() []operation {
 	operations := slices.Clone(r.operations)
-	for i := range operations {
-		original := operations[i]
-		operations[i].result, operations[i].returned = "", 0
+	for i, original := range r.operations {
+		operations[i].result = ""
+		operations[i].returned = 0
 		if holds, known := r.isLinearizable(operations); holds || !known {
 			operations[i] = original
 		}
 	}
+	return operations
+}
+
+// describeViolation describes the operations that make the register's history non-linearizable. It also
+// returns the event numbers of their invocations.
+func (r *register) describeViolation() (text string, events []int) {
+	operations := r.shrinkViolation()
 	var parts []string
 	for _, o := range operations {
 		invocation := fmt.Sprintf("%s sent %q at event %d", clientName(o.request), o.command, o.invoked)
-		_, result := raft.ApplyToKey(r.key, r.value, o.command)
 		switch {
 		case o.request == 0:
+			commands := append([]string{o.command}, o.laterCommands...)
 			parts = append(parts, fmt.Sprintf("a manual edit added %.80q, which took effect by event %d",
-				strings.Join(append([]string{o.command}, o.laterCommands...), ", "), o.invoked))
+				strings.Join(commands, ", "), o.invoked))
 		case o.returned > 0:
 			parts = append(parts, fmt.Sprintf("%s and received %q at event %d", invocation, o.result, o.returned))
 			events = append(events, o.invoked)
-		case !strings.HasPrefix(o.command, "get ") && slices.ContainsFunc(operations, func(other operation) bool { return other.result == result }):
-			parts = append(parts, invocation) // Mention the unfinished write, because it explains where a value came from.
+		case r.isObservedWrite(o.command, operations):
+			// Mention the unfinished write, because it explains where a value came from.
+			parts = append(parts, invocation)
 			events = append(events, o.invoked)
 		}
 	}
+
 	before := r.key + " was not set"
 	if r.value != "" {
 		before = r.key + " was " + r.value
 	}
 	return "no sequential order explains these responses: " + before + "; " + strings.Join(parts, "; "), events
+}
+
+// isObservedWrite reports whether command is a write whose result on r.value is also the result of one of
+// the operations.
+func (r *register) isObservedWrite(command string, operations []operation) bool {
+	if strings.HasPrefix(command, "get ") {
+		return false
+	}
+	_, result := raft.ApplyToKey(r.key, r.value, command)
+	return slices.ContainsFunc(operations, func(o operation) bool { return o.result == result })
 }
 
 func clientName(request raft.RequestID) string {
@@ -359,38 +458,65 @@ func (o Operation) Key() string { return commandKey(o.Command) }
 func CheckHistory(operations []Operation) (reduced []Operation, holds bool) {
 	holds = true
 	for len(operations) > 0 {
-		key := operations[0].Key()
-		var others []Operation
-		r := register{key: key}
-		for _, o := range operations {
-			if o.Key() == key {
-				r.operations = append(r.operations, operation{request: o.Request, command: o.Command, result: o.Result, invoked: o.Invoked, returned: o.Returned})
-			} else {
-				others = append(others, o)
-			}
+		r, others := extractRegister(operations, operations[0].Key())
+		if linearizable, known := r.isLinearizable(r.operations); known && !linearizable {
+			holds = false
 		}
-		operations = others
-		linearizable, known := r.isLinearizable(r.operations)
-		holds = holds && (linearizable || !known)
 		reduced = append(reduced, r.reducedOperations()...)
+		operations = others
 	}
+
 	slices.SortStableFunc(reduced, func(a, b Operation) int { return a.Invoked - b.Invoked })
 	return reduced, holds
 }
 
+// extractRegister returns a register with the operations on key, and the operations on all other keys.
+func extractRegister(operations []Operation, key string) (r register, others []Operation) {
+	r.key = key
+	for _, o := range operations {
+		if o.Key() != key {
+			others = append(others, o)
+			continue
+		}
+		r.operations = append(r.operations, operation{
+			request:  o.Request,
+			command:  o.Command,
+			result:   o.Result,
+			invoked:  o.Invoked,
+			returned: o.Returned,
+		})
+	}
+	return r, others
+}
+
 // reducedOperations returns the register's history as a single "set" operation if the key's final
-// value is certain. Otherwise it returns all of the register's operations.
-func (r *register) reducedOperations() (all []Operation) {
+// value is certain, in which case it also collapses r. Otherwise it returns all of the register's operations.
+func (r *register) reducedOperations() []Operation {
+	var all []Operation
 	for i, o := range r.operations {
 		if o.returned > 0 && o.result != "" { // An edited command has no result that would give the value.
-			if r.collapseOperations(i); r.operations == nil {
-				if r.value == "" {
-					return nil // The key is unset, as in the initial state.
-				}
-				return []Operation{{0, "set " + r.key + " " + r.value, r.key + " = " + r.value, o.invoked, o.returned}}
-			}
+			r.collapseOperations(i)
 		}
-		all = append(all, Operation{o.request, o.command, o.result, o.invoked, o.returned})
+
+		if isCollapsed := r.operations == nil; isCollapsed {
+			if r.value == "" {
+				return nil // The key is unset, as in the initial state.
+			}
+			return []Operation{{
+				Command:  "set " + r.key + " " + r.value,
+				Result:   r.key + " = " + r.value,
+				Invoked:  o.invoked,
+				Returned: o.returned,
+			}}
+		}
+
+		all = append(all, Operation{
+			Request:  o.request,
+			Command:  o.command,
+			Result:   o.result,
+			Invoked:  o.invoked,
+			Returned: o.returned,
+		})
 	}
 	return all
 }

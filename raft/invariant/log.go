@@ -4,13 +4,15 @@ import "raftplay/raft"
 
 // logEntry is the checker's summary of one log entry. It is immutable.
 type logEntry struct {
-	term           raft.Term
-	digest         uint64      // digest is the hash of this entry alone.
-	prefixDigest   uint64      // prefixDigest is the hash of the log up to and including this entry.
-	originalLeader raft.NodeID // originalLeader is the leader of the entry's term if the node got the entry from it, and otherwise 0.
+	term         raft.Term
+	digest       uint64 // digest is the hash of this entry alone.
+	prefixDigest uint64 // prefixDigest is the hash of the log up to and including this entry.
+	// originalLeader is the leader of the entry's term if the node got the entry from it, and otherwise 0.
+	originalLeader raft.NodeID
 
-	position   int32     // position is the entry's index minus 1.
-	prev, jump *logEntry // prev is the preceding entry, and jump is that entry or an earlier one. Both are nil if no earlier entry is known.
+	position int32 // position is the entry's index minus 1.
+	// prev is the preceding entry, and jump is that entry or an earlier one. Both are nil if no earlier entry is known.
+	prev, jump *logEntry
 }
 
 // entryLog is an immutable log. Its entries point backward, so all versions of a log share their common
@@ -32,8 +34,14 @@ func (l entryLog) at(i int) *logEntry {
 	return unknownEntry
 }
 
+// entryID returns the ID of the entry with the given index, which must be between 1 and l.len.
+func (l entryLog) entryID(index raft.Index) EntryID {
+	return EntryID{Index: index, Term: l.at(int(index) - 1).term}
+}
+
 // prefix returns the first n entries, or the whole log if it is shorter.
 func (l entryLog) prefix(n int) entryLog {
+	// Walk back to position n-1, and take every jump that does not overshoot it.
 	e := l.last
 	for e != nil && int(e.position) >= n {
 		if e.jump != nil && int(e.jump.position) >= n-1 {
@@ -42,16 +50,20 @@ func (l entryLog) prefix(n int) entryLog {
 			e = e.prev
 		}
 	}
-	return entryLog{e, min(n, l.len)}
+	return entryLog{last: e, len: min(n, l.len)}
 }
 
 // with returns the log that consists of l followed by e.
 func (l entryLog) with(e logEntry) entryLog {
-	p := l.last
-	e.position, e.prev, e.jump = int32(l.len), p, p
-	hasTwoJumps := p != nil && p.jump != nil && p.jump.jump != nil
-	if hasTwoJumps && p.position-p.jump.position == p.jump.position-p.jump.jump.position { // Two jumps of equal length merge into one.
-		e.jump = p.jump.jump
+	prev := l.last
+	e.position = int32(l.len)
+	e.prev = prev
+	e.jump = prev
+
+	// Two jumps of equal length merge into one, which keeps lookups logarithmic (see [entryLog]).
+	hasTwoJumps := prev != nil && prev.jump != nil && prev.jump.jump != nil
+	if hasTwoJumps && prev.position-prev.jump.position == prev.jump.position-prev.jump.jump.position {
+		e.jump = prev.jump.jump
 	}
-	return entryLog{&e, l.len + 1}
+	return entryLog{last: &e, len: l.len + 1}
 }

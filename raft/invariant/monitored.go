@@ -14,9 +14,15 @@ import (
 // are failures of a node's code.
 var (
 	monitoredInvariants = map[monitor.Kind]Invariant{
-		monitor.TwoLeaders: ElectionSafety, monitor.LostCommit: LeaderCompleteness, monitor.NotLinearizable: Linearizability,
-		monitor.DivergentApply: StateMachineSafety, monitor.WrongIndex: StateMachineSafety, monitor.WrongSnapshot: StateMachineSafety,
-		monitor.ApplyOrder: StateNeverGoesBack, monitor.StaleSnapshot: StateNeverGoesBack, monitor.TermDecreased: TermsNeverGoBack,
+		monitor.TwoLeaders:      ElectionSafety,
+		monitor.LostCommit:      LeaderCompleteness,
+		monitor.NotLinearizable: Linearizability,
+		monitor.DivergentApply:  StateMachineSafety,
+		monitor.WrongIndex:      StateMachineSafety,
+		monitor.WrongSnapshot:   StateMachineSafety,
+		monitor.ApplyOrder:      StateNeverGoesBack,
+		monitor.StaleSnapshot:   StateNeverGoesBack,
+		monitor.TermDecreased:   TermsNeverGoBack,
 	}
 	monitoredLemmas = map[monitor.Kind]Lemma{
 		monitor.DoubleVote: OneVote, monitor.TermDecreased: SentTermIsStored, monitor.ApplyOrder: AppliedOnce,
@@ -43,21 +49,26 @@ func (c *Checker) Fault() *Fault { return c.fault }
 func (c *Checker) reportProblems(e *trace.Event) {
 	for _, p := range e.Problems {
 		describe := func(f *Finding) {
-			f.Symptom, f.Text = p.Kind, sentence.ToClause(p.Text)
+			f.Symptom = p.Kind
+			f.Text = sentence.ToClause(p.Text)
 			if p.Related.Step == 0 {
-				return
+				return // The problem contradicts no earlier step.
 			}
-			f.Related, f.RelatedText = []int{p.Related.Step}, p.RelatedText
+			f.Related = []int{p.Related.Step}
+			f.RelatedText = p.RelatedText
 			if p.Related.Node != e.Node {
 				f.Nodes = append(f.Nodes, p.Related.Node)
 			}
 		}
-		switch invariant, isInvariant := InvariantOf(p.Kind); {
+
+		invariant, isInvariant := InvariantOf(p.Kind)
+		switch {
 		case p.IsWarning:
 			c.reportWarning(monitoredLemmas[p.Kind], e, describe)
 		case isInvariant:
 			c.reportViolation(invariant, e, describe)
 		case c.fault == nil:
+			// Any other problem is a failure of the node's code, of which only the first is kept.
 			c.fault = &Fault{newFinding(e, describe)}
 		}
 	}

@@ -36,8 +36,17 @@ type NodeFact struct {
 
 // and returns a fact about f's subject that combines the role, terms, commit index and log of both facts.
 func (f NodeFact) and(other NodeFact) NodeFact {
-	f.Role, f.MinCommit = cmp.Or(f.Role, other.Role), max(f.MinCommit, other.MinCommit)
-	f.MinTerm, f.MaxTerm = max(f.MinTerm, other.MinTerm), min(cmp.Or(f.MaxTerm, other.MaxTerm), cmp.Or(other.MaxTerm, f.MaxTerm))
+	f.Role = cmp.Or(f.Role, other.Role)
+	f.MinCommit = max(f.MinCommit, other.MinCommit)
+	f.MinTerm = max(f.MinTerm, other.MinTerm)
+
+	// A MaxTerm of 0 means that there is no upper bound.
+	if f.MaxTerm == 0 {
+		f.MaxTerm = other.MaxTerm
+	} else if other.MaxTerm != 0 {
+		f.MaxTerm = min(f.MaxTerm, other.MaxTerm)
+	}
+
 	if f.Log == nil {
 		f.Log = other.Log
 	}
@@ -51,10 +60,14 @@ func (r Requirements) CountRole(role string, size int) (count int) {
 	if role == raft.Leader.String() {
 		count = r.MinLeaders
 	}
+
+	// Only named subjects in the same scope are known to be different nodes, so only they add up.
 	perScope := map[int]int{}
 	for _, n := range r.mergeFacts() {
+		if n.Role != role {
+			continue
+		}
 		switch {
-		case n.Role != role:
 		case n.Subject == EveryNode:
 			return max(count, size)
 		case n.Subject.Name == "":
@@ -72,12 +85,15 @@ func (r Requirements) mergeFacts() []NodeFact {
 	nodes := []NodeFact{{Subject: EveryNode}}
 	for _, f := range r.Facts {
 		i := slices.IndexFunc(nodes, func(n NodeFact) bool { return n.Subject == f.Subject })
-		if i < 0 || f.Subject.Name == "" {
+		isUnnamed := f.Subject.Name == "" // An unnamed subject may be a different node in each fact.
+		if i < 0 || isUnnamed {
 			nodes = append(nodes, f)
 		} else {
 			nodes[i] = nodes[i].and(f)
 		}
 	}
+
+	// Each subject inherits the facts about every node, and the bounds of the subjects that share its term.
 	for i := range nodes {
 		nodes[i] = nodes[i].and(nodes[0])
 		sameTerm := r.findSubjectsInTermOf(nodes[i].Subject)
@@ -98,6 +114,8 @@ func (r Requirements) findSubjectsInTermOf(s Subject) (found []Subject) {
 			found = append(found, s)
 		}
 	}
+
+	// This is a breadth-first search in which found is also the queue.
 	add(s)
 	for i := 0; i < len(found); i++ {
 		for _, f := range r.Facts {
@@ -132,22 +150,34 @@ func (r Requirements) FindViolation(size int) (invariant Invariant, reason strin
 
 // needsTwoLeadersInOneTerm reports whether the requirements, whose merged facts are nodes, imply two leaders in one term.
 func (r Requirements) needsTwoLeadersInOneTerm(nodes []NodeFact, size int) bool {
-	every, leaders := nodes[0], r.CountRole(raft.Leader.String(), size)
+	leaders := r.CountRole(raft.Leader.String(), size)
 	if leaders < 2 {
 		return false
 	}
-	if len(r.findSubjectsInTermOf(EveryNode)) > 1 {
+
+	allShareOneTerm := len(r.findSubjectsInTermOf(EveryNode)) > 1
+	if allShareOneTerm {
 		return true
 	}
-	possibleTerms := int(every.MaxTerm) - max(1, int(every.MinTerm)) + 1
-	if every.MaxTerm > 0 && possibleTerms < leaders {
+
+	// If the terms of all nodes are bounded, there may be fewer terms than leaders. No node leads term 0.
+	everyNode := nodes[0]
+	possibleTerms := int(everyNode.MaxTerm) - max(1, int(everyNode.MinTerm)) + 1
+	if everyNode.MaxTerm > 0 && possibleTerms < leaders {
 		return true
 	}
-	nodes = slices.DeleteFunc(slices.Clone(nodes), func(n NodeFact) bool { return !n.isLeader() })
-	for _, a := range nodes {
+
+	return r.namesTwoLeadersInOneTerm(nodes)
+}
+
+// namesTwoLeadersInOneTerm reports whether two of the merged facts in nodes are about different leaders whose terms
+// must be equal, either because the condition compares them or because their bounds leave only one term.
+func (r Requirements) namesTwoLeadersInOneTerm(nodes []NodeFact) bool {
+	leaders := slices.DeleteFunc(slices.Clone(nodes), func(n NodeFact) bool { return !n.isLeader() })
+	for _, a := range leaders {
 		sameTerm := r.findSubjectsInTermOf(a.Subject)
 		hasExactTerm := a.MaxTerm == max(1, a.MinTerm) // No node leads term 0.
-		for _, b := range nodes {
+		for _, b := range leaders {
 			hasSameExactTerm := hasExactTerm && b.MaxTerm == a.MaxTerm && b.MaxTerm == max(1, b.MinTerm)
 			sharesTerm := hasSameExactTerm || slices.Contains(sameTerm, b.Subject)
 			if sharesTerm && a.Subject.differsFrom(b.Subject) {
@@ -164,25 +194,35 @@ func findViolationInLogs(a, b NodeFact) (invariant Invariant, reason string) {
 	if a.Log == nil || b.Log == nil {
 		return 0, ""
 	}
-	common, shared := min(len(a.Log), len(b.Log)), 0
-	for shared < common && a.Log[shared] == b.Log[shared] {
-		shared++
+
+	overlap := min(len(a.Log), len(b.Log))
+	prefixLen := 0
+	for prefixLen < overlap && a.Log[prefixLen] == b.Log[prefixLen] {
+		prefixLen++
 	}
-	for i := shared + 1; i < common; i++ {
+	firstDifference := prefixLen + 1 // Log indexes start at 1.
+
+	// Logs that have diverged must not agree again.
+	for i := prefixLen + 1; i < overlap; i++ {
 		if a.Log[i] == b.Log[i] {
-			return LogMatching, fmt.Sprintf("two logs that both have entry %d from term %d but differ at index %d", i+1, a.Log[i], shared+1)
+			return LogMatching, fmt.Sprintf("two logs that both have entry %d from term %d but differ at index %d",
+				i+1, a.Log[i], firstDifference)
 		}
 	}
-	if min(int(a.MinCommit), len(a.Log)) <= shared {
+
+	// The other two violations need an entry that a has committed and b lacks.
+	if min(int(a.MinCommit), len(a.Log)) <= prefixLen {
 		return 0, ""
 	}
-	if shared < common && int(b.MinCommit) > shared {
-		return StateMachineSafety, fmt.Sprintf("two nodes that commit different entries at index %d", shared+1)
+	if prefixLen < overlap && int(b.MinCommit) > prefixLen {
+		return StateMachineSafety, fmt.Sprintf("two nodes that commit different entries at index %d", firstDifference)
 	}
+
 	// A node's current term is at least the term in which its entries were committed.
 	leadsLaterTerm := b.isLeader() && a.MaxTerm > 0 && a.MaxTerm < max(b.MinTerm, b.Log[len(b.Log)-1])
 	if leadsLaterTerm {
-		return LeaderCompleteness, fmt.Sprintf("a leader that lacks entry %d, which was committed in an earlier term", shared+1)
+		reason = fmt.Sprintf("a leader that lacks entry %d, which was committed in an earlier term", firstDifference)
+		return LeaderCompleteness, reason
 	}
 	return 0, ""
 }

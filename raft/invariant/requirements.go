@@ -36,13 +36,18 @@ type RequiredLog struct {
 
 // And returns the requirements of a state that meets both conditions.
 func (r Requirements) And(other Requirements) Requirements {
-	r.Term, r.Index = max(r.Term, other.Term), max(r.Index, other.Index)
+	r.Term = max(r.Term, other.Term)
+	r.Index = max(r.Index, other.Index)
 	r.Leader = r.Leader || other.Leader
 	r.Down = r.Down || other.Down
 	r.Snapshot = r.Snapshot || other.Snapshot
-	r.Winners, r.Members = r.Winners|other.Winners, r.Members|other.Members
-	r.Learners, r.MinLeaders = r.Learners|other.Learners, max(r.MinLeaders, other.MinLeaders)
-	r.Logs, r.Facts = slices.Concat(r.Logs, other.Logs), slices.Concat(r.Facts, other.Facts)
+	r.Logs = slices.Concat(r.Logs, other.Logs)
+	r.MinLeaders = max(r.MinLeaders, other.MinLeaders)
+	r.Facts = slices.Concat(r.Facts, other.Facts)
+
+	r.Winners |= other.Winners
+	r.Members |= other.Members
+	r.Learners |= other.Learners
 	for _, command := range other.Commands {
 		if !slices.Contains(r.Commands, command) {
 			r.Commands = append(slices.Clip(r.Commands), command)
