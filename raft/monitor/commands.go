@@ -7,42 +7,63 @@ import (
 	"raftplay/raft/nodeproto"
 )
 
+// trackRestart resets the volatile part of the node's history.
 func (c *stepCheck) trackRestart() {
 	node := c.history
+
+	// The node may have restored its state machine without reporting that, and may resume where it stopped.
+	// A node that has a snapshot must report it, unless it is excused.
 	node.resumeLimit = max(node.resumeLimit, node.Applied)
 	if !c.MayHideSnapshots && node.Snapshot > 0 {
 		node.resumeLimit = 0
 	}
-	node.term, node.Applied, node.Installed = 0, 0, 0
+
+	node.term = 0
+	node.Applied = 0
+	node.Installed = 0
 }
 
+// checkProposal records the command that the step proposes. If the node accepts the command, it also checks the index.
 func (c *stepCheck) checkProposal() {
 	key := textKey(c.Request.Command)
 	_, text, _ := strings.Cut(c.Request.Command, " ") // The client's command follows the ID of its request.
 	c.commands.set(key, text)
+
 	_, isRetried := c.proposals.lookUp(key)
-	p, at := Proposal{Observation: c.here(), Text: text, isRetried: isRetried}, c.Reply.Accepted
-	if at == nil {
-		if len(c.Reply.Paused) > 0 || c.Reply.State.Role == "" { // The node may still accept the command, at any index.
-			c.proposals.set(key, p)
+	proposal := Proposal{Observation: c.here(), Text: text, isRetried: isRetried}
+	accepted := c.Reply.Accepted
+	if accepted == nil {
+		mayAcceptLater := len(c.Reply.Paused) > 0 || c.Reply.State.Role == ""
+		if mayAcceptLater {
+			c.proposals.set(key, proposal) // The index stays 0, because it could be any.
 		}
 		return
 	}
-	p.Index, p.Term, c.LastAccepted = at.Index, min(at.Term, c.term), at.Index
-	c.proposals.set(key, p)
-	// A deposed leader may reuse a committed index, but the leader of a later term may not (§5.4).
-	first := c.Applied(at.Index)
+
+	proposal.Index = accepted.Index
+	proposal.Term = min(accepted.Term, c.term)
+	c.proposals.set(key, proposal)
+	c.LastAccepted = accepted.Index
+	c.checkAcceptedIndex(accepted.Index)
+}
+
+// checkAcceptedIndex checks the index at which the node has accepted the step's command. A deposed leader may
+// reuse a committed index, but the leader of a later term may not (§5.4).
+func (c *stepCheck) checkAcceptedIndex(index uint64) {
+	first := c.Applied(index)
 	isFromEarlierTerm := first.term > 0 && first.term < c.term
 	if isFromEarlierTerm && c.isLeader && first.Command != c.Request.Command {
-		c.report(c.contradictingEntry(LostCommit, at.Index), "%s, the leader of term %d, put a new command at index %d, where %s had already applied %s.",
-			c.Node, c.term, at.Index, first.Node, c.describeCommand(first.Command))
+		c.report(c.contradictingEntry(LostCommit, index),
+			"%s, the leader of term %d, put a new command at index %d, where %s had already applied %s.",
+			c.Node, c.term, index, first.Node, c.describeCommand(first.Command))
 	}
 }
 
 // contradictingEntry returns a violation that contradicts the first entry that was applied at index.
 func (c *stepCheck) contradictingEntry(kind Kind, index uint64) Problem {
 	first := c.Applied(index)
-	return violation(kind).contradicting(first.Observation, "%s applied %s at index %d.", first.Node, c.describeCommand(first.Command), index)
+	command := c.describeCommand(first.Command)
+	return violation(kind).contradicting(first.Observation, "%s applied %s at index %d.", first.Node, command, index)
 }
 
 func (c *stepCheck) describeCommand(command string) string {
@@ -52,88 +73,143 @@ func (c *stepCheck) describeCommand(command string) string {
 	return "an entry without a client command"
 }
 
+// checkOrder checks that index, which the node has just applied, is the next one for its state machine, and records it.
 func (c *stepCheck) checkOrder(index uint64) {
 	node := c.history
+	highestAllowed := max(node.Applied, node.resumeLimit) + 1
 	switch {
-	case index > max(node.Applied, node.resumeLimit)+1:
-		c.report(violation(ApplyOrder), "%s applied index %d when its state machine was at index %d.", c.Node, index, node.Applied)
+	case index > highestAllowed:
+		c.report(violation(ApplyOrder), "%s applied index %d when its state machine was at index %d.",
+			c.Node, index, node.Applied)
 	case index <= node.Installed && !c.MayHideSnapshots:
-		c.report(violation(ApplyOrder), "%s applied index %d after a snapshot that already covers index %d.", c.Node, index, node.Installed)
+		c.report(violation(ApplyOrder), "%s applied index %d after a snapshot that already covers index %d.",
+			c.Node, index, node.Installed)
 	case index <= node.Applied:
 		// A state machine can skip an entry that it has seen, and some of the course's tests do.
-		c.report(warning(ApplyOrder), "%s applied index %d when its state machine was already at index %d.", c.Node, index, node.Applied)
+		c.report(warning(ApplyOrder), "%s applied index %d when its state machine was already at index %d.",
+			c.Node, index, node.Applied)
 	}
-	if node.Applied = max(node.Applied, index); index > node.resumeLimit {
-		node.resumeLimit = 0
+
+	node.Applied = max(node.Applied, index)
+	if index > node.resumeLimit {
+		node.resumeLimit = 0 // The node has passed the point that it had reached before its restart.
 	}
 }
 
-func (c *stepCheck) checkCommand(a nodeproto.Applied) {
-	if _, wasProposed := c.commands.lookUp(textKey(a.Command)); !wasProposed {
-		a.Command = "" // Any other value is the implementation's own form of a no-op.
+// checkCommand checks that an applied entry agrees with the first entry that any node applied at its index, and
+// with the index at which its command was accepted.
+func (c *stepCheck) checkCommand(entry nodeproto.Applied) {
+	if _, wasProposed := c.commands.lookUp(textKey(entry.Command)); !wasProposed {
+		entry.Command = "" // Any other value is the implementation's own form of a no-op.
 	}
-	p := c.Proposal(a.Command)
-	hasOneIndex := p.Index != 0 && !p.isRetried
-	switch first, found := c.applied.lookUp(a.Index); {
-	case found && first.Command != a.Command:
-		text, firstText := c.describeCommand(a.Command), c.describeCommand(first.Command)
-		if text == firstText {
-			firstText = "another request with the same command"
+
+	proposal := c.Proposal(entry.Command)
+	hasOneIndex := proposal.Index != 0 && !proposal.isRetried
+	first, wasApplied := c.applied.lookUp(entry.Index)
+	switch {
+	case wasApplied && first.Command != entry.Command:
+		c.reportDivergentApply(entry, first)
+	case hasOneIndex && proposal.Index != entry.Index:
+		c.reportWrongIndex(proposal, entry.Index)
+	case !wasApplied:
+		record := AppliedEntry{Observation: c.here(), Command: entry.Command}
+		if c.Reply.State.Term != nil {
+			record.term = c.history.MaxTerm
 		}
-		c.report(c.contradictingEntry(DivergentApply, a.Index), "%s applied %s at index %d, where %s had applied %s.", c.Node, text, a.Index, first.Node, firstText)
-	case hasOneIndex && p.Index != a.Index:
-		c.report(violation(WrongIndex).contradicting(p.Observation, "%s accepted %q at index %d.", p.Node, p.Text, p.Index),
-			"%s applied %q at index %d, but %s had accepted it at index %d.", c.Node, p.Text, a.Index, p.Node, p.Index)
-	case !found && c.Reply.State.Term == nil:
-		c.applied.set(a.Index, AppliedEntry{c.here(), a.Command, 0})
-	case !found:
-		c.applied.set(a.Index, AppliedEntry{c.here(), a.Command, c.history.MaxTerm})
+		c.applied.set(entry.Index, record)
 	}
-	if p.Node == c.Node && p.Index == a.Index && p.Index > c.Acknowledged.Index {
-		c.Acknowledged, c.Acknowledged.Step = p, c.ID
+
+	// The client gets its response when the node that accepted the command applies it.
+	respondsToClient := proposal.Node == c.Node && proposal.Index == entry.Index
+	if respondsToClient && proposal.Index > c.Acknowledged.Index {
+		c.Acknowledged = proposal
+		c.Acknowledged.Step = c.ID
 	}
 }
 
+// reportDivergentApply reports that the node applied entry at an index where first had been applied.
+func (c *stepCheck) reportDivergentApply(entry nodeproto.Applied, first AppliedEntry) {
+	text := c.describeCommand(entry.Command)
+	firstText := c.describeCommand(first.Command)
+	if text == firstText {
+		firstText = "another request with the same command"
+	}
+	c.report(c.contradictingEntry(DivergentApply, entry.Index), "%s applied %s at index %d, where %s had applied %s.",
+		c.Node, text, entry.Index, first.Node, firstText)
+}
+
+// reportWrongIndex reports that the node applied the command of p at index instead of p.Index.
+func (c *stepCheck) reportWrongIndex(p Proposal, index uint64) {
+	problem := violation(WrongIndex).contradicting(p.Observation,
+		"%s accepted %q at index %d.", p.Node, p.Text, p.Index)
+	c.report(problem, "%s applied %q at index %d, but %s had accepted it at index %d.",
+		c.Node, p.Text, index, p.Node, p.Index)
+}
+
+// checkSnapshot checks and records a snapshot through index that the node has installed. It must be one that the
+// simulator took, and it must not take the state machine backward.
 func (c *stepCheck) checkSnapshot(index uint64, data string) {
 	node := c.history
-	switch isGenuine := c.snapshots.at(snapshotKey(index, data)); {
-	case index == 0 && node.Applied == 0:
+	if index == 0 && node.Applied == 0 {
 		return // An empty snapshot of an empty state machine changes nothing.
+	}
+
+	isGenuine := c.snapshots.at(snapshotKey(index, data))
+	switch {
 	case index < node.Applied:
-		c.report(violation(StaleSnapshot), "%s installed a snapshot through index %d when its state machine was already at index %d.", c.Node, index, node.Applied)
+		c.report(violation(StaleSnapshot),
+			"%s installed a snapshot through index %d when its state machine was already at index %d.",
+			c.Node, index, node.Applied)
 	case !isGenuine && data == "":
 		c.report(violation(WrongSnapshot), "%s installed an empty snapshot for index %d.", c.Node, index)
 	case !isGenuine:
-		c.report(violation(WrongSnapshot), "%s installed a snapshot for index %d whose contents belong to no snapshot of that index.", c.Node, index)
+		c.report(violation(WrongSnapshot),
+			"%s installed a snapshot for index %d whose contents belong to no snapshot of that index.", c.Node, index)
 	}
-	node.Applied, node.Installed, node.Snapshot, node.resumeLimit = index, index, max(node.Snapshot, index), 0
+
+	node.Applied = index
+	node.Installed = index
+	node.Snapshot = max(node.Snapshot, index)
+	node.resumeLimit = 0
 }
 
 // checkReads checks that each read that the step allows reflects the writes that completed before its first attempt.
 func (c *stepCheck) checkReads() {
 	switch c.Request.Op {
 	case nodeproto.ElectionTimeout, nodeproto.Tick, nodeproto.Restart:
-		c.lastExpiry = c.ID
+		c.lastExpiry = c.ID // The step may end a follower's promise not to vote, on which a lease depends.
 	case nodeproto.Read:
-		if _, isRepeated := c.reads.lookUp(textKey(c.Request.ReadID)); !isRepeated {
-			c.reads.set(textKey(c.Request.ReadID), c.Acknowledged)
+		key := textKey(c.Request.ReadID)
+		if _, isRepeated := c.reads.lookUp(key); !isRepeated {
+			c.reads.set(key, c.Acknowledged)
 		}
 	default:
 	}
+
 	for _, read := range c.Reply.Reads {
-		write := c.reads.at(textKey(read.ID))
-		if max(read.Index, c.history.Applied) >= write.Index {
-			continue
+		lastWrite := c.reads.at(textKey(read.ID))
+		visibleIndex := max(read.Index, c.history.Applied)
+		if visibleIndex < lastWrite.Index {
+			c.reportStaleRead(read.ID, lastWrite)
 		}
-		isDeposed := !c.isLeader || c.term < c.Applied(write.Index).term
-		underLease := c.HasLease && isDeposed
-		// A schedule lets a follower's timer expire while the leader's clock stands still, which no lease survives.
-		isLeaseIntact := c.isLeader && c.lastExpiry <= c.Leader(c.term).Step
-		if underLease && !isLeaseIntact {
-			continue
-		}
-		p := violation(NotLinearizable).contradicting(write.Observation, "%s applied %q and responded to the client.", write.Node, write.Text)
-		p.ReadID, p.UnderLease = read.ID, underLease
-		c.report(p, "%s served a read that misses %q, although that command had completed before the read began.", c.Node, write.Text)
 	}
+}
+
+// reportStaleRead reports that a read misses a completed write, unless [Monitor.HasLease] excuses it.
+func (c *stepCheck) reportStaleRead(readID string, write Proposal) {
+	isDeposed := !c.isLeader || c.term < c.Applied(write.Index).term
+	underLease := c.HasLease && isDeposed
+
+	// A schedule lets a follower's timer expire while the leader's clock stands still, which no lease survives.
+	isLeaseIntact := c.isLeader && c.lastExpiry <= c.Leader(c.term).Step
+	if underLease && !isLeaseIntact {
+		return
+	}
+
+	problem := violation(NotLinearizable).contradicting(write.Observation,
+		"%s applied %q and responded to the client.", write.Node, write.Text)
+	problem.ReadID = readID
+	problem.UnderLease = underLease
+	c.report(problem, "%s served a read that misses %q, although that command had completed before the read began.",
+		c.Node, write.Text)
 }

@@ -7,6 +7,7 @@ import (
 	"raftplay/raft/nodeproto"
 )
 
+// checkTerm checks that the node's term has not decreased, and records it for later steps.
 func (c *stepCheck) checkTerm() {
 	node := c.history
 	switch {
@@ -14,9 +15,12 @@ func (c *stepCheck) checkTerm() {
 		c.report(violation(TermDecreased), "The term of %s decreased from %d to %d.", c.Node, node.term, c.term)
 	case c.Request.Op == nodeproto.Restart && c.term < node.sentTerm:
 		// A node may forget a term as long as no other node has heard from it in that term.
-		c.report(warning(TermDecreased), "%s sent messages in term %d, but it restarted in term %d.", c.Node, node.sentTerm, c.term)
+		c.report(warning(TermDecreased), "%s sent messages in term %d, but it restarted in term %d.",
+			c.Node, node.sentTerm, c.term)
 	}
-	node.term, node.MaxTerm = c.term, max(node.MaxTerm, c.term)
+
+	node.term = c.term
+	node.MaxTerm = max(node.MaxTerm, c.term)
 	for _, m := range c.Reply.Messages {
 		if v := valueOf(m.View); v.Term != nil && *v.Term == c.term {
 			node.sentTerm = max(node.sentTerm, c.term)
@@ -24,6 +28,7 @@ func (c *stepCheck) checkTerm() {
 	}
 }
 
+// checkLeader records the first leader of each term, and reports a second one (§5.2).
 func (c *stepCheck) checkLeader() {
 	if !c.isLeader {
 		return
@@ -51,15 +56,18 @@ func (c *stepCheck) recordVoteRequests() {
 
 // findVotes sets c.Votes. It ignores the term in a reply, which some nodes leave unset or fill in before they update their own.
 func (c *stepCheck) findVotes() {
+	isNewTerm := c.term > c.history.replyTerm
 	for _, m := range c.Reply.Messages {
-		switch v := valueOf(m.View); {
-		case v.Type == "RequestVote" && valueOf(v.Term) == c.term && c.term > c.history.replyTerm:
-			c.Votes = append(c.Votes, c.Node)
-		case v.Type == "RequestVoteReply" && valueOf(v.OK) && c.deliversVoteRequest(raft.NodeID(m.To)):
-			c.Votes = append(c.Votes, raft.NodeID(m.To))
+		view := valueOf(m.View)
+		receiver := raft.NodeID(m.To)
+		switch {
+		case view.Type == "RequestVote" && valueOf(view.Term) == c.term && isNewTerm:
+			c.Votes = append(c.Votes, c.Node) // A node that starts an election votes for itself.
+		case view.Type == "RequestVoteReply" && valueOf(view.OK) && c.deliversVoteRequest(receiver):
+			c.Votes = append(c.Votes, receiver)
 		}
 	}
-	c.Votes = slices.Compact(c.Votes)
+	c.Votes = slices.Compact(c.Votes) // A candidate sends one RequestVote to each peer.
 }
 
 // deliversVoteRequest reports whether the step delivers a RequestVote from candidate for the node's term after the step.
@@ -76,11 +84,18 @@ func (c *stepCheck) deliversVoteRequest(candidate raft.NodeID) bool {
 func (c *stepCheck) checkVotes() {
 	key := ballotKey(c.Node, c.term)
 	for _, candidate := range c.Votes {
-		if first, found := c.votes.lookUp(key); !found {
-			c.votes.set(key, Observation{candidate, c.ID})
-		} else if first.Node != candidate && c.Leader(c.term).Node != candidate {
-			p := warning(DoubleVote).contradicting(Observation{c.Node, first.Step}, "%s voted for %s in term %d.", c.Node, first.Node, c.term)
-			c.report(p, "%s voted for both %s and %s in term %d.", c.Node, first.Node, candidate, c.term)
+		// In the table of votes, Node is the candidate rather than the voter.
+		first, hasVoted := c.votes.lookUp(key)
+		if !hasVoted {
+			c.votes.set(key, Observation{Node: candidate, Step: c.ID})
+			continue
 		}
+		if first.Node == candidate || c.Leader(c.term).Node == candidate {
+			continue
+		}
+
+		earlier := Observation{Node: c.Node, Step: first.Step}
+		problem := warning(DoubleVote).contradicting(earlier, "%s voted for %s in term %d.", c.Node, first.Node, c.term)
+		c.report(problem, "%s voted for both %s and %s in term %d.", c.Node, first.Node, candidate, c.term)
 	}
 }

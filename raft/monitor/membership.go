@@ -22,18 +22,26 @@ func (c *stepCheck) trackRemovals() {
 // checkConfiguration compares the voters of nodes that have applied their whole logs through the same index. Those
 // agree whether an entry takes effect when it is appended or when it is applied.
 func (c *stepCheck) checkConfiguration() {
-	used, index, log := ToConfiguration(c.Reply.State.Configuration), c.history.Applied, c.Reply.State.Log
+	used := ToConfiguration(c.Reply.State.Configuration)
+	index := c.history.Applied
+	log := c.Reply.State.Log
 	hasAppliedWholeLog := log != nil && index > 0 && index == log.Snapshot.Index+uint64(len(log.Entries))
 	if !hasAppliedWholeLog || !used.AllVoters().Has(c.Node) {
 		return
 	}
 	used.Learners = 0 // A leader may list the nodes that it is bringing up to date.
-	if first, found := c.configurations.lookUp(index); !found {
-		c.configurations.set(index, usedConfiguration{c.here(), used})
-	} else if first.Configuration != used {
+
+	first, found := c.configurations.lookUp(index)
+	if !found {
+		c.configurations.set(index, usedConfiguration{Observation: c.here(), Configuration: used})
+		return
+	}
+	if first.Configuration != used {
 		earlier := DescribeVoters(first.Configuration)
-		c.report(warning(WrongConfiguration).contradicting(first.Observation, "%s had the voters %s at index %d.", first.Node, earlier, index),
-			"At index %d, %s has the voters %s, but %s had the voters %s.", index, c.Node, DescribeVoters(used), first.Node, earlier)
+		problem := warning(WrongConfiguration).contradicting(first.Observation,
+			"%s had the voters %s at index %d.", first.Node, earlier, index)
+		c.report(problem, "At index %d, %s has the voters %s, but %s had the voters %s.",
+			index, c.Node, DescribeVoters(used), first.Node, earlier)
 	}
 }
 

@@ -19,11 +19,12 @@ type Kind string
 
 // These are the kinds of problem.
 const (
-	TwoLeaders         Kind = "twoLeaders"         // Two nodes were leaders in one term.
-	DivergentApply     Kind = "divergentApply"     // Different commands were applied at one index.
-	LostCommit         Kind = "lostCommit"         // A leader accepted a new command at the index of a committed one.
-	NotLinearizable    Kind = "notLinearizable"    // A node allowed a read that misses a completed command.
-	WrongIndex         Kind = "wrongIndex"         // A command was applied at another index than the one at which it was accepted.
+	TwoLeaders      Kind = "twoLeaders"      // Two nodes were leaders in one term.
+	DivergentApply  Kind = "divergentApply"  // Different commands were applied at one index.
+	LostCommit      Kind = "lostCommit"      // A leader accepted a new command at the index of a committed one.
+	NotLinearizable Kind = "notLinearizable" // A node allowed a read that misses a completed command.
+	// A command was applied at another index than the one at which it was accepted.
+	WrongIndex         Kind = "wrongIndex"
 	ApplyOrder         Kind = "applyOrder"         // A node skipped an index or went back to an earlier one.
 	StaleSnapshot      Kind = "staleSnapshot"      // A snapshot took a state machine backward.
 	WrongSnapshot      Kind = "wrongSnapshot"      // The contents of a snapshot do not belong to its index.
@@ -31,10 +32,11 @@ const (
 	DoubleVote         Kind = "doubleVote"         // A node voted for two candidates in one term.
 	WrongConfiguration Kind = "wrongConfiguration" // Two nodes with the same applied log have different voters.
 	Panic              Kind = "panic"              // A node panicked or had a fatal error.
-	StorageGap         Kind = "storageGap"         // A node's host stopped it, because its stored log would have had a gap.
-	Deadlock           Kind = "deadlock"           // A node waits for a lock forever.
-	BusyLoop           Kind = "busyLoop"           // A node never becomes idle.
-	BlockedCall        Kind = "blockedCall"        // A node does not return from a call that must return at once.
+	// A node's host stopped it, because its stored log would have had a gap.
+	StorageGap  Kind = "storageGap"
+	Deadlock    Kind = "deadlock"    // A node waits for a lock forever.
+	BusyLoop    Kind = "busyLoop"    // A node never becomes idle.
+	BlockedCall Kind = "blockedCall" // A node does not return from a call that must return at once.
 )
 
 // Problem is a violation or a warning. Its texts contain nothing that is private to the implementation's author.
@@ -71,21 +73,28 @@ type Monitor struct {
 	// a stale read under a lease once a timer may have expired. Only a caller that has experimented with the nodes can know either.
 	MayHideSnapshots, HasLease bool
 
-	Nodes        [raft.MaxNodes + 1]NodeHistory
-	Acknowledged Proposal     // Acknowledged is the command with the highest index that the node that accepted it has applied.
+	Nodes [raft.MaxNodes + 1]NodeHistory
+	// Acknowledged is the command with the highest index that the node that accepted it has applied.
+	Acknowledged Proposal
 	LastAccepted uint64       // LastAccepted is the index of the latest accepted command.
 	Removed      raft.NodeSet // Removed holds the nodes whose removal a leader has accepted.
 
-	leaders        table[Observation]       // leaders is indexed by term.
-	voteRequests   table[uint64]            // voteRequests holds the term of each RequestVote, indexed by [messageKey].
-	votes          table[Observation]       // votes holds the first candidate that each voter chose, indexed by [ballotKey].
-	commands       table[string]            // commands holds the text of every command that was proposed, indexed by [textKey].
-	proposals      table[Proposal]          // proposals holds the commands that a node has accepted or may yet accept, indexed by [textKey].
-	applied        table[AppliedEntry]      // applied is indexed by log index.
-	snapshots      table[bool]              // snapshots holds the snapshots that the simulator has taken, indexed by [snapshotKey].
-	reads          table[Proposal]          // reads holds the value of Acknowledged when each read began, indexed by [textKey].
+	leaders      table[Observation] // leaders is indexed by term.
+	voteRequests table[uint64]      // voteRequests holds the term of each RequestVote, indexed by [messageKey].
+	// votes holds the first candidate that each voter chose, indexed by [ballotKey].
+	votes table[Observation]
+	// commands holds the text of every command that was proposed, indexed by [textKey].
+	commands table[string]
+	// proposals holds the commands that a node has accepted or may yet accept, indexed by [textKey].
+	proposals table[Proposal]
+	applied   table[AppliedEntry] // applied is indexed by log index.
+	// snapshots holds the snapshots that the simulator has taken, indexed by [snapshotKey].
+	snapshots table[bool]
+	// reads holds the value of Acknowledged when each read began, indexed by [textKey].
+	reads          table[Proposal]
 	configurations table[usedConfiguration] // configurations is indexed by log index.
-	lastExpiry     int                      // lastExpiry is the last step that may have ended a follower's promise not to vote.
+	// lastExpiry is the last step that may have ended a follower's promise not to vote.
+	lastExpiry int
 }
 
 // NodeHistory is what the monitor remembers about one node.
@@ -164,6 +173,18 @@ func (m *Monitor) Wipe(id raft.NodeID) { m.Nodes[id] = NodeHistory{MaxTerm: m.No
 
 // Fingerprint returns a hash of everything on which a future violation can depend, apart from the IDs of steps.
 func (m *Monitor) Fingerprint() uint64 {
+	// Each record begins with a tag, so that equal values in records of different kinds hash differently.
+	const (
+		clusterTag = iota + 1
+		nodeTag
+		leaderTag
+		proposalTag
+		retryTag
+		appliedTag
+		snapshotTag
+		readTag
+	)
+
 	var sum uint64 // A sum does not depend on the order in which a table was filled.
 	add := func(values ...uint64) {
 		var h uint64
@@ -172,26 +193,28 @@ func (m *Monitor) Fingerprint() uint64 {
 		}
 		sum += h
 	}
-	add(1, m.Acknowledged.Index, uint64(m.Removed))
+
+	add(clusterTag, m.Acknowledged.Index, uint64(m.Removed))
 	for id, n := range m.Nodes {
-		add(2, uint64(id), n.term, n.MaxTerm, n.Applied, n.Snapshot, n.Installed, n.resumeLimit)
+		add(nodeTag, uint64(id), n.term, n.MaxTerm, n.Applied, n.Snapshot, n.Installed, n.resumeLimit)
 	}
 	for term, leader := range m.leaders.all {
-		add(3, term, uint64(leader.Node))
+		add(leaderTag, term, uint64(leader.Node))
 	}
 	for key, p := range m.proposals.all {
-		if add(4, key, uint64(p.Node), p.Index); p.isRetried {
-			add(5, key)
+		add(proposalTag, key, uint64(p.Node), p.Index)
+		if p.isRetried {
+			add(retryTag, key)
 		}
 	}
 	for index, entry := range m.applied.all {
-		add(6, index, textKey(entry.Command), entry.term)
+		add(appliedTag, index, textKey(entry.Command), entry.term)
 	}
 	for key := range m.snapshots.all {
-		add(7, key)
+		add(snapshotTag, key)
 	}
 	for key, write := range m.reads.all {
-		add(8, key, write.Index)
+		add(readTag, key, write.Index)
 	}
 	return sum
 }
@@ -218,23 +241,34 @@ func (m *Monitor) Observe(s Step) Outcome {
 	if s.Request.Op == nodeproto.Crash {
 		return Outcome{} // The restart is compared with the state before the crash.
 	}
-	state := &s.Reply.State
-	c := stepCheck{Monitor: m, Step: s, history: &m.Nodes[s.Node], term: valueOf(state.Term), isLeader: state.Role == "leader"}
+
+	c := stepCheck{
+		Monitor:  m,
+		Step:     s,
+		history:  &m.Nodes[s.Node],
+		term:     valueOf(s.Reply.State.Term),
+		isLeader: s.Reply.State.Role == "leader",
+	}
 	c.trackRemovals()
 	if s.Request.Op != nodeproto.Start {
 		c.findVotes()
 		c.check()
 	}
+
+	// Later steps need these records to recognize votes.
 	c.recordVoteRequests()
 	c.history.replyTerm = c.term
 	return c.Outcome
 }
 
+// check runs the checks that apply to the step, and adds their problems to c.Problems. If the node's code
+// has failed, it checks only that fault.
 func (c *stepCheck) check() {
 	if c.Reply.Fault != nil {
 		c.checkFault(c.Reply.Fault)
 		return
 	}
+
 	switch c.Request.Op {
 	case nodeproto.Restart:
 		c.trackRestart()
@@ -244,11 +278,14 @@ func (c *stepCheck) check() {
 		c.snapshots.set(snapshotKey(taken.Index, taken.Data), true)
 	default:
 	}
+
 	if c.Reply.State.Term != nil {
 		c.checkTerm()
 		c.checkLeader()
 		c.checkVotes()
 	}
+
+	// A node can accept and apply a command in one step, so the proposal is recorded first.
 	if c.Request.Op == nodeproto.Propose {
 		c.checkProposal()
 	}
@@ -260,6 +297,8 @@ func (c *stepCheck) check() {
 			c.checkCommand(a)
 		}
 	}
+
+	// These checks depend on the index that the state machine has now reached.
 	c.checkReads()
 	c.checkConfiguration()
 }
@@ -287,6 +326,7 @@ func (p Problem) contradicting(earlier Observation, format string, args ...any) 
 // here returns the step's node and ID.
 func (c *stepCheck) here() Observation { return Observation{c.Node, c.ID} }
 
+// checkFault reports a failure of the node's code as a problem of the corresponding kind.
 func (c *stepCheck) checkFault(fault *nodeproto.Fault) {
 	switch fault.Kind {
 	case nodeproto.Panic:

@@ -16,10 +16,13 @@ type tableNode[V any] struct {
 
 // lookUp returns the value of key and whether the table has that key.
 func (t table[V]) lookUp(key uint64) (value V, found bool) {
-	for n, path := t.root, key; n != nil; n, path = n.children[path&1], path>>1 {
+	// At each level, the next lowest bit of the key selects the child.
+	n := t.root
+	for path := key; n != nil; path >>= 1 {
 		if n.key == key {
 			return n.value, true
 		}
+		n = n.children[path&1]
 	}
 	return value, false
 }
@@ -32,15 +35,18 @@ func (t table[V]) at(key uint64) V {
 
 // set stores the value of key. It copies the nodes on the way to that key.
 func (t *table[V]) set(key uint64, value V) {
+	// At each level, the next lowest bit of the key selects the child.
 	slot := &t.root
 	for path := key; *slot != nil; path >>= 1 {
-		n := new(**slot)
-		if *slot = n; n.key == key {
-			n.value = value
+		copied := **slot // Other tables may share the original.
+		*slot = &copied
+		if copied.key == key {
+			copied.value = value
 			return
 		}
-		slot = &n.children[path&1]
+		slot = &copied.children[path&1]
 	}
+
 	*slot = &tableNode[V]{key: key, value: value}
 	t.len++
 }
