@@ -13,10 +13,11 @@ import (
 
 // Options configures a search.
 type Options struct {
-	Start     *sim.Run // the search starts at the end of this run, and does not modify it
-	Goals     []Goal   // 1 to 32 goals; the search finds a shortest trace to each
-	AnyGoal   bool     // whether to stop as soon as one of the goals is reached
-	MaxTraces int      // MaxTraces is the maximum number of equally short traces to return when AnyGoal is set. Zero means 1.
+	Start   *sim.Run // the search starts at the end of this run, and does not modify it
+	Goals   []Goal   // 1 to 32 goals; the search finds a shortest trace to each
+	AnyGoal bool     // whether to stop as soon as one of the goals is reached
+	// MaxTraces is the maximum number of equally short traces to return when AnyGoal is set. Zero means 1.
+	MaxTraces int
 	Budget    Budget
 	Bounds    Bounds
 	InOrder   bool // whether messages between each pair of nodes are delivered in FIFO order
@@ -36,11 +37,12 @@ type Options struct {
 	Reserve func(bytes int64) bool
 
 	// filterFrontier, if not nil, is called after each depth and returns the states to expand next.
-	filterFrontier         func(*search, []packedStates) []packedStates
-	startProgress          invariant.Progress // how much of Goal.EventCondition was already matched before Start
-	countDeviations        bool               // whether the number of steps that deviate from Raft is part of the state
-	ignoresGoals           bool               // whether the search continues past invariant violations and transition goals
-	deliversResponsesFirst bool               // whether a response in flight is delivered before any other step
+	filterFrontier  func(*search, []packedStates) []packedStates
+	startProgress   invariant.Progress // how much of Goal.EventCondition was already matched before Start
+	countDeviations bool               // whether the number of steps that deviate from Raft is part of the state
+	// ignoresGoals says whether the search continues past invariant violations and transition goals.
+	ignoresGoals           bool
+	deliversResponsesFirst bool // whether a response in flight is delivered before any other step
 }
 
 // Goal is a condition to search for: an invariant violation, a kind of transition, or a predicate
@@ -49,8 +51,9 @@ type Options struct {
 type Goal struct {
 	Name       string
 	Invariant  invariant.Invariant
-	Transition *TransitionGoal         // the transition to find
-	Holds      func(*trace.State) bool // Holds is a predicate on the nodes and their inboxes. It may be called concurrently.
+	Transition *TransitionGoal // the transition to find
+	// Holds is a predicate on the nodes and their inboxes. It may be called concurrently.
+	Holds func(*trace.State) bool
 
 	Requires invariant.Requirements // Requires lists facts that are true whenever Holds is. It is optional.
 
@@ -109,7 +112,8 @@ type Result struct {
 type Counterexample struct {
 	Goal    Goal
 	Actions []sim.Action
-	Steps   int // Steps is the number of model checker steps. It can be less than len(Actions), because a wait step takes several actions.
+	// Steps is the number of model checker steps. It can be less than len(Actions), because a wait step takes several actions.
+	Steps int
 
 	// stepsPerAction holds the number of steps that each action completes. It is 0 for an action that only prepares the next one, such
 	// as the wait for a deadline, and more than 1 if automatic steps follow. If it is nil, the numbers are derived from the actions.
@@ -121,37 +125,40 @@ type Counterexample struct {
 type goalHit struct {
 	goals uint32 // bit i is set if the step reaches goal i
 	parentEdge
-	state fingerprint // state is the fingerprint of the resulting state. It is set only if the goal is a state predicate.
+	// state is the fingerprint of the resulting state. It is set only if the goal is a state predicate.
+	state fingerprint
 }
 
 // search holds the state that the workers of one breadth-first search share.
 type search struct {
 	*monitor
-	table                  *internTable
-	visited                [shardCount]visitedShard
-	parents                parentTable
-	budget                 [numBudgetedKinds]int
-	bounds                 Bounds
-	inOrder                bool
-	goals                  []Goal
-	anyGoal                bool
-	maxTraces              int                  // maximum number of traces to return if anyGoal is set
-	goalStates             map[fingerprint]bool // the final states of the traces found so far
-	unreachedGoals         uint32               // bit i is set if goal i has not been reached yet
-	goalOutcomes           outcomeSet           // goalOutcomes is the union of the outcome bits of all goals.
-	needsGlobalCheck       bool                 // needsGlobalCheck is true if a transition goal must inspect all nodes, not only the node that takes the step.
-	dropsDeadMessages      bool                 // whether the DeadMessages reduction is active
-	onlyTimeoutsStartTerms bool                 // whether only an election timeout can start a new term
-	skipsNoOps             bool                 // whether the NoOpSteps reduction is active
-	postponesRequests      bool                 // whether the LateRequests reduction is active
-	countDeviations        bool                 // whether steps that deviate from Raft are counted in the state
-	deliversResponsesFirst bool                 // whether a response in flight is delivered before any other step
-	hasStateGoal           bool                 // whether a goal is a state predicate
-	observedAspects        invariant.Aspects    // the aspects on which some state predicate depends
-	tracksVotes            bool                 // whether a goal depends on the votes cast
-	goalsDependOnNoOps     bool                 // whether a step that changes no node state can reach a goal
-	commands               []string             // the commands that the client sends, including a registration that the search has added
-	earlierRequests        int                  // the number of requests of the starting run that the clients can retry
+	table          *internTable
+	visited        [shardCount]visitedShard
+	parents        parentTable
+	budget         [numBudgetedKinds]int
+	bounds         Bounds
+	inOrder        bool
+	goals          []Goal
+	anyGoal        bool
+	maxTraces      int                  // maximum number of traces to return if anyGoal is set
+	goalStates     map[fingerprint]bool // the final states of the traces found so far
+	unreachedGoals uint32               // bit i is set if goal i has not been reached yet
+	goalOutcomes   outcomeSet           // goalOutcomes is the union of the outcome bits of all goals.
+	// needsGlobalCheck is true if a transition goal must inspect all nodes, not only the node that takes the step.
+	needsGlobalCheck       bool
+	dropsDeadMessages      bool              // whether the DeadMessages reduction is active
+	onlyTimeoutsStartTerms bool              // whether only an election timeout can start a new term
+	skipsNoOps             bool              // whether the NoOpSteps reduction is active
+	postponesRequests      bool              // whether the LateRequests reduction is active
+	countDeviations        bool              // whether steps that deviate from Raft are counted in the state
+	deliversResponsesFirst bool              // whether a response in flight is delivered before any other step
+	hasStateGoal           bool              // whether a goal is a state predicate
+	observedAspects        invariant.Aspects // the aspects on which some state predicate depends
+	tracksVotes            bool              // whether a goal depends on the votes cast
+	goalsDependOnNoOps     bool              // whether a step that changes no node state can reach a goal
+	// commands holds the commands that the client sends, including a registration that the search has added.
+	commands        []string
+	earlierRequests int // the number of requests of the starting run that the clients can retry
 	// requests holds the earlier requests and then the commands, each indexed by receiving node. It is empty if tracksClient is set.
 	requests           [][]*message
 	joiningNodes       []raft.NodeSet // the nodes that each command adds to the cluster
@@ -185,6 +192,7 @@ func Search(ctx context.Context, opts Options) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+
 	if opts.ignoresGoals {
 		s.goalOutcomes = 0
 	}
@@ -192,6 +200,8 @@ func Search(ctx context.Context, opts Options) (Result, error) {
 	if err := s.failure.Load(); err != nil {
 		return Result{}, *err
 	}
+
+	// A filter may discard the states of a shorter trace.
 	for i := range result.Counterexamples {
 		result.Counterexamples[i].isShortest = opts.filterFrontier == nil
 	}
@@ -203,20 +213,29 @@ func Search(ctx context.Context, opts Options) (Result, error) {
 // limit is hit.
 func (s *search) run(opts Options) Result {
 	workers := s.newWorkers(opts.Workers)
-	result, initial := Result{States: 1}, slices.Clone(s.frontier[0])
+	result := Result{States: 1}
+	initial := slices.Clone(s.frontier[0]) // The frontier's buffers are reused once they have been expanded.
+
+	// A state predicate may hold before the first step.
 	if goals := s.goalsReachedBy(0, s.startRun.Journal().Last(), opts.startProgress); goals != 0 {
 		s.recordGoals(goals, &result, Counterexample{})
 	}
+
+	// The PooledMessages reduction advances between rounds, once the search has grown large.
 	var pools *poolSearch
-	// afterRound reports whether the search ends after the latest round.
-	afterRound := func() (ends bool) {
+	afterRound := func() (endsSearch bool) {
 		if pools == nil && result.States >= minStatesForPools {
 			pools = s.newPoolSearch(opts, initial)
 		}
-		return s.unreachedGoals != 0 && s.endsWithoutGoal(pools, &result)
+		if s.unreachedGoals == 0 {
+			return false // The rest of this depth may still supply alternative traces.
+		}
+		return s.endsWithoutGoal(pools, &result)
 	}
+
 	for result.Depth < s.bounds.Depth && s.hasWorkLeft() {
-		if !s.expandDepth(workers, opts.OnProgress, &result, afterRound) {
+		completed := s.expandDepth(workers, opts.OnProgress, &result, afterRound)
+		if !completed {
 			return result
 		}
 		if opts.filterFrontier != nil {
@@ -228,6 +247,7 @@ func (s *search) run(opts Options) Result {
 		}
 		result.Depth++
 	}
+
 	if s.hasWorkLeft() {
 		result.StopReason = "depth"
 	}
@@ -258,20 +278,29 @@ func (s *search) hasWorkLeft() bool {
 func (s *search) expandDepth(workers []*worker, onProgress func(Result), result *Result, endsSearch func() bool) bool {
 	chunks := s.frontier
 	s.frontier = nil
-	for len(chunks) > 0 && (s.unreachedGoals != 0 || len(result.Counterexamples) < s.maxTraces) {
+	for len(chunks) > 0 {
+		needsMoreTraces := s.unreachedGoals != 0 || len(result.Counterexamples) < s.maxTraces
+		if !needsMoreTraces {
+			break
+		}
+
 		if onProgress != nil {
 			s.reserveCharged()
 			result.Bytes = s.used.Load()
 			onProgress(*result)
 		}
-		n := min(chunksPerRound(result.States, s.bounds.States), len(chunks))
-		if !s.expandRound(workers, chunks[:n], result) {
+
+		roundSize := min(chunksPerRound(result.States, s.bounds.States), len(chunks))
+		completed := s.expandRound(workers, chunks[:roundSize], result)
+		if !completed {
+			// A search that has reached its goals counts as finished, even if it wanted more traces.
 			if s.unreachedGoals != 0 {
 				result.StopReason = s.stopReason()
 			}
 			return false
 		}
-		chunks = chunks[n:]
+		chunks = chunks[roundSize:]
+
 		if endsSearch() {
 			return false
 		}
@@ -282,12 +311,18 @@ func (s *search) expandDepth(workers []*worker, onProgress func(Result), result 
 // endsWithoutGoal advances pools, which may be nil. It reports whether the search must end, because pools has
 // shown the remaining goals to be unreachable or the state limit is reached, and records the reason in result.
 func (s *search) endsWithoutGoal(pools *poolSearch, result *Result) bool {
-	// The reduction may never finish, so limit it to a fraction of the breadth-first search's transitions and states.
-	if pools != nil && pools.advance(result.Transitions/2, result.States/4) {
-		result.States, result.Transitions = result.States+len(pools.cores), result.Transitions+pools.stepsTried
-		result.Pooled, result.Truncated = true, result.Truncated || pools.truncated
-		return true
+	if pools != nil {
+		// The reduction may never finish, so limit it to a fraction of the breadth-first search's transitions and states.
+		proved := pools.advance(result.Transitions/2, result.States/4)
+		if proved {
+			result.States += len(pools.cores)
+			result.Transitions += pools.stepsTried
+			result.Pooled = true
+			result.Truncated = result.Truncated || pools.truncated
+			return true
+		}
 	}
+
 	if s.bounds.States > 0 && result.States >= s.bounds.States {
 		result.StopReason = "memory"
 		return true
@@ -299,7 +334,9 @@ func (s *search) endsWithoutGoal(pools *poolSearch, result *Result) bool {
 // state, which may be nil, with the given progress.
 func (s *search) goalsReachedBy(outcomes outcomeSet, state *trace.State, progress invariant.Progress) (goals uint32) {
 	for i := range s.goals {
-		if g := &s.goals[i]; g.outcomeBit()&outcomes != 0 || state != nil && g.isMet(state, progress) {
+		goal := &s.goals[i]
+		isOutcome := goal.outcomeBit()&outcomes != 0
+		if isOutcome || (state != nil && goal.isMet(state, progress)) {
 			goals |= 1 << i
 		}
 	}
@@ -313,14 +350,20 @@ func (s *search) recordGoals(goals uint32, result *Result, counterexample Counte
 	if s.failure.Load() != nil {
 		return
 	}
-	for i, g := range s.goals {
-		if goals&(1<<i) != 0 && (s.anyGoal || s.unreachedGoals&(1<<i) != 0) {
-			counterexample.Goal = g
-			result.Counterexamples = append(result.Counterexamples, groupStepsByPhase(s.originalRun, s.yield, counterexample))
-			if s.anyGoal {
-				s.unreachedGoals = 0
-				return
-			}
+
+	for i, goal := range s.goals {
+		isReached := goals&(1<<i) != 0
+		isWanted := s.anyGoal || s.unreachedGoals&(1<<i) != 0
+		if !isReached || !isWanted {
+			continue
+		}
+
+		counterexample.Goal = goal
+		grouped := groupStepsByPhase(s.originalRun, s.yield, counterexample)
+		result.Counterexamples = append(result.Counterexamples, grouped)
+		if s.anyGoal {
+			s.unreachedGoals = 0
+			return
 		}
 	}
 	s.unreachedGoals &^= goals

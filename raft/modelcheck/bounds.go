@@ -25,16 +25,20 @@ const unbounded = 1_000_000_000
 
 // validate returns an error if a bound is out of range or a log in the initial state is too long.
 func (b Bounds) validate(initial *trace.State) error {
-	for _, bound := range []struct {
-		name string
-		n    int
-	}{{"depth", b.Depth}, {"terms", b.Terms}, {"log", b.Log}, {"states", b.States}} {
-		if bound.n < 0 || bound.n > unbounded {
-			return fmt.Errorf("the bound %s is %d: it must be from 1 to %d, or 0 for none", bound.name, bound.n, unbounded)
+	bounds := []struct {
+		name  string
+		value int
+	}{{"depth", b.Depth}, {"terms", b.Terms}, {"log", b.Log}, {"states", b.States}}
+	for _, bound := range bounds {
+		if bound.value < 0 || bound.value > unbounded {
+			return fmt.Errorf("the bound %s is %d: it must be from 1 to %d, or 0 for none",
+				bound.name, bound.value, unbounded)
 		}
 	}
-	if _, log := MaxTermAndIndex(initial); log >= MaxLogLength {
-		return fmt.Errorf("the initial state has a log of %d entries, and the model checker's limit is %d; start from an earlier event", log, MaxLogLength)
+
+	if _, logLength := MaxTermAndIndex(initial); logLength >= MaxLogLength {
+		return fmt.Errorf("the initial state has a log of %d entries, and the model checker's limit is %d; "+
+			"start from an earlier event", logLength, MaxLogLength)
 	}
 	return nil
 }
@@ -44,7 +48,8 @@ func (b Bounds) validate(initial *trace.State) error {
 func MaxTermAndIndex(state *trace.State) (term, log int) {
 	for i := range state.Nodes {
 		n := &state.Nodes[i]
-		term, log = max(term, int(n.CurrentTerm)), max(log, int(n.Log.LastIndex()))
+		term = max(term, int(n.CurrentTerm))
+		log = max(log, int(n.Log.LastIndex()))
 	}
 	return term, log
 }
@@ -57,7 +62,9 @@ func (b Bounds) toAbsolute(initial *trace.State) Bounds {
 			*bound = unbounded
 		}
 	}
+
 	term, log := MaxTermAndIndex(initial)
-	b.Terms, b.Log = b.Terms+term, min(b.Log+log, MaxLogLength)
+	b.Terms += term
+	b.Log = min(b.Log+log, MaxLogLength)
 	return b
 }

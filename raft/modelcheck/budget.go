@@ -2,7 +2,6 @@ package modelcheck
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"raftplay/raft"
@@ -16,16 +15,17 @@ import (
 // Links that are cut and nodes that are paused in the initial state stay that way. Manual
 // interventions, such as wiping a disk, are never explored.
 type Budget struct {
-	Timeouts   int      `json:"timeouts"`   // election timeouts
-	Heartbeats int      `json:"heartbeats"` // heartbeat timeouts
-	Crashes    int      `json:"crashes"`
-	Drops      int      `json:"drops"`
-	Duplicates int      `json:"duplicates"`
-	Snapshots  int      `json:"snapshots"`
-	Transfers  int      `json:"transfers"`
-	Retries    int      `json:"retries"`  // times that the client resends an earlier request, to any node
-	Waits      int      `json:"waits"`    // times that the minimum election timeout passes while nothing else happens
-	Commands   []string `json:"commands"` // Commands lists the commands that the client sends, in order. The search tries each command on every node.
+	Timeouts   int `json:"timeouts"`   // election timeouts
+	Heartbeats int `json:"heartbeats"` // heartbeat timeouts
+	Crashes    int `json:"crashes"`
+	Drops      int `json:"drops"`
+	Duplicates int `json:"duplicates"`
+	Snapshots  int `json:"snapshots"`
+	Transfers  int `json:"transfers"`
+	Retries    int `json:"retries"` // times that the client resends an earlier request, to any node
+	Waits      int `json:"waits"`   // times that the minimum election timeout passes while nothing else happens
+	// Commands lists the commands that the client sends, in order. The search tries each command on every node.
+	Commands []string `json:"commands"`
 }
 
 // maxBudget is the largest budget for one kind of step, because budgetUsage has four bits per kind.
@@ -48,7 +48,18 @@ func (b Budget) validate() error {
 
 // counts returns the budget as an array indexed by stepKind.
 func (b Budget) counts() [numBudgetedKinds]int {
-	return [numBudgetedKinds]int{b.Timeouts, b.Heartbeats, len(b.Commands), b.Crashes, b.Snapshots, b.Transfers, b.Drops, b.Duplicates, b.Retries, b.Waits}
+	return [numBudgetedKinds]int{
+		stepTimeout:   b.Timeouts,
+		stepHeartbeat: b.Heartbeats,
+		stepRequest:   len(b.Commands),
+		stepCrash:     b.Crashes,
+		stepSnapshot:  b.Snapshots,
+		stepTransfer:  b.Transfers,
+		stepDrop:      b.Drops,
+		stepDuplicate: b.Duplicates,
+		stepRetry:     b.Retries,
+		stepWait:      b.Waits,
+	}
 }
 
 // String lists the nonzero counts, as in "timeouts=2, heartbeats=1, commands=1".
@@ -89,8 +100,10 @@ func (b *Budget) AllowAction(a sim.Action) bool {
 		b.Waits++
 	case sim.Request:
 		b.Commands = append(b.Commands, a.Command)
+	case sim.Deliver, sim.Restart, sim.Flush, sim.Delay:
+	// These actions need no budget.
 	default:
-		return slices.Contains([]sim.Verb{sim.Deliver, sim.Restart, sim.Flush, sim.Delay}, a.Do)
+		return false
 	}
 	return true
 }
@@ -103,10 +116,14 @@ func BudgetForActions(actions []sim.Action) (budget Budget, bounds Bounds) {
 	for _, a := range actions {
 		budget.AllowAction(a)
 	}
-	budget.Drops, budget.Commands = 0, budget.Commands[:min(maxBudget, len(budget.Commands))]
+
+	budget.Drops = 0
+	budget.Commands = budget.Commands[:min(maxBudget, len(budget.Commands))]
 	for _, n := range budget.CountsByName() {
 		*n = min(maxBudget, *n)
 	}
+
+	// Each timeout or transfer can start a term, and each term's leader can append a no-op entry.
 	bounds.Terms = budget.Timeouts + budget.Transfers
 	bounds.Log = bounds.Terms + len(budget.Commands)
 	return budget, bounds
@@ -129,16 +146,18 @@ const (
 	stepRetry
 	stepWait
 	numBudgetedKinds
-	stepDeliver      = numBudgetedKinds
-	stepRestart      = numBudgetedKinds + 1
-	stepFlush        = numBudgetedKinds + 2
-	deviationCounter = 15 // deviationCounter is not a step kind. It is the slot of budgetUsage in which swarm search counts the steps that deviate from Raft.
+	stepDeliver = numBudgetedKinds
+	stepRestart = numBudgetedKinds + 1
+	stepFlush   = numBudgetedKinds + 2
+	// deviationCounter is not a step kind. It is the slot of budgetUsage in which swarm search counts the steps that deviate from Raft.
+	deviationCounter = 15
 )
 
 // budgetNames holds the user-visible name of each budgeted kind.
 var budgetNames = [numBudgetedKinds]string{
 	stepTimeout: "timeouts", stepHeartbeat: "heartbeats", stepRequest: "commands", stepCrash: "crashes",
-	stepSnapshot: "snapshots", stepTransfer: "transfers", stepDrop: "drops", stepDuplicate: "duplicates", stepRetry: "retries", stepWait: "waits",
+	stepSnapshot: "snapshots", stepTransfer: "transfers", stepDrop: "drops", stepDuplicate: "duplicates",
+	stepRetry: "retries", stepWait: "waits",
 }
 
 // step packs a stepKind (4 bits), a node ID (4 bits), the afterWait flag and an argument (23 bits).

@@ -55,27 +55,43 @@ type cachedClientEffect struct {
 // state at the start of the search. It returns nil if the search need not track the clients.
 func (s *search) configureClients(cluster *sim.Cluster, operations operationHistory) *clientState {
 	c := &clientState{clients: cluster.DetachClients()}
-	commands, rules := slices.Clone(s.commands), cluster.Config().Rules
+	s.clientsReact = c.clients.MayReact()
+
+	// The clients can send the budget's commands, and retry those of the starting run.
+	commands := slices.Clone(s.commands)
 	for _, id := range c.clients.Retryable() {
 		commands = append(commands, c.clients.Command(id))
 	}
-	s.clientsReact = c.clients.MayReact()
-	s.acknowledges = slices.Contains(s.needsSession, true) || s.budget[stepRetry] > 0 && slices.ContainsFunc(commands, rules.NeedsSession)
-	slices.Sort(commands)
-	s.repeatsCommand = len(commands) > len(slices.Compact(slices.Clone(commands)))
+	rules := cluster.Config().Rules
+	retriesInSession := s.budget[stepRetry] > 0 && slices.ContainsFunc(commands, rules.NeedsSession)
+	s.acknowledges = slices.Contains(s.needsSession, true) || retriesInSession
+	s.repeatsCommand = hasRepeatedCommand(commands)
+
+	// Linearizability also depends on the operations that are already in the history.
 	for _, o := range operations.operations {
 		commands = append(commands, o.Command)
 	}
-	s.tracksOperations = s.goalOutcomes&(1<<invariant.Linearizability) != 0 && (s.clientsReact || slices.ContainsFunc(commands, dependsOnState))
+	checksLinearizability := s.goalOutcomes&(1<<invariant.Linearizability) != 0
+	mayReadState := s.clientsReact || slices.ContainsFunc(commands, dependsOnState)
+	s.tracksOperations = checksLinearizability && mayReadState
 	if s.tracksOperations {
 		c.operations = operations
 	}
-	s.table.keepsAttemptFlags = s.tracksOperations || s.goalsReadResponses
-	if s.tracksClient = s.table.keepsAttemptFlags || s.acknowledges || s.clientsReact; !s.tracksClient {
+
+	responsesAffectGoals := s.tracksOperations || s.goalsReadResponses
+	s.table.keepsAttemptFlags = responsesAffectGoals
+	s.tracksClient = responsesAffectGoals || s.acknowledges || s.clientsReact
+	if !s.tracksClient {
 		return nil
 	}
 	s.updateClientHash(c)
 	return c
+}
+
+// hasRepeatedCommand reports whether a command occurs more than once.
+func hasRepeatedCommand(commands []string) bool {
+	sorted := slices.Sorted(slices.Values(commands))
+	return len(slices.Compact(sorted)) < len(commands)
 }
 
 // dependsOnState reports whether a command returns a value that depends on the state machine. A
@@ -84,13 +100,15 @@ func dependsOnState(command string) bool {
 	return !strings.HasPrefix(command, "set ") && invariant.Operation{Command: command}.Key() != ""
 }
 
+// updateClientHash sets c.hash from the other fields of c, which must not change afterward.
 func (s *search) updateClientHash(c *clientState) {
 	c.hash = raft.Mix(c.clients.Fingerprint(s.table.keepsAttemptFlags), c.operations.fingerprint())
 	for _, task := range c.pendingTasks {
 		if task.message != nil {
 			c.hash = raft.Mix(c.hash, task.message.hash[0])
 		} else {
-			c.hash = raft.MixString(raft.Mix(c.hash, uint64(task.queued.Node)), task.queued.Command)
+			c.hash = raft.Mix(c.hash, uint64(task.queued.Node))
+			c.hash = raft.MixString(c.hash, task.queued.Command)
 		}
 	}
 }
@@ -115,21 +133,27 @@ func (h *history) automaticRequest() *message {
 // tryClientRequests tries sending the client's next command to each node, and retrying each earlier
 // request.
 func (w *worker) tryClientRequests() {
-	n := w.usage.count(stepRequest)
-	if w.hasBudget(stepRequest) && (!w.needsSession[n] || w.hasOpenSession()) {
-		w.tryRequest(stepRequest, w.earlierRequests+n, w.joiningNodes[n])
+	// The commands are sent in order, so the number sent so far is the index of the next one.
+	sent := w.usage.count(stepRequest)
+	if w.hasBudget(stepRequest) {
+		awaitsSession := w.needsSession[sent] && !w.hasOpenSession()
+		if !awaitsSession {
+			w.tryRequest(stepRequest, w.earlierRequests+sent, w.joiningNodes[sent])
+		}
 	}
-	if w.hasBudget(stepRetry) {
-		count := w.earlierRequests + n
-		if w.tracksClient {
-			count = len(w.history.client.clients.Retryable())
+
+	if !w.hasBudget(stepRetry) {
+		return
+	}
+	retryable := w.earlierRequests + sent
+	if w.tracksClient {
+		retryable = len(w.history.client.clients.Retryable())
+	}
+	for k := range retryable {
+		if isYieldDue(k) && !w.mayContinue() {
+			return
 		}
-		for k := range count {
-			if k%messagesPerYield == messagesPerYield-1 && !w.mayContinue() {
-				return
-			}
-			w.tryRequest(stepRetry, k, 0)
-		}
+		w.tryRequest(stepRetry, k, 0)
 	}
 }
 
@@ -139,29 +163,34 @@ func (w *worker) hasOpenSession() bool {
 }
 
 // tryRequest tries sending the k-th request to each node. For a retry, k is an index into
-// [sim.DetachedClients.Retryable].
+// [sim.DetachedClients.Retryable]. joining holds the nodes that the request adds to the cluster.
 func (w *worker) tryRequest(kind stepKind, k int, joining raft.NodeSet) {
-	for i, s := range w.nodes {
-		if s == nil {
+	for i, receiver := range w.nodes {
+		if receiver == nil {
 			continue
 		}
+
+		// A tracked client builds its request from its current state. Other requests were built in advance.
 		var msg *message
 		hist := w.history
 		if w.tracksClient {
-			effect := w.clientEffectOf(clientInput{before: hist, step: kind.newStep(s.id, uint32(k))})
-			msg, hist = effect.sent[0], effect.history
+			effect := w.clientEffectOf(clientInput{before: hist, step: kind.newStep(receiver.id, uint32(k))})
+			msg = effect.sent[0]
+			hist = effect.history
 		} else {
 			msg = w.requests[k][i]
 		}
+
 		if !w.canSkipRequest(i, msg) {
-			w.trySend(kind.newStep(s.id, msg.internID), msg, hist, joining, w.usage.increment(kind))
+			w.trySend(kind.newStep(receiver.id, msg.internID), msg, hist, joining, w.usage.increment(kind))
 		}
 	}
 }
 
 // tryDuplicate tries duplicating an in-flight message other than a response.
 func (w *worker) tryDuplicate(msg *message) {
-	st, hist := stepDuplicate.newStep(msg.to, msg.internID), w.history
+	st := stepDuplicate.newStep(msg.to, msg.internID)
+	hist := w.history
 	if w.tracksOperations && msg.from.IsClient() {
 		hist = w.clientEffectOf(clientInput{before: hist, step: st}).history
 	}
@@ -174,10 +203,20 @@ func (w *worker) tryClientStep(st step, k int) {
 	usage := w.usage
 	effect := w.clientEffectOf(clientInput{before: w.history, step: st})
 	w.recordOutcomes(st, violationIf(effect.violated, invariant.Linearizability))
+
 	w.replaceMessage(k, effect.sent)
 	dead := w.dropDeadResponses(effect.history, k, usage)
-	if fp, recent := w.finishStep(effect.history, w.zeroDelta, usage); !recent {
-		w.emitSuccessor(fp, &stateChange{step: st, usage: usage, history: effect.history, consumed: k, dead: dead, sent: effect.sent})
+
+	fp, isRecent := w.finishStep(effect.history, w.zeroDelta, usage)
+	if !isRecent {
+		w.emitSuccessor(fp, &stateChange{
+			step:     st,
+			usage:    usage,
+			history:  effect.history,
+			consumed: k,
+			dead:     dead,
+			sent:     effect.sent,
+		})
 	}
 }
 
@@ -186,17 +225,21 @@ func (w *worker) tryClientStep(st step, k int) {
 // step sends. Unless delivery is FIFO, it also adds the clients' messages to the successor's
 // fingerprints.
 func (w *worker) respond(st step, tr *transition, hist *history, usage budgetUsage) (*history, []*message) {
-	effect := w.clientEffectOf(clientInput{hist, st, tr})
+	effect := w.clientEffectOf(clientInput{before: hist, step: st, transition: tr})
 	w.recordOutcomes(st, violationIf(effect.violated, invariant.Linearizability))
-	if st.isAutomatic() && !w.inOrder { // The transition's delta removes the request, which is not in flight.
+
+	// The transition's delta subtracts the delivered message. An automatic request was never in flight, so add it back.
+	if st.isAutomatic() && !w.inOrder {
 		addFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(w.history.automaticRequest()))
 	}
-	sent := slices.Clip(tr.sent)
+
+	sent := slices.Clip(tr.sent) // The transition is shared, so an append must copy its messages.
 	for _, msg := range effect.sent {
 		if w.isDeadResponse(msg, effect.history, usage) {
 			continue
 		}
-		if sent = append(sent, msg); !w.inOrder {
+		sent = append(sent, msg)
+		if !w.inOrder {
 			addFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(msg))
 		}
 	}
@@ -210,6 +253,8 @@ func (w *worker) clientEffectOf(in clientInput) clientEffect {
 	if in.transition != nil {
 		hash = raft.Mix(hash, uint64(in.transition.next.internID))
 	}
+
+	// The cache is direct-mapped, so a different input with the same slot evicts the old one.
 	slot := &w.clientCache[hash%uint64(len(w.clientCache))]
 	if slot.clientInput != in {
 		*slot = cachedClientEffect{in, w.computeClientEffect(in)}
@@ -217,38 +262,24 @@ func (w *worker) clientEffectOf(in clientInput) clientEffect {
 	return slot.clientEffect
 }
 
+// computeClientEffect is like clientEffectOf, but does not use the cache.
 func (w *worker) computeClientEffect(in clientInput) clientEffect {
-	u := clientUpdate{worker: w, next: *in.before.client, progress: in.before.progress}
-	c, st := &u.next, in.step
-	c.pendingTasks = slices.Clone(c.pendingTasks)
-	var request sim.SentRequest
-	switch {
-	case st.kind() == stepRequest:
-		c.clients, request = c.clients.Request(sim.Action{Node: st.node(), Command: w.commands[int(st.arg())-w.earlierRequests], Hold: sim.HoldBoth})
-	case st.kind() == stepRetry:
-		c.clients, request = c.clients.Retry(c.clients.Retryable()[st.arg()], st.node(), sim.HoldBoth)
-	case st.kind() == stepDuplicate:
-		c.operations.addAttempt(w.knownMessages[st.arg()].raw)
-	case st.isAutomatic():
-		c.pendingTasks = c.pendingTasks[:len(c.pendingTasks)-1]
-	case in.transition == nil:
-		u.receive(w.knownMessages[st.arg()].raw)
-	}
-	u.send(request)
+	// The history is immutable, so the update works on a copy of the clients' state.
+	update := clientUpdate{worker: w, next: *in.before.client, progress: in.before.progress}
+	update.next.pendingTasks = slices.Clone(update.next.pendingTasks)
+
+	update.applyStep(in)
 	if in.transition != nil {
-		for _, msg := range slices.Backward(in.transition.responses) {
-			c.pendingTasks = append(c.pendingTasks, clientTask{message: msg})
-			if revealsState(msg.raw) {
-				c.operations.observeEdits(in.transition.next)
-			}
-		}
+		update.queueResponses(in.transition)
 	}
-	u.runPendingTasks()
-	w.updateClientHash(c)
-	h := *in.before
-	h.client, h.progress = c, u.progress
-	u.effect.history = w.internHistory(h)
-	return u.effect
+	update.runPendingTasks()
+	w.updateClientHash(&update.next)
+
+	after := *in.before
+	after.client = &update.next
+	after.progress = update.progress
+	update.effect.history = w.internHistory(after)
+	return update.effect
 }
 
 // clientUpdate builds the effect of one step on the clients.
@@ -259,14 +290,56 @@ type clientUpdate struct {
 	effect   clientEffect
 }
 
+// applyStep performs the part of a step that precedes any node's responses. The step's argument is the index of
+// the request for a request or a retry, and otherwise the intern ID of a message.
+func (u *clientUpdate) applyStep(in clientInput) {
+	w := u.worker
+	state := &u.next
+	st := in.step
+
+	var request sim.SentRequest
+	switch {
+	case st.kind() == stepRequest:
+		command := w.commands[int(st.arg())-w.earlierRequests]
+		action := sim.Action{Node: st.node(), Command: command, Hold: sim.HoldBoth}
+		state.clients, request = state.clients.Request(action)
+		u.send(request)
+	case st.kind() == stepRetry:
+		id := state.clients.Retryable()[st.arg()]
+		state.clients, request = state.clients.Retry(id, st.node(), sim.HoldBoth)
+		u.send(request)
+	case st.kind() == stepDuplicate:
+		state.operations.addAttempt(w.knownMessages[st.arg()].raw)
+	case st.isAutomatic(): // The step delivers the request on top of the stack.
+		state.pendingTasks = state.pendingTasks[:len(state.pendingTasks)-1]
+	case in.transition == nil: // No node acts, so the step delivers a response.
+		u.receive(w.knownMessages[st.arg()].raw)
+	}
+}
+
+// queueResponses adds the responses that a node sends in tr to the pending tasks.
+func (u *clientUpdate) queueResponses(tr *transition) {
+	// The tasks form a stack, so the first response is pushed last.
+	for _, msg := range slices.Backward(tr.responses) {
+		u.next.pendingTasks = append(u.next.pendingTasks, clientTask{message: msg})
+		if revealsState(msg.raw) {
+			u.next.operations.observeEdits(tr.next)
+		}
+	}
+}
+
 // runPendingTasks performs the pending tasks until none is left or a node must handle a request.
 func (u *clientUpdate) runPendingTasks() {
-	for c := &u.next; len(c.pendingTasks) > 0; {
-		task := c.pendingTasks[len(c.pendingTasks)-1]
-		if task.message != nil && task.message.from.IsClient() {
-			return
+	c := &u.next
+	for len(c.pendingTasks) > 0 {
+		top := len(c.pendingTasks) - 1
+		task := c.pendingTasks[top]
+		isRequest := task.message != nil && task.message.from.IsClient()
+		if isRequest {
+			return // The request stays on the stack, and the next step delivers it.
 		}
-		c.pendingTasks = c.pendingTasks[:len(c.pendingTasks)-1]
+		c.pendingTasks = c.pendingTasks[:top]
+
 		switch {
 		case task.queued != nil:
 			var request sim.SentRequest
@@ -289,7 +362,10 @@ func (u *clientUpdate) send(request sim.SentRequest) {
 	if u.worker.tracksOperations {
 		u.next.operations.addAttempt(request.Message)
 	}
-	if msg := u.worker.table.internMessage(request.Message); request.Held || u.worker.paused.Has(msg.to) {
+
+	msg := u.worker.table.internMessage(request.Message)
+	staysInFlight := request.Held || u.worker.paused.Has(msg.to)
+	if staysInFlight {
 		u.effect.sent = append(u.effect.sent, msg)
 	} else {
 		u.next.pendingTasks = append(u.next.pendingTasks, clientTask{message: msg})
@@ -302,10 +378,16 @@ func (u *clientUpdate) receive(m *raft.Message) {
 	if c.clients.HasAbandoned(m.Serial) {
 		return
 	}
-	u.effect.violated = c.operations.receive(m) || u.effect.violated
+
+	if violated := c.operations.receive(m); violated {
+		u.effect.violated = true
+	}
 	if condition := u.worker.table.eventCondition; condition != nil {
 		u.progress = condition.AfterResponse(u.progress, m)
 	}
+
+	// The response may redirect the request or release queued commands. The tasks form a stack, so they are
+	// pushed in the reverse of the order in which they run.
 	clients, redirected, queued := c.clients.Receive(m, u.worker.nodeCount)
 	c.clients = clients
 	for i := range slices.Backward(queued) {
@@ -320,27 +402,35 @@ func (w *worker) isDeadResponse(msg *message, hist *history, usage budgetUsage) 
 	if !w.dropsDeadResponses || !msg.to.IsClient() {
 		return false
 	}
-	m, operations, mayRetry := msg.raw, &hist.client.operations, usage.count(stepRetry) < w.budget[stepRetry]
-	if at, found := operations.findUnfinished(m.Serial); found {
+	response := msg.raw
+	mayRetry := usage.count(stepRetry) < w.budget[stepRetry]
+	maySend := mayRetry || usage.count(stepRequest) < w.budget[stepRequest]
+
+	operations := &hist.client.operations
+	if at, found := operations.findUnfinished(response.Serial); found {
 		// The response to a set command carries no value. It only orders the command before the
 		// operations that start later.
 		command := operations.unfinished[at].command
-		mayBegin := mayRetry || usage.count(stepRequest) < w.budget[stepRequest] || len(operations.edited) > 0
-		if m.Status == raft.Result && (mayBegin || dependsOnState(command)) {
+		mayBeginOperation := maySend || len(operations.edited) > 0
+		if response.Status == raft.Result && (mayBeginOperation || dependsOnState(command)) {
 			return false
 		}
-		if m.NotApplied && !raft.IsRead(command) { // The response claims that the write has no effect.
-			return false
+		if response.NotApplied && !raft.IsRead(command) {
+			return false // The response claims that the write has no effect.
 		}
 	}
-	switch {
-	case mayRetry && w.tracksOperations: // The response may decide whether a retry is a new operation.
-		return false
-	case !w.acknowledges || !mayRetry && usage.count(stepRequest) == w.budget[stepRequest]:
+	if mayRetry && w.tracksOperations {
+		return false // The response may decide whether a retry is a new operation.
+	}
+
+	// The only remaining effect is on the acknowledgment that a later request carries.
+	if !w.acknowledges || !maySend {
 		return true
 	}
+
 	// After a response that is not final, a client gives up on the request only if it sends the same command again.
-	return m.Status != raft.Result && m.Status != raft.Rejected && !w.repeatsCommand
+	isFinal := response.Status == raft.Result || response.Status == raft.Rejected
+	return !isFinal && !w.repeatsCommand
 }
 
 // dropDeadResponses finds the in-flight responses that are dead after a step, skipping the message at
@@ -350,7 +440,9 @@ func (w *worker) dropDeadResponses(hist *history, k int, usage budgetUsage) (dea
 	if !w.dropsDeadResponses {
 		return 0
 	}
-	for at, msg := range w.inFlight[:min(64, len(w.inFlight))] {
+
+	const maskBits = 64 // Any messages beyond the mask stay in flight.
+	for at, msg := range w.inFlight[:min(maskBits, len(w.inFlight))] {
 		if at != k && w.isDeadResponse(msg, hist, usage) {
 			subtractFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(msg))
 			dead |= 1 << at

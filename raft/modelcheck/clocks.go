@@ -53,13 +53,27 @@ func (t *internTable) elapseLocked(s *nodeState, in packedInput) *nodeState {
 	if s.reducer == nil { // Another implementation notices time only through its timers.
 		return s
 	}
-	ms, node := int32(in-inputElapse), s.node.Clone()
+
+	ms := int32(in - inputElapse)
+	node := s.node.Clone()
 	reducer := t.reduceNode(node)
 	reducer.Elapse(t.startTime, int64(ms))
-	next := &nodeState{id: s.id, up: s.up, shutDown: s.shutDown, node: node, reducer: reducer, observed: withoutUnknowns(node.Observe(), s.observed.Visible, s.up),
-		log: s.log, fromLeaderMask: s.fromLeaderMask, timeUntilTimeout: max(0, s.timeUntilTimeout-ms), parent: s, cause: in}
+	next := &nodeState{
+		id:               s.id,
+		up:               s.up,
+		shutDown:         s.shutDown,
+		node:             node,
+		reducer:          reducer,
+		observed:         withoutUnknowns(node.Observe(), s.observed.Visible, s.up),
+		log:              s.log,
+		fromLeaderMask:   s.fromLeaderMask,
+		timeUntilTimeout: max(0, s.timeUntilTimeout-ms),
+		parent:           s,
+		cause:            in,
+	}
+
 	interned := t.internNodeLocked(next)
-	if interned == next {
+	if interned == next { // The state is new, so the table retains the clone.
 		t.monitor.chargeObjects(node.UnsharedBytes(s.node))
 	}
 	return interned
@@ -86,7 +100,9 @@ func isVoteRequest(m *raft.Message) bool {
 // canWait reports whether time can pass in the current state. The simulator can advance its clock only
 // by running a node, which would flush that node's writes.
 func (w *worker) canWait() bool {
-	return slices.ContainsFunc(w.nodes, func(s *nodeState) bool { return s != nil && (s.pendingWrites == 0 || w.paused.Has(s.id)) })
+	return slices.ContainsFunc(w.nodes, func(s *nodeState) bool {
+		return s != nil && (s.pendingWrites == 0 || w.paused.Has(s.id))
+	})
 }
 
 // tryWaits tries the steps before which time passes.
@@ -97,11 +113,11 @@ func (w *worker) tryWaits() {
 	if w.table.timed {
 		w.tryTimeoutsAfterWait()
 		w.tryVotesAfterWait()
-		w.tryLeasesAfterWait(-1)
+		w.tryLeasesAfterWait(noMessage)
 	}
 	if w.hasBudget(stepWait) {
 		w.wait(w.table.waitDuration)
-		w.tryNetworkStep(stepWait.newStep(raft.None, 0), -1, w.usage.increment(stepWait))
+		w.tryNetworkStep(stepWait.newStep(raft.None, 0), noMessage, w.usage.increment(stepWait))
 		w.undoWait()
 	}
 }
@@ -114,7 +130,9 @@ func (w *worker) tryTimeoutsAfterWait() {
 	for i, s := range w.nodes {
 		if w.isRunning(s) && s.timeUntilTimeout > 0 && s.canTimeOut() {
 			w.wait(int64(s.timeUntilTimeout))
-			w.tryTransition(stepTimeout.newStep(s.id, 0)|afterWait, i, w.transitionFor(i, inputElectionTimeout), -1, w.usage.increment(stepTimeout))
+			st := stepTimeout.newStep(s.id, 0) | afterWait
+			tr := w.transitionFor(i, inputElectionTimeout)
+			w.tryTransition(st, i, tr, noMessage, w.usage.increment(stepTimeout))
 			w.undoWait()
 		}
 	}
@@ -128,49 +146,67 @@ func (w *worker) tryVotesAfterWait() {
 			continue
 		}
 		i := int(msg.to) - 1
-		if ms := w.nodes[i].observed.ContactUntil - w.table.startTime; ms > 0 && msg.term >= w.nodes[i].term {
-			w.wait(ms)
-			w.tryTransition(stepDeliver.newStep(msg.to, msg.internID)|afterWait, i, w.transitionFor(i, inputMessage+packedInput(msg.internID)), k, w.usage)
-			w.undoWait()
+		receiver := w.nodes[i]
+		remainingMs := receiver.observed.ContactUntil - w.table.startTime
+		isStale := msg.term < receiver.term
+		if remainingMs <= 0 || isStale {
+			continue
 		}
+
+		w.wait(remainingMs)
+		st := stepDeliver.newStep(msg.to, msg.internID) | afterWait
+		w.tryTransition(st, i, w.transitionFor(i, msg.input()), k, w.usage)
+		w.undoWait()
 	}
 }
 
 // tryLeasesAfterWait tries each step that starts a lease, at the time when every deadline has passed.
-// If only is not negative, it tries just the delivery of the in-flight message at that position.
-func (w *worker) tryLeasesAfterWait(only int) {
+// Unless onlyMessage is noMessage, it tries just the delivery of the in-flight message at that position.
+func (w *worker) tryLeasesAfterWait(onlyMessage int) {
 	ms, leaseholders := w.findLeaseWait()
 	if ms == 0 {
 		return
 	}
+	triesAll := onlyMessage == noMessage
 	w.wait(ms)
-	try := func(st step, in packedInput, k int, usage budgetUsage) {
-		i := int(st.node()) - 1
-		if tr := w.transitionFor(i, in); tr.next.reducer.LeaseRound() > w.nodes[i].reducer.LeaseRound() {
-			w.tryTransition(st|afterWait, i, tr, k, usage)
-		}
-	}
+
 	for k, msg := range w.inFlight {
+		if !triesAll && k != onlyMessage {
+			continue
+		}
 		// A follower resends ReadIndex in every heartbeat round. If each copy could wait for the lease to
 		// expire and start another round, the state space would be infinite, so that delay needs a wait
 		// step from the budget.
 		if msg.raw.Type == raft.ReadIndex && leaseholders.Has(msg.to) {
 			continue
 		}
-		if only >= 0 && k != only {
-			continue
-		}
-		if !isVoteRequest(msg.raw) && w.canDeliver(k) && w.nodes[msg.to-1].role != raft.Follower {
-			try(stepDeliver.newStep(msg.to, msg.internID), inputMessage+packedInput(msg.internID), k, w.usage)
+		mayStartLease := !isVoteRequest(msg.raw) && w.canDeliver(k) && w.nodes[msg.to-1].role != raft.Follower
+		if mayStartLease {
+			w.tryLeaseStep(stepDeliver.newStep(msg.to, msg.internID), msg.input(), k, w.usage)
 		}
 	}
-	triesHeartbeats := only < 0 && w.hasBudget(stepHeartbeat)
-	for _, s := range w.nodes {
-		if triesHeartbeats && w.isRunning(s) && s.role == raft.Leader {
-			try(stepHeartbeat.newStep(s.id, 0), inputHeartbeat, -1, w.usage.increment(stepHeartbeat))
+
+	if triesAll && w.hasBudget(stepHeartbeat) {
+		usage := w.usage.increment(stepHeartbeat)
+		for _, s := range w.nodes {
+			if w.isRunning(s) && s.role == raft.Leader {
+				w.tryLeaseStep(stepHeartbeat.newStep(s.id, 0), inputHeartbeat, noMessage, usage)
+			}
 		}
 	}
+
 	w.undoWait()
+}
+
+// tryLeaseStep tries st as a step after a wait, provided that the input makes the step's node start a lease.
+// consumed is the position of the in-flight message that the step delivers, or noMessage.
+func (w *worker) tryLeaseStep(st step, in packedInput, consumed int, usage budgetUsage) {
+	i := int(st.node()) - 1
+	tr := w.transitionFor(i, in)
+	startsLease := tr.next.reducer.LeaseRound() > w.nodes[i].reducer.LeaseRound()
+	if startsLease {
+		w.tryTransition(st|afterWait, i, tr, consumed, usage)
+	}
 }
 
 // findLeaseWait returns the time until every deadline has passed, and the nodes that hold a lease now. The
@@ -189,6 +225,7 @@ func (w *worker) findLeaseWait() (ms int64, leaseholders raft.NodeSet) {
 			leaseholders = leaseholders.With(s.id)
 		}
 	}
+
 	if !usesLeases {
 		return 0, 0
 	}
@@ -240,11 +277,13 @@ func (w *worker) replaceNode(i int, s *nodeState) {
 		return
 	}
 	if int(s.internID) >= len(w.knownNodes) {
-		w.syncInternTable()
+		w.syncInternTable() // The state was interned after this worker last synchronized.
 	}
+
 	subtractFingerprints(w.base, w.table.nodeFingerprints(w.nodes[i]))
 	addFingerprints(w.base, w.table.nodeFingerprints(s))
-	w.nodes[i], w.state.nodes[i] = s, s.internID+1
+	w.nodes[i] = s
+	w.state.nodes[i] = s.internID + 1 // 0 is reserved for a node that has not joined.
 }
 
 // waitBefore returns how many milliseconds pass in cluster before st, which has the afterWait flag.
@@ -255,8 +294,11 @@ func (s *search) waitBefore(st step, cluster *sim.Cluster) (ms int64) {
 	case st.kind() == stepDeliver && isVoteRequest(s.table.messages.get()[st.arg()].raw):
 		return cluster.Observe(st.node()).ContactUntil - cluster.Now()
 	}
+
+	// Any other step starts a lease, and waits for every deadline in the cluster.
 	for id := raft.NodeID(1); int(id) <= cluster.Size(); id++ {
-		ms = max(ms, timeUntilLastDeadline(cluster.Observe(id).Visible, cluster.TimeUntilElectionTimeout(id), cluster.Now()))
+		untilTimeout := cluster.TimeUntilElectionTimeout(id)
+		ms = max(ms, timeUntilLastDeadline(cluster.Observe(id).Visible, untilTimeout, cluster.Now()))
 	}
 	return ms
 }
@@ -268,28 +310,36 @@ func (s *search) waitBefore(st step, cluster *sim.Cluster) (ms int64) {
 // with the fewest such messages.
 func waitActions(run *sim.Run, ms int64) []sim.Action {
 	state := run.Journal().Last()
-	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}}
-	var fewest []sim.Action
-	idle := true
+	var chosen raft.NodeSet
+	var chosenDelays []sim.Action
+	isIdle := true
 	for id := 1; id < len(state.Nodes); id++ {
 		n := &state.Nodes[id]
+
+		// A paused node neither flushes nor receives anything, so it needs no delays.
 		var delays []sim.Action
 		if n.Paused == trace.NotPaused {
 			if n.Disk.Writes > 0 {
-				idle = false
+				isIdle = false
 				continue
 			}
 			delays = delayActions(&n.Inbox)
 		}
-		idle = idle && len(delays) == 0
-		if wait.Nodes == 0 || len(delays) < len(fewest) {
-			wait.Nodes, fewest = raft.SetOf(raft.NodeID(id)), delays
+		if len(delays) > 0 {
+			isIdle = false
+		}
+
+		if chosen == 0 || len(delays) < len(chosenDelays) {
+			chosen = raft.SetOf(raft.NodeID(id))
+			chosenDelays = delays
 		}
 	}
-	if idle {
-		wait.Nodes = 0
+
+	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}}
+	if !isIdle {
+		wait.Nodes = chosen // Without this field, the action runs every node.
 	}
-	return append(append(fewest, delayActions(&state.Client)...), wait)
+	return slices.Concat(chosenDelays, delayActions(&state.Client), []sim.Action{wait})
 }
 
 // delayActions returns the actions that hold every message in an inbox.

@@ -24,8 +24,13 @@ func (s *search) prepareConditions() error {
 		if g.Holds == nil {
 			continue
 		}
+
 		s.observedAspects |= invariant.AllAspects &^ g.IndependentOf
-		s.goalsReadResponses = s.goalsReadResponses || len(g.EventCondition.Responses) > 0 || g.IndependentOf&invariant.PendingMessages == 0
+		readsPendingMessages := g.IndependentOf&invariant.PendingMessages == 0
+		if readsPendingMessages || len(g.EventCondition.Responses) > 0 {
+			s.goalsReadResponses = true
+		}
+
 		if !g.EventCondition.IsEmpty() {
 			if s.table.eventCondition != nil {
 				return errors.New("only one goal of a search can refer to past events or responses")
@@ -42,7 +47,8 @@ func (t *internTable) matchEvents(prev, cur *nodeState, out *engine.Output) uint
 		return 0
 	}
 	elected := cur.observed.Role == raft.Leader && prev.observed.Role != raft.Leader
-	return t.eventCondition.MatchEvents(invariant.Effect{Node: cur.id, Elected: elected, Notes: slices.Values(out.Notes)})
+	effect := invariant.Effect{Node: cur.id, Elected: elected, Notes: slices.Values(out.Notes)}
+	return t.eventCondition.MatchEvents(effect)
 }
 
 // withProgress returns hist updated to record how much of [Goal.EventCondition] has been matched.
@@ -59,16 +65,19 @@ func (w *worker) withProgress(hist *history, progress invariant.Progress) *histo
 // the result lists only the nodes that have joined. It is valid only until the next call.
 func (w *worker) toTraceState(encoded packedStates) *trace.State {
 	w.viewState.unpack(encoded, w.nodeCount)
-	nodes, messages := w.table.nodes.get(), w.table.messages.get()
+	nodes := w.table.nodes.get()
+	messages := w.table.messages.get()
+
+	// The view is indexed by node ID, which starts at 1. Overwriting a node also empties its inbox.
 	w.view.Nodes = w.view.Nodes[:1+w.nodeCount]
-	joined := 0
-	for i, n := range w.viewState.nodes {
-		if n == 0 {
+	lastJoined := 0
+	for i, ref := range w.viewState.nodes {
+		if ref == notJoined {
 			w.view.Nodes[i+1] = trace.NodeState{}
 			continue
 		}
-		s := nodes[n-1]
-		joined = i + 1
+		s := nodes[ref-1] // A state stores the intern ID plus one.
+		lastJoined = i + 1
 		w.view.Nodes[s.id] = trace.NodeState{
 			Visible:      *s.observed.Visible,
 			Up:           s.up,
@@ -77,14 +86,17 @@ func (w *worker) toTraceState(encoded packedStates) *trace.State {
 			Responses:    s.observed.Responses,
 		}
 	}
+
 	w.view.Client = trace.Queue[trace.Packet]{}
-	for _, n := range w.viewState.messages {
-		msg, inbox := messages[n].raw, &w.view.Client
+	for _, internID := range w.viewState.messages {
+		msg := messages[internID].raw
+		inbox := &w.view.Client
 		if !msg.To.IsClient() {
 			inbox = &w.view.Nodes[msg.To].Inbox
 		}
 		inbox.Push(trace.Packet{Message: trace.Message{Message: msg}})
 	}
-	w.view.Nodes = w.view.Nodes[:1+joined]
+
+	w.view.Nodes = w.view.Nodes[:1+lastJoined]
 	return w.view
 }

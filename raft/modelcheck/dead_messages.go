@@ -14,13 +14,15 @@ type highestTerms struct {
 	highestNode              int
 }
 
+// findHighestTerms returns the two highest terms of the nodes that have joined. They are equal if there is a tie.
 func findHighestTerms(nodes nodeStates) (t highestTerms) {
 	for i, s := range nodes {
-		switch {
-		case s == nil:
-		case s.term > t.highest:
-			t = highestTerms{s.term, t.highest, i}
-		default:
+		if s == nil {
+			continue
+		}
+		if s.term > t.highest {
+			t = highestTerms{highest: s.term, highestOfOthers: t.highest, highestNode: i}
+		} else {
 			t.highestOfOthers = max(t.highestOfOthers, s.term)
 		}
 	}
@@ -50,9 +52,12 @@ func mayStartTermWithoutTimeout(state *trace.State) bool {
 // state cur.
 func (w *worker) maxReachableTerm(i int, cur *nodeState, usage budgetUsage) raft.Term {
 	maxTerm := raft.Term(w.bounds.Terms)
-	if !w.onlyTimeoutsStartTerms || usage.count(stepTimeout) < w.budget[stepTimeout] {
+	mayStartTerm := !w.onlyTimeoutsStartTerms || usage.count(stepTimeout) < w.budget[stepTimeout]
+	if mayStartTerm {
 		return maxTerm
 	}
+
+	// w.terms describes the state before the step, so leave out the old term of node i.
 	highest := w.terms.highest
 	if i == w.terms.highestNode {
 		highest = w.terms.highestOfOthers
@@ -62,7 +67,8 @@ func (w *worker) maxReachableTerm(i int, cur *nodeState, usage budgetUsage) raft
 
 // isDeadMessage reports whether a message can have no effect, no matter when it arrives. Either the
 // receiver will ignore it, or the receiver will reject it with a term that the sender already
-// knows.
+// knows. from and to are nil for a client or a node that has not joined, and maxTerm is the highest term
+// that any node can still reach.
 func (w *worker) isDeadMessage(msg *message, from, to *nodeState, maxTerm raft.Term) bool {
 	if to == nil || msg.term > to.term || to.reducer == nil { // A higher term always affects the receiver.
 		return false
@@ -79,6 +85,9 @@ func (w *worker) isDeadMessage(msg *message, from, to *nodeState, maxTerm raft.T
 // word.
 type messageReaction uint64
 
+// reactionCacheBits is the base-2 logarithm of the number of entries in a worker's reactionCache.
+const reactionCacheBits = 13
+
 const (
 	reactionIgnores messageReaction = 1 << iota
 	reactionRejects
@@ -88,18 +97,26 @@ const (
 // reactionTo returns how a node state treats a message. The result is cached, because the same pair
 // recurs in many states.
 func (w *worker) reactionTo(to *nodeState, msg *message) messageReaction {
-	entry := messageReaction(to.internID)<<32 | messageReaction(msg.internID)<<8 | reactionValid
-	slot := &w.reactionCache[(to.internID*0x9e3779b1^msg.internID*0x85ebca6b)>>19]
-	if *slot&^(reactionIgnores|reactionRejects) != entry {
-		if to.reducer.Ignores(msg.raw) {
-			entry |= reactionIgnores
-		}
-		if to.reducer.Rejects(msg.raw) {
-			entry |= reactionRejects
-		}
-		*slot = entry
+	// The cache is direct-mapped. The top bits of a multiplicative hash select the slot.
+	hash := to.internID*0x9e3779b1 ^ msg.internID*0x85ebca6b
+	slot := &w.reactionCache[hash>>(32-reactionCacheBits)]
+
+	// An entry consists of its key and the flags of the reaction, which fit in the key's lowest byte.
+	key := messageReaction(to.internID)<<32 | messageReaction(msg.internID)<<8 | reactionValid
+	cachedKey := *slot &^ (reactionIgnores | reactionRejects)
+	if cachedKey == key {
+		return *slot
 	}
-	return *slot
+
+	entry := key
+	if to.reducer.Ignores(msg.raw) {
+		entry |= reactionIgnores
+	}
+	if to.reducer.Rejects(msg.raw) {
+		entry |= reactionRejects
+	}
+	*slot = entry
+	return entry
 }
 
 // nodeStateAfterStep returns the state of node id after a step in which one node moved to the state
@@ -128,24 +145,32 @@ func (w *worker) indexMessages() {
 }
 
 // dropDeadMessages finds the in-flight messages that can no longer have any effect once node i
-// moves to the state cur, skipping the message at position k. It subtracts them from the successor
-// state's fingerprints and returns a bit mask of their positions.
-func (w *worker) dropDeadMessages(i int, cur *nodeState, k int, maxTerm raft.Term) (dead uint64) {
-	prev, candidates := w.nodes[i], w.masks[cur.id].to
+// moves to the state cur, skipping the message at position consumed. It subtracts them from the successor
+// state's fingerprints and returns a bit mask of their positions. maxTerm is the highest term that any
+// node can reach after the step.
+func (w *worker) dropDeadMessages(i int, cur *nodeState, consumed int, maxTerm raft.Term) (dead uint64) {
+	// Only the messages that the step may affect are checked. Usually those are the messages to the node.
+	prev := w.nodes[i]
+	candidates := w.masks[cur.id].to
 	switch {
 	case maxTerm != w.maxReachableTerm(i, prev, w.usage):
-		candidates = 1<<len(w.inFlight) - 1
+		candidates = 1<<len(w.inFlight) - 1 // The new limit applies to every message.
 	case prev.term == cur.term && prev.role == cur.role:
 		return 0
 	case cur.term >= maxTerm:
-		candidates |= w.masks[cur.id].from
+		candidates |= w.masks[cur.id].from // A rejection can no longer tell the node about a higher term.
 	}
-	if k >= 0 {
-		candidates &^= 1 << k
+	if consumed != noMessage {
+		candidates &^= 1 << consumed
 	}
+
+	// Each iteration handles and clears the lowest set bit.
 	for ; candidates != 0; candidates &= candidates - 1 {
 		at := bits.TrailingZeros64(candidates)
-		if msg := w.inFlight[at]; w.isDeadMessage(msg, w.nodeStateAfterStep(msg.from, cur), w.nodeStateAfterStep(msg.to, cur), maxTerm) {
+		msg := w.inFlight[at]
+		sender := w.nodeStateAfterStep(msg.from, cur)
+		receiver := w.nodeStateAfterStep(msg.to, cur)
+		if w.isDeadMessage(msg, sender, receiver, maxTerm) {
 			subtractFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(msg))
 			dead |= 1 << at
 		}
@@ -166,11 +191,21 @@ func (w *worker) deadSentMask(from *nodeState, sent []*message, maxTerm raft.Ter
 // isNoOp reports whether the search can skip a transition of node i, because it leaves the node
 // unchanged and sends no message that could have an effect.
 func (w *worker) isNoOp(tr *cachedTransition, i int) bool {
-	if !w.skipsNoOps || !tr.unchanged || tr.matchedEvents&^w.history.progress.Events != 0 {
+	if !w.skipsNoOps || !tr.unchanged {
 		return false
 	}
+	matchesNewEvent := tr.matchedEvents&^w.history.progress.Events != 0
+	if matchesNewEvent {
+		return false
+	}
+
 	if len(tr.sent) == 0 {
 		return true
 	}
-	return w.dropsDeadMessages && w.deadSentMask(tr.next, tr.sent, w.maxReachableTerm(i, tr.next, w.usage)) == 1<<len(tr.sent)-1
+	if !w.dropsDeadMessages {
+		return false
+	}
+	maxTerm := w.maxReachableTerm(i, tr.next, w.usage)
+	allSent := uint64(1)<<len(tr.sent) - 1
+	return w.deadSentMask(tr.next, tr.sent, maxTerm) == allSent
 }

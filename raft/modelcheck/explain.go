@@ -46,6 +46,12 @@ func ExplainYielding(from *sim.Run, ce Counterexample, yield func()) (Explanatio
 	if err != nil {
 		return Explanation{}, err
 	}
+	return r.explainRecords(records, ce.isShortest), nil
+}
+
+// explainRecords explains a replayed trace, which has one record per action. A step can take several actions, and an
+// action can complete several steps. isShortest is true if an exhaustive search has found no shorter trace.
+func (r *replayer) explainRecords(records []stepRecord, isShortest bool) Explanation {
 	explanation := Explanation{Phases: splitIntoPhases(records), Reasons: []string{}, StepEnds: []int{}}
 	var sentences []string // the sentences about the current step so far
 	for i := range records {
@@ -53,35 +59,42 @@ func ExplainYielding(from *sim.Run, ce Counterexample, yield func()) (Explanatio
 			sentences = append(sentences, r.explainPreparation(records, i)...)
 			continue
 		}
+
 		reason, isNeeded := r.explainAction(records, i, "this step")
-		if !isNeeded && ce.isShortest {
-			reason = "The trace needs this step only to stay within the search's bounds and assumptions, such as the order of messages."
+		if !isNeeded && isShortest {
+			reason = "The trace needs this step only to stay within the search's bounds and assumptions, " +
+				"such as the order of messages."
 		} else if !isNeeded {
-			reason, explanation.HasRedundantStep = "This step can be removed.", true
+			reason = "This step can be removed."
+			explanation.HasRedundantStep = true
 		}
+
 		// The reason is about the action with all of its automatic steps, so it belongs to the last of them.
-		for n := records[i].steps; n > 0; n-- {
-			if n == 1 {
+		for n := range records[i].steps {
+			if n == records[i].steps-1 {
 				sentences = append(sentences, reason)
 			}
 			explanation.Reasons = append(explanation.Reasons, strings.TrimSpace(strings.Join(sentences, " ")))
-			explanation.StepEnds, sentences = append(explanation.StepEnds, i+1), nil
+			explanation.StepEnds = append(explanation.StepEnds, i+1)
+			sentences = nil
 		}
 	}
-	return explanation, nil
+	return explanation
 }
 
 // splitIntoPhases groups consecutive steps that have the same purpose.
 func splitIntoPhases(records []stepRecord) []Phase {
-	phases := []Phase{}
+	// An action that only prepares the next one has no purpose of its own.
 	records = slices.DeleteFunc(slices.Clone(records), func(s stepRecord) bool { return s.steps == 0 })
-	for first := 0; first < len(records); {
-		last := first + 1
-		for last < len(records) && phaseKeyOf(&records[last]) == phaseKeyOf(&records[first]) {
-			last++
+
+	phases := []Phase{}
+	for len(records) > 0 {
+		end := 1
+		for end < len(records) && phaseKeyOf(&records[end]) == phaseKeyOf(&records[0]) {
+			end++
 		}
-		phases = append(phases, Phase{phaseTitle(records[first:last]), sumSteps(records[first:last])})
-		first = last
+		phases = append(phases, Phase{Title: phaseTitle(records[:end]), Steps: sumSteps(records[:end])})
+		records = records[end:]
 	}
 	return phases
 }
@@ -97,11 +110,13 @@ func sumSteps(records []stepRecord) (n int) {
 // ActionsWithSections returns the counterexample's actions with a section action before each phase,
 // so that the phase titles appear wherever the run is displayed.
 func (e Explanation) ActionsWithSections(ce Counterexample) (actions []sim.Action) {
-	start, step := 0, 0
-	for _, p := range e.Phases {
-		step += p.Steps
-		end := e.StepEnds[step-1]
-		actions = append(append(actions, sim.Action{Do: sim.BeginSection, Title: p.Title}), ce.Actions[start:end]...)
+	start := 0
+	completedSteps := 0
+	for _, phase := range e.Phases {
+		completedSteps += phase.Steps
+		end := e.StepEnds[completedSteps-1]
+		actions = append(actions, sim.Action{Do: sim.BeginSection, Title: phase.Title})
+		actions = append(actions, ce.Actions[start:end]...)
 		start = end
 	}
 	return actions
@@ -129,44 +144,70 @@ func (r *replayer) explainAction(records []stepRecord, i int, subject string) (r
 	if i == len(records)-1 {
 		return r.goal.describeFinalStep(), true
 	}
-	p := r.newReplay()
-	missing, at := "", 0 // The first missing effect, and the number of the step that should have had it.
-	lacksMessage := false
-	for k := range records {
-		if k == i {
-			continue
-		}
-		before := slices.Clone(p.run.Journal().Last().Nodes)
-		reached, err := p.applyToVariant(records[k].replayStep)
-		switch {
-		case reached:
-			return "", false
-		case missing != "" || lacksMessage || k < i:
-		case records[k].steps == 0: // A preparation has no effect of its own.
-		case err == nil:
-			missing = describeMissingEffect(records[k].before, records[k].after, before, p.run.Journal().Last().Nodes)
-		case errors.Is(err, errMessageMissing):
-			lacksMessage = true
-		case records[k].msg != nil || firesEarly(p.run, records[k].Action):
-			// Report only failed message steps and early timeouts. Another step can fail harmlessly, such as restarting a
-			// node that never crashed.
-			missing = err.Error()
-		}
-		if missing != "" && at == 0 {
-			at = sumSteps(records[:k]) + 1
-		}
-	}
+
+	omission := r.replayOmitting(records, i)
+	ownStep := sumSteps(records[:i]) + 1
 	switch {
-	case lacksMessage:
+	case omission.reachesGoal:
+		return "", false
+	case omission.lacksMessage:
 		return "", true
-	case missing != "" && at == sumSteps(records[:i])+1: // The action prepares the step that needs it.
-		return fmt.Sprintf("Without %s, %s.", subject, missing), true
-	case missing != "":
-		return fmt.Sprintf("Without %s, %s (step %d).", subject, missing, at), true
+	case omission.missingEffect != "" && omission.step == ownStep: // The action prepares the step that needs it.
+		return fmt.Sprintf("Without %s, %s.", subject, omission.missingEffect), true
+	case omission.missingEffect != "":
+		return fmt.Sprintf("Without %s, %s (step %d).", subject, omission.missingEffect, omission.step), true
 	case r.goal.Holds == nil && r.goal.Transition == nil:
 		return fmt.Sprintf("Without %s, the other steps do not violate %s.", subject, r.goal.Name), true
 	}
 	return fmt.Sprintf("Without %s, the other steps do not reach the goal.", subject), true
+}
+
+// omissionResult says what happens to a trace when one of its actions is left out.
+type omissionResult struct {
+	reachesGoal   bool
+	lacksMessage  bool   // whether the first affected step refers to a message that is not in flight
+	missingEffect string // a clause that says what the first affected step fails to do, or ""
+	step          int    // the number of the step that missingEffect is about
+}
+
+// replayOmitting replays all records except the one at index omitted, and finds the first later step that is affected.
+func (r *replayer) replayOmitting(records []stepRecord, omitted int) omissionResult {
+	variant := r.newReplay()
+	var result omissionResult
+	for i := range records {
+		if i == omitted {
+			continue
+		}
+		record := &records[i]
+		before := slices.Clone(variant.run.Journal().Last().Nodes)
+		reached, err := variant.applyToVariant(record.replayStep)
+		if reached {
+			return omissionResult{reachesGoal: true}
+		}
+
+		// After the first affected step, the replay continues only to see whether it still reaches the goal.
+		isExplained := result.missingEffect != "" || result.lacksMessage
+		isPreparation := record.steps == 0 // A preparation has no effect of its own.
+		if i < omitted || isExplained || isPreparation {
+			continue
+		}
+
+		switch {
+		case err == nil:
+			after := variant.run.Journal().Last().Nodes
+			result.missingEffect = describeMissingEffect(record.before, record.after, before, after)
+		case errors.Is(err, errMessageMissing):
+			result.lacksMessage = true
+		case record.msg != nil || firesEarly(variant.run, record.Action):
+			// Report only failed message steps and early timeouts. Another step can fail harmlessly, such as
+			// restarting a node that never crashed.
+			result.missingEffect = err.Error()
+		}
+		if result.missingEffect != "" {
+			result.step = sumSteps(records[:i]) + 1
+		}
+	}
+	return result
 }
 
 // describeFinalStep returns the reason for the last step of a trace, which reaches the goal.
@@ -187,7 +228,8 @@ func (g *Goal) describeFinalStep() string {
 // negated clause, such as "N-1 does not crash". Otherwise it returns "".
 var effectDescribers = []func(prev, cur *trace.NodeState) string{
 	func(prev, cur *trace.NodeState) string {
-		return sprintfIf(prev.Role != raft.Leader && cur.Role == raft.Leader, "%s is not elected in term %d", cur.ID, cur.CurrentTerm)
+		isElected := prev.Role != raft.Leader && cur.Role == raft.Leader
+		return sprintfIf(isElected, "%s is not elected in term %d", cur.ID, cur.CurrentTerm)
 	},
 	func(prev, cur *trace.NodeState) string {
 		return sprintfIf(prev.Up && !cur.Up, "%s does not crash", cur.ID)
@@ -199,15 +241,18 @@ var effectDescribers = []func(prev, cur *trace.NodeState) string{
 		return sprintfIf(cur.CommitIndex > prev.CommitIndex, "%s does not commit entry %d", cur.ID, cur.CommitIndex)
 	},
 	func(prev, cur *trace.NodeState) string {
-		return sprintfIf(cur.Log.LastIndex() > prev.Log.LastIndex(), "%s does not append entry %d from term %d", cur.ID, cur.Log.LastIndex(), cur.Log.LastTerm())
+		return sprintfIf(cur.Log.LastIndex() > prev.Log.LastIndex(),
+			"%s does not append entry %d from term %d", cur.ID, cur.Log.LastIndex(), cur.Log.LastTerm())
 	},
 	func(prev, cur *trace.NodeState) string {
-		return sprintfIf(cur.VotedFor == cur.ID && cur.CurrentTerm != prev.CurrentTerm, "%s does not start an election in term %d", cur.ID, cur.CurrentTerm)
+		startsElection := cur.VotedFor == cur.ID && cur.CurrentTerm != prev.CurrentTerm
+		return sprintfIf(startsElection, "%s does not start an election in term %d", cur.ID, cur.CurrentTerm)
 	},
 	func(prev, cur *trace.NodeState) string {
 		votedForOther := cur.VotedFor != raft.None && cur.VotedFor != cur.ID
 		isNewVote := cur.VotedFor != prev.VotedFor || cur.CurrentTerm != prev.CurrentTerm
-		return sprintfIf(votedForOther && isNewVote, "%s does not vote for %s in term %d", cur.ID, cur.VotedFor, cur.CurrentTerm)
+		return sprintfIf(votedForOther && isNewVote,
+			"%s does not vote for %s in term %d", cur.ID, cur.VotedFor, cur.CurrentTerm)
 	},
 	func(prev, cur *trace.NodeState) string {
 		return sprintfIf(cur.Up && prev.Role == raft.Leader && cur.Role != raft.Leader, "%s does not step down", cur.ID)
@@ -233,7 +278,8 @@ func sprintfIf(cond bool, format string, args ...any) string {
 func describeMissingEffect(prev, cur, replayPrev, replayCur []trace.NodeState) string {
 	for _, describe := range effectDescribers {
 		for id := 1; id < min(len(prev), len(replayPrev)); id++ { // A node may not have joined in the replay.
-			if text := describe(&prev[id], &cur[id]); text != "" && text != describe(&replayPrev[id], &replayCur[id]) {
+			text := describe(&prev[id], &cur[id])
+			if text != "" && text != describe(&replayPrev[id], &replayCur[id]) {
 				return text
 			}
 		}

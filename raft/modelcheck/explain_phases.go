@@ -31,25 +31,23 @@ const (
 
 // phaseKeyOf returns the key of the phase that a step belongs to.
 func phaseKeyOf(s *stepRecord) phaseKey {
+	// Delaying a message only prepares a wait, so it does not belong to the message's phase.
 	if m := s.msg; m != nil && s.Do != sim.Delay {
 		return phaseKeyOfMessage(m, s.before)
 	}
+
 	switch s.Do {
 	case sim.Timeout, sim.Campaign:
 		cur := &s.after[s.Node]
-		if cur.Role == raft.PreCandidate {
+		if cur.Role == raft.PreCandidate { // A pre-vote is for the next term, which the node has not entered yet.
 			return phaseKey{kind: electionPhase, node: s.Node, term: cur.CurrentTerm + 1}
 		}
 		return phaseKey{kind: electionPhase, node: s.Node, term: cur.CurrentTerm}
 	case sim.Heartbeat:
 		return phaseKey{kind: replicationPhase, node: s.Node, term: s.after[s.Node].CurrentTerm}
 	case sim.Request, sim.Retry:
-		for _, e := range s.events {
-			for _, m := range e.NewMessages {
-				if m.Type == raft.ClientRequest {
-					return phaseKey{kind: commandPhase, request: m.Serial}
-				}
-			}
+		if request := s.sentRequest(); request != nil {
+			return phaseKey{kind: commandPhase, request: request.Serial}
 		}
 	case sim.Crash, sim.Restart:
 		return phaseKey{kind: crashPhase, node: s.Node}
@@ -61,14 +59,32 @@ func phaseKeyOf(s *stepRecord) phaseKey {
 	return phaseKey{node: s.Node, verb: s.Do}
 }
 
-func phaseKeyOfMessage(m *raft.Message, before []trace.NodeState) phaseKey {
-	initiator, term := m.From, m.Term
-	if m.Type.Kind().Reply && !m.To.IsClient() { // A reply may carry a higher term, so use the requester's term.
-		initiator, term = m.To, before[m.To].CurrentTerm
-		if m.Type == raft.PreVoteReply {
-			term++
+// sentRequest returns the first client request that the step sends, or nil.
+func (s *stepRecord) sentRequest() *raft.Message {
+	for _, e := range s.events {
+		for _, m := range e.NewMessages {
+			if m.Type == raft.ClientRequest {
+				return m.Message
+			}
 		}
 	}
+	return nil
+}
+
+// phaseKeyOfMessage returns the key of the phase that a step on the message m belongs to. A reply joins the
+// phase of its request. before holds the node states before the step, indexed by node ID.
+func phaseKeyOfMessage(m *raft.Message, before []trace.NodeState) phaseKey {
+	initiator := m.From
+	term := m.Term
+	if m.Type.Kind().Reply && !m.To.IsClient() {
+		// A reply may carry a higher term, so use the requester's term.
+		initiator = m.To
+		term = before[m.To].CurrentTerm
+		if m.Type == raft.PreVoteReply {
+			term++ // A pre-vote is for the requester's next term.
+		}
+	}
+
 	switch m.Type {
 	case raft.PreVote, raft.PreVoteReply, raft.RequestVote, raft.RequestVoteReply:
 		return phaseKey{kind: electionPhase, node: initiator, term: term}
@@ -88,18 +104,24 @@ func phaseKeyOfMessage(m *raft.Message, before []trace.NodeState) phaseKey {
 func groupStepsByPhase(from *sim.Run, yield func(), ce Counterexample) Counterexample {
 	r := newReplayer(from, yield, ce.Goal)
 	records, err := r.recordCounterexample(ce)
-	if err != nil || len(records) < 3 {
+	const minReorderable = 3 // The last step stays in place, and a swap takes two others.
+	if err != nil || len(records) < minReorderable {
 		return ce
 	}
-	p, stepsPerAction := r.newReplay(), make([]int, len(records))
-	for at, i := range groupedOrder(records) {
-		reached, err := p.applyStep(records[i].replayStep)
-		if err != nil || reached != (at == len(records)-1) {
+
+	reordered := r.newReplay()
+	stepsPerAction := make([]int, len(records))
+	for position, i := range groupedOrder(records) {
+		reached, err := reordered.applyStep(records[i].replayStep)
+		isLast := position == len(records)-1
+		if err != nil || reached != isLast {
 			return ce // Reordering changed when the goal is reached, so return the steps in their original order.
 		}
-		stepsPerAction[at] = records[i].steps
+		stepsPerAction[position] = records[i].steps
 	}
-	ce.Actions, ce.stepsPerAction = p.actions(), stepsPerAction
+
+	ce.Actions = reordered.actions()
+	ce.stepsPerAction = stepsPerAction
 	return ce
 }
 
@@ -112,30 +134,27 @@ const maxPartialOrders = 1000
 // possible run of one phase.
 func groupedOrder(records []stepRecord) []int {
 	deps := stepDependencies(records)
-	byTerm := make([]int, len(records))
-	for i := range byTerm {
-		byTerm[i] = i
-	}
-	slices.SortStableFunc(byTerm, func(i, k int) int { return cmp.Compare(records[i].term(), records[k].term()) })
-	for orders := [][]int{{}}; ; {
+	byTerm := indexesByTerm(records)
+
+	// The loop ends because a step depends only on earlier ones, so every partial ordering can be extended.
+	orders := [][]int{{}}
+	for {
 		var longer [][]int
-		known := map[string]bool{} // known records each set of placed steps, so that equivalent orderings are extended only once.
+		seen := map[string]bool{} // Orderings of the same set of steps are equivalent, so only the first is kept.
 		for _, order := range orders[:min(maxPartialOrders, len(orders))] {
-			done := make([]byte, len(records))
-			for _, i := range order {
-				done[i] = 1
-			}
+			done := markPlaced(order, len(records))
 			for _, i := range byTerm {
 				if !canPlaceStep(deps, done, i) {
 					continue
 				}
-				next, placed := longestPhase(records, deps, done, phaseKeyOf(&records[i]))
-				if len(order)+len(next) == len(records) {
-					return slices.Concat(order, next)
+
+				phase, placed := longestPhase(records, deps, done, phaseKeyOf(&records[i]))
+				if len(order)+len(phase) == len(records) {
+					return slices.Concat(order, phase)
 				}
-				if !known[string(placed)] {
-					known[string(placed)] = true
-					longer = append(longer, slices.Concat(order, next))
+				if !seen[string(placed)] {
+					seen[string(placed)] = true
+					longer = append(longer, slices.Concat(order, phase))
 				}
 			}
 		}
@@ -143,16 +162,36 @@ func groupedOrder(records []stepRecord) []int {
 	}
 }
 
+// indexesByTerm returns the indexes of the records, stably sorted by the term of the acting node.
+func indexesByTerm(records []stepRecord) []int {
+	indexes := make([]int, len(records))
+	for i := range indexes {
+		indexes[i] = i
+	}
+	slices.SortStableFunc(indexes, func(i, k int) int { return cmp.Compare(records[i].term(), records[k].term()) })
+	return indexes
+}
+
+// markPlaced returns a flag for each of count steps, which is 1 if the step is in order. The flags are bytes so
+// that they can be converted to a map key.
+func markPlaced(order []int, count int) []byte {
+	placed := make([]byte, count)
+	for _, i := range order {
+		placed[i] = 1
+	}
+	return placed
+}
+
 // term returns the term of the acting node after the step, or 0 if no node acts.
 func (s *stepRecord) term() raft.Term {
-	at := s.Node
+	actor := s.Node
 	if s.msg != nil {
-		at = s.msg.To
+		actor = s.msg.To
 	}
-	if at == raft.None || at.IsClient() {
+	if actor == raft.None || actor.IsClient() {
 		return 0
 	}
-	return s.after[at].CurrentTerm
+	return s.after[actor].CurrentTerm
 }
 
 // canPlaceStep reports whether step i is not yet placed and all of its dependencies are.
@@ -166,7 +205,8 @@ func longestPhase(records []stepRecord, deps [][]int, done []byte, key phaseKey)
 	placed = slices.Clone(done)
 	for i := range records {
 		if phaseKeyOf(&records[i]) == key && canPlaceStep(deps, placed, i) {
-			next, placed[i] = append(next, i), 1
+			next = append(next, i)
+			placed[i] = 1
 		}
 	}
 	return next, placed
@@ -177,24 +217,27 @@ func longestPhase(records []stepRecord, deps [][]int, done []byte, key phaseKey)
 // can cross a wait.
 func stepDependencies(records []stepRecord) [][]int {
 	deps := make([][]int, len(records))
-	last := map[raft.NodeID]int{}
-	sender := map[int]int{} // maps an event's sequence number to the step that produced it
+	lastStepOfNode := map[raft.NodeID]int{}
+	stepOfEvent := map[int]int{} // keyed by the event's sequence number
 	for i := range records {
-		s := &records[i]
-		for _, e := range s.events {
-			if from, known := sender[e.Cause]; known && from != i {
-				deps[i] = append(deps[i], from)
+		for _, e := range records[i].events {
+			if cause, found := stepOfEvent[e.Cause]; found && cause != i {
+				deps[i] = append(deps[i], cause)
 			}
-			sender[e.Seq] = i
-			if before, known := last[e.Node]; known && before != i {
-				deps[i] = append(deps[i], before)
+			stepOfEvent[e.Seq] = i
+
+			if previous, found := lastStepOfNode[e.Node]; found && previous != i {
+				deps[i] = append(deps[i], previous)
 			}
-			last[e.Node] = i
+			lastStepOfNode[e.Node] = i
 		}
 	}
+
+	waits := func(i int) bool { return phaseKeyOf(&records[i]).kind == waitPhase }
 	for i := range records {
+		isLast := i == len(records)-1
 		for k := range i {
-			if i == len(records)-1 || phaseKeyOf(&records[i]).kind == waitPhase || phaseKeyOf(&records[k]).kind == waitPhase {
+			if isLast || waits(i) || waits(k) {
 				deps[i] = append(deps[i], k)
 			}
 		}

@@ -31,37 +31,62 @@ func FindObstacle(opts Options) *Obstacle {
 	if len(opts.Goals) != 1 {
 		return nil
 	}
-	if validateRun(opts.Start, opts.Budget) != nil || opts.Budget.validate() != nil || opts.Bounds.validate(initial) != nil {
+	isValid := validateRun(opts.Start, opts.Budget) == nil &&
+		opts.Budget.validate() == nil &&
+		opts.Bounds.validate(initial) == nil
+	if !isValid {
 		return nil
 	}
-	goal, start := opts.Goals[0], summarizeStart(opts.Start)
+	start := summarizeStart(opts.Start)
 	if !start.unmodified {
 		return nil
 	}
+
+	goal := opts.Goals[0]
 	needs := needsOf(goal)
 	mayHaveRequests := len(opts.Budget.Commands) > 0 || start.hasPastRequests || start.mayActOutsideBudget
 	if needs.responses > 0 && !mayHaveRequests {
-		return &Obstacle{Reason: "The goal needs a response to a client, but the budget has no client requests.", Fix: `Add a client request such as "set x 1".`}
+		return &Obstacle{
+			Reason: "The goal needs a response to a client, but the budget has no client requests.",
+			Fix:    `Add a client request such as "set x 1".`,
+		}
 	}
+
 	if goal.Holds != nil && goal.Holds(initial) {
-		return nil
+		return nil // The initial state already meets the remaining requirements.
 	}
 	if reason := start.findImpossibleLog(needs.Logs); reason != "" {
 		return &Obstacle{Reason: reason}
 	}
+	return start.findFixableObstacle(goal, opts.Budget, opts.Bounds.toAbsolute(initial))
+}
+
+// findFixableObstacle returns an obstacle that lists everything in the rules, the budget and the absolute bounds
+// that keeps a search from reaching the goal. It returns nil if it finds nothing.
+func (s *startSummary) findFixableObstacle(goal Goal, budget Budget, bounds Bounds) *Obstacle {
 	var reasons, fixes []string
-	add := func(reason, fix string) { reasons, fixes = append(reasons, reason), append(fixes, fix) }
+	add := func(reason, fix string) {
+		reasons = append(reasons, reason)
+		fixes = append(fixes, fix)
+	}
+
 	if t := goal.Transition; t != nil && t.needsDeviation {
-		if rule := t.Rule.Rule(); rule.IsEnabled(start.rules) {
-			add(fmt.Sprintf("The goal needs a node that breaks the rule “%s”, but that rule is on.", rule.Title), "Turn off that rule.")
+		if rule := t.Rule.Rule(); rule.IsEnabled(s.rules) {
+			add(fmt.Sprintf("The goal needs a node that breaks the rule “%s”, but that rule is on.", rule.Title),
+				"Turn off that rule.")
 		}
 	}
-	if needs.read && !start.hasPastRequests && !slices.ContainsFunc(opts.Budget.Commands, func(c string) bool { return !isSetCommand(c) }) {
-		add("Only a request that reads a value can violate linearizability, but the budget has none.", `Add client requests such as "set x 1" and "get x".`)
+
+	needs := needsOf(goal)
+	if needs.read && !s.hasPastRequests && hasOnlySetCommands(budget.Commands) {
+		add("Only a request that reads a value can violate linearizability, but the budget has none.",
+			`Add client requests such as "set x 1" and "get x".`)
 	}
-	if start.hasOnlyCountedEffects(opts.Budget) {
-		start.findShortfalls(needs, opts.Budget, opts.Bounds.toAbsolute(initial), add)
+	if s.hasOnlyCountedEffects(budget) {
+		s.findBudgetShortfalls(needs, budget, add)
+		s.findBoundShortfalls(needs, bounds, add)
 	}
+
 	if reasons == nil {
 		return nil
 	}
@@ -71,7 +96,8 @@ func FindObstacle(opts Options) *Obstacle {
 // ListUnsafeRules returns the safety rules that are off in run. It reports false if something else may violate an invariant,
 // namely another implementation, a dialect rule, an override or a state that was set by hand.
 func ListUnsafeRules(run *sim.Run) (off []raft.Rule, isOnlyCause bool) {
-	rules, isOnlyCause := run.Config().Rules, summarizeStart(run).unmodified
+	rules := run.Config().Rules
+	isOnlyCause = summarizeStart(run).unmodified
 	for _, rule := range raft.RuleList {
 		if rule.Kind == raft.Safety && !rule.IsEnabled(rules) {
 			off = append(off, rule)
@@ -83,8 +109,10 @@ func ListUnsafeRules(run *sim.Run) (off []raft.Rule, isOnlyCause bool) {
 	return off, isOnlyCause
 }
 
-// isSetCommand reports whether a command is a plain write, whose result does not depend on the state machine.
-func isSetCommand(command string) bool { return strings.HasPrefix(command, "set ") }
+// hasOnlySetCommands reports whether every command is a plain write, whose result does not depend on the state machine.
+func hasOnlySetCommands(commands []string) bool {
+	return !slices.ContainsFunc(commands, func(command string) bool { return !strings.HasPrefix(command, "set ") })
+}
 
 // goalNeeds extends the requirements of a state with those that only an event can have.
 type goalNeeds struct {
@@ -132,32 +160,56 @@ type startSummary struct {
 	hasLeader, hasDown, hasSnapshot, hasPastRequests bool
 }
 
+// summarizeStart describes the end of run, where a search would start.
 func summarizeStart(run *sim.Run) *startSummary {
-	c, state := run.Config(), run.Journal().Last()
-	s := &startSummary{rules: c.Rules, nodes: len(state.Nodes) - 1, followsRaft: true, unmodified: c.Capabilities().Rules && c.Overrides == sim.Config{}.Overrides}
-	s.baseTerm, s.baseLog = MaxTermAndIndex(state)
-	s.term, s.index = s.baseTerm, s.baseLog
+	config := run.Config()
+	state := run.Journal().Last()
+	nodes := state.Nodes[1:] // Node IDs start at 1.
 	clients := run.Cluster().DetachClients()
-	s.mayActOutsideBudget = clients.MayReact()
-	for _, rule := range raft.RuleList {
-		s.followsRaft = s.followsRaft && (rule.Kind != raft.Safety || rule.IsEnabled(c.Rules))
-		s.mayActOutsideBudget = s.mayActOutsideBudget || rule.Kind == raft.Dialect && rule.IsEnabled(c.Rules)
+	term, index := MaxTermAndIndex(state)
+	hasOverrides := config.Overrides != sim.Config{}.Overrides
+	s := &startSummary{
+		rules:               config.Rules,
+		nodes:               len(nodes),
+		term:                term,
+		index:               index,
+		baseTerm:            term,
+		baseLog:             index,
+		unmodified:          config.Capabilities().Rules && !hasOverrides,
+		followsRaft:         true,
+		mayActOutsideBudget: clients.MayReact(),
 	}
-	for n := range run.ActionCount() {
-		switch a := run.Action(n + 1); a.Do {
-		case sim.EditNode, sim.Wipe, sim.Override, sim.ForceConfiguration:
-			s.unmodified = false
-		case sim.Transfer, sim.Join, sim.Leave:
+
+	for _, rule := range raft.RuleList {
+		if rule.Kind == raft.Safety && !rule.IsEnabled(config.Rules) {
+			s.followsRaft = false
+		}
+		if rule.Kind == raft.Dialect && rule.IsEnabled(config.Rules) {
 			s.mayActOutsideBudget = true
-		case sim.Request:
-			s.hasPastRequests = true
-			s.mayActOutsideBudget = s.mayActOutsideBudget || raft.IsMembershipCommand(a.Command)
 		}
 	}
-	for i := range state.Nodes[1:] {
-		s.addNode(&state.Nodes[i+1])
+	for n := 1; n <= run.ActionCount(); n++ {
+		s.addAction(run.Action(n))
+	}
+	for i := range nodes {
+		s.addNode(&nodes[i])
 	}
 	return s
+}
+
+// addAction adds an action of the starting run to the summary.
+func (s *startSummary) addAction(a sim.Action) {
+	switch a.Do {
+	case sim.EditNode, sim.Wipe, sim.Override, sim.ForceConfiguration:
+		s.unmodified = false
+	case sim.Transfer, sim.Join, sim.Leave:
+		s.mayActOutsideBudget = true
+	case sim.Request:
+		s.hasPastRequests = true
+		if raft.IsMembershipCommand(a.Command) {
+			s.mayActOutsideBudget = true
+		}
+	}
 }
 
 // addNode adds a node and its inbox to the summary.
@@ -170,9 +222,11 @@ func (s *startSummary) addNode(n *trace.NodeState) {
 	s.hasDown = s.hasDown || !n.Up
 	s.hasSnapshot = s.hasSnapshot || n.Log.SnapshotIndex > 0
 	s.mayActOutsideBudget = s.mayActOutsideBudget || n.Disk.Writes > 0
+
 	for _, p := range n.Inbox.All() {
 		m := p.Message.Message
-		s.term, s.index = max(s.term, int(m.Term)), max(s.index, int(m.PrevLogIndex)+len(m.Entries))
+		s.term = max(s.term, int(m.Term))
+		s.index = max(s.index, int(m.PrevLogIndex)+len(m.Entries))
 		if m.Type == raft.ClientRequest {
 			s.requests++
 		}
@@ -191,14 +245,17 @@ func (s *startSummary) findImpossibleLog(logs []invariant.RequiredLog) string {
 	if !s.followsRaft || s.mayActOutsideBudget {
 		return ""
 	}
+
 	for _, log := range logs {
 		for i, term := range log.Terms {
 			if term == 0 {
 				return fmt.Sprintf("Entry %d has term 0, but the first term with a leader is term 1.", i+1)
 			}
 			if i > 0 && term < log.Terms[i-1] {
-				return fmt.Sprintf("Entry %d has term %d and follows an entry of term %d, but terms never decrease along a log, "+
-					"because a leader's term is at least as high as that of any entry in its log (§5.3).", i+1, term, log.Terms[i-1])
+				const format = "Entry %d has term %d and follows an entry of term %d, " +
+					"but terms never decrease along a log, " +
+					"because a leader's term is at least as high as that of any entry in its log (§5.3)."
+				return fmt.Sprintf(format, i+1, term, log.Terms[i-1])
 			}
 		}
 	}
@@ -207,11 +264,15 @@ func (s *startSummary) findImpossibleLog(logs []invariant.RequiredLog) string {
 
 // minTimeouts returns a lower bound on the election timeouts that the goal needs.
 func (s *startSummary) minTimeouts(needs goalNeeds) int {
-	elections := int(needs.Term) - s.term
-	needsLeader := needs.Leader || s.followsRaft && int(needs.Index) > s.index // Only a leader creates entries.
-	if needs.election || needsLeader && !s.hasLeader {
+	elections := int(needs.Term) - s.term // Each election raises the highest term by at most one.
+
+	needsNewEntries := s.followsRaft && int(needs.Index) > s.index
+	needsLeader := needs.Leader || needsNewEntries // Only a leader creates entries.
+	if needs.election || (needsLeader && !s.hasLeader) {
 		elections = max(elections, 1)
 	}
+
+	// The current candidates have already timed out.
 	return max(0, elections-s.candidates)
 }
 
@@ -224,34 +285,30 @@ func (s *startSummary) minRequests(needs goalNeeds, timeouts int) (n int) {
 			n -= timeouts + s.candidates
 		}
 		for _, log := range needs.Logs {
-			repeats := 0 // A no-op is the first entry of its term, so any further entry is a command.
-			for i := max(1, s.index); i < len(log.Terms); i++ {
-				if log.Terms[i] == log.Terms[i-1] {
-					repeats++
-				}
-			}
-			n = max(n, repeats)
+			n = max(n, countRepeatedTerms(log.Terms, s.index))
 		}
 	}
+
 	if needs.command && !s.hasPastRequests {
 		n = max(n, 1)
 	}
-	return max(0, n-s.requests)
+	return max(0, n-s.requests) // The requests that are already in flight need no budget.
 }
 
-// findShortfalls calls add for each part of the budget and of the absolute bounds that is too small
-// for the goal.
-func (s *startSummary) findShortfalls(needs goalNeeds, b Budget, bounds Bounds, add func(reason, fix string)) {
-	shortfall := func(need, have int, noun, fix string) {
-		if need > maxBudget {
-			fix = fmt.Sprintf("A budget allows at most %s, so start the search from a later state.", english.Plural(maxBudget, noun, ""))
+// countRepeatedTerms counts the entries after the given log index that have the same term as the preceding entry.
+// A no-op is the first entry of its term, so each of them must be a command.
+func countRepeatedTerms(terms []raft.Term, after int) int {
+	repeats := 0
+	for i := max(1, after); i < len(terms); i++ {
+		if terms[i] == terms[i-1] {
+			repeats++
 		}
-		add(fmt.Sprintf("The goal needs at least %s, but the budget allows %d.", english.Plural(need, noun, ""), have), fix)
 	}
-	timeouts := s.minTimeouts(needs)
-	if timeouts > b.Timeouts {
-		shortfall(timeouts, b.Timeouts, "election timeout", fmt.Sprintf("Raise the budget for timeouts to %d.", timeouts))
-	}
+	return repeats
+}
+
+// maxRequests returns an upper bound on the client requests that the budget adds to those in flight.
+func (s *startSummary) maxRequests(b Budget) int {
 	requests := len(b.Commands) + b.Retries
 	if requests+s.requests > 0 {
 		requests += b.Duplicates // A duplicated request adds another entry.
@@ -259,9 +316,33 @@ func (s *startSummary) findShortfalls(needs goalNeeds, b Budget, bounds Bounds, 
 	if s.rules.Sessions && requests > 0 {
 		requests++ // The client may register a session first.
 	}
-	if need := s.minRequests(needs, max(timeouts, b.Timeouts)); need > requests {
-		shortfall(need, requests, "client request", fmt.Sprintf(`Add %s, such as "set x 1".`, english.Plural(need-requests, "client request", "")))
+	return requests
+}
+
+// findBudgetShortfalls calls add for each part of the budget that is too small for the goal. The budget must
+// satisfy hasOnlyCountedEffects, so it has no membership change.
+func (s *startSummary) findBudgetShortfalls(needs goalNeeds, b Budget, add func(reason, fix string)) {
+	shortfall := func(need, have int, noun, fix string) {
+		if need > maxBudget {
+			limit := english.Plural(maxBudget, noun, "")
+			fix = fmt.Sprintf("A budget allows at most %s, so start the search from a later state.", limit)
+		}
+		needed := english.Plural(need, noun, "")
+		add(fmt.Sprintf("The goal needs at least %s, but the budget allows %d.", needed, have), fix)
 	}
+
+	timeouts := s.minTimeouts(needs)
+	if timeouts > b.Timeouts {
+		fix := fmt.Sprintf("Raise the budget for timeouts to %d.", timeouts)
+		shortfall(timeouts, b.Timeouts, "election timeout", fix)
+	}
+
+	requests := s.minRequests(needs, max(timeouts, b.Timeouts))
+	if allowed := s.maxRequests(b); requests > allowed {
+		fix := fmt.Sprintf(`Add %s, such as "set x 1".`, english.Plural(requests-allowed, "client request", ""))
+		shortfall(requests, allowed, "client request", fix)
+	}
+
 	mayHaveSnapshot := b.Snapshots != 0 || s.hasSnapshot || s.rules.SnapshotAfter != 0
 	if needs.Snapshot && !mayHaveSnapshot && s.followsRaft {
 		shortfall(1, 0, "snapshot", "Raise the budget for snapshots to 1.")
@@ -270,16 +351,24 @@ func (s *startSummary) findShortfalls(needs goalNeeds, b Budget, bounds Bounds, 
 		shortfall(1, 0, "crash", "Raise the budget for crashes to 1.")
 	}
 	if needs.membership {
-		add("The goal needs a membership change, but the budget has no such request.", fmt.Sprintf("Add a client request such as %q.", s.membershipCommand()))
+		add("The goal needs a membership change, but the budget has no such request.",
+			fmt.Sprintf("Add a client request such as %q.", s.membershipCommand()))
 	}
+}
+
+// findBoundShortfalls calls add for each of the absolute bounds that is too low for the goal. The fixes
+// give relative bounds, as [Bounds] does.
+func (s *startSummary) findBoundShortfalls(needs goalNeeds, bounds Bounds, add func(reason, fix string)) {
 	if term := int(needs.Term); term > max(bounds.Terms, s.term) {
 		add(fmt.Sprintf("The goal needs term %d, but the bounds stop at term %d.", term, bounds.Terms),
 			fmt.Sprintf("Raise the bound on new terms to %d.", term-s.baseTerm))
 	}
+
 	if index := int(needs.Index); index > max(bounds.Log, s.index) && s.followsRaft {
 		fix := fmt.Sprintf("Raise the bound on new log entries to %d.", index-s.baseLog)
 		if index > MaxLogLength {
-			fix = fmt.Sprintf("Choose a lower index, because the model checker supports logs of at most %d entries.", MaxLogLength)
+			fix = fmt.Sprintf("Choose a lower index, because the model checker supports logs of at most %d entries.",
+				MaxLogLength)
 		}
 		add(fmt.Sprintf("The goal needs entry %d, but the bounds stop at entry %d.", index, bounds.Log), fix)
 	}

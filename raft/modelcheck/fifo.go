@@ -30,9 +30,13 @@ func (w *worker) fifoFingerprints(msg, ahead *message) []fingerprint {
 	if ahead == nil {
 		return own
 	}
+
 	w.fifoScratch = w.fifoScratch[:0]
 	for i, other := range w.table.messageFingerprints(ahead) {
-		w.fifoScratch = append(w.fifoScratch, fingerprint{raft.Mix(own[i].first, other.first), raft.Mix(other.second, own[i].second)})
+		w.fifoScratch = append(w.fifoScratch, fingerprint{
+			first:  raft.Mix(own[i].first, other.first),
+			second: raft.Mix(other.second, own[i].second),
+		})
 	}
 	return w.fifoScratch
 }

@@ -37,13 +37,19 @@ func subtractFingerprints(dst, src []fingerprint) {
 // canonicalFingerprint returns the fingerprint that identifies a state up to symmetry. It takes the
 // minimum of fingerprints[i]+delta[i] over all node permutations i, and mixes in the budget usage.
 func canonicalFingerprint(fingerprints, delta []fingerprint, usage budgetUsage) fingerprint {
-	delta = delta[:len(fingerprints)]
+	delta = delta[:len(fingerprints)] // This removes the bounds check from the loop.
 	first, second := uint64(math.MaxUint64), uint64(0)
-	for i, s := range fingerprints {
-		a, b := s.first+delta[i].first, s.second+delta[i].second
-		if a < first { // Keep this simple enough to compile to conditional moves, because the branch is unpredictable.
-			first, second = a, b
+	for i, fp := range fingerprints {
+		// Keep this simple enough to compile to conditional moves, because the branch is unpredictable.
+		sumFirst, sumSecond := fp.first+delta[i].first, fp.second+delta[i].second
+		if sumFirst < first {
+			first, second = sumFirst, sumSecond
 		}
 	}
-	return fingerprint{first + raft.Mix(uint64(usage), 0xa54ff53a5f1d36f1), second + raft.Mix(uint64(usage), 0x510e527fade682d1)}
+
+	const firstSalt, secondSalt = 0xa54ff53a5f1d36f1, 0x510e527fade682d1
+	return fingerprint{
+		first:  first + raft.Mix(uint64(usage), firstSalt),
+		second: second + raft.Mix(uint64(usage), secondSalt),
+	}
 }

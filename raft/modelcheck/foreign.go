@@ -16,16 +16,20 @@ import (
 // This file adapts the search to other Raft implementations.
 
 // errUnknownVotes rejects the goals that count the votes in messages, which would accuse a correct node that describes its votes loosely.
-var errUnknownVotes = errors.New("the model checker cannot count the votes of another implementation; search for a violation of Election Safety instead")
+var errUnknownVotes = errors.New("the model checker cannot count the votes of another implementation; " +
+	"search for a violation of Election Safety instead")
 
 // validateCapabilities returns an error if the budget allows a step that the implementation does not
 // support.
 func validateCapabilities(c sim.Config, budget Budget) error {
-	for _, step := range []struct {
+	optionalSteps := []struct {
 		kind stepKind
 		verb sim.Verb
-	}{{stepCrash, sim.Crash}, {stepSnapshot, sim.Compact}, {stepTransfer, sim.Transfer}} {
-		if err := c.CheckSupported(sim.Action{Do: step.verb}); err != nil && budget.counts()[step.kind] > 0 {
+	}{{stepCrash, sim.Crash}, {stepSnapshot, sim.Compact}, {stepTransfer, sim.Transfer}}
+
+	for _, step := range optionalSteps {
+		isBudgeted := budget.counts()[step.kind] > 0
+		if err := c.CheckSupported(sim.Action{Do: step.verb}); err != nil && isBudgeted {
 			return fmt.Errorf("%w; set the budget for %s to 0", err, budgetNames[step.kind])
 		}
 	}
@@ -33,14 +37,19 @@ func validateCapabilities(c sim.Config, budget Budget) error {
 }
 
 // withoutUnknowns returns a copy of o that is safe to check against the invariants. Like package
-// check, it replaces each value that the node did not report with a value that cannot cause a
+// invariant, it replaces each value that the node did not report with a value that cannot cause a
 // violation. prev is the result for the node's previous state. up is false if the node has stopped.
 func withoutUnknowns(o engine.Observation, prev *raft.Visible, up bool) engine.Observation {
-	if o.Unknown|o.Inferred == 0 && (up || o.Role == raft.Follower) {
+	reportsEverything := o.Unknown|o.Inferred == 0
+	hasStaleRole := !up && o.Role != raft.Follower
+	if reportsEverything && !hasStaleRole {
 		return o
 	}
+
+	// Visible is a pointer, so copy its value to leave the caller's unchanged.
 	v := *o.Visible
 	o.Visible = &v
+
 	if !v.Knows(raft.RolePart|raft.TermPart) || !up {
 		v.Role = raft.Follower
 	}
@@ -57,7 +66,8 @@ func withoutUnknowns(o engine.Observation, prev *raft.Visible, up bool) engine.O
 		v.Progress = [raft.MaxNodes + 1]raft.Progress{}
 	}
 	if !v.Knows(raft.LogPart) {
-		o.Log, o.Changed = trace.Log{}, 0
+		o.Log = trace.Log{}
+		o.Changed = 0
 	}
 	return o
 }
@@ -77,11 +87,14 @@ const monitoredBytes = 1 << 10
 
 // observe returns the history after a step, and the invariants that the step violates.
 func (h *monitoredHistory) observe(step safety.Step) (*monitoredHistory, outcomeSet) {
-	m, violations := h.Monitor, outcomeSet(0)
-	for _, p := range m.Observe(step).Problems {
-		invariant, found := invariant.InvariantOf(p.Kind)
-		violations |= violationIf(found && !p.IsWarning, invariant)
+	m := h.Monitor // A copy of a monitor is independent of the original.
+	var violations outcomeSet
+	for _, problem := range m.Observe(step).Problems {
+		violated, found := invariant.InvariantOf(problem.Kind)
+		violations |= violationIf(found && !problem.IsWarning, violated)
 	}
+
+	// Histories are compared by pointer, so keep h if nothing has changed.
 	if after := newMonitoredHistory(m); after.hash != h.hash {
 		return after, violations
 	}
@@ -91,9 +104,16 @@ func (h *monitoredHistory) observe(step safety.Step) (*monitoredHistory, outcome
 // monitorTransition adds the step of another implementation's node to tr. As in package invariant, the monitor then decides on all
 // invariants that concern one node, except for Leader Append-Only.
 func (t *internTable) monitorTransition(tr *transition, after engine.Observation) {
-	const replaced = 1<<invariant.TermsNeverGoBack | 1<<invariant.CommitNeverGoesBack | 1<<invariant.StateNeverGoesBack | 1<<invariant.ConfigurationAgreement
-	if tr.outcomes &^= replaced; after.Request != nil {
-		tr.step, tr.needsHistoryCheck = &safety.Step{ID: 1, Node: after.ID, Request: after.Request, Reply: after.Reply}, true
+	const replaced = 1<<invariant.TermsNeverGoBack |
+		1<<invariant.CommitNeverGoesBack |
+		1<<invariant.StateNeverGoesBack |
+		1<<invariant.ConfigurationAgreement
+	tr.outcomes &^= replaced
+
+	if after.Request != nil {
+		// A transition is shared by many paths, so its step has no meaningful ID.
+		tr.step = &safety.Step{ID: 1, Node: after.ID, Request: after.Request, Reply: after.Reply}
+		tr.needsHistoryCheck = true
 		t.monitor.chargeObjects(monitoredBytes)
 	}
 }
@@ -104,8 +124,10 @@ func knownStates(state *trace.State) []trace.NodeState {
 	nodes := slices.Clone(state.Nodes)
 	for i := range nodes {
 		if n := &nodes[i]; n.Inferred != 0 {
-			o := withoutUnknowns(engine.Observation{Visible: &n.Visible, Log: n.Log}, &raft.Visible{}, n.Up)
-			n.Visible, n.Log = *o.Visible, o.Log
+			observed := engine.Observation{Visible: &n.Visible, Log: n.Log}
+			known := withoutUnknowns(observed, &raft.Visible{}, n.Up)
+			n.Visible = *known.Visible
+			n.Log = known.Log
 		}
 	}
 	return nodes

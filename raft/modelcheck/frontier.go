@@ -57,7 +57,9 @@ func (s successor) shard() uint32 { return s.lengthAndShard % shardCount }
 // reset empties the batch. It releases the buffers that were filled, and reuses the others.
 func (batch *successorBatch) reset() {
 	batch.full, batch.fullBytes = nil, 0
-	batch.successors, batch.states, batch.hits = batch.successors[:0], batch.states[:0], batch.hits[:0]
+	batch.successors = batch.successors[:0]
+	batch.states = batch.states[:0]
+	batch.hits = batch.hits[:0]
 	for shard := range batch.fingerprints {
 		batch.fingerprints[shard] = batch.fingerprints[shard][:0]
 	}
@@ -69,15 +71,20 @@ func (s *search) expandRound(workers []*worker, chunks []packedStates, result *R
 	for len(s.batches) < len(chunks) {
 		s.batches = append(s.batches, &successorBatch{})
 	}
-	batches, goalsDone := s.batches[:len(chunks)], s.unreachedGoals == 0
+	batches := s.batches[:len(chunks)]
+	hadReachedGoals := s.unreachedGoals == 0
+
 	for _, w := range workers {
 		w.syncInternTable()
 	}
-	runParallel(len(workers), len(chunks), func(workerID, i int) { workers[workerID].expandChunk(chunks[i], batches[i]) })
+	runParallel(len(workers), len(chunks), func(workerID, i int) {
+		workers[workerID].expandChunk(chunks[i], batches[i])
+	})
 	if !s.mayContinue() {
 		return false
 	}
-	s.pool = append(s.pool, chunks...)
+	s.pool = append(s.pool, chunks...) // The chunks have been read, so their buffers can be reused.
+
 	for _, w := range workers {
 		result.Transitions += w.stepsTried
 		result.Truncated = result.Truncated || w.truncated
@@ -86,10 +93,18 @@ func (s *search) expandRound(workers []*worker, chunks []packedStates, result *R
 	for _, batch := range batches {
 		s.recordGoalHits(batch.hits, result)
 	}
-	if goalsDone { // This round only collected additional traces, so the frontier is not needed.
+	if hadReachedGoals { // This round only collected additional traces, so the frontier is not needed.
 		return true
 	}
-	runParallel(len(workers), shardCount, func(_, shard int) {
+
+	s.deduplicate(batches, len(workers))
+	return s.enqueueBatches(batches, result)
+}
+
+// deduplicate adds the batches' successors to the visited set, and zeroes the fingerprints of those that it
+// already contained. Each shard takes the batches in order, so the result does not depend on workerCount.
+func (s *search) deduplicate(batches []*successorBatch, workerCount int) {
+	runParallel(workerCount, shardCount, func(_, shard int) {
 		before := s.visited[shard].bytes()
 		for _, batch := range batches {
 			s.yield()
@@ -97,10 +112,20 @@ func (s *search) expandRound(workers []*worker, chunks []packedStates, result *R
 		}
 		s.charge(s.visited[shard].bytes() - before)
 	})
+}
+
+// enqueueBatches appends the new states of deduplicated batches to the frontier, and counts them in result.
+// It returns false if the search was stopped first.
+func (s *search) enqueueBatches(batches []*successorBatch, result *Result) bool {
 	for _, batch := range batches {
 		complete := s.enqueueUnvisited(batch)
-		s.charge((int(s.parents.len) - result.States) * sizeOf[parentEdge]())
-		if result.States = int(s.parents.len); !complete {
+
+		// Every visited state has one parent edge.
+		added := int(s.parents.len) - result.States
+		s.charge(added * sizeOf[parentEdge]())
+		result.States += added
+
+		if !complete {
 			return false
 		}
 	}
@@ -112,10 +137,16 @@ func (s *search) expandRound(workers []*worker, chunks []packedStates, result *R
 func runParallel(workers, jobs int, do func(workerID, job int)) {
 	var taken atomic.Int64
 	work := func(workerID int) {
-		for job := int(taken.Add(1)); job <= jobs; job = int(taken.Add(1)) {
-			do(workerID, job-1)
+		for {
+			job := int(taken.Add(1)) - 1
+			if job >= jobs {
+				return
+			}
+			do(workerID, job)
 		}
 	}
+
+	// The calling goroutine is worker 0.
 	var others sync.WaitGroup
 	for workerID := 1; workerID < min(workers, jobs); workerID++ {
 		others.Go(func() { work(workerID) })
@@ -134,9 +165,13 @@ func (s *search) recordGoalHits(hits []goalHit, result *Result) {
 		if isAlternative && (endsInKnownState || len(result.Counterexamples) >= s.maxTraces) {
 			continue
 		}
-		if len(result.Counterexamples) > 0 && s.anyGoal && !s.mayContinue() {
+
+		// Building a trace takes time, so a search that already has an answer may stop here.
+		hasAnswer := s.anyGoal && len(result.Counterexamples) > 0
+		if hasAnswer && !s.mayContinue() {
 			return
 		}
+
 		s.goalStates[hit.state] = true
 		s.recordGoals(hit.goals, result, s.buildCounterexample(hit.parentEdge))
 	}
@@ -145,8 +180,9 @@ func (s *search) recordGoalHits(hits []goalHit, result *Result) {
 // enqueueUnvisited appends the batch's unvisited successors to the frontier and records their parents.
 // It returns false if the search was stopped first.
 func (s *search) enqueueUnvisited(batch *successorBatch) bool {
-	var read [shardCount]int
-	var states packedStates
+	// The packed states are in the order of the successors, but the fingerprints are grouped by shard.
+	var nextInShard [shardCount]int
+	var states packedStates // the unread part of the current buffer
 	buffers := append(batch.full, batch.states)
 	for _, succ := range batch.successors {
 		if len(states) == 0 {
@@ -155,13 +191,19 @@ func (s *search) enqueueUnvisited(batch *successorBatch) bool {
 			}
 			states, buffers = buffers[0], buffers[1:]
 		}
-		shard := succ.shard()
-		if batch.fingerprints[shard][read[shard]] != (fingerprint{}) {
-			states.setID(s.parents.add(succ.parentEdge))
-			s.charge(s.pool.appendState(&s.frontier, states[:succ.length()]))
-		}
-		read[shard]++
+		encoded := states[:succ.length()]
 		states = states[succ.length():]
+
+		shard := succ.shard()
+		fp := batch.fingerprints[shard][nextInShard[shard]]
+		nextInShard[shard]++
+
+		// Deduplication has zeroed the fingerprints of visited states.
+		if fp != (fingerprint{}) {
+			encoded.setID(s.parents.add(succ.parentEdge))
+			allocated := s.pool.appendState(&s.frontier, encoded)
+			s.charge(allocated)
+		}
 	}
 	return true
 }

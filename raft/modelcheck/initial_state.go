@@ -15,34 +15,61 @@ import (
 // errStopped reports that a search was canceled or ran out of memory before it had an initial state.
 var errStopped = errors.New("the search was stopped")
 
+// maxGoals is the largest number of goals of a search, because a set of goals is a 32-bit mask.
+const maxGoals = 32
+
 // newSearch validates the options and returns a search whose frontier holds the initial state.
 // With errStopped, it also returns the search, whose monitor knows the reason.
 func newSearch(ctx context.Context, opts Options) (*search, error) {
-	if len(opts.Goals) == 0 || len(opts.Goals) > 32 {
-		return nil, errors.New("a search needs 1 to 32 goals")
+	if len(opts.Goals) == 0 || len(opts.Goals) > maxGoals {
+		return nil, fmt.Errorf("a search needs 1 to %d goals", maxGoals)
 	}
+
 	original := opts.Start
 	opts.Start = withManualTimers(original)
-	cluster := opts.Start.Cluster()
-	initial, config := cluster.State(), cluster.Config()
+	initial := opts.Start.Cluster().State()
 	if err := validateRun(opts.Start, opts.Budget); err != nil {
 		return nil, err
 	}
 	if err := opts.Bounds.validate(initial); err != nil {
 		return nil, err
 	}
+
+	s := newEmptySearch(ctx, opts, original, initial)
+	if err := s.prepareGoals(opts); err != nil {
+		return nil, err
+	}
+
+	past := s.table.replayHistory(opts.Start.Journal())
+	if s.isStopped() {
+		return s, errStopped
+	}
+	if err := s.prepareStart(opts, past); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// newEmptySearch returns a search that has no goals, budget or states yet. opts.Start must be the caller's
+// run, original, with manual timers, and initial must be the state at its end.
+func newEmptySearch(ctx context.Context, opts Options, original *sim.Run, initial *trace.State) *search {
+	// The search forks the run to stop its timers, to build a trace and to reorder the trace.
+	const forks = 3
 	m := newMonitor(ctx, opts)
-	m.charge(3 * forkBytes(original)) // The search forks the run to stop its timers, to build a trace and to reorder the trace.
+	m.charge(forks * forkBytes(original))
+
+	cluster := opts.Start.Cluster()
 	s := &search{
 		monitor:        m,
 		goalStates:     map[fingerprint]bool{},
 		table:          newInternTable(m, cluster, initial),
 		bounds:         opts.Bounds.toAbsolute(initial),
 		inOrder:        opts.InOrder,
-		flushesInOrder: config.Rules.AcksInOrder,
+		flushesInOrder: cluster.Config().Rules.AcksInOrder,
 		originalRun:    original,
 		startRun:       opts.Start,
 	}
+
 	for shard := range s.visited {
 		s.visited[shard].yield = s.yield
 	}
@@ -51,55 +78,83 @@ func newSearch(ctx context.Context, opts Options) (*search, error) {
 			s.paused = s.paused.With(raft.NodeID(id))
 		}
 	}
+	return s
+}
+
+// prepareGoals sets the goals of the search. It returns an error if the search cannot check them.
+func (s *search) prepareGoals(opts Options) error {
 	s.setGoals(opts.Goals, opts.AnyGoal)
-	if s.tracksVotes && config.Implementation != nil {
-		return nil, errUnknownVotes
-	}
-	if err := s.prepareConditions(); err != nil {
-		return nil, err
-	}
 	if opts.AnyGoal {
 		s.maxTraces = max(1, opts.MaxTraces)
 	}
-	past := s.table.replayHistory(opts.Start.Journal())
-	hist, nodes := past.history, past.nodes
-	if m.isStopped() {
-		return s, errStopped
+
+	if s.tracksVotes && s.startRun.Cluster().Config().Implementation != nil {
+		return errUnknownVotes
 	}
+	return s.prepareConditions()
+}
+
+// prepareStart sets the budget and the reductions, and puts the initial state on the frontier. The goals must
+// be set, and past must have processed the starting run. It returns an error if the budget is invalid.
+func (s *search) prepareStart(opts Options, past *journalTracker) error {
+	cluster := s.startRun.Cluster()
 	opts.Budget.Commands = withSessionRegistration(cluster, opts.Budget.Commands)
-	s.commands, s.budget = opts.Budget.Commands, opts.Budget.counts()
 	if err := opts.Budget.validate(); err != nil {
-		return nil, err
+		return err
 	}
+	s.commands = opts.Budget.Commands
+	s.budget = opts.Budget.counts()
+
 	expanded, err := s.prepareCommands(cluster)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	initial.Links = expanded.State().Links // New nodes have no links to isolated nodes.
+	s.table.initial.Links = expanded.State().Links // New nodes have no links to isolated nodes.
+
+	// The requests and the reductions depend on whether the search tracks the clients, so that is decided first.
+	hist := s.initialHistory(past, opts)
 	hist.client = s.configureClients(cluster, past.operations)
 	s.prepareRequests(cluster.DetachClients())
+
+	s.table.timed = DependsOnClocks(cluster)
+	s.selectReductions(opts, cluster.Config(), &past.operations)
+	s.countDeviations = opts.countDeviations
+	s.deliversResponsesFirst = opts.deliversResponsesFirst && s.tracksClient && !s.goalsReadResponses
+
+	// The symmetries depend on the initial nodes, and the initial state's fingerprint depends on the symmetries.
+	nodes := s.addInitialNodes(past.nodes, expanded)
+	s.keepSymmetriesOfStart()
+	s.addInitialState(globalState{nodes: nodes}, hist, s.table.initial)
+	return nil
+}
+
+// initialHistory returns the history at the end of the starting run, without the clients' state.
+func (s *search) initialHistory(past *journalTracker, opts Options) history {
+	hist := past.history
+	hist.progress = opts.startProgress
 	if !s.tracksVotes {
 		hist.votes = nil
 	}
-	if config.Implementation != nil {
+	if cluster := s.startRun.Cluster(); cluster.Config().Implementation != nil {
 		hist.monitored = newMonitoredHistory(cluster.Monitor())
 	}
-	hist.progress = opts.startProgress
-	s.table.timed = DependsOnClocks(cluster)
-	s.selectReductions(opts, config, &past.operations)
-	s.countDeviations, s.deliversResponsesFirst = opts.countDeviations, opts.deliversResponsesFirst && s.tracksClient && !s.goalsReadResponses
-	var first globalState
+	return hist
+}
+
+// addInitialNodes interns the first state of every node, and returns the nodes field of the initial [globalState].
+// joined holds the nodes of the starting run. The cluster expanded also has those that a command adds later.
+func (s *search) addInitialNodes(joined nodeStates, expanded *sim.Cluster) []uint32 {
+	var refs []uint32
 	for id := raft.NodeID(1); int(id) <= s.nodeCount; id++ {
-		if int(id) <= len(nodes) {
-			first.nodes = append(first.nodes, s.table.addInitialNode(cluster, nodes[id-1]).internID+1)
+		if int(id) <= len(joined) {
+			interned := s.table.addInitialNode(s.startRun.Cluster(), joined[id-1])
+			refs = append(refs, interned.internID+1)
 		} else {
 			s.table.addInitialNode(expanded, &nodeState{id: id, up: true, log: s.table.logs.empty})
-			first.nodes = append(first.nodes, 0)
+			refs = append(refs, notJoined)
 		}
 	}
-	s.keepSymmetriesOfStart()
-	s.addInitialState(first, hist, initial)
-	return s, nil
+	return refs
 }
 
 // withManualTimers returns run if its timers are manual. Otherwise it returns a fork with manual
@@ -120,7 +175,10 @@ func withManualTimers(run *sim.Run) *sim.Run {
 
 // setGoals stores the goals and determines which information the search must track for them.
 func (s *search) setGoals(goals []Goal, anyGoal bool) {
-	s.goals, s.anyGoal, s.unreachedGoals = goals, anyGoal, uint32(1<<len(goals)-1)
+	s.goals = goals
+	s.anyGoal = anyGoal
+	s.unreachedGoals = uint32(1<<len(goals) - 1) // Every goal's bit is set.
+
 	for _, goal := range goals {
 		s.goalOutcomes |= goal.outcomeBit()
 		s.hasStateGoal = s.hasStateGoal || goal.Holds != nil
@@ -136,17 +194,23 @@ func (s *search) setGoals(goals []Goal, anyGoal bool) {
 // prepareCommands records which commands add nodes or need a session. It returns a copy of the
 // cluster that includes the initial state of those nodes, or an error if a command is invalid.
 func (s *search) prepareCommands(cluster *sim.Cluster) (*sim.Cluster, error) {
-	expanded, rules := cluster.Clone(), cluster.Config().Rules
-	s.nodeCount = len(expanded.State().Nodes) - 1
+	expanded := cluster.Clone()
+	rules := cluster.Config().Rules
+	s.nodeCount = len(expanded.State().Nodes) - 1 // Index 0 is unused.
 	for _, command := range s.commands {
-		if err := expanded.Apply(sim.Action{Do: sim.Request, Node: 1, Command: command, Hold: sim.HoldRequest}); err != nil {
+		// The simulator creates a joining node when the request is sent, so the request need not be delivered.
+		request := sim.Action{Do: sim.Request, Node: 1, Command: command, Hold: sim.HoldRequest}
+		if err := expanded.Apply(request); err != nil {
 			return nil, fmt.Errorf("%q: %w", command, err)
 		}
+
 		before := s.nodeCount
 		s.nodeCount = len(expanded.State().Nodes) - 1
 		if s.nodeCount > before && cluster.IsPartitioned() {
-			return nil, fmt.Errorf("%q: the model checker cannot start a new node during a partition; send the command before the search, or heal the network", command)
+			return nil, fmt.Errorf("%q: the model checker cannot start a new node during a partition; "+
+				"send the command before the search, or heal the network", command)
 		}
+
 		s.joiningNodes = append(s.joiningNodes, raft.FirstNodes(s.nodeCount)&^raft.FirstNodes(before))
 		s.needsSession = append(s.needsSession, rules.NeedsSession(command))
 	}
@@ -162,12 +226,15 @@ func (s *search) prepareRequests(clients sim.DetachedClients) {
 	if s.tracksClient {
 		return
 	}
+
+	// The detached clients number the new requests as the simulator would.
 	ids := slices.Clone(clients.Retryable()[:s.earlierRequests])
 	for _, command := range s.commands {
 		var request sim.SentRequest
 		clients, request = clients.Request(sim.Action{Command: command})
 		ids = append(ids, request.Serial)
 	}
+
 	for _, id := range ids {
 		requests := make([]*message, s.nodeCount)
 		for i := range requests {
@@ -186,7 +253,8 @@ func (s *search) prepareRequests(clients sim.DetachedClients) {
 // withSessionRegistration prepends a Register command if a command needs a client session and the
 // client has none.
 func withSessionRegistration(cluster *sim.Cluster, commands []string) []string {
-	clients, rules := cluster.DetachClients(), cluster.Config().Rules
+	clients := cluster.DetachClients()
+	rules := cluster.Config().Rules
 	open, opening := clients.Session(raft.Client)
 	firstNeeding := slices.IndexFunc(commands, rules.NeedsSession)
 	if firstNeeding < 0 || open || opening {
@@ -203,17 +271,22 @@ func withSessionRegistration(cluster *sim.Cluster, commands []string) []string {
 func (s *search) addInitialState(st globalState, hist history, initial *trace.State) {
 	st.history = s.table.internHistory(hist, &history{}).internID
 	for p := range inFlightPackets(initial) {
-		if p.Hold != trace.HeldOnLink && (s.tracksClient || !p.To.IsClient()) {
+		// A cut link stays cut, and a search that does not track the clients leaves their responses out.
+		isTracked := s.tracksClient || !p.To.IsClient()
+		if p.Hold != trace.HeldOnLink && isTracked {
 			st.messages = append(st.messages, s.table.internMessage(p.Message.Message).internID)
 		}
 	}
 	encoded := packedStates{}.appendState(&st)
+
 	w := s.newWorker()
 	defer w.release()
 	root := w.fingerprintOf(encoded)
 	s.visited[root.shard()].add(root)
+
 	encoded.setID(s.parents.add(parentEdge{}))
-	s.charge(s.visited[root.shard()].bytes() + s.pool.appendState(&s.frontier, encoded))
+	frontierBytes := s.pool.appendState(&s.frontier, encoded)
+	s.charge(s.visited[root.shard()].bytes() + frontierBytes)
 }
 
 // replayHistory reads a journal and returns a tracker that has processed its events.
@@ -245,95 +318,144 @@ type journalTracker struct {
 
 // newJournalTracker returns a tracker that has processed no events.
 func newJournalTracker(journal *trace.Journal, logs *logTable) *journalTracker {
-	return &journalTracker{journal: journal, logs: logs, state: trace.NewState(journal.Nodes()), nodes: make(nodeStates, journal.TotalNodes())}
+	return &journalTracker{
+		journal: journal,
+		logs:    logs,
+		state:   trace.NewState(journal.Nodes()),
+		nodes:   make(nodeStates, journal.TotalNodes()),
+	}
 }
 
 // fork returns a copy of the tracker that continues with journal, which must start with the events
 // already processed.
 func (t *journalTracker) fork(journal *trace.Journal) *journalTracker {
 	next := *t
-	next.journal, next.state, next.nodes = journal, t.state.Clone(), slices.Clone(t.nodes)
+	next.journal = journal
+	next.state = t.state.Clone()
+	next.nodes = slices.Clone(t.nodes)
 	return &next
 }
 
 // processEvent advances the tracker by one event and returns the transition goals that the event
 // reaches.
-func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
+func (t *journalTracker) processEvent(e *trace.Event) outcomeSet {
 	t.state.Apply(e)
+	var handled *raft.Message
+	if e.Kind == trace.Handle {
+		handled = t.journal.Message(e.Message).Message
+	}
+	t.trackOperations(e, handled)
+	if e.Node == raft.None || e.Node.IsClient() {
+		return 0
+	}
+
+	prev, cur := t.advanceNode(e, handled)
+	t.trackEditedCommands(e, cur)
+
+	// As in the search, the goals see the history from before the event.
+	const allGoals = ^outcomeSet(0)
+	local := localTransitionOutcomes(prev, cur, handled, e.Notes.All())
+	outcomes := globalTransitionOutcomes(local, allGoals, t.nodes, prev, cur, &t.history)
+
+	outcomes |= t.trackVotes(e, prev, cur)
+	t.updateHistory(e, prev, cur)
+	return outcomes
+}
+
+// trackOperations records the requests that clients send in e, and the response that a client receives.
+// handled is the message that the event delivers, or nil.
+func (t *journalTracker) trackOperations(e *trace.Event, handled *raft.Message) {
 	for i := range e.NewMessages {
 		if m := e.NewMessages[i].Message; m.Type == raft.ClientRequest {
 			t.operations.addAttempt(m)
 		}
 	}
-	var m *raft.Message
-	if e.Kind == trace.Handle {
-		m = t.journal.Message(e.Message).Message
+	if e.Node.IsClient() && handled != nil {
+		t.operations.receive(handled)
 	}
-	if e.Node.IsClient() && m != nil {
-		t.operations.receive(m)
-	}
-	if e.Node == raft.None || e.Node.IsClient() {
-		return 0
-	}
+}
+
+// advanceNode updates the event's node in t.nodes from t.state, and returns its states before and after the event.
+// handled is the message that the event delivers, or nil.
+func (t *journalTracker) advanceNode(e *trace.Event, handled *raft.Message) (prev, cur *nodeState) {
 	for len(t.nodes) < int(e.Node) { // The node joined after the start of the run.
 		t.nodes = append(t.nodes, nil)
 	}
-	n, prev := &t.state.Nodes[e.Node], t.nodes[e.Node-1]
-	if prev == nil {
+	prev = t.nodes[e.Node-1]
+	if prev == nil { // This is the node's first event.
 		prev = &nodeState{id: e.Node, log: t.logs.empty, observed: engine.Observation{Visible: &raft.Visible{}}}
 	}
-	visible := n.Visible
-	cur := &nodeState{
-		id:       e.Node,
-		up:       n.Up,
-		observed: engine.Observation{Visible: &visible, Log: n.Log, Changed: firstChangedIndex(e, prev), Pairs: n.StateMachine},
+
+	n := &t.state.Nodes[e.Node]
+	visible := n.Visible // Later events modify t.state in place.
+	observed := engine.Observation{
+		Visible: &visible,
+		Log:     n.Log,
+		Changed: firstChangedIndex(e, prev),
+		Pairs:   n.StateMachine,
 	}
-	cur.observed = withoutUnknowns(cur.observed, prev.observed.Visible, n.Up)
+	cur = &nodeState{id: e.Node, up: n.Up, observed: withoutUnknowns(observed, prev.observed.Visible, n.Up)}
 	cur.log = t.logs.intern(prev.log, cur.observed.Log)
-	source := raft.Term(0)
-	if m != nil && m.Type == raft.AppendEntries {
-		source = m.Term
-	}
+
+	var sourceTerm raft.Term // the term of the leader that supplied any new entries
 	if n.Role == raft.Leader && e.Kind != trace.Edit {
-		source = n.CurrentTerm
+		sourceTerm = n.CurrentTerm
+	} else if hasType(handled, raft.AppendEntries) {
+		sourceTerm = handled.Term
 	}
-	cur.fromLeaderMask = fromLeaderMaskAfter(prev, cur, source)
+	cur.fromLeaderMask = fromLeaderMaskAfter(prev, cur, sourceTerm)
+
 	t.nodes[e.Node-1] = cur
-	t.trackEditedCommands(e, cur)
-	outcomes = globalTransitionOutcomes(localTransitionOutcomes(prev, cur, m, e.Notes.All()), ^outcomeSet(0), t.nodes, prev, cur, &t.history)
-	if e.Kind != trace.Edit && e.Kind != trace.Wipe { // A manual change to votedFor is not a vote.
-		var sent []raft.Message
-		for i := range e.NewMessages {
-			sent = append(sent, *e.NewMessages[i].Message)
-		}
-		var more outcomeSet
-		t.history, more = t.history.recordVotes(votesCast(prev, cur, sent), prev, cur)
-		outcomes |= more
+	return prev, cur
+}
+
+// trackVotes records the votes that the event's node casts, and returns the voting lemmas that it violates.
+func (t *journalTracker) trackVotes(e *trace.Event, prev, cur *nodeState) (outcomes outcomeSet) {
+	if e.Kind == trace.Edit || e.Kind == trace.Wipe {
+		return 0 // A manual change to votedFor is not a vote.
 	}
-	if index := min(int(cur.observed.CommitIndex), cur.log.length); e.Kind == trace.Edit && index > int(prev.observed.CommitIndex) {
-		t.history.recordEditedCommit(cur, index)
-		// The check below must not take the edit for a commit by a leader.
-		edited, visible := nodeState{id: prev.id, up: prev.up, log: prev.log, observed: prev.observed}, *prev.observed.Visible
-		visible.CommitIndex = cur.observed.CommitIndex
-		edited.observed.Visible = &visible
-		prev = &edited
+
+	var sent []raft.Message
+	for i := range e.NewMessages {
+		sent = append(sent, *e.NewMessages[i].Message)
 	}
-	if needsHistoryCheck(prev, cur) {
-		t.history, _ = t.history.checkStep(t.nodes, prev, cur)
-	}
+	t.history, outcomes = t.history.recordVotes(votesCast(prev, cur, sent), prev, cur)
 	return outcomes
+}
+
+// updateHistory records the leaders, commits and applied entries of an event that takes its node from prev to cur.
+func (t *journalTracker) updateHistory(e *trace.Event, prev, cur *nodeState) {
+	if e.Kind == trace.Edit && cur.committedLength() > int(prev.observed.CommitIndex) {
+		t.history.recordEditedCommit(cur, cur.committedLength())
+
+		// The check below must not take the edit for a commit by a leader, so it gets a copy of prev that
+		// already has the new commit index.
+		visible := *prev.observed.Visible
+		visible.CommitIndex = cur.observed.CommitIndex
+		prev = &nodeState{id: prev.id, up: prev.up, log: prev.log, observed: prev.observed}
+		prev.observed.Visible = &visible
+	}
+
+	if needsHistoryCheck(prev, cur) {
+		t.history, _ = t.history.checkStep(t.nodes, prev, cur) // Package invariant reports a run's violations.
+	}
 }
 
 // trackEditedCommands adds the commands that edits append to the operation history, as package invariant
 // does. The argument cur is the event's node after the event.
 func (t *journalTracker) trackEditedCommands(e *trace.Event, cur *nodeState) {
-	for i, entry := range e.Entries {
-		if index := cur.log.length - len(e.Entries) + i + 1; e.Kind == trace.Edit && index > t.observedIndex {
-			t.operations.addEditedCommand(editedCommand{cur.log.prefixOfLength(index), entry.Command})
+	if e.Kind == trace.Edit {
+		firstIndex := cur.log.length - len(e.Entries) + 1
+		for i, entry := range e.Entries {
+			if index := firstIndex + i; index > t.observedIndex {
+				t.operations.addEditedCommand(editedCommand{log: cur.log.prefixOfLength(index), command: entry.Command})
+			}
 		}
 	}
-	if slices.ContainsFunc(e.NewMessages, func(m trace.Message) bool { return revealsState(m.Message) }) {
-		t.observedIndex = max(t.observedIndex, min(int(cur.observed.LastApplied), cur.log.length))
+
+	isObserved := slices.ContainsFunc(e.NewMessages, func(m trace.Message) bool { return revealsState(m.Message) })
+	if isObserved {
+		t.observedIndex = max(t.observedIndex, cur.appliedLength())
 		t.operations.observeEdits(cur)
 	}
 }
@@ -341,9 +463,9 @@ func (t *journalTracker) trackEditedCommands(e *trace.Event, cur *nodeState) {
 // firstChangedIndex returns the lowest log index that an event removed or appended, or 0 if the log
 // is unchanged.
 func firstChangedIndex(e *trace.Event, prev *nodeState) raft.Index {
-	last, cut := e.Value(trace.LogTruncatedTo)
+	last, isTruncated := e.Value(trace.LogTruncatedTo)
 	switch {
-	case cut:
+	case isTruncated:
 		return raft.Index(last) + 1
 	case len(e.Entries) > 0:
 		return raft.Index(prev.log.length) + 1

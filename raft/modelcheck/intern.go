@@ -17,13 +17,16 @@ import (
 // transitions. Many global states share few node states, so a global state is just a list of IDs,
 // and the Raft code runs only once per transition. The table is safe for concurrent use.
 type internTable struct {
-	monitor           *monitor
-	startTime         int64 // startTime is the time of every input, because waiting moves the nodes' deadlines instead of the clock.
-	timed             bool  // timed is true if a rule depends on clocks, so that election timers must not fire early.
-	nodeConfigs       [raft.MaxNodes + 1]sim.NodeConfig
-	waitDuration      int64                     // duration of a wait step in milliseconds
-	initial           *trace.State              // initial is the state at the start of the search. Links that are cut in this state stay cut.
-	permutations      [][]raft.NodeID           // the node permutations for symmetry reduction; the first is the identity
+	monitor *monitor
+	// startTime is the time of every input, because waiting moves the nodes' deadlines instead of the clock.
+	startTime    int64
+	timed        bool // timed is true if a rule depends on clocks, so that election timers must not fire early.
+	nodeConfigs  [raft.MaxNodes + 1]sim.NodeConfig
+	waitDuration int64 // duration of a wait step in milliseconds
+	// initial is the state at the start of the search. Links that are cut in this state stay cut.
+	initial *trace.State
+	// permutations holds the node permutations for symmetry reduction. The first is the identity.
+	permutations      [][]raft.NodeID
 	clearsDeadFields  bool                      // whether the DeadFields reduction is active
 	eventCondition    *invariant.EventCondition // the EventCondition field of the goal that sets it, or nil
 	initialNodes      []*nodeState              // the state of each node at the start of the search
@@ -80,15 +83,18 @@ type nodeState struct {
 	pendingWrites    packedInput // number of unflushed writes, capped at maxPendingWrites
 	// logHash is a hash of the node's log state. It is part of the cache key for invariant checks that compare the
 	// logs of several nodes.
-	logHash      uint64
-	fingerprints atomic.Pointer[[]fingerprint] // fingerprints caches the state's hash under each permutation of node IDs. It is nil until first needed.
-	reducer      engine.Reducer                // reducer is the node field as an engine.Reducer, or nil if the node does not implement that interface.
-	log          *logPrefix                    // the full log, including entries compacted into a snapshot
+	logHash uint64
+	// fingerprints caches the state's hash under each permutation of node IDs. It is nil until first needed.
+	fingerprints atomic.Pointer[[]fingerprint]
+	// reducer is the node field as an engine.Reducer, or nil if the node does not implement that interface.
+	reducer engine.Reducer
+	log     *logPrefix // the full log, including entries compacted into a snapshot
 
-	fromLeaderMask uint64      // bit i is set if entry i+1 came directly from the leader of its own term
-	hash           hash128     // identifies the state in the intern table
-	node           engine.Node // node is the Raft node in this state. It is shared, so it must be cloned before it is stepped.
-	observed       engine.Observation
+	fromLeaderMask uint64  // bit i is set if entry i+1 came directly from the leader of its own term
+	hash           hash128 // identifies the state in the intern table
+	// node is the Raft node in this state. It is shared, so it must be cloned before it is stepped.
+	node     engine.Node
+	observed engine.Observation
 
 	parent *nodeState // the state and input that first produced this state; nil for an initial state
 	cause  packedInput
@@ -109,20 +115,24 @@ type message struct {
 
 // transition is the memoized result of giving one input to one node state.
 type transition struct {
-	next                *nodeState
-	sent                []*message
-	outcomes            outcomeSet   // outcomes holds the violations and goals that can be detected from this node alone.
-	needsHistoryCheck   bool         // needsHistoryCheck is true if the transition must be checked against past leaders, commits and applied entries.
-	deviates            bool         // whether the node deviated from Raft because of a toggled rule
-	votes               []vote       // the votes that the node casts
-	responses           []*message   // messages to clients
-	matchedEvents       uint16       // the event patterns of internTable.eventCondition that the transition matches
+	next *nodeState
+	sent []*message
+	// outcomes holds the violations and goals that can be detected from this node alone.
+	outcomes outcomeSet
+	// needsHistoryCheck is true if the transition must be checked against past leaders, commits and applied entries.
+	needsHistoryCheck bool
+	deviates          bool       // whether the node deviated from Raft because of a toggled rule
+	votes             []vote     // the votes that the node casts
+	responses         []*message // messages to clients
+	// matchedEvents holds the event patterns of internTable.eventCondition that the transition matches.
+	matchedEvents       uint16
 	election, heartbeat raft.TimerOp // what the node does to its timers
-	sourceTerm          raft.Term
-	step                *safety.Step                  // step is the request and the reply of another implementation's node, or nil.
-	delta               atomic.Pointer[[]fingerprint] // the change to a state's fingerprints, or nil until first needed
+	// step is the request and the reply of another implementation's node, or nil.
+	step  *safety.Step
+	delta atomic.Pointer[[]fingerprint] // the change to a state's fingerprints, or nil until first needed
 }
 
+// newInternTable returns an empty table for a search that starts from cluster, whose state is given.
 func newInternTable(m *monitor, cluster *sim.Cluster, state *trace.State) *internTable {
 	first := raft.Configuration{Voters: raft.FirstNodes(cluster.Config().Nodes)}
 	return &internTable{
@@ -141,10 +151,13 @@ func newInternTable(m *monitor, cluster *sim.Cluster, state *trace.State) *inter
 // addInitialNode interns the state of a node at the start of the search. The tracked argument
 // identifies the node in cluster and supplies the fields that were derived from the journal.
 func (t *internTable) addInitialNode(cluster *sim.Cluster, tracked *nodeState) *nodeState {
-	node, shutDown := cluster.CloneNode(tracked.id), cluster.Stopped().Has(tracked.id)
+	node := cluster.CloneNode(tracked.id)
+	shutDown := cluster.Stopped().Has(tracked.id)
 	t.nodeConfigs[tracked.id] = cluster.NodeConfig(tracked.id)
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	reducer := t.reduceNode(node)
 	prev := tracked.observed.Visible
 	if prev == nil { // The node has not joined yet.
@@ -163,6 +176,7 @@ func (t *internTable) addInitialNode(cluster *sim.Cluster, tracked *nodeState) *
 	if t.timed {
 		s.timeUntilTimeout = int32(cluster.TimeUntilElectionTimeout(s.id))
 	}
+
 	s = t.internNodeLocked(s)
 	t.monitor.chargeObjects(node.UnsharedBytes(node))
 	t.initialNodes = append(t.initialNodes, s)
@@ -172,13 +186,26 @@ func (t *internTable) addInitialNode(cluster *sim.Cluster, tracked *nodeState) *
 // internNodeLocked returns the interned node state that equals s, adding s if there is none. The
 // caller must hold the lock.
 func (t *internTable) internNodeLocked(s *nodeState) *nodeState {
-	h := raft.Mix(s.node.Fingerprint(), uint64(s.timeUntilTimeout)<<8|uint64(s.id)<<1|boolToBit(s.up))
-	s.hash = hash128{raft.Mix(h, s.fromLeaderMask), raft.Mix(s.fromLeaderMask+0x51ed270b, raft.Mix(h, s.log.chainDigest))}
+	// The node's own fingerprint leaves out what the search tracks for it. The two words of the hash
+	// mix those values in different orders.
+	const salt = 0x51ed270b
+	status := uint64(s.timeUntilTimeout)<<8 | uint64(s.id)<<1 | boolToBit(s.up)
+	nodeHash := raft.Mix(s.node.Fingerprint(), status)
+	s.hash = hash128{
+		raft.Mix(nodeHash, s.fromLeaderMask),
+		raft.Mix(s.fromLeaderMask+salt, raft.Mix(nodeHash, s.log.chainDigest)),
+	}
 	if existing := t.nodesByHash[s.hash]; existing != nil {
 		return existing
 	}
-	s.role, s.term, s.pendingWrites = s.observed.Role, s.observed.CurrentTerm, packedInput(min(s.observed.Disk.Writes, maxPendingWrites))
-	s.logHash = raft.Mix(raft.Mix(s.log.chainDigest, s.fromLeaderMask), uint64(s.durableLength())<<8|uint64(s.id))
+
+	// Only a new state needs its derived fields.
+	s.role = s.observed.Role
+	s.term = s.observed.CurrentTerm
+	s.pendingWrites = packedInput(min(s.observed.Disk.Writes, maxPendingWrites))
+	entriesHash := raft.Mix(s.log.chainDigest, s.fromLeaderMask)
+	s.logHash = raft.Mix(entriesHash, uint64(s.durableLength())<<8|uint64(s.id))
+
 	s.internID = t.nodes.add(s)
 	t.nodesByHash[s.hash] = s
 	t.monitor.chargeObjects(sizeOf[nodeState]() + indexBytes)
@@ -190,11 +217,17 @@ func (t *internTable) internMessageLocked(m *raft.Message) *message {
 	if !t.keepsAttemptFlags {
 		m = withoutAttemptFlags(m)
 	}
-	h := messageDigest(m)
-	hash := hash128{raft.Mix(h, uint64(m.From)<<8|uint64(m.To)), raft.Mix(uint64(m.To)<<8|uint64(m.From), h^0x2545f491)}
+
+	// The two words of the hash mix the content and the link in different orders.
+	const salt = 0x2545f491
+	content := messageDigest(m)
+	link := uint64(m.From)<<8 | uint64(m.To)
+	reverseLink := uint64(m.To)<<8 | uint64(m.From)
+	hash := hash128{raft.Mix(content, link), raft.Mix(reverseLink, content^salt)}
 	if existing := t.messagesByHash[hash]; existing != nil {
 		return existing
 	}
+
 	msg := &message{hash: hash, from: m.From, to: m.To, term: m.Term, raw: m}
 	msg.singleton = []*message{msg}
 	msg.internID = t.messages.add(msg)
@@ -225,16 +258,19 @@ func withoutAttemptFlags(m *raft.Message) *raft.Message {
 // internHistory returns the interned history that equals h, adding h if there is none. h must be
 // derived from prev.
 func (t *internTable) internHistory(h history, prev *history) *history {
-	h.hash = h.permutedHash(t.permutations[0])
+	h.hash = h.permutedHash(t.permutations[0]) // The first permutation is the identity.
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if existing := t.historiesByHash[h.hash]; existing != nil {
 		return existing
 	}
+
 	h.fingerprints = make([]fingerprint, len(t.permutations))
 	for i, perm := range t.permutations {
 		h.fingerprints[i] = h.permutedHash(perm).fingerprint()
 	}
+
 	interned := &h
 	interned.internID = t.histories.add(interned)
 	t.historiesByHash[h.hash] = interned
@@ -256,27 +292,61 @@ func (t *internTable) applyInput(s *nodeState, in packedInput) *transition {
 	return t.applyInputLocked(s, in)
 }
 
+// applyInputLocked is like applyInput, but the caller must hold the lock. If the node cannot be run, it fails
+// the search and returns a transition that changes nothing.
 func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition {
-	key := transitionKey{s.internID, in}
+	key := transitionKey{node: s.internID, in: in}
 	if existing := t.transitions[key]; existing != nil {
 		return existing
 	}
+
 	if in >= inputElapse {
 		t.transitions[key] = &transition{next: t.elapseLocked(s, in)}
 		t.monitor.chargeObjects(sizeOf[transition]() + indexBytes)
 		return t.transitions[key]
 	}
-	node := s.node.Clone()
+
 	decoded := t.decodeInput(in)
-	out := node.Step(&decoded)
-	up := !in.isKind(inputCrash) && (s.up || in == inputBoot)
-	if d := out.Diagnostics; d != nil && d.Err != nil {
-		t.monitor.fail(&sim.NodeError{Node: s.id, Err: d.Err})
+	next, out, err := t.stepNodeLocked(s, in, &decoded)
+	if err != nil {
+		t.monitor.fail(err)
 		return &transition{next: s}
-	} else if d != nil && d.Fault != nil {
-		up = false
 	}
-	reducer := t.reduceNode(node)
+	knownMessages := len(t.messagesByHash)
+	tr := t.newTransitionLocked(s, next, decoded.Message, out)
+	t.transitions[key] = tr
+
+	// A new state retains the stepped node, and a new message retains the buffers of its sender.
+	bytes := sizeOf[transition]() + indexBytes + sliceBytes(tr.sent) + sliceBytes(tr.votes) + sliceBytes(tr.responses)
+	isNewState := tr.next == next
+	hasNewMessage := len(t.messagesByHash) > knownMessages
+	if isNewState || hasNewMessage {
+		bytes += next.node.UnsharedBytes(s.node)
+	}
+	t.monitor.chargeObjects(bytes)
+	t.chargeLogsLocked()
+	return tr
+}
+
+// stepNodeLocked gives an input, in its packed and decoded forms, to a copy of the node in s. It returns the
+// resulting state, which is not interned yet, and the node's output. The caller must hold the lock.
+func (t *internTable) stepNodeLocked(
+	s *nodeState, in packedInput, decoded *engine.Input,
+) (*nodeState, *engine.Output, error) {
+	node := s.node.Clone()
+	out := node.Step(decoded)
+
+	up := !in.isKind(inputCrash) && (s.up || in == inputBoot)
+	if d := out.Diagnostics; d != nil {
+		if d.Err != nil {
+			return nil, nil, &sim.NodeError{Node: s.id, Err: d.Err}
+		}
+		if d.Fault != nil {
+			up = false // A node whose code fails counts as crashed.
+		}
+	}
+
+	reducer := t.reduceNode(node) // This may clear dead fields, so it precedes the observation.
 	next := &nodeState{
 		id:       s.id,
 		reducer:  reducer,
@@ -288,43 +358,55 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 		cause:    in,
 	}
 	next.timeUntilTimeout = t.timeUntilTimeoutAfter(s, out.Election)
-	tr := &transition{election: out.Election, heartbeat: out.Heartbeat}
-	if m := decoded.Message; m != nil && m.Type == raft.AppendEntries {
-		tr.sourceTerm = m.Term
-	}
-	if next.observed.Role == raft.Leader {
-		tr.sourceTerm = next.observed.CurrentTerm
-	}
 	next.log = t.logs.intern(s.log, next.observed.Log)
-	next.fromLeaderMask = fromLeaderMaskAfter(s, next, tr.sourceTerm)
-	tr.outcomes = localViolations(s, next, in) | localTransitionOutcomes(s, next, decoded.Message, slices.Values(out.Notes))
-	tr.matchedEvents = t.matchEvents(s, next, out)
-	tr.votes = votesCast(s, next, out.Messages)
+	next.fromLeaderMask = fromLeaderMaskAfter(s, next, sourceTermOf(next, decoded.Message))
+	return next, out, nil
+}
+
+// sourceTermOf returns the term of the leader that supplied any new entries in a step, or 0 if there is none.
+// cur is the node's state after the step, and handled is the message that it received, or nil.
+func sourceTermOf(cur *nodeState, handled *raft.Message) raft.Term {
+	switch {
+	case cur.observed.Role == raft.Leader:
+		return cur.observed.CurrentTerm
+	case hasType(handled, raft.AppendEntries):
+		return handled.Term
+	}
+	return 0
+}
+
+// newTransitionLocked interns next and the messages in out, and returns the transition from prev to next.
+// handled is the message that the node received, or nil. The caller must hold the lock.
+func (t *internTable) newTransitionLocked(
+	prev, next *nodeState, handled *raft.Message, out *engine.Output,
+) *transition {
+	violations := localViolations(prev, next, next.cause)
+	goals := localTransitionOutcomes(prev, next, handled, slices.Values(out.Notes))
+	tr := &transition{
+		election:      out.Election,
+		heartbeat:     out.Heartbeat,
+		outcomes:      violations | goals,
+		matchedEvents: t.matchEvents(prev, next, out),
+		votes:         votesCast(prev, next, out.Messages),
+		deviates:      slices.ContainsFunc(out.Notes, isDeviation),
+	}
 	tr.next = t.internNodeLocked(next)
-	knownMessages := len(t.messagesByHash)
+	tr.needsHistoryCheck = needsHistoryCheck(prev, tr.next)
+
+	// A message on a cut link is left out, because the link stays cut for the whole search.
 	for i := range out.Messages {
-		switch m := &out.Messages[i]; {
-		case m.To.IsClient():
+		m := &out.Messages[i]
+		if m.To.IsClient() {
 			response := *m // The copy does not retain the node's output buffer.
 			tr.responses = append(tr.responses, t.internMessageLocked(&response))
-		case t.initial.Links[m.From][m.To] == trace.Open:
+		} else if t.initial.Links[m.From][m.To] == trace.Open {
 			tr.sent = append(tr.sent, t.internMessageLocked(m))
 		}
 	}
-	for _, n := range out.Notes {
-		tr.deviates = tr.deviates || n.Code.Kind().Flags&raft.Deviates != 0
-	}
-	tr.needsHistoryCheck = needsHistoryCheck(s, tr.next)
-	if next.observed.Reply != nil {
+
+	if next.observed.Reply != nil { // The node runs another implementation.
 		t.monitorTransition(tr, next.observed)
 	}
-	t.transitions[key] = tr
-	bytes := sizeOf[transition]() + indexBytes + sliceBytes(tr.sent) + sliceBytes(tr.votes) + sliceBytes(tr.responses)
-	if tr.next == next || len(t.messagesByHash) > knownMessages { // A new message retains the buffers of its sender.
-		bytes += node.UnsharedBytes(s.node)
-	}
-	t.monitor.chargeObjects(bytes)
-	t.chargeLogsLocked()
 	return tr
 }
 
@@ -341,7 +423,9 @@ func (t *internTable) nodeFingerprints(s *nodeState) []fingerprint {
 	if existing := s.fingerprints.Load(); existing != nil {
 		return *existing
 	}
-	return t.computeFingerprints(&s.fingerprints, func(perm []raft.NodeID) hash128 { return t.permuteNode(s, perm).hash })
+	return t.computeFingerprints(&s.fingerprints, func(perm []raft.NodeID) hash128 {
+		return t.permuteNode(s, perm).hash
+	})
 }
 
 // messageFingerprints returns the message's contribution to a global state's fingerprint under each
@@ -350,14 +434,19 @@ func (t *internTable) messageFingerprints(msg *message) []fingerprint {
 	if existing := msg.fingerprints.Load(); existing != nil {
 		return *existing
 	}
-	return t.computeFingerprints(&msg.fingerprints, func(perm []raft.NodeID) hash128 { return t.internMessageLocked(permuteMessage(msg.raw, perm)).hash })
+	return t.computeFingerprints(&msg.fingerprints, func(perm []raft.NodeID) hash128 {
+		return t.internMessageLocked(permuteMessage(msg.raw, perm)).hash
+	})
 }
 
 // computeFingerprints evaluates hashUnder for each permutation and stores the fingerprints in
-// cache.
-func (t *internTable) computeFingerprints(cache *atomic.Pointer[[]fingerprint], hashUnder func(perm []raft.NodeID) hash128) []fingerprint {
+// cache. It holds the lock while it calls hashUnder.
+func (t *internTable) computeFingerprints(
+	cache *atomic.Pointer[[]fingerprint], hashUnder func(perm []raft.NodeID) hash128,
+) []fingerprint {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	fingerprints := make([]fingerprint, len(t.permutations))
 	for i, perm := range t.permutations {
 		fingerprints[i] = hashUnder(perm).fingerprint()
@@ -381,7 +470,7 @@ func (t *internTable) permuteNode(s *nodeState, perm []raft.NodeID) *nodeState {
 func permuteMessage(m *raft.Message, perm []raft.NodeID) *raft.Message {
 	r := *m
 	for _, id := range []*raft.NodeID{&r.From, &r.To, &r.Leader} {
-		if int(*id) < len(perm) {
+		if int(*id) < len(perm) { // A client's ID is beyond the permutation, and stays the same.
 			*id = perm[*id]
 		}
 	}
@@ -424,32 +513,55 @@ func newLogTable(first raft.Configuration) logTable {
 // entries from the node's previous log, or else from any interned log with the same snapshot
 // digest.
 func (t *logTable) intern(prev *logPrefix, observed trace.Log) *logPrefix {
-	p := t.empty
-	if covered := int(observed.SnapshotIndex); covered > 0 {
-		if prev != nil && prev.length >= covered && trace.TruncateDigest(prev.prefixOfLength(covered).chainDigest) == observed.SnapshotDigest {
-			p = prev.prefixOfLength(covered)
-		} else if other := t.bySnapshot[observed.SnapshotDigest]; other != nil && other.length == covered {
-			p = other
-		} else { // The snapshot matches no known log, so use a placeholder.
-			p = &logPrefix{length: covered, term: observed.SnapshotTerm, chainDigest: observed.SnapshotDigest}
-		}
-	}
+	p := t.compactedPrefix(prev, &observed)
 	for _, e := range observed.Entries {
 		p = t.append(p, e)
 	}
 	return p
 }
 
+// compactedPrefix returns the entries that the snapshot of observed covers. prev is the node's previous log, or nil.
+func (t *logTable) compactedPrefix(prev *logPrefix, observed *trace.Log) *logPrefix {
+	covered := int(observed.SnapshotIndex)
+	if covered <= 0 {
+		return t.empty
+	}
+
+	if prev != nil && prev.length >= covered {
+		own := prev.prefixOfLength(covered)
+		if trace.TruncateDigest(own.chainDigest) == observed.SnapshotDigest {
+			return own
+		}
+	}
+	if other := t.bySnapshot[observed.SnapshotDigest]; other != nil && other.length == covered {
+		return other
+	}
+
+	// The snapshot matches no known log, so use a placeholder.
+	return &logPrefix{length: covered, term: observed.SnapshotTerm, chainDigest: observed.SnapshotDigest}
+}
+
+// append returns the interned log that consists of p followed by e.
 func (t *logTable) append(p *logPrefix, e raft.Entry) *logPrefix {
 	chain := e.DigestAfter(p.chainDigest)
 	if existing := t.byChain[chain]; existing != nil {
 		return existing
 	}
-	next := &logPrefix{parent: p, length: p.length + 1, term: e.Term, kind: e.Kind, entryDigest: e.Digest(), chainDigest: chain}
+
+	next := &logPrefix{
+		parent:      p,
+		length:      p.length + 1,
+		term:        e.Term,
+		kind:        e.Kind,
+		entryDigest: e.Digest(),
+		chainDigest: chain,
+	}
 	if e.Kind == raft.ConfigurationEntry {
 		next.config = raft.ConfigurationOf(e)
 	}
-	t.byChain[chain], t.bySnapshot[trace.TruncateDigest(chain)] = next, next
+
+	t.byChain[chain] = next
+	t.bySnapshot[trace.TruncateDigest(chain)] = next
 	return next
 }
 

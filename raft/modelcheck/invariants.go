@@ -23,19 +23,25 @@ func violationIf(violated bool, i invariant.Invariant) outcomeSet {
 // localViolations returns the invariant violations that can be detected from one node's states
 // before and after a step. It mirrors the single-event checks of package invariant.
 func localViolations(prev, cur *nodeState, in packedInput) outcomeSet {
-	crash := in.isKind(inputCrash)
-	termDecreased := cur.observed.CurrentTerm < prev.observed.CurrentTerm
-	if crash && prev.observed.Disk.Writes > 0 && cur.observed.CurrentTerm >= prev.observed.Disk.Term {
-		termDecreased = false
-	}
-	truncated := cur.observed.Changed > 0 && int(cur.observed.Changed) <= prev.log.length // The step may have removed an entry and appended it again.
+	before, after := &prev.observed, &cur.observed
+	crashes := in.isKind(inputCrash)
+
+	// A crash may take the node back to the term on its disk.
+	losesUnflushedTerm := crashes && before.Disk.Writes > 0 && after.CurrentTerm >= before.Disk.Term
+	termDecreased := after.CurrentTerm < before.CurrentTerm && !losesUnflushedTerm
+
+	keepsRunning := prev.up && !crashes
+	commitDecreased := keepsRunning && after.Knows(raft.CommitPart) && after.CommitIndex < before.CommitIndex
+
 	mayApply := in == inputElectionTimeout || in == inputHeartbeat || in >= inputMessage
-	keepsRunning := prev.up && !crash
-	commitDecreased := keepsRunning && cur.observed.Knows(raft.CommitPart) && cur.observed.CommitIndex < prev.observed.CommitIndex
-	appliedNothing := mayApply && cur.observed.LastApplied == prev.observed.LastApplied
-	changedWithoutApplying := appliedNothing && len(cur.observed.Pairs) > 0 && !slices.Equal(prev.observed.Pairs, cur.observed.Pairs)
-	isLeaderWithKnownLog := cur.observed.Role == raft.Leader && cur.observed.Knows(raft.LogPart)
+	appliedNothing := mayApply && after.LastApplied == before.LastApplied
+	changedWithoutApplying := appliedNothing && len(after.Pairs) > 0 && !slices.Equal(before.Pairs, after.Pairs)
+
+	// Comparing the logs is not enough, because the step may have removed an entry and appended it again.
+	truncated := after.Changed > 0 && int(after.Changed) <= prev.log.length
+	isLeaderWithKnownLog := after.Role == raft.Leader && after.Knows(raft.LogPart)
 	leaderLostEntries := isLeaderWithKnownLog && (truncated || commonPrefixLength(prev, cur) < prev.log.length)
+
 	return violationIf(termDecreased, invariant.TermsNeverGoBack) |
 		violationIf(commitDecreased, invariant.CommitNeverGoesBack) |
 		violationIf(changedWithoutApplying, invariant.StateNeverGoesBack) |
@@ -47,18 +53,26 @@ func localViolations(prev, cur *nodeState, in packedInput) outcomeSet {
 // its log (§6, §7).
 func satisfiesConfigurationAgreement(s *nodeState) bool {
 	o := &s.observed
-	applied, covered := s.log.configEntryAt(int(o.LastApplied)), s.log.configEntryAt(int(o.Log.SnapshotIndex))
-	hasNoConfig := o.Configuration == raft.Configuration{} && o.Log.SnapshotIndex == 0
-	switch {
-	case !o.Knows(raft.LogPart | raft.ConfigurationPart):
+	if !o.Knows(raft.LogPart | raft.ConfigurationPart) {
 		return true
-	case covered == nil:
+	}
+
+	// A snapshot must store the configuration as of its last entry.
+	covered := s.log.configEntryAt(int(o.Log.SnapshotIndex))
+	if covered == nil {
 		return true // The node's snapshot matches no log, so the entries that it covers are unknown.
-	case o.Log.SnapshotIndex > 0 && o.Log.SnapshotConfiguration != covered.config:
+	}
+	if o.Log.SnapshotIndex > 0 && o.Log.SnapshotConfiguration != covered.config {
 		return false
-	case hasNoConfig && applied.length == 0 && !applied.config.Voters.Has(s.id):
+	}
+
+	applied := s.log.configEntryAt(int(o.LastApplied))
+	hasNoConfig := o.Configuration == raft.Configuration{} && o.Log.SnapshotIndex == 0
+	if hasNoConfig && applied.length == 0 && !applied.config.Voters.Has(s.id) {
 		return true // The node is new and has no configuration yet.
 	}
+
+	// The node must use the last configuration that it has applied, or a later one in its log.
 	for p := s.log; p != applied; p = p.parent {
 		if p.kind == raft.ConfigurationEntry && p.config == o.Configuration {
 			return true
@@ -71,45 +85,66 @@ func satisfiesConfigurationAgreement(s *nodeState) bool {
 // This is the case if the node stores or applies more entries, becomes leader, or as leader commits
 // entries or changes its configuration.
 func needsHistoryCheck(prev, cur *nodeState) bool {
-	a, b := prev.observed, cur.observed
-	same := commonPrefixLength(prev, cur)
-	storesEntries := cur.log.length > same || cur.durableLength() > min(prev.durableLength(), same)
-	if storesEntries || a.LastApplied < b.LastApplied {
+	before, after := prev.observed, cur.observed
+	retained := commonPrefixLength(prev, cur)
+	storesEntries := cur.log.length > retained || cur.durableLength() > min(prev.durableLength(), retained)
+	if storesEntries || before.LastApplied < after.LastApplied {
 		return true
 	}
-	if b.Role != raft.Leader {
+
+	if after.Role != raft.Leader {
 		return false
 	}
-	wasElected := a.Role != b.Role || a.CurrentTerm != b.CurrentTerm
-	return wasElected || a.Configuration != b.Configuration || a.CommitIndex < b.CommitIndex
+	wasElected := before.Role != after.Role || before.CurrentTerm != after.CurrentTerm
+	return wasElected || before.Configuration != after.Configuration || before.CommitIndex < after.CommitIndex
 }
 
 // fromLeaderMaskAfter returns a bit mask of the log entries in cur that came directly from the
 // leader of the entry's term. The argument source is the term of the leader that supplied any new
 // entries in this step.
-func fromLeaderMaskAfter(prev, cur *nodeState, source raft.Term) (ownBits uint64) {
-	ownBits = prev.fromLeaderMask
-	if n := cur.log.length; n < 64 {
-		ownBits &= 1<<n - 1
+func fromLeaderMaskAfter(prev, cur *nodeState, source raft.Term) uint64 {
+	mask := prev.fromLeaderMask
+	if cur.log.length < MaxLogLength {
+		mask &= 1<<cur.log.length - 1 // Clear the bits beyond the end of the log.
 	}
-	covered, changed := int(cur.observed.Log.SnapshotIndex), int(cur.observed.Changed)
-	for i := 1; i <= min(covered, 64); i++ { // Entries that arrived in a snapshot do not count toward a commit majority.
-		if prev.log.length < i || prev.log.prefixOfLength(i) != cur.log.prefixOfLength(i) {
-			ownBits &^= 1 << (i - 1)
+
+	// Entries that arrived in a snapshot do not count toward a commit majority.
+	covered := int(cur.observed.Log.SnapshotIndex)
+	for index := 1; index <= min(covered, MaxLogLength); index++ {
+		if !keepsEntry(prev, cur, index) {
+			mask &^= entryBit(index)
 		}
 	}
-	if changed == 0 {
-		return ownBits
+
+	firstChanged := int(cur.observed.Changed)
+	if firstChanged == 0 {
+		return mask // The step wrote no entries.
 	}
-	for i := max(changed, covered+1); i <= min(cur.log.length, 64); i++ {
-		p := cur.log.prefixOfLength(i)
-		restored := i <= prev.log.length && prev.log.prefixOfLength(i) == p && prev.fromLeaderMask&(1<<(i-1)) != 0
-		if ownBits &^= 1 << (i - 1); p.term == source || restored {
-			ownBits |= 1 << (i - 1)
+	for index := max(firstChanged, covered+1); index <= min(cur.log.length, MaxLogLength); index++ {
+		// An entry that is truncated and appended again still counts as coming from its original leader.
+		isRestored := keepsEntry(prev, cur, index) && prev.fromLeaderMask&entryBit(index) != 0
+		if cur.log.prefixOfLength(index).term == source || isRestored {
+			mask |= entryBit(index)
+		} else {
+			mask &^= entryBit(index)
 		}
 	}
-	return ownBits
+	return mask
 }
+
+// entryBit returns the bit of nodeState.fromLeaderMask for the entry at a log index.
+func entryBit(index int) uint64 { return 1 << (index - 1) }
+
+// keepsEntry reports whether the log of cur through index was already part of the log of prev.
+func keepsEntry(prev, cur *nodeState, index int) bool {
+	return index <= prev.log.length && prev.log.prefixOfLength(index) == cur.log.prefixOfLength(index)
+}
+
+// committedLength returns the number of entries in the node's log that it considers committed.
+func (s *nodeState) committedLength() int { return min(int(s.observed.CommitIndex), s.log.length) }
+
+// appliedLength returns the number of entries in the node's log that it has applied.
+func (s *nodeState) appliedLength() int { return min(int(s.observed.LastApplied), s.log.length) }
 
 // durableLength returns the number of log entries that are on the node's disk.
 func (s *nodeState) durableLength() int {
@@ -122,15 +157,17 @@ func (s *nodeState) durableLength() int {
 // history records the past facts that the invariants depend on: the leader of each term and the
 // committed and applied entries. It is immutable once interned.
 type history struct {
-	internID     uint32
-	hash         hash128
-	leaders      []leaderRecord     // sorted by term, then by order of election
-	commits      []commitRecord     // sorted by term and by log length
-	conflict     commitRecord       // conflict is the lowest-term committed log that diverges from a log in commits, if there is one.
-	applied      []uint64           // digest of the first entry that any node applied at each index
-	monitored    *monitoredHistory  // monitored is nil unless the nodes run another implementation.
-	client       *clientState       // nil unless the search tracks the client
-	votes        []vote             // votes lists the votes cast so far, in sorted order. It is empty unless a goal depends on votes.
+	internID uint32
+	hash     hash128
+	leaders  []leaderRecord // sorted by term, then by order of election
+	commits  []commitRecord // sorted by term and by log length
+	// conflict is the lowest-term committed log that diverges from a log in commits, if there is one.
+	conflict  commitRecord
+	applied   []uint64          // digest of the first entry that any node applied at each index
+	monitored *monitoredHistory // monitored is nil unless the nodes run another implementation.
+	client    *clientState      // nil unless the search tracks the client
+	// votes lists the votes cast so far, in sorted order. It is empty unless a goal depends on votes.
+	votes        []vote
 	progress     invariant.Progress // progress records how much of Goal.EventCondition has been matched.
 	fingerprints []fingerprint
 }
@@ -157,6 +194,7 @@ type nodeStates []*nodeState
 // checkStep returns the history after a node changes from prev to cur, and the invariants that the
 // change violates. It mirrors the checks of package invariant that span several nodes or events.
 func (h *history) checkStep(nodes nodeStates, prev, cur *nodeState) (history, outcomeSet) {
+	// The ID, hash and fingerprints are left out, because they belong to the interned history.
 	after := history{
 		leaders:   h.leaders,
 		commits:   h.commits,
@@ -167,51 +205,85 @@ func (h *history) checkStep(nodes nodeStates, prev, cur *nodeState) (history, ou
 		votes:     h.votes,
 		progress:  h.progress,
 	}
+
 	var violations outcomeSet
 	if prev.log != cur.log {
 		violations |= violationIf(!satisfiesLogMatching(nodes, prev, cur), invariant.LogMatching)
 	}
-	if leading := cur.observed.Role == raft.Leader; leading && (prev.observed.Role != raft.Leader || prev.observed.CurrentTerm != cur.observed.CurrentTerm) {
+
+	// The leader is recorded first, because its configuration decides what counts as a majority.
+	if becomesLeader(prev, cur) {
 		violations |= after.recordLeader(cur)
-	} else if leading && prev.observed.Configuration != cur.observed.Configuration {
-		after.leaders = slices.Clone(after.leaders)
-		if l := after.leaderOf(cur.observed.CurrentTerm); l != nil {
-			l.config = cur.observed.Configuration
-		}
+	} else if cur.observed.Role == raft.Leader && prev.observed.Configuration != cur.observed.Configuration {
+		after.updateLeaderConfig(cur)
 	}
-	stored := after.majorityStoredIndex(nodes, cur, min(prev.durableLength(), commonPrefixLength(prev, cur)))
-	if stored > 0 && cur.observed.Knows(raft.ConfigurationPart) {
-		if l := after.leaderOf(cur.log.prefixOfLength(stored).term); l != nil {
-			violations |= after.recordCommit(commitRecord{l.term, cur.log.prefixOfLength(stored)})
-		}
-	}
-	if index := min(int(cur.observed.CommitIndex), cur.log.length); index > int(prev.observed.CommitIndex) && cur.observed.Role == raft.Leader {
-		violations |= after.recordCommit(commitRecord{cur.observed.CurrentTerm, cur.log.prefixOfLength(index)})
-	}
+	violations |= after.recordNewCommits(nodes, prev, cur)
 	if !cur.observed.Knows(raft.LogPart) {
-		violations &^= 1 << invariant.LeaderCompleteness
+		violations &^= 1 << invariant.LeaderCompleteness // An unknown log looks empty.
 	}
-	for i := int(prev.observed.LastApplied); i < min(int(cur.observed.LastApplied), cur.log.length) && i <= len(after.applied); i++ {
-		entry := cur.log.prefixOfLength(i + 1).entryDigest
-		if i == len(after.applied) {
-			after.applied = append(after.applied[:i:i], entry)
-		} else if after.applied[i] != entry {
+
+	violations |= after.recordApplied(prev, cur)
+	return after, violations
+}
+
+// updateLeaderConfig records the new configuration of the leader s, which determines its quorums from now on.
+func (h *history) updateLeaderConfig(s *nodeState) {
+	h.leaders = slices.Clone(h.leaders) // Other histories share the slice.
+	if leader := h.leaderOf(s.observed.CurrentTerm); leader != nil {
+		leader.config = s.observed.Configuration
+	}
+}
+
+// recordNewCommits records the entries that a step from prev to cur commits, and checks Leader Completeness for them.
+func (h *history) recordNewCommits(nodes nodeStates, prev, cur *nodeState) (violations outcomeSet) {
+	// An entry is committed once a majority stores it, even before its leader learns that (§5.3).
+	alreadyStored := min(prev.durableLength(), commonPrefixLength(prev, cur))
+	replicated := h.majorityStoredIndex(nodes, cur, alreadyStored)
+	if replicated > 0 && cur.observed.Knows(raft.ConfigurationPart) {
+		log := cur.log.prefixOfLength(replicated)
+		if leader := h.leaderOf(log.term); leader != nil {
+			violations |= h.recordCommit(commitRecord{term: leader.term, log: log})
+		}
+	}
+
+	if cur.observed.Role == raft.Leader && cur.committedLength() > int(prev.observed.CommitIndex) {
+		log := cur.log.prefixOfLength(cur.committedLength())
+		violations |= h.recordCommit(commitRecord{term: cur.observed.CurrentTerm, log: log})
+	}
+	return violations
+}
+
+// recordApplied records the entries that a step from prev to cur applies, and checks State Machine Safety for them.
+func (h *history) recordApplied(prev, cur *nodeState) (violations outcomeSet) {
+	// h.applied[i] belongs to the entry with index i+1.
+	for i := int(prev.observed.LastApplied); i < cur.appliedLength(); i++ {
+		if i > len(h.applied) {
+			break // The node skipped entries that no node has applied.
+		}
+
+		digest := cur.log.prefixOfLength(i + 1).entryDigest
+		if i == len(h.applied) {
+			h.applied = append(slices.Clip(h.applied), digest) // Other histories share the slice.
+		} else if h.applied[i] != digest {
 			violations |= 1 << invariant.StateMachineSafety
 		}
 	}
-	return after, violations
+	return violations
 }
 
 // satisfiesLogMatching reports whether Log Matching (§5.3) holds between the entries that a step
 // added to a node's log and every other log.
 func satisfiesLogMatching(nodes nodeStates, prev, cur *nodeState) bool {
-	for i := cur.log.length; i > 0 && (i > prev.log.length || prev.log.prefixOfLength(i) != cur.log.prefixOfLength(i)); i-- {
-		p := cur.log.prefixOfLength(i)
+	for index := cur.log.length; index > 0 && !keepsEntry(prev, cur, index); index-- {
+		own := cur.log.prefixOfLength(index)
 		for _, other := range nodes {
-			if other == nil || i > other.log.length {
+			if other == nil || index > other.log.length {
 				continue
 			}
-			if q := other.log.prefixOfLength(i); q.term == p.term && q != p {
+
+			// Prefixes are interned, so different pointers mean different logs.
+			theirs := other.log.prefixOfLength(index)
+			if theirs.term == own.term && theirs != own {
 				return false
 			}
 		}
@@ -225,12 +297,22 @@ func (h *history) recordLeader(s *nodeState) (violations outcomeSet) {
 	term := s.observed.CurrentTerm
 	first := h.leaderOf(term)
 	violations = violationIf(first != nil && first.node != s.id, invariant.ElectionSafety)
+
+	// The leaders are sorted by term. Clipping makes the insertion copy the slice, which other histories share.
 	at := len(h.leaders)
 	for at > 0 && h.leaders[at-1].term > term {
 		at--
 	}
-	record := leaderRecord{term, s.id, s.log, s.observed.Configuration, !s.observed.Knows(raft.LogPart)}
+	record := leaderRecord{
+		term:   term,
+		node:   s.id,
+		log:    s.log,
+		config: s.observed.Configuration,
+		hidden: !s.observed.Knows(raft.LogPart),
+	}
 	h.leaders = slices.Insert(slices.Clip(h.leaders), at, record)
+
+	// Each record in h.commits extends the one before it, so only the last from an earlier term needs a check.
 	earlier := len(h.commits)
 	for earlier > 0 && h.commits[earlier-1].term >= term {
 		earlier--
@@ -244,6 +326,7 @@ func (h *history) recordLeader(s *nodeState) (violations outcomeSet) {
 	return violations
 }
 
+// leaderOf returns the first leader of term t, or nil if the term has had no leader.
 func (h *history) leaderOf(t raft.Term) *leaderRecord {
 	for i := range h.leaders {
 		if h.leaders[i].term == t {
@@ -257,23 +340,25 @@ func (h *history) leaderOf(t raft.Term) *leaderRecord {
 // stored, counting only replicas from the leader of the entry's own term. It returns 0 if there is
 // none.
 func (h *history) majorityStoredIndex(nodes nodeStates, s *nodeState, floor int) int {
-	for i := s.durableLength(); i > floor; i-- {
-		p := s.log.prefixOfLength(i)
-		l := h.leaderOf(p.term)
-		if s.fromLeaderMask&(1<<(i-1)) == 0 || l == nil {
+	for index := s.durableLength(); index > floor; index-- {
+		prefix := s.log.prefixOfLength(index)
+		leader := h.leaderOf(prefix.term)
+		if s.fromLeaderMask&entryBit(index) == 0 || leader == nil {
 			continue
 		}
+
 		var replicas raft.NodeSet
 		for _, other := range nodes {
-			if other == nil || i > other.durableLength() {
+			if other == nil || index > other.durableLength() {
 				continue
 			}
-			if other.fromLeaderMask&(1<<(i-1)) != 0 && other.log.prefixOfLength(i) == p {
+			isFromLeader := other.fromLeaderMask&entryBit(index) != 0
+			if isFromLeader && other.log.prefixOfLength(index) == prefix {
 				replicas = replicas.With(other.id)
 			}
 		}
-		if l.config.IsQuorum(replicas) {
-			return i
+		if leader.config.IsQuorum(replicas) {
+			return index
 		}
 	}
 	return 0
@@ -282,18 +367,24 @@ func (h *history) majorityStoredIndex(nodes nodeStates, s *nodeState, floor int)
 // recordCommit records a committed log prefix, and checks that every known leader of a later term
 // has it.
 func (h *history) recordCommit(commit commitRecord) (violations outcomeSet) {
+	// h.commits[:from] holds the commits of this term and earlier ones, of which the last is the longest.
 	from := 0
 	for from < len(h.commits) && h.commits[from].term <= commit.term {
 		from++
 	}
+
 	switch {
 	case from > 0 && h.commits[from-1].log.hasPrefix(commit.log):
 		return 0 // An earlier commit already covers this prefix.
+
 	case from > 0 && !commit.log.hasPrefix(h.commits[from-1].log):
+		// The two logs diverge. Keep the conflict with the lowest term, which constrains the most leaders.
 		if h.conflict.log == nil || h.conflict.term > commit.term {
 			h.conflict = commit
 		}
+
 	default:
+		// The new record supersedes the later records that it covers, and the previous one of its own term.
 		to := from
 		for to < len(h.commits) && commit.log.hasPrefix(h.commits[to].log) {
 			to++
@@ -303,16 +394,17 @@ func (h *history) recordCommit(commit commitRecord) (violations outcomeSet) {
 		}
 		h.commits = slices.Concat(h.commits[:from], []commitRecord{commit}, h.commits[to:])
 	}
-	for _, l := range h.leaders {
-		if l.term > commit.term && !l.hidden {
-			violations |= violationIf(!l.log.hasPrefix(commit.log), invariant.LeaderCompleteness)
+
+	for _, leader := range h.leaders {
+		if leader.term > commit.term && !leader.hidden {
+			violations |= violationIf(!leader.log.hasPrefix(commit.log), invariant.LeaderCompleteness)
 		}
 	}
 	return violations
 }
 
 // recordEditedCommit records that an edit has committed the log of s through index. As in package
-// check, every leader that is elected afterward, in the node's term or a later one, must have those
+// invariant, every leader that is elected afterward, in the node's term or a later one, must have those
 // entries.
 func (h *history) recordEditedCommit(s *nodeState, index int) {
 	term := max(s.observed.CurrentTerm, 1) - 1
@@ -331,7 +423,9 @@ func (h *history) differsFrom(prev *history) bool {
 	if h.conflict != prev.conflict || h.client != prev.client || h.progress != prev.progress {
 		return true
 	}
-	return isDifferentSlice(h.leaders, prev.leaders) || isDifferentSlice(h.commits, prev.commits) || isDifferentSlice(h.votes, prev.votes)
+	return isDifferentSlice(h.leaders, prev.leaders) ||
+		isDifferentSlice(h.commits, prev.commits) ||
+		isDifferentSlice(h.votes, prev.votes)
 }
 
 // isDifferentSlice reports whether two slices differ in length or backing array.
@@ -339,24 +433,32 @@ func isDifferentSlice[T any](a, b []T) bool { return len(a) != len(b) || len(a) 
 
 // permutedHash returns the hash of the history with its node IDs mapped through perm.
 func (h *history) permutedHash(perm []raft.NodeID) hash128 {
-	p := hash128{uint64(len(h.applied)), uint64(len(h.commits))}
-	add := func(v uint64) { p[0], p[1] = raft.Mix(p[0], v), raft.Mix(v^0x3c6ef372, bits.RotateLeft64(p[1], 7)) }
-	for _, l := range h.leaders {
-		add(uint64(l.term)<<8 | uint64(perm[l.node]))
-		add(l.log.chainDigest)
-		add(uint64(permuteSet(l.config.Voters, perm))<<16 | uint64(permuteSet(l.config.Old, perm)))
+	// The two words mix each value differently, so that a collision in one does not imply one in the other.
+	const salt, rotation = 0x3c6ef372, 7
+	hash := hash128{uint64(len(h.applied)), uint64(len(h.commits))}
+	add := func(v uint64) {
+		hash[0] = raft.Mix(hash[0], v)
+		hash[1] = raft.Mix(v^salt, bits.RotateLeft64(hash[1], rotation))
 	}
-	for _, c := range h.commits {
-		add(uint64(c.term))
-		add(c.log.chainDigest)
+
+	// The shifts pack small values into one word.
+	for _, leader := range h.leaders {
+		add(uint64(leader.term)<<8 | uint64(perm[leader.node]))
+		add(leader.log.chainDigest)
+		add(uint64(permuteSet(leader.config.Voters, perm))<<16 | uint64(permuteSet(leader.config.Old, perm)))
+	}
+	for _, commit := range h.commits {
+		add(uint64(commit.term))
+		add(commit.log.chainDigest)
 	}
 	if h.conflict.log != nil {
 		add(uint64(h.conflict.term) << 32)
 		add(h.conflict.log.chainDigest)
 	}
-	for _, a := range h.applied {
-		add(a)
+	for _, digest := range h.applied {
+		add(digest)
 	}
+
 	if h.monitored != nil {
 		add(h.monitored.hash)
 	}
@@ -364,22 +466,33 @@ func (h *history) permutedHash(perm []raft.NodeID) hash128 {
 		add(h.client.hash)
 	}
 	if h.progress != (invariant.Progress{}) {
-		packed := uint64(h.progress.Events)
-		for _, n := range h.progress.Responses {
-			packed = packed<<8 | uint64(n)
-		}
-		add(packed)
+		add(packProgress(h.progress))
 	}
 	if len(h.votes) > 0 {
-		all := uint64(0) // Sum the hashes of the votes, because permuting node IDs changes their order and a sum ignores order.
-		for _, b := range h.votes {
-			all += raft.Mix(uint64(b.term), uint64(perm[b.voter])<<8|uint64(perm[b.candidate]))
-		}
-		add(all)
+		add(hashVotes(h.votes, perm))
 	}
-	return p
+	return hash
 }
 
+// packProgress packs the matched events and one byte for each response pattern into a word.
+func packProgress(progress invariant.Progress) uint64 {
+	packed := uint64(progress.Events)
+	for _, matched := range progress.Responses {
+		packed = packed<<8 | uint64(matched)
+	}
+	return packed
+}
+
+// hashVotes returns the hash of votes with their node IDs mapped through perm. It sums the hashes of the votes,
+// because permuting node IDs changes their order and a sum ignores order.
+func hashVotes(votes []vote, perm []raft.NodeID) (sum uint64) {
+	for _, v := range votes {
+		sum += raft.Mix(uint64(v.term), uint64(perm[v.voter])<<8|uint64(perm[v.candidate]))
+	}
+	return sum
+}
+
+// permuteSet returns set with its node IDs mapped through perm. An ID beyond perm stays the same.
 func permuteSet(set raft.NodeSet, perm []raft.NodeID) (renamed raft.NodeSet) {
 	for id := set.Next(raft.None); id != raft.None; id = set.Next(id) {
 		name := id
@@ -394,25 +507,32 @@ func permuteSet(set raft.NodeSet, perm []raft.NodeID) (renamed raft.NodeSet) {
 // checkTransition returns the history after node i takes a transition, and all outcomes of that
 // transition.
 func (w *worker) checkTransition(i int, tr *cachedTransition) (*history, outcomeSet) {
-	hist, outcomes := w.history, tr.outcomes
+	hist := w.history
+	outcomes := tr.outcomes
+
+	// The checks read w.nodes, so it holds the node's new state until they are done.
 	prev, cur := w.nodes[i], tr.next
 	w.nodes[i] = cur
+
 	if w.needsGlobalCheck {
 		outcomes = globalTransitionOutcomes(outcomes, w.goalOutcomes, w.nodes, prev, cur, hist)
 	}
 	if w.tracksVotes && (len(tr.votes) > 0 || becomesLeader(prev, cur)) {
-		next, more := hist.recordVotes(tr.votes, prev, cur)
-		hist, outcomes = w.internHistory(next), outcomes|more
+		next, voteOutcomes := hist.recordVotes(tr.votes, prev, cur)
+		hist = w.internHistory(next)
+		outcomes |= voteOutcomes
 	}
 	if tr.needsHistoryCheck {
-		v := w.checkHistory(tr, prev, hist)
-		hist, outcomes = v.after, outcomes|v.outcomes
+		check := w.checkHistory(tr, prev, hist)
+		hist = check.after
+		outcomes |= check.outcomes
 	}
 	if tr.matchedEvents != 0 {
 		progress := hist.progress
 		progress.Events |= tr.matchedEvents
 		hist = w.withProgress(hist, progress)
 	}
+
 	w.nodes[i] = prev
 	return hist, outcomes
 }
@@ -434,15 +554,18 @@ func (w *worker) checkHistory(tr *cachedTransition, prev *nodeState, hist *histo
 		tr.lastCheck = &historyCheck{}
 		w.charge(sizeOf[historyCheck]())
 	}
-	if tr.lastCheck.before != hist || tr.lastCheck.logsHash != w.logsHash {
-		next, outcomes := hist.checkStep(w.nodes, prev, tr.next)
-		if tr.step != nil {
-			var violations outcomeSet
-			next.monitored, violations = hist.monitored.observe(*tr.step)
-			outcomes |= violations
-		}
-		*tr.lastCheck = historyCheck{hist, w.logsHash, w.internHistory(next), outcomes}
+	isCached := tr.lastCheck.before == hist && tr.lastCheck.logsHash == w.logsHash
+	if isCached {
+		return tr.lastCheck
 	}
+
+	next, outcomes := hist.checkStep(w.nodes, prev, tr.next)
+	if tr.step != nil { // The node runs another implementation, which package monitor also checks.
+		var violations outcomeSet
+		next.monitored, violations = hist.monitored.observe(*tr.step)
+		outcomes |= violations
+	}
+	*tr.lastCheck = historyCheck{before: hist, logsHash: w.logsHash, after: w.internHistory(next), outcomes: outcomes}
 	return tr.lastCheck
 }
 
@@ -452,6 +575,8 @@ func (w *worker) internHistory(h history) *history {
 	if !h.differsFrom(w.history) {
 		return w.history
 	}
+
+	// A hit in the worker's direct-mapped cache avoids the shared table's lock.
 	h.hash = h.permutedHash(w.table.permutations[0])
 	slot := &w.historyCache[h.hash[0]%uint64(len(w.historyCache))]
 	if *slot == nil || (*slot).hash != h.hash {

@@ -31,24 +31,26 @@ func (s *search) canPostponeRequests(operations *operationHistory) bool {
 }
 
 // findLatestRequest returns the position among the in-flight messages of the request that the search
-// sent last, or -1 if there is none or it has been delivered.
+// sent last, or noMessage if there is none or it has been delivered.
 func (w *worker) findLatestRequest() int {
 	// No other step follows the sending of that request, so it can only be the newest message.
-	sent, k := w.usage.count(stepRequest), len(w.inFlight)-1
-	if sent == 0 || k < 0 || !w.inFlight[k].from.IsClient() {
-		return -1
+	sent := w.usage.count(stepRequest)
+	newest := len(w.inFlight) - 1
+	if sent == 0 || newest < 0 || !w.inFlight[newest].from.IsClient() {
+		return noMessage
 	}
+
 	var latest raft.RequestID
 	if w.tracksClient {
 		ids := w.history.client.clients.Retryable()
 		latest = ids[len(ids)-1]
 	} else {
-		latest = w.requests[sent-1][0].raw.Serial
+		latest = w.requests[sent-1][0].raw.Serial // The copies for all receivers have the same ID.
 	}
-	if w.inFlight[k].raw.Serial != latest {
-		return -1
+	if w.inFlight[newest].raw.Serial != latest {
+		return noMessage
 	}
-	return k
+	return newest
 }
 
 // expandAfterRequest tries the steps that may follow the sending of the k-th in-flight message, which
@@ -67,7 +69,8 @@ func (w *worker) expandAfterRequest(k int) {
 // canSkipRequest reports whether the search can skip sending msg to node i, because it is the last
 // request and the node would only lose or reject it.
 func (w *worker) canSkipRequest(i int, msg *message) bool {
-	if !w.postponesRequests || w.usage.count(stepRequest)+1 < w.budget[stepRequest] {
+	isLastRequest := w.usage.count(stepRequest)+1 >= w.budget[stepRequest]
+	if !w.postponesRequests || !isLastRequest {
 		return false
 	}
 	if !w.isRunning(w.nodes[i]) {
@@ -76,6 +79,13 @@ func (w *worker) canSkipRequest(i int, msg *message) bool {
 	if w.nodes[i].role == raft.Leader { // A leader may act differently after a wait.
 		return false
 	}
-	tr := w.transitionFor(i, inputMessage+packedInput(msg.internID))
-	return w.isNoOp(tr, i) && !slices.ContainsFunc(tr.responses, func(response *message) bool { return !response.raw.NotApplied && w.tracksOperations })
+
+	tr := w.transitionFor(i, msg.input())
+	if !w.isNoOp(tr, i) {
+		return false
+	}
+
+	// Unless the node reports that it did not apply the request, its response may affect linearizability.
+	mayBeApplied := func(response *message) bool { return !response.raw.NotApplied }
+	return !w.tracksOperations || !slices.ContainsFunc(tr.responses, mayBeApplied)
 }

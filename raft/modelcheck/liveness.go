@@ -18,9 +18,10 @@ const LivenessGoalName = "the cluster gets stuck"
 
 // LivenessReport says how many states [CheckLiveness] examined, and why the cluster is stuck.
 type LivenessReport struct {
-	Checked int    // number of distinct combinations of node states checked, ignoring in-flight messages
-	Unknown int    // number of checked combinations that neither passed nor were found stuck
-	Reason  string // why the cluster of the counterexample is stuck, in complete sentences; empty without a counterexample
+	Checked int // number of distinct combinations of node states checked, ignoring in-flight messages
+	Unknown int // number of checked combinations that neither passed nor were found stuck
+	// Reason says why the cluster of the counterexample is stuck, in complete sentences. It is empty without a counterexample.
+	Reason string
 	// MustRestart holds the crashed nodes of the first checked state from which a recovery commits
 	// nothing if they stay down. It is empty if there is no such state.
 	MustRestart raft.NodeSet
@@ -31,9 +32,10 @@ type Verdict string
 
 // These are the verdicts of a liveness check.
 const (
-	Holds    Verdict = "holds"    // a command can be committed from every state within the budget and bounds
-	Violated Verdict = "violated" // the counterexample ends in a state from which no recovery committed a command in its limited time
-	Unknown  Verdict = "unknown"  // the check found no such state, but left some states undecided or unvisited
+	Holds Verdict = "holds" // a command can be committed from every state within the budget and bounds
+	// Violated means that the counterexample ends in a state from which no recovery committed a command in its limited time.
+	Violated Verdict = "violated"
+	Unknown  Verdict = "unknown" // the check found no such state, but left some states undecided or unvisited
 )
 
 // LivenessVerdict returns the verdict of a result from [CheckLiveness].
@@ -61,13 +63,20 @@ func (r Result) LivenessVerdict() Verdict {
 // With another implementation, a state is never reported as stuck, because its own timers may be slower.
 func CheckLiveness(ctx context.Context, opts Options) (Result, error) {
 	c := livenessChecker{checked: map[string]bool{}}
+	opts.filterFrontier = c.checkFrontier
+
 	// Search requires at least one goal.
-	opts.Goals, opts.ignoresGoals, opts.filterFrontier = ViolationGoals(invariant.ElectionSafety), true, c.checkFrontier
+	opts.Goals = ViolationGoals(invariant.ElectionSafety)
+	opts.ignoresGoals = true
+
 	// Disable these reductions, because they discard state that a later election may depend on.
 	opts.DisabledReductions |= DeadFields | DeadMessages
+
 	result, err := Search(ctx, opts)
-	if result.Liveness = &c.LivenessReport; c.stuck != nil && err == nil {
-		result.Counterexamples = []Counterexample{groupStepsByPhase(opts.Start, newMonitor(ctx, opts).yield, *c.stuck)}
+	result.Liveness = &c.LivenessReport
+	if c.stuck != nil && err == nil {
+		grouped := groupStepsByPhase(opts.Start, newMonitor(ctx, opts).yield, *c.stuck)
+		result.Counterexamples = []Counterexample{grouped}
 	}
 	return result, err
 }
@@ -83,37 +92,51 @@ type livenessChecker struct {
 // checkFrontier checks the states at one depth. It returns the frontier unchanged, or nil to end
 // the search once it finds a stuck state.
 func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []packedStates {
+	// The first call gets the frontier at depth 1, so it also checks the initial state.
 	if c.Checked == 0 {
 		c.cluster = s.startRun.Cluster()
-		if root := s.table.initialNodes[:c.cluster.Size()]; c.isStuck(s, root) && c.confirm(s, Counterexample{Goal: stuckGoal(root)}) {
+		root := s.table.initialNodes[:c.cluster.Size()]
+		if c.isStuck(s, root) {
+			c.confirm(s, Counterexample{Goal: stuckGoal(root)})
+		}
+		if c.stuck != nil {
 			return nil
 		}
 	}
+
 	knownNodes := s.table.nodes.get()
 	s.forEachState(frontier, func(st *globalState, _ packedStates) {
 		if c.stuck != nil || !s.mayContinue() {
 			return
 		}
-		var nodes nodeStates
-		for _, n := range st.nodes {
-			if n > 0 {
-				nodes = append(nodes, knownNodes[n-1])
-			}
+		nodes := st.joinedNodes(knownNodes)
+		if c.isStuck(s, nodes) {
+			path := s.buildCounterexample(s.parents.get(st.id))
+			path.Goal = stuckGoal(nodes)
+			path.isShortest = true
+			c.confirm(s, path)
 		}
-		if !c.isStuck(s, nodes) {
-			return
-		}
-		path := s.buildCounterexample(s.parents.get(st.id))
-		path.Goal, path.isShortest = stuckGoal(nodes), true
-		c.confirm(s, path)
 	})
+
 	if c.stuck != nil {
 		return nil
 	}
 	return frontier
 }
 
+// joinedNodes returns the states of the nodes that have joined. knownNodes is indexed by intern ID.
+func (s *globalState) joinedNodes(knownNodes []*nodeState) nodeStates {
+	var nodes nodeStates
+	for _, ref := range s.nodes {
+		if ref != notJoined {
+			nodes = append(nodes, knownNodes[ref-1])
+		}
+	}
+	return nodes
+}
+
 // isStuck reports whether every recovery from the given node states runs out of time without committing the command.
+// It adds the states to the report, and returns false if it has checked them before.
 func (c *livenessChecker) isStuck(s *search, nodes nodeStates) bool {
 	var key []byte
 	for _, n := range nodes {
@@ -122,10 +145,18 @@ func (c *livenessChecker) isStuck(s *search, nodes nodeStates) bool {
 	if c.checked[string(key)] {
 		return false
 	}
+
 	c.checked[string(key)] = true
 	c.Checked++
 	c.checkWithoutRestarts(s, nodes)
 	s.chargeObjects(len(key) + indexBytes)
+	return c.failsEveryRecovery(s, nodes)
+}
+
+// failsEveryRecovery runs one recovery for each node, in which that node has the shortest election timeout, and reports
+// whether none commits the command. If they disagree or one is inconclusive, it counts the states as unknown and
+// returns false.
+func (c *livenessChecker) failsEveryRecovery(s *search, nodes nodeStates) bool {
 	commits := 0
 	for first := range nodes {
 		r := newRecovery(s, c.cluster, nodes, first)
@@ -133,8 +164,11 @@ func (c *livenessChecker) isStuck(s *search, nodes nodeStates) bool {
 		if r.committed {
 			commits++
 		}
+
+		// Another implementation's own timers may be slower than the recovery assumes.
 		mayCommitLater := !r.committed && (!finished || c.cluster.Config().Implementation != nil)
-		dependsOnOrder := commits > 0 && commits <= first
+		attempts := first + 1
+		dependsOnOrder := commits > 0 && commits < attempts
 		if mayCommitLater || dependsOnOrder {
 			c.Unknown++
 			return false
@@ -147,12 +181,14 @@ func (c *livenessChecker) isStuck(s *search, nodes nodeStates) bool {
 const maxDiagnosisEvents = 400_000
 
 // confirm replays a trace to a stuck state in the simulator, and starts a recovery there. If that cluster is stuck too, confirm
-// records the trace and its cause, and returns true. Otherwise the state counts as unknown.
-func (c *livenessChecker) confirm(s *search, stuck Counterexample) bool {
+// records the trace in c.stuck and its cause in c.Reason. Otherwise the state counts as unknown.
+func (c *livenessChecker) confirm(s *search, stuck Counterexample) {
 	cluster := s.originalRun.Cluster().Clone()
 	for _, action := range stuck.Actions {
 		_ = cluster.Apply(action) // The search has already replayed these actions.
 	}
+
+	// A recovery begins with no messages in flight and every node up.
 	state := cluster.State()
 	for p := range inFlightPackets(state) {
 		_ = cluster.Apply(sim.Action{Do: sim.Drop, Message: p.ID}) // Any pending message can be dropped.
@@ -162,16 +198,20 @@ func (c *livenessChecker) confirm(s *search, stuck Counterexample) bool {
 			_ = cluster.Apply(sim.Action{Do: sim.Restart, Node: n.ID}) // Any node that is down can restart.
 		}
 	}
-	d := stall.Diagnose(cluster, stall.Options{Goal: stall.StableLeader, MaxEvents: maxDiagnosisEvents, Yield: s.yield})
-	if !d.MissesGoal() {
+
+	opts := stall.Options{Goal: stall.StableLeader, MaxEvents: maxDiagnosisEvents, Yield: s.yield}
+	diagnosis := stall.Diagnose(cluster, opts)
+	if !diagnosis.MissesGoal() {
 		c.Unknown++
-		return false
+		return
 	}
-	c.stuck, c.Reason = &stuck, "The cause is unknown."
-	if d.Outcome == stall.Confirmed {
-		c.Reason = strings.TrimSpace(d.Facts() + " The cluster recovers if you " + d.Instruction() + ".")
+
+	c.stuck = &stuck
+	c.Reason = "The cause is unknown."
+	if diagnosis.Outcome == stall.Confirmed {
+		remedy := "The cluster recovers if you " + diagnosis.Instruction() + "."
+		c.Reason = strings.TrimSpace(diagnosis.Facts() + " " + remedy)
 	}
-	return true
 }
 
 // checkWithoutRestarts tries the recoveries without the crashed nodes, and sets c.MustRestart if one commits nothing.
@@ -188,8 +228,12 @@ func (c *livenessChecker) checkWithoutRestarts(s *search, nodes nodeStates) {
 	if crashed == 0 || c.MustRestart != 0 {
 		return
 	}
+
+	// If every node has crashed, one recovery still runs, and commits nothing.
 	for first := range max(1, len(others)) {
-		if r := newRecovery(s, c.cluster, others, first); r.run() && !r.committed {
+		r := newRecovery(s, c.cluster, others, first)
+		finished := r.run()
+		if finished && !r.committed {
 			c.MustRestart = crashed
 			return
 		}
@@ -199,10 +243,19 @@ func (c *livenessChecker) checkWithoutRestarts(s *search, nodes nodeStates) {
 // stuckGoal returns a goal that holds when the nodes are in the given stuck states.
 func stuckGoal(nodes nodeStates) Goal {
 	return Goal{Name: LivenessGoalName, Holds: func(state *trace.State) bool {
-		return !slices.ContainsFunc(nodes, func(s *nodeState) bool {
-			n := &state.Nodes[s.id]
-			return n.Up != s.up || withoutDeadlines(n.Visible) != withoutDeadlines(*s.observed.Visible) ||
-				!slices.EqualFunc(n.Log.Entries, s.observed.Log.Entries, func(a, b raft.Entry) bool { return a.Digest() == b.Digest() })
-		})
+		for _, s := range nodes {
+			if !s.matchesSimulated(&state.Nodes[s.id]) {
+				return false
+			}
+		}
+		return true
 	}}
+}
+
+// matchesSimulated reports whether the simulator's node n is in the state s, apart from its deadlines.
+func (s *nodeState) matchesSimulated(n *trace.NodeState) bool {
+	isSameEntry := func(a, b raft.Entry) bool { return a.Digest() == b.Digest() }
+	return n.Up == s.up &&
+		withoutDeadlines(n.Visible) == withoutDeadlines(*s.observed.Visible) &&
+		slices.EqualFunc(n.Log.Entries, s.observed.Log.Entries, isSameEntry)
 }

@@ -57,13 +57,17 @@ func (m *monitor) reserveCharged() {
 	if m.reserve == nil || m.used.Load() <= m.reserved.Load() {
 		return
 	}
+
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	switch want := m.used.Load() + reservationStep; {
-	case m.isStopped():
-	case m.reserve(want):
+	want := m.used.Load() + reservationStep
+	if m.isStopped() {
+		return
+	}
+
+	if granted := m.reserve(want); granted {
 		m.reserved.Store(want)
-	default:
+	} else {
 		m.outOfMemory.Store(true)
 	}
 }
@@ -119,8 +123,12 @@ func countInFlight(run *sim.Run) (n int) {
 // unsharedBytes returns the memory that h holds in addition to the history that it was derived
 // from.
 func (h *history) unsharedBytes(prev *history) int {
-	bytes := sizeOf[history]() + sliceBytes(h.fingerprints) + copiedBytes(h.leaders, prev.leaders) + copiedBytes(h.commits, prev.commits) +
-		copiedBytes(h.applied, prev.applied) + copiedBytes(h.votes, prev.votes)
+	bytes := sizeOf[history]() + sliceBytes(h.fingerprints)
+	bytes += copiedBytes(h.leaders, prev.leaders)
+	bytes += copiedBytes(h.commits, prev.commits)
+	bytes += copiedBytes(h.applied, prev.applied)
+	bytes += copiedBytes(h.votes, prev.votes)
+
 	if h.monitored != prev.monitored {
 		bytes += sizeOf[monitoredHistory]() + monitoredBytes
 	}

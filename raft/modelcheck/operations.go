@@ -12,12 +12,15 @@ import (
 // independent.
 type operationHistory struct {
 	operations []invariant.Operation
-	round      int                     // round is a logical clock that orders the operations. It advances when a client sends the first request after a result.
+	// round is a logical clock that orders the operations. It advances when a client sends the first request after a result.
+	round      int
 	responded  bool                    // whether a result has arrived in the current round
 	latest     [raft.MaxClients]uint32 // the highest request number of each client
 	unfinished []attemptCount          // the operations that have no result, sorted by request
-	violated   []string                // violated lists the keys whose history is not linearizable. They are not checked again.
-	edited     []editedCommand         // edited holds the commands from hand edits that no client could observe yet, sorted by index.
+	// violated lists the keys whose history is not linearizable. They are not checked again.
+	violated []string
+	// edited holds the commands from hand edits that no client could observe yet, sorted by index.
+	edited []editedCommand
 }
 
 // attemptCount counts the copies of a request that no node has reported as not applied. If there are
@@ -53,32 +56,55 @@ func revealsState(m *raft.Message) bool {
 // a hand edit put into its log have no client request, so those that s has applied are added to the
 // history as operations that start and finish at this instant.
 func (h *operationHistory) observeEdits(s *nodeState) {
-	for ; len(h.edited) > 0 && h.edited[0].log.length <= min(int(s.observed.LastApplied), s.log.length); h.edited = h.edited[1:] {
-		if c := h.edited[0]; s.log.hasPrefix(c.log) && h.begin(invariant.Operation{Command: c.command}) {
-			h.operations[len(h.operations)-1].Returned, h.responded = 2*h.round+2, true
+	for len(h.edited) > 0 && h.edited[0].log.length <= s.appliedLength() {
+		edit := h.edited[0]
+		h.edited = h.edited[1:]
+		if !s.log.hasPrefix(edit.log) {
+			continue // The node has applied a different log.
+		}
+
+		if added := h.begin(invariant.Operation{Command: edit.command}); added {
+			h.operations[len(h.operations)-1].Returned = h.responseTime()
+			h.responded = true
 		}
 	}
 }
 
+// invocationTime returns the logical time of the requests in the current round.
+func (h *operationHistory) invocationTime() int { return 2*h.round + 1 }
+
+// responseTime returns the logical time of the results in the current round, which follow all of its requests.
+func (h *operationHistory) responseTime() int { return h.invocationTime() + 1 }
+
 // findUnfinished returns the position in h.unfinished that the request has or would have.
 func (h *operationHistory) findUnfinished(request raft.RequestID) (at int, found bool) {
-	return slices.BinarySearchFunc(h.unfinished, request, func(a attemptCount, id raft.RequestID) int { return int(a.request) - int(id) })
+	return slices.BinarySearchFunc(h.unfinished, request, func(a attemptCount, id raft.RequestID) int {
+		return int(a.request) - int(id)
+	})
 }
 
 // addAttempt records that a copy of the request m is in flight.
 func (h *operationHistory) addAttempt(m *raft.Message) {
 	op := invariant.Operation{Request: m.Serial, Command: m.Text}
-	at, found := h.findUnfinished(m.Serial)
-	if latest := &h.latest[m.From-raft.Client]; m.Serial.Number() > *latest {
-		if *latest = m.Serial.Number(); op.Key() == "" {
-			return
+	at, isUnfinished := h.findUnfinished(m.Serial)
+
+	client := m.From - raft.Client
+	isNewRequest := m.Serial.Number() > h.latest[client]
+	if isNewRequest {
+		h.latest[client] = m.Serial.Number()
+		if op.Key() == "" {
+			return // A command without a key is not checked.
 		}
 		h.unfinished = slices.Insert(slices.Clip(h.unfinished), at, attemptCount{request: m.Serial, command: m.Text})
-	} else if !found {
+	} else if !isUnfinished {
 		return
 	}
-	h.unfinished = slices.Clone(h.unfinished)
-	if h.unfinished[at].attempts++; h.unfinished[at].attempts == 1 {
+
+	h.unfinished = slices.Clone(h.unfinished) // Copies of the history share the slice.
+	h.unfinished[at].attempts++
+
+	// The operation begins with its first attempt, and again if all earlier attempts were refused.
+	if h.unfinished[at].attempts == 1 {
 		h.begin(op)
 	}
 }
@@ -88,10 +114,13 @@ func (h *operationHistory) begin(op invariant.Operation) bool {
 	if op.Key() == "" || slices.Contains(h.violated, op.Key()) {
 		return false
 	}
+
+	// An operation that begins after a result must be ordered after it, so it starts a new round.
 	if h.responded {
-		h.round, h.responded = h.round+1, false
+		h.round++
+		h.responded = false
 	}
-	op.Invoked = 2*h.round + 1
+	op.Invoked = h.invocationTime()
 	h.operations = append(slices.Clip(h.operations), op)
 	return true
 }
@@ -99,21 +128,35 @@ func (h *operationHistory) begin(op invariant.Operation) bool {
 // receive records that a client received the response m. It reports whether the response makes the
 // history non-linearizable.
 func (h *operationHistory) receive(m *raft.Message) (violated bool) {
-	at, found := h.findUnfinished(m.Serial)
-	i := slices.IndexFunc(h.operations, func(o invariant.Operation) bool { return o.Request == m.Serial && o.Returned == 0 })
-	if !found || i < 0 || !revealsState(m) {
+	request, found := h.findUnfinished(m.Serial)
+	pending := slices.IndexFunc(h.operations, func(o invariant.Operation) bool {
+		return o.Request == m.Serial && o.Returned == 0
+	})
+	if !found || pending < 0 || !revealsState(m) {
 		return false
 	}
-	key := h.operations[i].Key()
-	h.unfinished, h.operations = slices.Clone(h.unfinished), slices.Clone(h.operations)
+	key := h.operations[pending].Key()
+
+	// Copies of the history share these slices.
+	h.unfinished = slices.Clone(h.unfinished)
+	h.operations = slices.Clone(h.operations)
+
 	if m.Status == raft.Result {
-		h.unfinished, h.responded = slices.Delete(h.unfinished, at, at+1), true
-		h.operations[i].Result, h.operations[i].Returned = m.Text, 2*h.round+2
-	} else if h.unfinished[at].attempts--; h.unfinished[at].attempts == 0 {
-		h.operations = slices.Delete(h.operations, i, i+1)
+		h.unfinished = slices.Delete(h.unfinished, request, request+1)
+		h.operations[pending].Result = m.Text
+		h.operations[pending].Returned = h.responseTime()
+		h.responded = true
+	} else {
+		// The attempt was not applied. If that is true of every attempt, the operation leaves the history.
+		h.unfinished[request].attempts--
+		if h.unfinished[request].attempts == 0 {
+			h.operations = slices.Delete(h.operations, pending, pending+1)
+		}
 	}
-	var holds bool
-	if h.operations, holds = invariant.CheckHistory(h.operations); !holds {
+
+	reduced, holds := invariant.CheckHistory(h.operations)
+	h.operations = reduced
+	if !holds { // Stop checking the key, so that later responses do not report the same violation.
 		h.violated = append(slices.Clip(h.violated), key)
 		h.operations = slices.DeleteFunc(h.operations, func(o invariant.Operation) bool { return o.Key() == key })
 	}
@@ -124,7 +167,9 @@ func (h *operationHistory) receive(m *raft.Message) (violated bool) {
 func (h *operationHistory) fingerprint() uint64 {
 	hash := uint64(h.round)<<1 | boolToBit(h.responded)
 	for _, o := range h.operations {
-		hash = raft.MixString(raft.Mix(raft.Mix(hash, uint64(o.Request)), uint64(o.Invoked)<<32|uint64(o.Returned)), o.Command+o.Result)
+		hash = raft.Mix(hash, uint64(o.Request))
+		hash = raft.Mix(hash, uint64(o.Invoked)<<32|uint64(o.Returned))
+		hash = raft.MixString(hash, o.Command+o.Result)
 	}
 	for _, a := range h.unfinished {
 		hash = raft.Mix(hash, uint64(a.request)<<32|uint64(a.attempts))

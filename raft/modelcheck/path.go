@@ -63,66 +63,91 @@ func (s *search) buildCounterexample(last parentEdge) Counterexample {
 	if err != nil {
 		panic(err) // Forking a run at its end cannot fail.
 	}
+
+	// The trace may begin with an action that switches the timers to manual, which completes no step.
 	stepsPerAction := make([]int, run.ActionCount()-s.originalRun.ActionCount())
 	for _, st := range path {
 		for _, a := range s.actionsForStep(st, run) {
 			if err := run.Apply(a); err != nil {
-				s.fail(fmt.Errorf("the simulator cannot replay the %s step of a trace that the search found: %w", a.Do, err))
+				const format = "the simulator cannot replay the %s step of a trace that the search found: %w"
+				s.fail(fmt.Errorf(format, a.Do, err))
 				return Counterexample{}
 			}
 			stepsPerAction = append(stepsPerAction, 0)
 		}
-		stepsPerAction[len(stepsPerAction)-1]++ // An automatic step has no action, but it is never the first step.
+		// The latest action completes the step. An automatic step has no action, but it is never the first step.
+		stepsPerAction[len(stepsPerAction)-1]++
 	}
-	return Counterexample{Actions: run.Actions()[s.originalRun.ActionCount():], Steps: len(path), stepsPerAction: stepsPerAction}
+
+	actions := run.Actions()[s.originalRun.ActionCount():]
+	return Counterexample{Actions: actions, Steps: len(path), stepsPerAction: stepsPerAction}
 }
 
 // actionsForStep returns the simulator actions that perform a step at the end of run.
 func (s *search) actionsForStep(st step, run *sim.Run) []sim.Action {
-	if st.isAutomatic() {
+	switch {
+	case st.isAutomatic():
 		return nil
+	case st&afterWait != 0:
+		wait := waitActions(run, s.waitBefore(st, run.Cluster()))
+		return append(wait, s.actionsForStep(st&^afterWait, run)...)
+	case st.kind() == stepWait:
+		return waitActions(run, s.table.waitDuration)
 	}
-	if st&afterWait != 0 {
-		return append(waitActions(run, s.waitBefore(st, run.Cluster())), s.actionsForStep(st&^afterWait, run)...)
-	}
-	action := sim.Action{Node: st.node()}
+	return []sim.Action{s.actionForStep(st, run.Journal().Last())}
+}
+
+// stepVerbs holds the simulator's verb for each kind of step that takes a single action.
+var stepVerbs = map[stepKind]sim.Verb{
+	stepTimeout:   sim.Timeout,
+	stepHeartbeat: sim.Heartbeat,
+	stepRequest:   sim.Request,
+	stepCrash:     sim.Crash,
+	stepSnapshot:  sim.Compact,
+	stepTransfer:  sim.Transfer,
+	stepDrop:      sim.Drop,
+	stepDuplicate: sim.Duplicate,
+	stepRetry:     sim.Retry,
+	stepDeliver:   sim.Deliver,
+	stepRestart:   sim.Restart,
+	stepFlush:     sim.Flush,
+}
+
+// actionForStep returns the action that performs st in state. The step must not be automatic or involve a wait.
+func (s *search) actionForStep(st step, state *trace.State) sim.Action {
+	action := sim.Action{Do: stepVerbs[st.kind()], Node: st.node()}
 	switch st.kind() {
-	case stepTimeout:
-		action.Do = sim.Timeout
-	case stepHeartbeat:
-		action.Do = sim.Heartbeat
 	case stepCrash:
-		action.Do, action.Count = sim.Crash, int(st.arg())
-	case stepRestart:
-		action.Do = sim.Restart
-	case stepSnapshot:
-		action.Do = sim.Compact
+		action.Count = int(st.arg()) // the number of pending writes that survive
 	case stepTransfer:
-		action.Do, action.To = sim.Transfer, raft.NodeID(st.arg())
+		action.To = raft.NodeID(st.arg())
 	case stepFlush:
-		action.Do, action.Count = sim.Flush, int(st.arg())+1
+		action.Count = int(st.arg()) + 1 // A step numbers the pending writes from 0, and an action from 1.
 	case stepRequest:
-		action.Do, action.Hold = sim.Request, s.holdMode()
-		action.Command = s.table.messages.get()[st.arg()].raw.Text
+		action.Hold = s.holdMode()
+		action.Command = s.messageOfStep(st).raw.Text
 	case stepRetry:
-		action.Do, action.Hold = sim.Retry, s.holdMode()
-		request := s.table.messages.get()[st.arg()].raw
-		if action.Request = request.Serial.Number(); request.From != raft.Client {
+		request := s.messageOfStep(st).raw
+		action.Hold = s.holdMode()
+		action.Request = request.Serial.Number()
+		if request.From != raft.Client {
 			action.Client = request.From
 		}
-	case stepWait:
-		return waitActions(run, s.table.waitDuration)
 	case stepDeliver, stepDrop, stepDuplicate:
-		id := s.findPendingMessage(run.Journal().Last(), s.table.messages.get()[st.arg()])
-		return []sim.Action{{Do: map[stepKind]sim.Verb{stepDeliver: sim.Deliver, stepDrop: sim.Drop, stepDuplicate: sim.Duplicate}[st.kind()], Message: id}}
+		action.Node = raft.None // These actions name only their message.
+		action.Message = s.findPendingMessage(state, s.messageOfStep(st))
 	}
-	return []sim.Action{action}
+	return action
 }
+
+// messageOfStep returns the message of a step whose argument is a message's intern ID.
+func (s *search) messageOfStep(st step) *message { return s.table.messages.get()[st.arg()] }
 
 // findPendingMessage returns the ID of the first pending message that equals msg, or 0 if there is none.
 // The DeadFields reduction makes a follower forget its leader, so a response that says "retry" in
 // the search can match a redirect in the simulator.
-func (s *search) findPendingMessage(state *trace.State, msg *message) (id trace.MessageID) {
+func (s *search) findPendingMessage(state *trace.State, msg *message) trace.MessageID {
+	var firstRedirect trace.MessageID // used only if there is no exact match
 	for p := range inFlightPackets(state) {
 		if p.From != msg.from || p.To != msg.to {
 			continue
@@ -130,20 +155,24 @@ func (s *search) findPendingMessage(state *trace.State, msg *message) (id trace.
 		if s.table.internMessage(p.Message.Message) == msg {
 			return p.ID
 		}
-		m := *p.Message.Message
-		isRedirect := m.Type == raft.ClientReply && m.Status == raft.Redirect
-		if id == 0 && s.table.clearsDeadFields && isRedirect {
-			if m.Status, m.Leader = raft.Retry, raft.None; s.table.internMessage(&m) == msg {
-				id = p.ID
+
+		isRedirect := p.Type == raft.ClientReply && p.Status == raft.Redirect
+		if firstRedirect == 0 && s.table.clearsDeadFields && isRedirect {
+			asRetry := *p.Message.Message
+			asRetry.Status = raft.Retry
+			asRetry.Leader = raft.None
+			if s.table.internMessage(&asRetry) == msg {
+				firstRedirect = p.ID
 			}
 		}
 	}
-	return id
+	return firstRedirect
 }
 
 // inFlightPackets iterates over the messages in the inboxes of the nodes and then of the clients.
 func inFlightPackets(state *trace.State) iter.Seq[*trace.Packet] {
 	return func(yield func(*trace.Packet) bool) {
+		// The extra iteration is for the inbox that all clients share.
 		for id := range len(state.Nodes) + 1 {
 			inbox := &state.Client
 			if id < len(state.Nodes) {

@@ -45,8 +45,9 @@ type poolSearch struct {
 	skipsDeadlines bool
 	cores          map[fingerprint]*core
 	queue          []*core
-	bytes          int                 // memory charged for the cores
-	renamed        map[[2]int][]uint32 // caches renameMessages; 0 means unknown, and other values are an intern ID plus one
+	bytes          int // memory charged for the cores
+	// renamed is the cache of renameMessages, in which 0 means unknown, and other values are an intern ID plus one.
+	renamed map[[2]int][]uint32
 
 	// The following fields are reusable buffers.
 	unpacked globalState
@@ -65,14 +66,20 @@ func (s *search) newPoolSearch(opts Options, initial packedStates) *poolSearch {
 		return nil
 	}
 	if opts.Start.Config().Rules.FollowerReads && slices.ContainsFunc(s.commands, raft.IsRead) {
-		return nil // Each delivery of a pooled ReadIndex could start another heartbeat round, so the cores would never end.
+		// Each delivery of a pooled ReadIndex could start another heartbeat round, so the cores would never end.
+		return nil
 	}
+
 	p := &poolSearch{worker: s.newWorker(), cores: map[fingerprint]*core{}, renamed: map[[2]int][]uint32{}}
+
+	// Letting all deadlines pass after each step is sound only without leases and membership changes, and if a
+	// crash cannot lower a term. The comment at the top of this file gives the argument.
 	start := summarizeStart(opts.Start)
 	if s.table.timed && !start.rules.LeaseReads {
 		termsAreDurable := start.rules.PersistsTerm && !opts.Start.Config().Disk.Buffered
 		p.skipsDeadlines = termsAreDurable && start.unmodified && start.hasOnlyCountedEffects(opts.Budget)
 	}
+
 	p.unpacked.unpack(initial, s.nodeCount)
 	p.merge()
 	return p
@@ -81,33 +88,62 @@ func (s *search) newPoolSearch(opts Options, initial packedStates) *poolSearch {
 // advance expands cores until it has tried maxSteps steps or found maxCores cores in total. It reports
 // whether it has shown that no trace reaches a remaining goal.
 func (p *poolSearch) advance(maxSteps, maxCores int) (proved bool) {
-	for ; len(p.queue) > 0 && p.stepsTried < maxSteps && len(p.cores) < maxCores; p.queue = p.queue[1:] {
-		p.syncInternTable()
-		c := p.queue[0]
-		c.isQueued = false
-		p.unpacked.unpack(c.state, p.nodeCount)
-		p.unpacked.messages = slices.Insert(p.unpacked.messages, 0, c.pool...) // LateRequests expects the latest request at the end.
-		p.packed = p.packed[:0].appendState(&p.unpacked)
-		p.expandChunk(p.packed, p.out)
-		if p.isStopped() || slices.ContainsFunc(p.out.hits, func(hit goalHit) bool { return hit.goals&p.unreachedGoals != 0 }) {
-			p.charge(-p.bytes)
-			p.cores, p.queue = nil, nil
+	for len(p.queue) > 0 && p.stepsTried < maxSteps && len(p.cores) < maxCores {
+		next := p.queue[0]
+		p.queue = p.queue[1:]
+		next.isQueued = false
+		p.expandCore(next)
+
+		// A pool mixes the messages of different traces, so reaching a goal proves nothing.
+		reachesGoal := slices.ContainsFunc(p.out.hits, func(hit goalHit) bool {
+			return hit.goals&p.unreachedGoals != 0
+		})
+		if p.isStopped() || reachesGoal {
+			p.giveUp()
 			return false
 		}
-		p.syncInternTable()
-		states := p.out.states
-		if p.out.full != nil {
-			states = slices.Concat(append(p.out.full, states)...)
-		}
-		for _, successor := range p.out.successors {
-			states = p.unpacked.unpack(states, p.nodeCount)
-			if st := successor.step; (st.kind() == stepDeliver || st.kind() == stepDrop) && p.isPooled(st.arg()) {
-				p.unpacked.messages = append(p.unpacked.messages, st.arg()) // Another copy may still be in flight.
-			}
-			p.merge()
-		}
+		p.mergeSuccessors()
 	}
-	return p.cores != nil && len(p.queue) == 0
+
+	hasGivenUp := p.cores == nil
+	return !hasGivenUp && len(p.queue) == 0
+}
+
+// giveUp ends the reduction for good, and releases its cores.
+func (p *poolSearch) giveUp() {
+	p.charge(-p.bytes)
+	p.cores = nil
+	p.queue = nil
+}
+
+// expandCore writes to p.out the successors of the core's state with its whole pool in flight.
+func (p *poolSearch) expandCore(c *core) {
+	p.syncInternTable()
+	p.unpacked.unpack(c.state, p.nodeCount)
+
+	// The pool goes in front, because LateRequests expects the latest request at the end.
+	p.unpacked.messages = slices.Insert(p.unpacked.messages, 0, c.pool...)
+	p.packed = p.packed[:0].appendState(&p.unpacked)
+	p.expandChunk(p.packed, p.out)
+}
+
+// mergeSuccessors adds each successor in p.out to its core.
+func (p *poolSearch) mergeSuccessors() {
+	p.syncInternTable() // The successors may refer to newly interned values.
+	states := p.out.states
+	if p.out.full != nil { // The successors took several buffers.
+		states = slices.Concat(append(p.out.full, states)...)
+	}
+
+	for _, successor := range p.out.successors {
+		states = p.unpacked.unpack(states, p.nodeCount)
+		st := successor.step
+		consumesMessage := st.kind() == stepDeliver || st.kind() == stepDrop
+		if consumesMessage && p.isPooled(st.arg()) {
+			p.unpacked.messages = append(p.unpacked.messages, st.arg()) // Another copy may still be in flight.
+		}
+		p.merge()
+	}
 }
 
 // isPooled reports whether the message with the given intern ID goes from one node to another.
@@ -117,6 +153,38 @@ func (p *poolSearch) isPooled(id uint32) bool {
 
 // merge adds the state p.unpacked to its core, and queues that core if it is new or its pool has grown.
 func (p *poolSearch) merge() {
+	p.separatePooledMessages()
+	key, permutation := p.loadCore()
+
+	bytes := 0
+	c, isKnown := p.cores[key]
+	if !isKnown {
+		encoded := p.packed[:0].appendState(&p.state)
+		c = &core{state: slices.Clone(encoded), permutation: permutation}
+		p.cores[key] = c
+		bytes = sizeOf[core]() + sliceBytes(c.state) + indexBytes
+	}
+
+	// If the state equals the core's only up to symmetry, its messages need the core's node IDs.
+	if permutation != c.permutation {
+		p.renameMessages(permutation, c.permutation)
+	}
+	oldPool := c.pool
+	p.extendPool(c)
+
+	needsExpansion := !isKnown || len(c.pool) > len(oldPool)
+	if needsExpansion && !c.isQueued {
+		c.isQueued = true
+		p.queue = append(p.queue, c)
+	}
+
+	bytes += sliceBytes(c.pool) - sliceBytes(oldPool)
+	p.bytes += bytes
+	p.charge(bytes)
+}
+
+// separatePooledMessages moves the messages between nodes from p.unpacked to p.pooled.
+func (p *poolSearch) separatePooledMessages() {
 	unpooled := p.unpacked.messages[:0]
 	p.pooled = p.pooled[:0]
 	for _, id := range p.unpacked.messages {
@@ -127,58 +195,69 @@ func (p *poolSearch) merge() {
 		}
 	}
 	p.unpacked.messages = unpooled
+}
+
+// loadCore makes p.unpacked the worker's current state. It returns the state's canonical fingerprint, and the index
+// of the permutation that produces it.
+func (p *poolSearch) loadCore() (key fingerprint, permutation int) {
 	p.packed = p.packed[:0].appendState(&p.unpacked)
-	if p.loadState(p.packed); p.skipsDeadlines {
+	p.loadState(p.packed)
+	if p.skipsDeadlines {
 		p.wait(unbounded)
 	}
-	key := canonicalFingerprint(p.base, p.zeroDelta, p.usage)
-	permutation := slices.Index(p.base, slices.MinFunc(p.base, func(a, b fingerprint) int { return cmp.Compare(a.first, b.first) }))
-	c, bytes := p.cores[key], 0
-	if c == nil {
-		c = &core{state: slices.Clone(p.packed[:0].appendState(&p.state)), permutation: permutation}
-		p.cores[key], bytes = c, sizeOf[core]()+sliceBytes(c.state)+indexBytes
-	}
-	if permutation != c.permutation {
-		p.renameMessages(permutation, c.permutation)
-	}
+
+	// This must be the same minimum that canonicalFingerprint takes.
+	lowest := slices.MinFunc(p.base, func(a, b fingerprint) int { return cmp.Compare(a.first, b.first) })
+	return canonicalFingerprint(p.base, p.zeroDelta, p.usage), slices.Index(p.base, lowest)
+}
+
+// extendPool adds to the pool of c the messages in p.pooled that it lacks.
+func (p *poolSearch) extendPool(c *core) {
 	p.inPool = append(p.inPool, make([]bool, len(p.knownMessages)-len(p.inPool))...)
-	before := c.pool
-	for _, id := range before {
+	for _, id := range c.pool {
 		p.inPool[id] = true
 	}
+
 	for _, id := range p.pooled {
 		if !p.inPool[id] {
-			c.pool, p.inPool[id] = append(c.pool, id), true
+			c.pool = append(c.pool, id)
+			p.inPool[id] = true
 		}
 	}
+
+	// All cores share p.inPool, so it must be left empty.
 	for _, id := range c.pool {
 		p.inPool[id] = false
 	}
-	if !c.isQueued && (bytes > 0 || len(c.pool) > len(before)) {
-		c.isQueued, p.queue = true, append(p.queue, c)
-	}
-	bytes += sliceBytes(c.pool) - sliceBytes(before)
-	p.bytes += bytes
-	p.charge(bytes)
 }
 
 // renameMessages maps the messages in p.pooled through the permutation from and the inverse of the
 // permutation to.
 func (p *poolSearch) renameMessages(from, to int) {
-	cache := p.renamed[[2]int{from, to}]
-	before := sliceBytes(cache)
+	// The cache has a slot for every known message, which holds the renamed message's intern ID plus one, or 0.
+	key := [2]int{from, to}
+	cache := p.renamed[key]
+	oldBytes := sliceBytes(cache)
 	cache = append(cache, make([]uint32, len(p.knownMessages)-len(cache))...)
-	p.renamed[[2]int{from, to}] = cache
-	p.charge(sliceBytes(cache) - before)
+	p.renamed[key] = cache
+	p.charge(sliceBytes(cache) - oldBytes)
+
 	for k, id := range p.pooled {
 		if cache[id] == 0 {
-			perm := slices.Clone(p.table.permutations[from])
-			for i, node := range perm {
-				perm[i] = raft.NodeID(slices.Index(p.table.permutations[to], node))
-			}
-			cache[id] = p.table.internMessage(permuteMessage(p.knownMessages[id].raw, perm)).internID + 1
-			p.syncInternTable()
+			perm := composeWithInverse(p.table.permutations[from], p.table.permutations[to])
+			renamed := p.table.internMessage(permuteMessage(p.knownMessages[id].raw, perm))
+			cache[id] = renamed.internID + 1
+			p.syncInternTable() // The renamed message may be new.
 		}
 		p.pooled[k] = cache[id] - 1
 	}
+}
+
+// composeWithInverse returns the permutation that applies first and then the inverse of second.
+func composeWithInverse(first, second []raft.NodeID) []raft.NodeID {
+	composed := make([]raft.NodeID, len(first))
+	for i, id := range first {
+		composed[i] = raft.NodeID(slices.Index(second, id))
+	}
+	return composed
 }

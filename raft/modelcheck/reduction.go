@@ -46,33 +46,58 @@ func (s *search) selectReductions(opts Options, c sim.Config, operations *operat
 		// fingerprint may also omit timers, so a step that seems to change nothing may matter.
 		opts.NoReductions = true
 	}
-	observes := func(aspects invariant.Aspects) bool { return s.observedAspects&aspects != 0 }
-	everyDeliveryMatters := opts.InOrder || observes(invariant.PendingMessages) || s.goalsDependOnNoOps
-	s.skipsNoOps = opts.allowsReduction(NoOpSteps) && !everyDeliveryMatters
-	noOverrides := c.Overrides == sim.Config{}.Overrides
-	for n := range opts.Start.ActionCount() {
-		noOverrides = noOverrides && opts.Start.Action(n+1).Do != sim.Override
-	}
-	goalsReadDeadFields := observes(invariant.Notes) || s.tracksVotes
-	clusterReadsDeadFields := !noOverrides || c.Clients.Timeout != 0
-	hasDeadFields := opts.allowsReduction(DeadFields) && !goalsReadDeadFields && !clusterReadsDeadFields
-	s.table.clearsDeadFields = hasDeadFields && !observes(invariant.KnownLeader)
-	// A dead message can change dead fields, but never a node's known leader, so it can be removed
-	// even if a goal reads that field.
-	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && hasDeadFields && !everyDeliveryMatters
-	everyResponseMatters := opts.InOrder || s.goalsReadResponses || s.clientsReact
-	s.dropsDeadResponses = opts.allowsReduction(DeadMessages) && s.tracksClient && !everyResponseMatters
-	s.postponesRequests = opts.allowsReduction(LateRequests) && !observes(invariant.PendingMessages) && s.canPostponeRequests(operations)
+	s.selectNodeReductions(&opts, c)
+	s.selectClientReductions(&opts, operations)
+
 	// Once the timeout budget is spent, no new term can begin, unless a node can start an election
 	// by another route. The conditions below exclude those routes.
 	mayHandOverLeadership := c.Rules.NodesRequestMembership || c.Rules.OnlyFollowersSnapshot
 	mayTransfer := s.budget[stepTransfer] != 0 || mayHandOverLeadership
 	s.onlyTimeoutsStartTerms = !c.Rules.PreVote && !mayTransfer && !mayStartTermWithoutTimeout(s.table.initial)
+
 	s.table.permutations = nodePermutations(s.nodeCount, c, opts.Budget.Commands)
-	nodeIDsMatter := observes(invariant.NodeNames) || s.clientsReact || mayHandOverLeadership
+	nodeIDsMatter := s.observes(invariant.NodeNames) || s.clientsReact || mayHandOverLeadership
 	if !opts.allowsReduction(Symmetry) || nodeIDsMatter {
-		s.table.permutations = s.table.permutations[:1]
+		s.table.permutations = s.table.permutations[:1] // Keep only the identity.
 	}
+}
+
+// selectNodeReductions decides on NoOpSteps, DeadFields, and DeadMessages for the messages to nodes.
+func (s *search) selectNodeReductions(opts *Options, c sim.Config) {
+	everyDeliveryMatters := opts.InOrder || s.observes(invariant.PendingMessages) || s.goalsDependOnNoOps
+	s.skipsNoOps = opts.allowsReduction(NoOpSteps) && !everyDeliveryMatters
+
+	hasOverrides := c.Overrides != sim.Config{}.Overrides || hasOverrideAction(opts.Start)
+	clusterReadsDeadFields := hasOverrides || c.Clients.Timeout != 0
+	goalsReadDeadFields := s.observes(invariant.Notes) || s.tracksVotes
+	hasDeadFields := opts.allowsReduction(DeadFields) && !goalsReadDeadFields && !clusterReadsDeadFields
+	s.table.clearsDeadFields = hasDeadFields && !s.observes(invariant.KnownLeader)
+
+	// A dead message can change dead fields, but never a node's known leader, so it can be removed
+	// even if a goal reads that field.
+	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && hasDeadFields && !everyDeliveryMatters
+}
+
+// selectClientReductions decides on LateRequests, and on DeadMessages for the responses to clients.
+func (s *search) selectClientReductions(opts *Options, operations *operationHistory) {
+	everyResponseMatters := opts.InOrder || s.goalsReadResponses || s.clientsReact
+	s.dropsDeadResponses = opts.allowsReduction(DeadMessages) && s.tracksClient && !everyResponseMatters
+
+	sendTimeMatters := s.observes(invariant.PendingMessages) || !s.canPostponeRequests(operations)
+	s.postponesRequests = opts.allowsReduction(LateRequests) && !sendTimeMatters
+}
+
+// observes reports whether a state predicate depends on any of the aspects.
+func (s *search) observes(aspects invariant.Aspects) bool { return s.observedAspects&aspects != 0 }
+
+// hasOverrideAction reports whether an action of run overrides a node's settings.
+func hasOverrideAction(run *sim.Run) bool {
+	for n := 1; n <= run.ActionCount(); n++ {
+		if run.Action(n).Do == sim.Override {
+			return true
+		}
+	}
+	return false
 }
 
 // reduceNode clears the node's dead fields if that reduction is enabled. It returns the node as an

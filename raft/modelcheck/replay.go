@@ -32,19 +32,23 @@ type replayer struct {
 	goal    Goal
 	yield   func()
 	checker *invariant.Checker // checker is an invariant checker that has processed every event of the starting run.
-	tracker *journalTracker    // tracker has processed every event of the starting run. It is nil unless the goal is a transition goal.
+	// tracker has processed every event of the starting run. It is nil unless the goal is a transition goal.
+	tracker *journalTracker
 
 	// forbidsEarlyTimeouts is set by recordSteps if the recorded trace fires no election timer early.
 	// Variants of that trace must then not do so either, if a rule depends on clocks.
 	forbidsEarlyTimeouts bool
 }
 
+// newReplayer returns a replayer that starts at the end of from. It processes that run's events once, so that each
+// replay needs to check only its own. It calls yield frequently.
 func newReplayer(from *sim.Run, yield func(), goal Goal) *replayer {
 	r := &replayer{start: from, goal: goal, yield: yield, checker: invariant.NewChecker(from.Journal().Nodes())}
 	if goal.Transition != nil {
 		logs := newLogTable(raft.Configuration{Voters: raft.FirstNodes(from.Journal().Nodes())})
 		r.tracker = newJournalTracker(from.Journal(), &logs)
 	}
+
 	for e := range from.Journal().Events(0) {
 		yield()
 		r.checker.Check(e)
@@ -71,38 +75,51 @@ func (r *replayer) newReplay() *replay {
 // replay is one execution of a candidate trace.
 type replay struct {
 	*replayer
-	run              *sim.Run
-	checker          *invariant.Checker
-	tracker          *journalTracker
-	progress         invariant.Progress // how much of Goal.EventCondition this replay has matched
-	checkedEvents    int                // number of events that the checker has processed
-	steps            []replayStep       // the steps applied so far
-	allowSubstitutes bool               // whether a missing message may be replaced by another of the same type, sender and receiver
-	firedEarly       bool               // whether a step has fired an election timer early although a rule depends on clocks
+	run           *sim.Run
+	checker       *invariant.Checker
+	tracker       *journalTracker
+	progress      invariant.Progress // how much of Goal.EventCondition this replay has matched
+	checkedEvents int                // number of events that the checker has processed
+	steps         []replayStep       // the steps applied so far
+	// allowSubstitutes says whether a missing message may be replaced by another of the same type, sender and receiver.
+	allowSubstitutes bool
+	// firedEarly says whether a step has fired an election timer early although a rule depends on clocks.
+	firedEarly bool
 }
 
 // applyStep applies a step and reports whether that step reaches the goal. If the step is impossible in
-// the current state, apply returns an error and changes nothing.
-func (p *replay) applyStep(d replayStep) (reached bool, err error) {
+// the current state, applyStep returns an error and changes nothing.
+func (p *replay) applyStep(st replayStep) (reached bool, err error) {
 	p.yield()
-	if d.msg != nil {
-		found := p.findMessage(d)
+
+	// Message IDs differ between replays, so the step's message must be looked up again.
+	if st.msg != nil {
+		found := p.findMessage(st)
 		if found == nil {
 			return false, errMessageMissing
 		}
-		d.Message, d.msg = found.ID, found.Message.Message
+		st.Message = found.ID
+		st.msg = found.Message.Message
 	}
-	if firesEarly(p.run, d.Action) {
+
+	if firesEarly(p.run, st.Action) {
 		if p.forbidsEarlyTimeouts {
-			return false, fmt.Errorf("the election timeout of %s has not elapsed yet", d.Node)
+			return false, fmt.Errorf("the election timeout of %s has not elapsed yet", st.Node)
 		}
 		p.firedEarly = true
 	}
-	if err := p.run.Apply(d.Action); err != nil {
+
+	if err := p.run.Apply(st.Action); err != nil {
 		return false, err
 	}
-	p.steps = append(p.steps, d)
-	before, outcomes := p.violationCount(), outcomeSet(0)
+	p.steps = append(p.steps, st)
+	return p.checkNewEvents(), nil
+}
+
+// checkNewEvents processes the events that the run has gained since the last call, and reports whether they reach the goal.
+func (p *replay) checkNewEvents() (reached bool) {
+	oldViolations := p.violationCount()
+	var outcomes outcomeSet
 	for ; p.checkedEvents < p.run.Journal().Len(); p.checkedEvents++ {
 		e := p.run.Journal().Event(p.checkedEvents + 1)
 		p.checker.Check(e)
@@ -111,29 +128,33 @@ func (p *replay) applyStep(d replayStep) (reached bool, err error) {
 			outcomes |= p.tracker.processEvent(e)
 		}
 	}
+
 	switch {
 	case p.goal.Transition != nil:
-		return outcomes&p.goal.outcomeBit() != 0, nil
+		return outcomes&p.goal.outcomeBit() != 0
 	case p.goal.Holds != nil:
-		return p.goal.isMet(p.run.Journal().Last(), p.progress), nil
+		return p.goal.isMet(p.run.Journal().Last(), p.progress)
 	}
-	return p.violationCount() > before, nil
+	return p.violationCount() > oldViolations
 }
 
 // applyToVariant is like applyStep for a trace from which steps have been removed. Other messages and writes
 // may be pending there, so a wait must be rebuilt. Otherwise it would silently take the removed steps.
-func (p *replay) applyToVariant(d replayStep) (reached bool, err error) {
-	if !isWait(d.Action) {
-		return p.applyStep(d)
+func (p *replay) applyToVariant(st replayStep) (reached bool, err error) {
+	if !isWait(st.Action) {
+		return p.applyStep(st)
 	}
-	actions := waitActions(p.run, d.Until.Ms)
+
+	actions := waitActions(p.run, st.Until.Ms)
 	runsEveryNode := actions[len(actions)-1].Nodes == 0
 	wouldFlush := func(n trace.NodeState) bool { return n.Disk.Writes > 0 && n.Paused == trace.NotPaused }
 	if runsEveryNode && slices.ContainsFunc(p.run.Journal().Last().Nodes, wouldFlush) {
 		return false, errors.New("no time passes while every node has unflushed writes")
 	}
+
 	for _, a := range actions {
-		if reached, err = p.applyStep(replayStep{Action: a, msg: p.messageOf(a)}); err != nil {
+		reached, err = p.applyStep(replayStep{Action: a, msg: p.messageOf(a)})
+		if err != nil {
 			break
 		}
 	}
@@ -156,32 +177,50 @@ func (p *replay) violationCount() int {
 // findMessage returns the pending message that a step refers to, or nil. It prefers a message with
 // the same ID and content, and then the first message with the same content. If allowSubstitutes is
 // set, it falls back to the first message of the same type.
-func (p *replay) findMessage(d replayStep) (found *trace.Packet) {
-	state, m, same := p.run.Journal().Last(), d.msg, false
-	queues := []*trace.Queue[trace.Packet]{&state.Client}
-	if int(m.To) < len(state.Nodes) { // Otherwise the receiver is a client, or a node that has not joined in this replay.
-		queues[0] = &state.Nodes[m.To].Inbox
-	}
-	if int(m.From) < len(state.Nodes) {
-		queues = append(queues, &state.Nodes[m.From].Outbox)
-	}
-	for _, opts := range queues {
-		for i := range opts.All() {
-			other := opts.At(i)
-			if other.From != m.From || other.To != m.To || other.Type != m.Type {
+func (p *replay) findMessage(st replayStep) *trace.Packet {
+	want := st.msg
+	wantDigest := messageDigest(withoutAttemptFlags(want))
+
+	var sameContent, sameType *trace.Packet
+	for _, queue := range queuesOnPath(p.run.Journal().Last(), want) {
+		for i := range queue.All() {
+			packet := queue.At(i)
+			if packet.From != want.From || packet.To != want.To || packet.Type != want.Type {
 				continue
 			}
-			switch equal := messageDigest(withoutAttemptFlags(other.Message.Message)) == messageDigest(withoutAttemptFlags(m)); {
-			case equal && other.ID == d.Message:
-				return other
-			case equal && !same:
-				found, same = other, true
-			case found == nil && p.allowSubstitutes:
-				found = other
+
+			hasSameContent := messageDigest(withoutAttemptFlags(packet.Message.Message)) == wantDigest
+			if hasSameContent && packet.ID == st.Message {
+				return packet
+			}
+			if hasSameContent && sameContent == nil {
+				sameContent = packet
+			}
+			if sameType == nil {
+				sameType = packet
 			}
 		}
 	}
-	return found
+
+	if sameContent == nil && p.allowSubstitutes {
+		return sameType
+	}
+	return sameContent
+}
+
+// queuesOnPath returns the queues of state that can hold m, which are the receiver's inbox and the sender's outbox.
+func queuesOnPath(state *trace.State, m *raft.Message) []*trace.Queue[trace.Packet] {
+	// An ID beyond state.Nodes belongs to a client, or to a node that has not joined in this replay.
+	inbox := &state.Client
+	if int(m.To) < len(state.Nodes) {
+		inbox = &state.Nodes[m.To].Inbox
+	}
+
+	queues := []*trace.Queue[trace.Packet]{inbox}
+	if int(m.From) < len(state.Nodes) {
+		queues = append(queues, &state.Nodes[m.From].Outbox)
+	}
+	return queues
 }
 
 // messageOf returns the pending message that an action refers to, or nil.
@@ -229,21 +268,34 @@ func isWait(a sim.Action) bool {
 // recordCounterexample is like recordSteps, but also sets the number of steps that each record completes.
 func (r *replayer) recordCounterexample(ce Counterexample) ([]stepRecord, error) {
 	records, err := r.recordSteps(ce.Actions)
-	steps := make([]replayStep, len(records))
-	for i := range records {
-		steps[i] = records[i].replayStep
+	if err != nil {
+		return nil, err
 	}
+
+	// A search supplies the counts. For any other trace, they are derived from the actions.
+	hasCounts := len(ce.stepsPerAction) == len(records)
+	steps := replayStepsOf(records)
 	for i := range records {
-		if len(ce.stepsPerAction) == len(records) {
+		if hasCounts {
 			records[i].steps = ce.stepsPerAction[i]
 		} else if !r.preparesNext(steps, i) {
 			records[i].steps = 1
 		}
 	}
-	return records, err
+	return records, nil
 }
 
-// recordSteps replays actions in order and returns a record of each.
+// replayStepsOf returns the steps of the records without their effects.
+func replayStepsOf(records []stepRecord) []replayStep {
+	steps := make([]replayStep, len(records))
+	for i := range records {
+		steps[i] = records[i].replayStep
+	}
+	return steps
+}
+
+// recordSteps replays actions in order and returns a record of each. If they fire no election timer early, it
+// forbids later replays to do so.
 func (r *replayer) recordSteps(actions []sim.Action) ([]stepRecord, error) {
 	p := r.newReplay()
 	records := make([]stepRecord, len(actions))
@@ -259,10 +311,10 @@ func (r *replayer) recordSteps(actions []sim.Action) ([]stepRecord, error) {
 }
 
 // recordStep applies a step and returns its events and the node states before and after it.
-func (p *replay) recordStep(d replayStep) (stepRecord, error) {
-	s := stepRecord{replayStep: d, before: knownStates(p.run.Journal().Last())}
+func (p *replay) recordStep(st replayStep) (stepRecord, error) {
+	s := stepRecord{replayStep: st, before: knownStates(p.run.Journal().Last())}
 	startSeq := p.run.Journal().Len()
-	if _, err := p.applyStep(d); err != nil {
+	if _, err := p.applyStep(st); err != nil {
 		return s, err
 	}
 	s.after = knownStates(p.run.Journal().Last())

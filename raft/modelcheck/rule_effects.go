@@ -17,7 +17,8 @@ var ruleEffectGoals = []*TransitionGoal{
 		checkLocal:  func(_, cur *nodeState, _ *raft.Message) bool { return isLeader(cur) }},
 	{Name: "a pre-vote rejection omits the current term", Rule: raft.RuleTermInPreVoteReply, needsDeviation: true,
 		Description: "A node requests pre-votes for a stale term. The rejection does not carry the current term, so the node will repeat the same request."},
-	{Name: "a follower keeps a log that conflicts with a snapshot", Rule: raft.RuleSnapshotDiscardsLog, needsDeviation: true,
+	{Name: "a follower keeps a log that conflicts with a snapshot",
+		Rule: raft.RuleSnapshotDiscardsLog, needsDeviation: true,
 		Description: "A follower receives a snapshot that conflicts with its log but keeps the log, so it rejects all later entries."},
 	{Name: "a new voter blocks commits", Rule: raft.RuleLearnerCatchUp, needsDeviation: true,
 		Description: "A new node becomes a voter while too few of the others are running to form a majority. Nothing can be committed until it catches up.",
@@ -42,7 +43,8 @@ var ruleEffectGoals = []*TransitionGoal{
 		Description: "A leader accepts a command while the target of a leadership transfer is catching up, so the target falls further behind.",
 		checkLocal: func(prev, _ *nodeState, m *raft.Message) bool {
 			to := prev.observed.TransferTarget
-			return hasType(m, raft.ClientRequest) && to != raft.None && int(prev.observed.Progress[to].MatchIndex) < prev.log.length
+			isTargetBehind := to != raft.None && int(prev.observed.Progress[to].MatchIndex) < prev.log.length
+			return hasType(m, raft.ClientRequest) && isTargetBehind
 		}},
 	{Name: "a stale TimeoutNow deposes the current leader", Rule: raft.RuleIgnoresOldTimeoutNow, needsDeviation: true,
 		Description: "A node starts an election because of a TimeoutNow from a former leader, although another node is now the leader.",
@@ -62,18 +64,21 @@ var ruleEffectGoals = []*TransitionGoal{
 // RuleEffectGoal finds the first liveness rule that is disabled in rules, and returns the search
 // goal that demonstrates the resulting problem. It returns nil if no such rule is disabled.
 func RuleEffectGoal(rules raft.Rules) *TransitionGoal {
-	for _, h := range ruleEffectGoals {
-		if h.Rule.Rule().DeviatesIn(rules) {
-			return h
+	for _, goal := range ruleEffectGoals {
+		if goal.Rule.Rule().DeviatesIn(rules) {
+			return goal
 		}
 	}
 	return nil
 }
 
+// isDeviation reports whether a note records that a node deviated from Raft.
+func isDeviation(n raft.Note) bool { return n.Code.Kind().Flags&raft.Deviates != 0 }
+
 // deviatedRules returns the rules for which notes contains a deviation note.
 func deviatedRules(notes iter.Seq[raft.Note]) (rules []raft.RuleID) {
 	for n := range notes {
-		if n.Code.Kind().Flags&raft.Deviates == 0 {
+		if !isDeviation(n) {
 			continue
 		}
 		for _, rule := range raft.RuleList {

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
+
+	"raftplay/raft/sim"
 )
 
 // Shrink returns a trace that reaches the same goal as the given one, in as few steps as it can
@@ -20,12 +22,15 @@ import (
 func Shrink(ctx context.Context, opts Options, ce Counterexample, maxStates int) (Counterexample, error) {
 	m := newMonitor(ctx, opts)
 	held := 4 * forkBytes(opts.Start) // the replayer, the best replay, a candidate and the start of a shortcut
-	if m.charge(held); !m.mayContinue() {
+	m.charge(held)
+	if !m.mayContinue() {
 		return ce, nil
 	}
 	if opts.Reserve != nil {
+		// The searches for shortcuts need their memory in addition to what is held here.
 		opts.Reserve = func(bytes int64) bool { return m.reserve(int64(held) + bytes) }
 	}
+
 	r := newReplayer(opts.Start, m.yield, ce.Goal)
 	if ce.Goal.isMet(opts.Start.Journal().Last(), opts.startProgress) {
 		return Counterexample{Goal: ce.Goal}, nil
@@ -34,22 +39,26 @@ func Shrink(ctx context.Context, opts Options, ce Counterexample, maxStates int)
 	if err != nil {
 		return ce, err
 	}
-	steps := make([]replayStep, len(records))
-	for i := range records {
-		steps[i] = records[i].replayStep
-	}
-	best := r.replayUntilGoal(steps)
-	if best == nil {
+	original := r.replayUntilGoal(replayStepsOf(records))
+	if original == nil {
 		return ce, errors.New("the trace does not reach the goal " + ce.Goal.Name)
 	}
-	for improved := true; improved; {
+
+	best := r.minimize(ctx, opts, original, maxStates)
+	shrunk := Counterexample{Goal: ce.Goal, Actions: best.actions(), Steps: r.countSteps(best.steps)}
+	return groupStepsByPhase(opts.Start, m.yield, shrunk), nil
+}
+
+// minimize alternates between delta debugging and searching for a shortcut, until neither shortens the trace.
+func (r *replayer) minimize(ctx context.Context, opts Options, best *replay, maxStates int) *replay {
+	for {
 		best = r.deltaDebug(ctx, best)
-		var shorter *replay
-		if shorter, improved = r.findShortcut(ctx, opts, best, maxStates); improved {
-			best = shorter
+		shorter := r.findShortcut(ctx, opts, best, maxStates)
+		if shorter == nil {
+			return best
 		}
+		best = shorter
 	}
-	return groupStepsByPhase(opts.Start, m.yield, Counterexample{Goal: ce.Goal, Actions: best.actions(), Steps: r.countSteps(best.steps)}), nil
 }
 
 // replayUntilGoal applies steps until the goal is reached, skipping any that are impossible. It
@@ -57,8 +66,8 @@ func Shrink(ctx context.Context, opts Options, ce Counterexample, maxStates int)
 func (r *replayer) replayUntilGoal(steps []replayStep) *replay {
 	p := r.newReplay()
 	p.allowSubstitutes = true
-	for _, d := range steps {
-		if reached, err := p.applyToVariant(d); err == nil && reached {
+	for _, st := range steps {
+		if reached, err := p.applyToVariant(st); err == nil && reached {
 			return p
 		}
 	}
@@ -68,36 +77,47 @@ func (r *replayer) replayUntilGoal(steps []replayStep) *replay {
 // deltaDebug removes ever smaller ranges of steps as long as the trace still reaches the goal. It
 // finishes by trying every pair of steps, because some steps can only be removed together.
 func (r *replayer) deltaDebug(ctx context.Context, best *replay) *replay {
-	for size := max(1, len(best.steps)/2); ; {
-		before := best
-		for at := len(best.steps) - size; at >= 0; at -= size {
-			if at+size > len(best.steps) { // An earlier removal shortened the trace past this range.
-				continue
-			}
-			if p := r.replayWithout(ctx, best, func(i int) bool { return at <= i && i < at+size }); p != nil {
-				best = p
-			}
+	for size := len(best.steps) / 2; size > 1; size /= 2 {
+		best = r.removeRanges(ctx, best, size)
+	}
+
+	// Any removal can make another step unnecessary. There are many more pairs than steps, so pairs come last.
+	for {
+		shorter := r.removeRanges(ctx, best, 1)
+		if shorter == best {
+			shorter = r.removeAnyPair(ctx, best)
 		}
-		switch {
-		case size > 1:
-			size /= 2
-		case best != before:
-		default:
-			p := r.removeAnyPair(ctx, best)
-			if p == nil {
-				return best
-			}
-			best = p
+		if shorter == nil {
+			return best
+		}
+		best = shorter
+	}
+}
+
+// removeRanges goes through the trace from its end, and removes each range of size steps that the goal does not need.
+// It returns best itself if it removes nothing.
+func (r *replayer) removeRanges(ctx context.Context, best *replay, size int) *replay {
+	for start := len(best.steps) - size; start >= 0; start -= size {
+		end := start + size
+		if end > len(best.steps) { // An earlier removal shortened the trace past this range.
+			continue
+		}
+
+		isInRange := func(i int) bool { return start <= i && i < end }
+		if shorter := r.replayWithout(ctx, best, isInRange); shorter != nil {
+			best = shorter
 		}
 	}
+	return best
 }
 
 // removeAnyPair returns a replay without some pair of steps, or nil if no pair can be removed.
 func (r *replayer) removeAnyPair(ctx context.Context, best *replay) *replay {
 	for second := len(best.steps) - 1; second > 0; second-- {
 		for first := range second {
-			if p := r.replayWithout(ctx, best, func(i int) bool { return i == first || i == second }); p != nil {
-				return p
+			isInPair := func(i int) bool { return i == first || i == second }
+			if shorter := r.replayWithout(ctx, best, isInPair); shorter != nil {
+				return shorter
 			}
 		}
 	}
@@ -111,9 +131,9 @@ func (r *replayer) replayWithout(ctx context.Context, best *replay, omit func(i 
 		return nil
 	}
 	var rest []replayStep
-	for i, d := range best.steps {
+	for i, st := range best.steps {
 		if !omit(i) {
-			rest = append(rest, d)
+			rest = append(rest, st)
 		}
 	}
 	if p := r.replayUntilGoal(rest); p != nil && r.isShorter(p, best) {
@@ -128,54 +148,71 @@ func (r *replayer) isShorter(a, b *replay) bool {
 }
 
 // findShortcut searches for a shorter ending from each point of the trace. It starts near the end,
-// where the searches are smallest. The budget is that of the remaining steps plus one heartbeat.
-func (r *replayer) findShortcut(ctx context.Context, opts Options, best *replay, maxStates int) (shorter *replay, found bool) {
+// where the searches are smallest. It returns the first shorter trace that it finds, or nil.
+func (r *replayer) findShortcut(ctx context.Context, opts Options, best *replay, maxStates int) *replay {
 	for at := len(best.steps) - 2; at >= 0 && ctx.Err() == nil; at-- {
-		p, rest := r.replayValidSteps(best.steps[:at]), best.steps[at:]
-		depth := r.countSteps(rest) - 1
+		candidate := r.replayValidSteps(best.steps[:at])
+		ending := best.steps[at:]
+		depth := r.countSteps(ending) - 1 // A shortcut must save at least one step.
 		if depth < 1 {
 			continue
 		}
-		var budget Budget
-		for _, d := range rest {
-			if !budget.AllowAction(d.Action) {
-				return nil, false
-			}
+		budget, ok := shortcutBudget(ending)
+		if !ok {
+			return nil // Every longer ending has the same unsupported action.
 		}
-		budget.Heartbeats++
+
 		result, err := Search(ctx, Options{
-			Start:         p.run,
+			Start:         candidate.run,
 			Goals:         []Goal{r.goal},
 			Budget:        budget,
 			Bounds:        Bounds{Depth: depth, States: maxStates},
 			Workers:       opts.Workers,
 			Yield:         opts.Yield,
 			Reserve:       opts.Reserve,
-			startProgress: p.progress,
+			startProgress: candidate.progress,
 		})
 		if err != nil || result.StopReason == "memory" {
-			return nil, false // A search from an earlier point would be even larger.
+			return nil // A search from an earlier point would be even larger.
 		}
 		if len(result.Counterexamples) == 0 {
 			continue
 		}
-		for _, a := range result.Counterexamples[0].Actions {
-			if _, err := p.applyStep(replayStep{Action: a, msg: p.messageOf(a)}); err != nil {
-				panic(err) // The search has already replayed this action.
-			}
-		}
-		if r.countSteps(p.steps) < r.countSteps(best.steps) {
-			return p, true
+
+		candidate.applyFoundActions(result.Counterexamples[0].Actions)
+		if r.countSteps(candidate.steps) < r.countSteps(best.steps) {
+			return candidate
 		}
 	}
-	return nil, false
+	return nil
+}
+
+// shortcutBudget returns a budget for the steps of ending plus one heartbeat. It reports false if the model checker
+// has no equivalent of one of those steps.
+func shortcutBudget(ending []replayStep) (budget Budget, ok bool) {
+	for _, st := range ending {
+		if supported := budget.AllowAction(st.Action); !supported {
+			return Budget{}, false
+		}
+	}
+	budget.Heartbeats++
+	return budget, true
+}
+
+// applyFoundActions applies the actions that a search has found from the end of the replay.
+func (p *replay) applyFoundActions(actions []sim.Action) {
+	for _, a := range actions {
+		if _, err := p.applyStep(replayStep{Action: a, msg: p.messageOf(a)}); err != nil {
+			panic(err) // The search has already replayed this action.
+		}
+	}
 }
 
 // replayValidSteps returns a new replay of steps, which an earlier replay must have applied successfully.
 func (r *replayer) replayValidSteps(steps []replayStep) *replay {
 	p := r.newReplay()
-	for _, d := range steps {
-		if _, err := p.applyStep(d); err != nil {
+	for _, st := range steps {
+		if _, err := p.applyStep(st); err != nil {
 			panic(err)
 		}
 	}

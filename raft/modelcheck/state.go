@@ -7,13 +7,20 @@ import (
 // globalState is the unpacked state of the whole cluster. It refers to node states, messages and
 // the history by their intern IDs.
 type globalState struct {
-	id             stateID
-	usage          budgetUsage
-	history        uint32
-	nodes          []uint32     // each node's intern ID plus one, or 0 if the node has not joined
-	messages       []uint32     // in-flight messages, oldest first
-	packedMessages packedStates // packedMessages is the encoded form of the messages field. It points into the buffer that the state was decoded from.
+	id       stateID
+	usage    budgetUsage
+	history  uint32
+	nodes    []uint32 // each node's intern ID plus one, or notJoined
+	messages []uint32 // in-flight messages, oldest first
+	// packedMessages is the encoded form of the messages field. It points into the buffer that the state was decoded from.
+	packedMessages packedStates
 }
+
+// notJoined stands in globalState.nodes for a node that has not joined the cluster.
+const notJoined = 0
+
+// noMessage takes the place of a position among the in-flight messages, as for a step that consumes none.
+const noMessage = -1
 
 // packedStates is a sequence of encoded global states. It uses 16-bit words because most intern IDs
 // fit in one.
@@ -66,9 +73,13 @@ func (p packedStates) appendState(s *globalState) packedStates {
 
 // unpack decodes the first state of p, which has nodeCount nodes, and returns the remaining states.
 func (s *globalState) unpack(p packedStates, nodeCount int) (rest packedStates) {
-	s.id, s.usage = stateID(p.uint32At(0)), budgetUsage(p.uint64At(1))
-	s.history, p = p[6:].readVarint()
+	// The layout is that of appendState. It begins with a 32-bit ID and the 64-bit usage.
+	const headerWords = 2 + 4
+	s.id = stateID(p.uint32At(0))
+	s.usage = budgetUsage(p.uint64At(1))
+	s.history, p = p[headerWords:].readVarint()
 	s.nodes, p = p.readVarints(s.nodes, nodeCount)
+
 	count, p := p.readVarint()
 	s.messages, rest = p.readVarints(s.messages, int(count))
 	s.packedMessages = p[:len(p)-len(rest)]
@@ -85,11 +96,14 @@ func (p packedStates) readVarints(buf []uint32, count int) (all []uint32, rest p
 }
 
 // appendMessagesExcept appends the state's in-flight messages to dst. It skips the message at the
-// index removed, which may be -1 for none, and the messages whose bits are set in dead.
+// index removed, which may be noMessage, and the messages whose bits are set in dead.
 func (s *globalState) appendMessagesExcept(dst packedStates, removed int, dead uint64) packedStates {
-	if dead == 0 && len(s.packedMessages) == len(s.messages) { // Fast path: every ID takes one word, so the packed form can be copied.
-		return append(append(dst, s.packedMessages[:max(removed, 0)]...), s.packedMessages[removed+1:]...)
+	// Fast path: every ID takes one word, so the packed form can be copied.
+	if dead == 0 && len(s.packedMessages) == len(s.messages) {
+		dst = append(dst, s.packedMessages[:max(removed, 0)]...)
+		return append(dst, s.packedMessages[removed+1:]...) // For noMessage, which is -1, this is every message.
 	}
+
 	for at, n := range s.messages {
 		if at != removed && dead&(1<<at) == 0 {
 			dst = dst.appendVarint(n)
@@ -110,19 +124,29 @@ const chunkWords = 1 << 13
 // if the state does not fit. It returns the number of bytes that it allocated.
 func (p *chunkPool) appendState(chunks *[]packedStates, encoded packedStates) (allocated int) {
 	last := len(*chunks) - 1
-	if last < 0 || len((*chunks)[last])+len(encoded) > cap((*chunks)[last]) {
+	fits := last >= 0 && len((*chunks)[last])+len(encoded) <= cap((*chunks)[last])
+	if !fits {
 		var chunk packedStates
-		if len(*p) > 0 {
-			chunk, *p = (*p)[len(*p)-1][:0], (*p)[:len(*p)-1]
-		}
-		if cap(chunk) < len(encoded) {
-			allocated = -sliceBytes(chunk)
-			chunk = slices.Grow(packedStates(nil), max(chunkWords, len(encoded)))
-			allocated += sliceBytes(chunk)
-		}
+		chunk, allocated = p.takeChunk(len(encoded))
 		*chunks = append(*chunks, chunk)
 		last++
 	}
+
 	(*chunks)[last] = append((*chunks)[last], encoded...)
 	return allocated
+}
+
+// takeChunk returns an empty chunk with room for at least minWords, and the net number of bytes that it allocated.
+func (p *chunkPool) takeChunk(minWords int) (chunk packedStates, allocated int) {
+	if free := *p; len(free) > 0 {
+		chunk = free[len(free)-1][:0]
+		*p = free[:len(free)-1]
+	}
+	if cap(chunk) >= minWords {
+		return chunk, 0
+	}
+
+	// The pool was empty, or its chunk is too small and is discarded.
+	larger := slices.Grow(packedStates(nil), max(chunkWords, minWords))
+	return larger, sliceBytes(larger) - sliceBytes(chunk)
 }

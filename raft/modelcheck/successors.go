@@ -11,38 +11,55 @@ import (
 // messagesPerYield is how many in-flight messages of one state a worker tries before it yields.
 const messagesPerYield = 32
 
+// isYieldDue reports whether a worker should yield before it tries the k-th message of a state.
+func isYieldDue(k int) bool { return k%messagesPerYield == messagesPerYield-1 }
+
 // expandState tries every enabled step from the current state, in the order that the package
 // documentation specifies.
 func (w *worker) expandState() {
+	// The simulator delivers an automatic request at once, so no other step can precede it.
 	if msg := w.history.automaticRequest(); msg != nil {
-		w.tryDelivery(stepDeliver.newStep(raft.None, msg.internID), -1, msg)
+		w.tryDelivery(stepDeliver.newStep(raft.None, msg.internID), noMessage, msg)
 		return
 	}
+
 	if w.deliversResponsesFirst {
-		if k := slices.IndexFunc(w.inFlight, func(msg *message) bool { return msg.to.IsClient() }); k >= 0 {
+		k := slices.IndexFunc(w.inFlight, func(msg *message) bool { return msg.to.IsClient() })
+		if k >= 0 {
 			w.tryClientStep(stepDeliver.newStep(raft.Client, w.inFlight[k].internID), k)
 			return
 		}
 	}
+
+	// The LateRequests reduction restricts the steps that may follow the sending of a request.
 	if w.postponesRequests {
-		if k := w.findLatestRequest(); k >= 0 {
+		if k := w.findLatestRequest(); k != noMessage {
 			w.expandAfterRequest(k)
 			return
 		}
 	}
+
+	w.tryAllSteps()
+}
+
+// tryAllSteps tries the steps of the messages, the nodes and the clients, and then the waits. That order decides
+// which of several shortest traces the search returns.
+func (w *worker) tryAllSteps() {
 	for k, msg := range w.inFlight {
-		if k%messagesPerYield == messagesPerYield-1 && !w.mayContinue() {
+		if isYieldDue(k) && !w.mayContinue() {
 			return
 		}
 		if !w.isDuplicateMessage(k) {
 			w.tryMessageSteps(k, msg)
 		}
 	}
+
 	for i, s := range w.nodes {
 		if s != nil && !w.paused.Has(s.id) {
 			w.tryNodeSteps(i, s)
 		}
 	}
+
 	w.tryClientRequests()
 	if w.table.timed || w.hasBudget(stepWait) {
 		w.tryWaits()
@@ -70,31 +87,48 @@ func (w *worker) hasBudget(k stepKind) bool { return w.usage.count(k) < w.budget
 // crashes, flushes and snapshots.
 func (w *worker) tryNodeSteps(i int, s *nodeState) {
 	if !s.up {
-		w.tryTransition(stepRestart.newStep(s.id, 0), i, w.transitionFor(i, inputBoot), -1, w.usage)
+		w.tryTransition(stepRestart.newStep(s.id, 0), i, w.transitionFor(i, inputBoot), noMessage, w.usage)
 		return
 	}
-	if s.timeUntilTimeout == 0 && (s.canTimeOut() || s.shutDown) { // The simulator can fire the timer of a node that has left.
+
+	// The simulator can fire the timer of a node that has left.
+	if s.timeUntilTimeout == 0 && (s.canTimeOut() || s.shutDown) {
 		w.tryBudgetedInput(stepTimeout, i, inputElectionTimeout, 0)
 	}
 	if s.role == raft.Leader {
-		w.tryBudgetedInput(stepHeartbeat, i, inputHeartbeat, 0)
-		for _, other := range w.nodes {
-			isPeer := other != nil && other != s
-			if w.hasBudget(stepTransfer) && isPeer && s.observed.Configuration.Voters.Has(other.id) {
-				w.tryBudgetedInput(stepTransfer, i, inputTransfer+packedInput(other.id), uint32(other.id))
-			}
-		}
+		w.tryLeaderSteps(i, s)
 	}
+
+	// Any number of the pending writes, from none to all, can survive a crash.
 	for surviving := range s.pendingWrites + 1 {
 		w.tryBudgetedInput(stepCrash, i, inputCrash+surviving, uint32(surviving))
 	}
+
+	// A disk that completes its writes in order can flush only the oldest one.
 	for write := range s.pendingWrites {
 		if write == 0 || !w.flushesInOrder {
-			w.tryTransition(stepFlush.newStep(s.id, uint32(write)), i, w.transitionFor(i, inputFlush+write), -1, w.usage)
+			flush := w.transitionFor(i, inputFlush+write)
+			w.tryTransition(stepFlush.newStep(s.id, uint32(write)), i, flush, noMessage, w.usage)
 		}
 	}
+
 	if w.hasBudget(stepSnapshot) && s.canCompact() {
 		w.tryBudgetedInput(stepSnapshot, i, inputCompact, 0)
+	}
+}
+
+// tryLeaderSteps tries a heartbeat of the leader, which is node i, and a leadership transfer to each other voter.
+func (w *worker) tryLeaderSteps(i int, leader *nodeState) {
+	w.tryBudgetedInput(stepHeartbeat, i, inputHeartbeat, 0)
+
+	if !w.hasBudget(stepTransfer) {
+		return
+	}
+	for _, target := range w.nodes {
+		isPeer := target != nil && target != leader
+		if isPeer && leader.observed.Configuration.Voters.Has(target.id) {
+			w.tryBudgetedInput(stepTransfer, i, inputTransfer+packedInput(target.id), uint32(target.id))
+		}
 	}
 }
 
@@ -106,7 +140,7 @@ func (s *nodeState) canCompact() bool {
 	if !s.observed.Knows(raft.LogPart) {
 		return s.observed.LastApplied > 0
 	}
-	return min(int(s.observed.LastApplied), s.log.length) > int(s.observed.Log.SnapshotIndex)
+	return s.appliedLength() > int(s.observed.Log.SnapshotIndex)
 }
 
 // tryDelivery tries the step st, which delivers msg. The argument k is the message's position among
@@ -116,15 +150,21 @@ func (w *worker) tryDelivery(st step, k int, msg *message) {
 		w.tryClientStep(st, k)
 		return
 	}
+
 	i := int(msg.to) - 1
-	switch s := w.nodes[i]; {
-	case s != nil && s.up && !s.shutDown:
-		if tr := w.transitionFor(i, inputMessage+packedInput(msg.internID)); !w.isNoOp(tr, i) || w.involvesClients(st, tr) {
+	if receiver := w.nodes[i]; receiver != nil && receiver.up && !receiver.shutDown {
+		tr := w.transitionFor(i, msg.input())
+		if !w.isNoOp(tr, i) || w.involvesClients(st, tr) {
 			w.tryTransition(st, i, tr, k, w.usage)
 		}
-	case st.isAutomatic(): // The receiver is not running, so the message is lost.
+		return
+	}
+
+	// The receiver is not running, so the message is lost. An automatic request is in the clients' state
+	// rather than in the network.
+	if st.isAutomatic() {
 		w.tryClientStep(st, k)
-	default:
+	} else {
 		w.tryNetworkStep(st, k, w.usage)
 	}
 }
@@ -138,7 +178,8 @@ func (w *worker) involvesClients(st step, tr *cachedTransition) bool {
 // recordOutcomes records the goals that the step st reaches with the given outcomes.
 func (w *worker) recordOutcomes(st step, outcomes outcomeSet) {
 	if outcomes&w.goalOutcomes != 0 {
-		w.out.hits = append(w.out.hits, goalHit{goals: w.goalsReachedBy(outcomes, nil, invariant.Progress{}), parentEdge: parentEdge{w.state.id, st}})
+		goals := w.goalsReachedBy(outcomes, nil, invariant.Progress{})
+		w.out.hits = append(w.out.hits, goalHit{goals: goals, parentEdge: parentEdge{parent: w.state.id, step: st}})
 	}
 }
 
@@ -146,7 +187,7 @@ func (w *worker) recordOutcomes(st step, outcomes outcomeSet) {
 func (w *worker) tryBudgetedInput(k stepKind, i int, in packedInput, arg uint32) {
 	if w.hasBudget(k) {
 		if tr := w.transitionFor(i, in); !w.isNoOp(tr, i) {
-			w.tryTransition(k.newStep(w.nodes[i].id, arg), i, tr, -1, w.usage.increment(k))
+			w.tryTransition(k.newStep(w.nodes[i].id, arg), i, tr, noMessage, w.usage.increment(k))
 		}
 	}
 }
@@ -181,9 +222,20 @@ func (w *worker) trySend(st step, msg *message, hist *history, joining raft.Node
 	for id := joining.Next(raft.None); id != raft.None; id = joining.Next(id) {
 		addFingerprints(w.mutableFingerprints(), w.table.nodeFingerprints(w.table.initialNodes[id-1]))
 	}
-	dead := w.dropDeadResponses(hist, -1, usage)
-	if fp, recent := w.finishStep(hist, w.fifoFingerprints(msg, w.lastMessageOnLink(w.inFlight, msg)), usage); !recent {
-		w.emitSuccessor(fp, &stateChange{step: st, usage: usage, history: hist, joining: joining, consumed: -1, dead: dead, sent: msg.singleton})
+	dead := w.dropDeadResponses(hist, noMessage, usage)
+	delta := w.fifoFingerprints(msg, w.lastMessageOnLink(w.inFlight, msg))
+
+	fp, isRecent := w.finishStep(hist, delta, usage)
+	if !isRecent {
+		w.emitSuccessor(fp, &stateChange{
+			step:     st,
+			usage:    usage,
+			history:  hist,
+			joining:  joining,
+			consumed: noMessage,
+			dead:     dead,
+			sent:     msg.singleton,
+		})
 	}
 }
 
@@ -193,24 +245,28 @@ func (w *worker) tryNetworkStep(st step, k int, usage budgetUsage) {
 	if k >= 0 {
 		w.removeMessage(k)
 	}
-	if fp, recent := w.finishStep(w.history, w.zeroDelta, usage); !recent {
+	fp, isRecent := w.finishStep(w.history, w.zeroDelta, usage)
+	if !isRecent {
 		w.emitSuccessor(fp, &stateChange{step: st, usage: usage, history: w.history, consumed: k})
 	}
 }
 
-// tryTransition tries a step in which node i takes a transition. It consumes the k-th in-flight
-// message unless k is negative.
-func (w *worker) tryTransition(st step, i int, tr *cachedTransition, k int, usage budgetUsage) {
+// tryTransition tries a step in which node i takes a transition. consumed is the position of the in-flight
+// message that the step delivers, or noMessage. usage must already count the step.
+func (w *worker) tryTransition(st step, i int, tr *cachedTransition, consumed int, usage budgetUsage) {
 	if tr.outOfBounds {
 		w.truncated = true
 		return
 	}
+
+	// The goals are checked on every step, even one that leads to a visited state.
 	hist := w.history
 	if !tr.skipChecks {
 		var outcomes outcomeSet
 		hist, outcomes = w.checkTransition(i, tr)
 		w.recordOutcomes(st, outcomes)
 	}
+
 	sent := tr.sent
 	if w.involvesClients(st, tr) {
 		hist, sent = w.respond(st, tr.transition, hist, usage)
@@ -218,21 +274,38 @@ func (w *worker) tryTransition(st step, i int, tr *cachedTransition, k int, usag
 	if w.countDeviations && tr.deviates && usage.count(deviationCounter) < maxBudget {
 		usage = usage.increment(deviationCounter)
 	}
+
+	// The delta is the same in every state. The order of messages and the dead messages are not, so the
+	// successor's fingerprints are adjusted for them separately.
 	if tr.cachedDelta == nil {
 		tr.cachedDelta = w.fingerprintDelta(tr, w.nodes[i])
 	}
 	var dead, deadSent uint64
 	if w.inOrder {
-		w.replaceMessage(k, sent)
+		w.replaceMessage(consumed, sent)
 	} else if w.dropsDeadMessages {
 		maxTerm := w.maxReachableTerm(i, tr.next, usage)
-		dead, deadSent = w.dropDeadMessages(i, tr.next, k, maxTerm), w.deadSentMask(tr.next, tr.sent, maxTerm)
-		for rest := deadSent; rest != 0; rest &= rest - 1 {
-			subtractFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(tr.sent[bits.TrailingZeros64(rest)]))
+		dead = w.dropDeadMessages(i, tr.next, consumed, maxTerm)
+		deadSent = w.deadSentMask(tr.next, tr.sent, maxTerm)
+		if deadSent != 0 {
+			w.subtractMessages(tr.sent, deadSent)
 		}
 	}
-	if fp, recent := w.finishStep(hist, tr.cachedDelta, usage); !recent {
-		w.emitSuccessor(fp, &stateChange{st, usage, hist, tr.next, 0, k, dead, sent, deadSent})
+
+	fp, isRecent := w.finishStep(hist, tr.cachedDelta, usage)
+	if !isRecent {
+		w.emitSuccessor(fp, &stateChange{
+			step: st, usage: usage, history: hist, node: tr.next,
+			consumed: consumed, dead: dead, sent: sent, deadSent: deadSent,
+		})
+	}
+}
+
+// subtractMessages subtracts the messages whose positions are set in mask from the successor's fingerprints.
+func (w *worker) subtractMessages(messages []*message, mask uint64) {
+	for ; mask != 0; mask &= mask - 1 {
+		msg := messages[bits.TrailingZeros64(mask)]
+		subtractFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(msg))
 	}
 }
 
@@ -243,16 +316,19 @@ func (w *worker) fingerprintDelta(tr *cachedTransition, prev *nodeState) []finge
 	if cached := tr.delta.Load(); cached != nil {
 		return *cached
 	}
+
 	delta := slices.Clone(w.table.nodeFingerprints(tr.next))
 	subtractFingerprints(delta, w.table.nodeFingerprints(prev))
 	if !w.inOrder {
-		if in := tr.in; in >= inputMessage {
-			subtractFingerprints(delta, w.table.messageFingerprints(w.knownMessages[in-inputMessage]))
+		if tr.in >= inputMessage {
+			consumed := w.knownMessages[tr.in-inputMessage]
+			subtractFingerprints(delta, w.table.messageFingerprints(consumed))
 		}
 		for _, msg := range tr.sent {
 			addFingerprints(delta, w.table.messageFingerprints(msg))
 		}
 	}
+
 	tr.delta.Store(&delta)
 	w.chargeObjects(sizeOf[[]fingerprint]() + sliceBytes(delta))
 	return delta
@@ -275,10 +351,14 @@ func (w *worker) finishStep(hist *history, delta []fingerprint, usage budgetUsag
 		subtractFingerprints(w.mutableFingerprints(), w.history.fingerprints)
 		addFingerprints(w.mutableFingerprints(), hist.fingerprints)
 	}
+
+	// If the step has modified its fingerprints, they are in the scratch buffer, which the next step can now reuse.
 	fingerprints := w.base
 	if w.scratchInUse {
-		fingerprints, w.scratchInUse = w.scratch, false
+		fingerprints = w.scratch
+		w.scratchInUse = false
 	}
+
 	w.stepsTried++
 	fp = canonicalFingerprint(fingerprints, delta, usage)
 	return fp, w.recent.checkAndAdd(fp)
@@ -287,42 +367,65 @@ func (w *worker) finishStep(hist *history, delta []fingerprint, usage budgetUsag
 // emitSuccessor appends the state that results from a change to the output batch, and evaluates the
 // state predicates on it.
 func (w *worker) emitSuccessor(fp fingerprint, c *stateChange) {
-	out, shard, edge := w.out, fp.shard(), parentEdge{w.state.id, c.step}
+	out := w.out
 	if len(out.states) >= maxBufferWords {
-		if w.chargeBatch(); !w.mayContinue() {
+		w.chargeBatch()
+		if !w.mayContinue() {
 			return
 		}
-		out.full, out.fullBytes = append(out.full, out.states), out.fullBytes+sliceBytes(out.states)
-		out.states = make(packedStates, 0, len(out.states)+2*len(w.state.packedMessages))
+		w.startStateBuffer()
 	}
+
 	start := len(out.states)
 	out.states = w.packSuccessor(out.states, c)
-	out.successors = append(out.successors, successor{edge, uint32((len(out.states)-start)*shardCount + shard)})
+	length := len(out.states) - start
+	shard := fp.shard()
+	edge := parentEdge{parent: w.state.id, step: c.step}
+	succ := successor{parentEdge: edge, lengthAndShard: uint32(length*shardCount + shard)}
+	out.successors = append(out.successors, succ)
 	out.fingerprints[shard] = append(out.fingerprints[shard], fp)
+
+	// A trace cannot end before an automatic step, and a visited state has already been evaluated.
 	if w.hasStateGoal && c.history.automaticRequest() == nil && !w.visited[shard].has(fp) {
-		if goals := w.goalsReachedBy(0, w.toTraceState(out.states[start:]), c.history.progress); goals != 0 {
-			out.hits = append(out.hits, goalHit{goals, edge, fp})
+		state := w.toTraceState(out.states[start:])
+		if goals := w.goalsReachedBy(0, state, c.history.progress); goals != 0 {
+			out.hits = append(out.hits, goalHit{goals: goals, parentEdge: edge, state: fp})
 		}
 	}
 }
 
+// startStateBuffer sets the output batch's full buffer of states aside, and starts an empty one.
+func (w *worker) startStateBuffer() {
+	out := w.out
+	out.full = append(out.full, out.states)
+	out.fullBytes += sliceBytes(out.states)
+	out.states = make(packedStates, 0, len(out.states)+2*len(w.state.packedMessages))
+}
+
 // packSuccessor appends the state that results from a change to out. The state's ID is filled in
-// when it is enqueued.
+// when it is enqueued. The layout must match [packedStates.appendState].
 func (w *worker) packSuccessor(out packedStates, c *stateChange) packedStates {
+	const placeholderID = 0
+	out = out.appendUint32(placeholderID).appendUint64(uint64(c.usage)).appendVarint(c.history.internID)
+
+	// A node is stored as its intern ID plus one, because 0 means that it has not joined.
+	for i, ref := range w.state.nodes {
+		id := raft.NodeID(i + 1)
+		if c.node != nil && c.node.id == id {
+			ref = c.node.internID + 1
+		} else if c.joining.Has(id) {
+			ref = w.table.initialNodes[i].internID + 1
+		}
+		out = out.appendVarint(ref)
+	}
+
 	remaining := len(w.state.messages) - bits.OnesCount64(c.dead)
-	if c.consumed >= 0 {
+	if c.consumed != noMessage {
 		remaining--
 	}
-	out = out.appendUint32(0).appendUint64(uint64(c.usage)).appendVarint(c.history.internID)
-	for j, n := range w.state.nodes {
-		if id := raft.NodeID(j + 1); c.node != nil && c.node.id == id {
-			n = c.node.internID + 1
-		} else if c.joining.Has(id) {
-			n = w.table.initialNodes[j].internID + 1
-		}
-		out = out.appendVarint(n)
-	}
-	out = out.appendVarint(uint32(remaining + len(c.sent) - bits.OnesCount64(c.deadSent)))
+	added := len(c.sent) - bits.OnesCount64(c.deadSent)
+	out = out.appendVarint(uint32(remaining + added))
+
 	out = w.state.appendMessagesExcept(out, c.consumed, c.dead)
 	for j, msg := range c.sent {
 		if c.deadSent&(1<<j) == 0 {

@@ -2,6 +2,7 @@ package modelcheck
 
 import (
 	"context"
+	"math/bits"
 
 	"raftplay/raft"
 )
@@ -23,33 +24,54 @@ func Swarm(ctx context.Context, opts Options, seed uint64) (Result, error) {
 			opts.Bounds.Depth += swarmDepthPerEntry * len(log.Terms)
 		}
 	}
+
 	var total Result
 	for n := uint64(0); ; n++ {
-		attempt, random := opts, raft.Mix(seed, n)
-		attempt.Budget = randomSubBudget(opts.Budget, random)
-		attempt.filterFrontier, attempt.countDeviations = frontierSampler{random, beamWidths[n%uint64(len(beamWidths))]}.sample, true
-		if logs := requiredLogs(opts.Goals); logs != nil && n%2 == 0 {
-			sampler := frontierSampler{random, deviationGroups * beamWidths[n/2%uint64(len(beamWidths))]}
-			attempt.Budget, attempt.countDeviations = opts.Budget, false
-			attempt.filterFrontier = func(s *search, frontier []packedStates) []packedStates {
-				return sampler.sample(s, s.keepClosest(frontier, logs))
-			}
-		}
-		// A delayed response rarely matters unless a request has several responses, and the states with
-		// delayed responses would take the place of more useful ones in the sample.
-		attempt.deliversResponsesFirst = attempt.Budget.Retries+attempt.Budget.Duplicates == 0
+		attempt := newSwarmAttempt(opts, seed, n)
 		if opts.Bounds.States > 0 {
 			attempt.Bounds.States = opts.Bounds.States - total.States
 		}
 		result, err := Search(ctx, attempt)
-		total.States, total.Transitions, total.Depth = total.States+result.States, total.Transitions+result.Transitions, max(total.Depth, result.Depth)
-		total.Counterexamples, total.StopReason = result.Counterexamples, result.StopReason
+
+		total.States += result.States
+		total.Transitions += result.Transitions
+		total.Depth = max(total.Depth, result.Depth)
 		total.Bytes = max(total.Bytes, result.Bytes)
+		total.Counterexamples = result.Counterexamples
+		total.StopReason = result.StopReason
+
 		reachedLimit := total.StopReason == "time" || total.StopReason == "memory"
 		if err != nil || len(total.Counterexamples) > 0 || reachedLimit {
 			return total, err
 		}
 	}
+}
+
+// newSwarmAttempt returns the options for the n-th beam search of [Swarm], counting from 0.
+func newSwarmAttempt(opts Options, seed, n uint64) Options {
+	attempt := opts
+	random := raft.Mix(seed, n)
+
+	logs := requiredLogs(opts.Goals)
+	isGuided := logs != nil && n%2 == 0
+	if isGuided {
+		// Without counted deviations, all states fall into one group, which should get the whole width.
+		sampler := frontierSampler{seed: random, width: deviationGroups * beamWidth(n/2)}
+		attempt.countDeviations = false
+		attempt.filterFrontier = func(s *search, frontier []packedStates) []packedStates {
+			return sampler.sample(s, s.keepClosest(frontier, logs))
+		}
+	} else {
+		sampler := frontierSampler{seed: random, width: beamWidth(n)}
+		attempt.Budget = randomSubBudget(opts.Budget, random)
+		attempt.countDeviations = true
+		attempt.filterFrontier = sampler.sample
+	}
+
+	// A delayed response rarely matters unless a request has several responses, and the states with
+	// delayed responses would take the place of more useful ones in the sample.
+	attempt.deliversResponsesFirst = attempt.Budget.Retries+attempt.Budget.Duplicates == 0
+	return attempt
 }
 
 // defaultSwarmDepth is the depth of each attempt if [Bounds.Depth] is zero.
@@ -61,16 +83,22 @@ const swarmDepthPerEntry = 5
 // beamWidths lists the frontier sizes that successive attempts cycle through.
 var beamWidths = [...]int{1000, 2000, 4000, 8000}
 
+// beamWidth returns the n-th frontier size in that cycle.
+func beamWidth(n uint64) int { return beamWidths[n%uint64(len(beamWidths))] }
+
 // randomSubBudget returns a budget in which each count is either unchanged or, with probability
 // 1/2, drawn uniformly from zero to its original value.
 func randomSubBudget(budget Budget, random uint64) Budget {
 	draw := func(n int) int {
+		// The lowest bit decides whether to keep n, and the other bits choose the new value.
 		random = raft.Mix(random, 1)
 		if random&1 == 0 {
 			return n
 		}
-		return int(random >> 1 % uint64(n+1))
+		return int((random >> 1) % uint64(n+1))
 	}
+
+	// The order of the draws determines which budget a seed gives.
 	for _, count := range []*int{
 		&budget.Timeouts, &budget.Heartbeats, &budget.Crashes, &budget.Drops, &budget.Duplicates,
 		&budget.Snapshots, &budget.Transfers, &budget.Retries, &budget.Waits,
@@ -104,23 +132,33 @@ func (c frontierSampler) sample(s *search, frontier []packedStates) (sampled []p
 	s.forEachState(frontier, func(st *globalState, _ packedStates) {
 		classSizes[deviationGroup(st)][s.similarityClass(knownNodes, st)]++
 	})
+
+	groupWidth := c.width / deviationGroups
 	var quotas [deviationGroups]int
 	for group := range classSizes {
-		quotas[group] = classQuota(classSizes[group], c.width/deviationGroups)
+		quotas[group] = classQuota(classSizes[group], groupWidth)
 	}
-	w := s.newWorker()
+
+	w := s.newWorker() // The worker only computes fingerprints.
 	defer w.release()
 	s.forEachState(frontier, func(st *globalState, encoded packedStates) {
-		group, class := deviationGroup(st), s.similarityClass(knownNodes, st)
+		group := deviationGroup(st)
+		class := s.similarityClass(knownNodes, st)
 		sizes := classSizes[group]
-		if c.shouldSample(class, c.width/deviationGroups, len(sizes)) && c.shouldSample(w.fingerprintOf(encoded).first, quotas[group], sizes[class]) {
+
+		// A group can have more classes than it has room for states, so the classes are sampled too.
+		if !c.shouldSample(class, groupWidth, len(sizes)) {
+			return
+		}
+		if c.shouldSample(w.fingerprintOf(encoded).first, quotas[group], sizes[class]) {
 			s.charge(s.pool.appendState(&sampled, encoded))
 		}
 	})
 	if s.isStopped() {
-		return frontier
+		return frontier // The sample may be incomplete.
 	}
-	s.pool = append(s.pool, frontier...)
+
+	s.pool = append(s.pool, frontier...) // The old frontier's buffers can be reused.
 	return sampled
 }
 
@@ -133,9 +171,11 @@ func (c frontierSampler) shouldSample(hash uint64, quota, total int) bool {
 // classQuota returns the largest per-class quota that keeps at most width states in total. The
 // quota is at least 1.
 func classQuota(classSizes map[uint64]int, width int) int {
+	// The total grows with the quota, so a binary search finds it.
 	low, high := 1, width
 	for low < high {
-		middle, total := (low+high+1)/2, 0
+		middle := (low + high + 1) / 2
+		total := 0
 		for _, n := range classSizes {
 			total += min(n, middle)
 		}
@@ -156,15 +196,21 @@ func deviationGroup(st *globalState) int {
 // It ignores node IDs and in-flight messages. A lease counts too, together with its holder's commit
 // index, because a stale read needs a lease that outlives a later commit, and few states have one.
 func (s *search) similarityClass(knownNodes []*nodeState, st *globalState) (class uint64) {
-	for _, n := range st.nodes {
-		if n == 0 {
+	// The hashes of the nodes are summed, so that their order does not matter.
+	for _, ref := range st.nodes {
+		if ref == notJoined {
 			continue
 		}
-		node, terms := knownNodes[n-1], uint64(0)
+		node := knownNodes[ref-1] // A state stores the intern ID plus one.
+
+		var terms uint64
 		for p := node.log; p != nil; p = p.parent {
-			terms = terms<<8 ^ terms>>56 ^ uint64(p.term)
+			terms = bits.RotateLeft64(terms, 8) ^ uint64(p.term)
 		}
-		class += raft.Mix(terms, uint64(node.observed.Configuration.Voters.Len())<<8|uint64(node.observed.Role)<<1|boolToBit(node.up))
+		voters := node.observed.Configuration.Voters.Len()
+		status := uint64(voters)<<8 | uint64(node.observed.Role)<<1 | boolToBit(node.up)
+		class += raft.Mix(terms, status)
+
 		if node.observed.LeaseUntil > s.table.startTime {
 			class += raft.Mix(terms, uint64(node.observed.CommitIndex)<<32)
 		}

@@ -13,11 +13,14 @@ const (
 	inputHeartbeat
 	inputBoot
 	inputCompact
-	inputCrash    packedInput = 1 << 5  // A crash is encoded as inputCrash plus the number of pending writes that survive.
-	inputFlush    packedInput = 1 << 6  // A flush is encoded as inputFlush plus the position of the pending write.
-	inputTransfer packedInput = 1 << 7  // A leadership transfer is encoded as inputTransfer plus the ID of the target node.
-	inputMessage  packedInput = 1 << 8  // A message delivery is encoded as inputMessage plus the message's intern ID.
-	inputElapse   packedInput = 1 << 31 // The passage of time is encoded as inputElapse plus the number of milliseconds.
+	// A crash is encoded as inputCrash plus the number of pending writes that survive.
+	inputCrash packedInput = 1 << 5
+	inputFlush packedInput = 1 << 6 // A flush is encoded as inputFlush plus the position of the pending write.
+	// A leadership transfer is encoded as inputTransfer plus the ID of the target node.
+	inputTransfer packedInput = 1 << 7
+	inputMessage  packedInput = 1 << 8 // A message delivery is encoded as inputMessage plus the message's intern ID.
+	// The passage of time is encoded as inputElapse plus the number of milliseconds.
+	inputElapse packedInput = 1 << 31
 
 	maxPendingWrites = 31
 )
@@ -28,25 +31,34 @@ func (in packedInput) isKind(kind packedInput) bool {
 	return in >= kind && in < 2*kind
 }
 
+// plainInputKinds decodes the inputs that have no argument.
+var plainInputKinds = [...]engine.InputKind{
+	inputElectionTimeout: engine.ElectionTimeout,
+	inputHeartbeat:       engine.HeartbeatTimeout,
+	inputBoot:            engine.Boot,
+	inputCompact:         engine.Compact,
+}
+
 // decodeInput converts an input other than inputElapse to the form that [engine.Node] accepts.
 func (t *internTable) decodeInput(in packedInput) engine.Input {
 	decoded := engine.Input{Now: t.startTime}
+
+	// An input with an argument is the sum of its kind and that argument, so the kinds are tested in descending order.
 	switch {
 	case in >= inputMessage:
-		decoded.Kind, decoded.Message = engine.Receive, t.messages.get()[in-inputMessage].raw
+		decoded.Kind = engine.Receive
+		decoded.Message = t.messages.get()[in-inputMessage].raw
 	case in >= inputTransfer:
-		decoded.Kind, decoded.To = engine.Transfer, raft.NodeID(in-inputTransfer)
+		decoded.Kind = engine.Transfer
+		decoded.To = raft.NodeID(in - inputTransfer)
 	case in >= inputFlush:
-		decoded.Kind, decoded.Writes = engine.Flush, int(in-inputFlush)
+		decoded.Kind = engine.Flush
+		decoded.Writes = int(in - inputFlush)
 	case in >= inputCrash:
-		decoded.Kind, decoded.Writes = engine.Crash, int(in-inputCrash)
+		decoded.Kind = engine.Crash
+		decoded.Writes = int(in - inputCrash)
 	default:
-		decoded.Kind = [...]engine.InputKind{
-			inputElectionTimeout: engine.ElectionTimeout,
-			inputHeartbeat:       engine.HeartbeatTimeout,
-			inputBoot:            engine.Boot,
-			inputCompact:         engine.Compact,
-		}[in]
+		decoded.Kind = plainInputKinds[in]
 	}
 	return decoded
 }
@@ -54,10 +66,13 @@ func (t *internTable) decodeInput(in packedInput) engine.Input {
 // permuteInput returns the input with its node IDs mapped through perm. The caller must hold the
 // table's lock.
 func (t *internTable) permuteInput(in packedInput, perm []raft.NodeID) packedInput {
+	// An input with an argument is the sum of its kind and that argument, so the kinds are tested in descending order.
 	switch {
 	case in >= inputElapse:
+		return in
 	case in >= inputMessage:
-		return inputMessage + packedInput(t.internMessageLocked(permuteMessage(t.messages.get()[in-inputMessage].raw, perm)).internID)
+		original := t.messages.get()[in-inputMessage].raw
+		return t.internMessageLocked(permuteMessage(original, perm)).input()
 	case in >= inputTransfer:
 		return inputTransfer + packedInput(perm[in-inputTransfer])
 	}
@@ -85,10 +100,12 @@ type transitionCache struct {
 
 // slotFor returns the index of the input's entry, or of the empty slot where it belongs.
 func (c *transitionCache) slotFor(in packedInput) int {
-	last := len(c.slots) - 1
-	at := int(uint32(in)*0x9e3779b1>>16) & last
+	// The table uses multiplicative hashing and linear probing. Its size is a power of two, and it is never full.
+	const multiplier = 0x9e3779b1
+	mask := len(c.slots) - 1
+	at := int(uint32(in)*multiplier>>16) & mask
 	for c.slots[at].transition != nil && c.slots[at].in != in {
-		at = (at + 1) & last
+		at = (at + 1) & mask
 	}
 	return at
 }
@@ -104,7 +121,9 @@ func (c *transitionCache) find(in packedInput) *cachedTransition {
 	return nil
 }
 
+// add stores an entry for an input that has none, and returns the stored copy. The next call may move that copy.
 func (c *transitionCache) add(entry cachedTransition) *cachedTransition {
+	// Double the table when it is three-quarters full, so that probing always finds an empty slot.
 	if 4*c.len >= 3*len(c.slots) {
 		old := c.slots
 		c.slots = make([]cachedTransition, max(4, 2*len(old)))
@@ -114,6 +133,7 @@ func (c *transitionCache) add(entry cachedTransition) *cachedTransition {
 			}
 		}
 	}
+
 	at := c.slotFor(entry.in)
 	c.slots[at] = entry
 	c.len++

@@ -23,7 +23,8 @@ type TransitionGoal struct {
 
 	needs goalNeeds // what every trace to this goal contains, as far as it is known
 
-	needsDeviation bool // needsDeviation is true if the goal requires a step in which disabling Rule changed the node's behavior.
+	// needsDeviation is true if the goal requires a step in which disabling Rule changed the node's behavior.
+	needsDeviation bool
 	needsVotes     bool // whether [history.recordVotes] detects this goal, from the votes cast so far
 	// checkLocal tests the change of the stepping node and the message m that it handled, which may
 	// be nil. checkGlobal also sees the other nodes and the history. A step must pass each check
@@ -48,8 +49,10 @@ var TransitionGoals = append([]*TransitionGoal{
 	{Name: "two nodes lead at the same time", needs: goalNeeds{election: true},
 		Description: "Two nodes are leaders at the same time, because the older leader has not yet learned that it was deposed.",
 		checkGlobal: func(nodes nodeStates, prev, cur *nodeState, _ *history) bool {
-			return isLeader(cur) && !isLeader(prev) &&
-				slices.ContainsFunc(nodes, func(other *nodeState) bool { return other != nil && other.id != cur.id && isLeader(other) })
+			isOtherLeader := func(other *nodeState) bool {
+				return other != nil && other.id != cur.id && isLeader(other)
+			}
+			return isLeader(cur) && !isLeader(prev) && slices.ContainsFunc(nodes, isOtherLeader)
 		}},
 	{Name: "a leader is elected", needs: goalNeeds{election: true},
 		Description: "A node becomes leader.",
@@ -65,7 +68,10 @@ var TransitionGoals = append([]*TransitionGoal{
 	{Name: "a command is committed", needs: goalNeeds{command: true},
 		Description: "A leader commits a client command.",
 		checkLocal: func(prev, cur *nodeState, _ *raft.Message) bool {
-			for i := int(prev.observed.CommitIndex) + 1; isLeader(cur) && i <= min(int(cur.observed.CommitIndex), cur.log.length); i++ {
+			if !isLeader(cur) {
+				return false
+			}
+			for i := int(prev.observed.CommitIndex) + 1; i <= cur.committedLength(); i++ {
 				if cur.log.prefixOfLength(i).kind == raft.CommandEntry {
 					return true
 				}
@@ -83,38 +89,34 @@ var TransitionGoals = append([]*TransitionGoal{
 			return prev.observed.Configuration != cur.observed.Configuration
 		}},
 	oneVoteGoal, electedByMajorityGoal,
-	{Name: invariant.CommittedIsStored.String(), Description: invariant.CommittedIsStored.Statement(), checkGlobal: violatesCommittedIsStored},
-	{Name: invariant.MatchIsStored.String(), Description: invariant.MatchIsStored.Statement(), checkGlobal: violatesMatchIsStored},
-	{Name: invariant.NextAboveMatch.String(), Description: invariant.NextAboveMatch.Statement(), checkLocal: func(prev, cur *nodeState, _ *raft.Message) bool {
-		if !isLeader(cur) {
-			return false
-		}
-		for id, p := range cur.observed.Progress {
-			wasUpdated := p != prev.observed.Progress[id] && p != (raft.Progress{})
-			if wasUpdated && p.NextIndex <= p.MatchIndex {
-				return true
-			}
-		}
-		return false
-	}},
+	{Name: invariant.CommittedIsStored.String(),
+		Description: invariant.CommittedIsStored.Statement(),
+		checkGlobal: violatesCommittedIsStored},
+	{Name: invariant.MatchIsStored.String(),
+		Description: invariant.MatchIsStored.Statement(),
+		checkGlobal: violatesMatchIsStored},
+	{Name: invariant.NextAboveMatch.String(),
+		Description: invariant.NextAboveMatch.Statement(),
+		checkLocal:  violatesNextAboveMatch},
 }, ruleEffectGoals...)
 
 // TransitionGoalByName returns the transition goal with the given name. The error for an unknown
 // name lists the valid names.
 func TransitionGoalByName(name string) (*TransitionGoal, error) {
 	names := make([]string, len(TransitionGoals))
-	for i, h := range TransitionGoals {
-		if names[i] = h.Name; h.Name == name {
-			return h, nil
+	for i, goal := range TransitionGoals {
+		if goal.Name == name {
+			return goal, nil
 		}
+		names[i] = goal.Name
 	}
 	return nil, fmt.Errorf("unknown transition goal %q (expected one of: %s)", name, strings.Join(names, ", "))
 }
 
 // WrapTransitionGoals wraps each transition goal in a [Goal].
 func WrapTransitionGoals(transitions ...*TransitionGoal) (goals []Goal) {
-	for _, h := range transitions {
-		goals = append(goals, Goal{Name: h.Name, Transition: h})
+	for _, goal := range transitions {
+		goals = append(goals, Goal{Name: goal.Name, Transition: goal})
 	}
 	return goals
 }
@@ -132,11 +134,11 @@ func (h *TransitionGoal) outcomeBit() outcomeSet {
 // the message that the node handled and the notes that it recorded.
 func localTransitionOutcomes(prev, cur *nodeState, m *raft.Message, notes iter.Seq[raft.Note]) (outcomes outcomeSet) {
 	deviated := deviatedRules(notes)
-	for i, h := range TransitionGoals {
-		if h.needsDeviation && !slices.Contains(deviated, h.Rule) {
+	for i, goal := range TransitionGoals {
+		if goal.needsDeviation && !slices.Contains(deviated, goal.Rule) {
 			continue
 		}
-		if h.hasLocalCondition() && (h.checkLocal == nil || h.checkLocal(prev, cur, m)) {
+		if goal.hasLocalCondition() && (goal.checkLocal == nil || goal.checkLocal(prev, cur, m)) {
 			outcomes |= 1 << (firstTransitionBit + i)
 		}
 	}
@@ -155,15 +157,18 @@ func losesLeadership(prev, cur *nodeState) bool { return isLeader(prev) && !isLe
 // globalTransitionOutcomes returns the transition goals that a step reaches. It starts from local,
 // the goals that passed their single-node checks, and runs the cluster-wide checks of the goals in
 // wanted. The slice nodes must already contain cur.
-func globalTransitionOutcomes(local, wanted outcomeSet, nodes nodeStates, prev, cur *nodeState, hist *history) (outcomes outcomeSet) {
-	outcomes = local
-	for i, h := range TransitionGoals {
+func globalTransitionOutcomes(
+	local, wanted outcomeSet, nodes nodeStates, prev, cur *nodeState, hist *history,
+) outcomeSet {
+	outcomes := local
+	for i, goal := range TransitionGoals {
 		bit := outcomeSet(1) << (firstTransitionBit + i)
-		if h.checkGlobal == nil || wanted&bit == 0 {
+		if goal.checkGlobal == nil || wanted&bit == 0 {
 			continue
 		}
-		holdsLocally := local&bit != 0 || !h.hasLocalCondition()
-		if holdsLocally && h.checkGlobal(nodes, prev, cur, hist) {
+
+		holdsLocally := local&bit != 0 || !goal.hasLocalCondition()
+		if holdsLocally && goal.checkGlobal(nodes, prev, cur, hist) {
 			outcomes |= bit
 		} else {
 			outcomes &^= bit
@@ -196,54 +201,89 @@ func commonPrefixLength(prev, cur *nodeState) int {
 
 // hasCommitted reports whether the last entry of p has been committed.
 func (h *history) hasCommitted(p *logPrefix) bool {
-	return slices.ContainsFunc(h.commits, func(c commitRecord) bool { return c.log.hasPrefix(p) }) || h.conflict.log != nil && h.conflict.log.hasPrefix(p)
+	if h.conflict.log != nil && h.conflict.log.hasPrefix(p) {
+		return true
+	}
+	return slices.ContainsFunc(h.commits, func(c commitRecord) bool { return c.log.hasPrefix(p) })
 }
 
 // violatesCommittedIsStored reports whether a step commits an entry that is not stored on a
 // majority ([invariant.CommittedIsStored]). A majority of the node's configuration is enough, as is a
 // majority of any configuration that a log has held since that entry.
 func violatesCommittedIsStored(nodes nodeStates, prev, cur *nodeState, _ *history) bool {
-	index := min(int(cur.observed.CommitIndex), cur.log.length)
+	index := cur.committedLength()
 	if index <= int(prev.observed.CommitIndex) {
 		return false
 	}
+
+	committed := cur.log.prefixOfLength(index)
 	var replicas raft.NodeSet
 	for _, other := range nodes {
-		if other != nil && other.log.hasPrefix(cur.log.prefixOfLength(index)) {
+		if other != nil && other.log.hasPrefix(committed) {
 			replicas = replicas.With(other.id)
 		}
 	}
+
 	if cur.observed.Configuration.IsQuorum(replicas) {
 		return false
 	}
 	for _, other := range nodes {
-		if other == nil {
-			continue
-		}
-		for p := other.log; p != nil; p = p.parent {
-			if p.config.Voters != 0 && p.config.IsQuorum(replicas) {
-				return false
-			}
-			if p.config.Voters != 0 && p.length <= index {
-				break
-			}
+		if other != nil && other.log.isQuorumSince(index, replicas) {
+			return false
 		}
 	}
 	return true
 }
 
+// isQuorumSince reports whether replicas is a quorum of the configuration that is in effect at index in the log p,
+// or of a later one.
+func (p *logPrefix) isQuorumSince(index int, replicas raft.NodeSet) bool {
+	for entry := p; entry != nil; entry = entry.parent {
+		hasConfig := entry.config.Voters != 0
+		if !hasConfig {
+			continue
+		}
+		if entry.config.IsQuorum(replicas) {
+			return true
+		}
+		if entry.length <= index {
+			break // This configuration is in effect at index, so earlier ones do not count.
+		}
+	}
+	return false
+}
+
+// violatesNextAboveMatch reports whether a step of a leader violates [invariant.NextAboveMatch].
+func violatesNextAboveMatch(prev, cur *nodeState, _ *raft.Message) bool {
+	if !isLeader(cur) {
+		return false
+	}
+	for id, p := range cur.observed.Progress {
+		wasUpdated := p != prev.observed.Progress[id] && p != (raft.Progress{})
+		if wasUpdated && p.NextIndex <= p.MatchIndex {
+			return true
+		}
+	}
+	return false
+}
+
 // violatesMatchIsStored reports whether a step violates [invariant.MatchIsStored]. Either a leader
 // raises matchIndex too far, or a follower deletes entries below its matchIndex.
 func violatesMatchIsStored(nodes nodeStates, prev, cur *nodeState, _ *history) bool {
-	if commonPrefixLength(prev, cur) < prev.log.length {
+	deletesEntries := commonPrefixLength(prev, cur) < prev.log.length
+	if deletesEntries {
 		for _, leader := range nodes {
 			if leader != nil && isLeader(leader) && hasWrongMatchIndex(leader, cur) {
 				return true
 			}
 		}
 	}
+
+	if !isLeader(cur) {
+		return false
+	}
 	for _, follower := range nodes {
-		if follower == nil || !isLeader(cur) {
+		if follower == nil {
 			continue
 		}
 		matchChanged := cur.observed.Progress[follower.id].MatchIndex != prev.observed.Progress[follower.id].MatchIndex
@@ -258,8 +298,11 @@ func violatesMatchIsStored(nodes nodeStates, prev, cur *nodeState, _ *history) b
 // the follower does not store. A follower in a later term is exempt, because a newer leader may
 // have overwritten those entries.
 func hasWrongMatchIndex(leader, follower *nodeState) bool {
+	if follower.observed.CurrentTerm > leader.observed.CurrentTerm {
+		return false
+	}
 	match := int(leader.observed.Progress[follower.id].MatchIndex)
-	return follower.observed.CurrentTerm <= leader.observed.CurrentTerm && (match > leader.log.length || !follower.log.hasPrefix(leader.log.prefixOfLength(match)))
+	return match > leader.log.length || !follower.log.hasPrefix(leader.log.prefixOfLength(match))
 }
 
 // vote records that a node voted for a candidate in a term.
@@ -272,16 +315,18 @@ type vote struct {
 // the reply is sent, and a candidate's vote for itself counts once it is on disk. Package invariant
 // counts votes in the same way.
 func votesCast(prev, cur *nodeState, sent []raft.Message) (cast []vote) {
-	campaigning := cur.observed.Role == raft.Candidate || cur.observed.Role == raft.Leader
-	own, before := cur.durableVote(), prev.durableVote()
-	flushed := own == vote{cur.observed.CurrentTerm, cur.id, cur.observed.VotedFor} && before == vote{prev.observed.CurrentTerm, cur.id, prev.observed.VotedFor}
-	storesOwnVote := own.candidate == cur.id && own.term != before.term
-	if storesOwnVote && (campaigning || !flushed) {
-		cast = append(cast, own)
+	durable := cur.durableVote()
+	oldDurable := prev.durableVote()
+	storesOwnVote := durable.candidate == cur.id && durable.term != oldDurable.term
+	campaigns := cur.observed.Role == raft.Candidate || cur.observed.Role == raft.Leader
+	hasUnflushedVote := durable != cur.currentVote() || oldDurable != prev.currentVote()
+	if storesOwnVote && (campaigns || hasUnflushedVote) {
+		cast = append(cast, durable)
 	}
+
 	for i := range sent {
 		if m := &sent[i]; m.Type == raft.RequestVoteReply && m.OK {
-			cast = append(cast, vote{m.Term, m.From, m.To})
+			cast = append(cast, vote{term: m.Term, voter: m.From, candidate: m.To})
 		}
 	}
 	return cast
@@ -290,55 +335,85 @@ func votesCast(prev, cur *nodeState, sent []raft.Message) (cast []vote) {
 // durableVote returns the term and vote that would survive a crash of the node.
 func (s *nodeState) durableVote() vote {
 	if disk := s.observed.Disk; disk.Writes > 0 {
-		return vote{disk.Term, s.id, disk.VotedFor}
+		return vote{term: disk.Term, voter: s.id, candidate: disk.VotedFor}
 	}
-	return vote{s.observed.CurrentTerm, s.id, s.observed.VotedFor}
+	return s.currentVote()
+}
+
+// currentVote returns the term and vote that the node has in memory.
+func (s *nodeState) currentVote() vote {
+	return vote{term: s.observed.CurrentTerm, voter: s.id, candidate: s.observed.VotedFor}
 }
 
 // becomesLeader reports whether a step makes the node the leader of a term that it did not lead
 // before.
 func becomesLeader(prev, cur *nodeState) bool {
-	return cur.observed.Role == raft.Leader && (prev.observed.Role != raft.Leader || prev.observed.CurrentTerm != cur.observed.CurrentTerm)
+	if cur.observed.Role != raft.Leader {
+		return false
+	}
+	return prev.observed.Role != raft.Leader || prev.observed.CurrentTerm != cur.observed.CurrentTerm
 }
 
 // recordVotes returns the history with a step's votes added, and the voting lemmas that the step
 // violates.
 func (h *history) recordVotes(cast []vote, prev, cur *nodeState) (after history, outcomes outcomeSet) {
 	after = *h
-	for _, b := range cast {
-		at, known := slices.BinarySearchFunc(after.votes, b, func(one, other vote) int {
-			return cmp.Or(cmp.Compare(one.term, other.term), cmp.Compare(one.voter, other.voter), cmp.Compare(one.candidate, other.candidate))
-		})
-		if known {
+	for _, v := range cast {
+		at, isRepeat := slices.BinarySearchFunc(after.votes, v, compareVotes)
+		if isRepeat {
 			continue
 		}
-		if slices.ContainsFunc(after.votes, func(other vote) bool { return other.term == b.term && other.voter == b.voter }) {
+		if after.hasVotedIn(v.voter, v.term) {
 			outcomes |= oneVoteGoal.outcomeBit()
 		}
-		after.votes = slices.Insert(slices.Clip(after.votes), at, b)
+		after.votes = slices.Insert(slices.Clip(after.votes), at, v) // Clipping keeps the votes of h unchanged.
 	}
-	if becomesLeader(prev, cur) {
-		var votes raft.NodeSet
-		for _, b := range after.votes {
-			if b.term == cur.observed.CurrentTerm && b.candidate == cur.id {
-				votes = votes.With(b.voter)
-			}
-		}
-		term := cur.observed.CurrentTerm
-		campaigned := prev.observed.Role == raft.Candidate && prev.observed.CurrentTerm == term
-		hasUnrecordedVote := campaigned && !slices.ContainsFunc(after.votes, func(b vote) bool { return b.term == term && b.voter == cur.id })
-		if cur.observed.Disk.Writes > 0 || hasUnrecordedVote {
-			votes = votes.With(cur.id) // The leader's own vote may not have been flushed yet, or, with KeepsOldVote, is never recorded.
-		}
-		if !cur.observed.Configuration.IsQuorum(votes) {
-			outcomes |= electedByMajorityGoal.outcomeBit()
-		}
+
+	if becomesLeader(prev, cur) && !after.isElectedByMajority(prev, cur) {
+		outcomes |= electedByMajorityGoal.outcomeBit()
 	}
 	return after, outcomes
 }
 
+// compareVotes orders votes by term, voter and candidate.
+func compareVotes(a, b vote) int {
+	return cmp.Or(cmp.Compare(a.term, b.term), cmp.Compare(a.voter, b.voter), cmp.Compare(a.candidate, b.candidate))
+}
+
+// hasVotedIn reports whether voter has voted for any candidate in term.
+func (h *history) hasVotedIn(voter raft.NodeID, term raft.Term) bool {
+	return slices.ContainsFunc(h.votes, func(v vote) bool { return v.term == term && v.voter == voter })
+}
+
+// isElectedByMajority reports whether a quorum has voted for the node that becomes leader in a step from prev to cur.
+func (h *history) isElectedByMajority(prev, cur *nodeState) bool {
+	term := cur.observed.CurrentTerm
+	var voters raft.NodeSet
+	for _, v := range h.votes {
+		if v.term == term && v.candidate == cur.id {
+			voters = voters.With(v.voter)
+		}
+	}
+
+	// The leader's own vote may not have been flushed yet, or, with KeepsOldVote, is never recorded.
+	campaigned := prev.observed.Role == raft.Candidate && prev.observed.CurrentTerm == term
+	hasUnrecordedVote := campaigned && !h.hasVotedIn(cur.id, term)
+	if cur.observed.Disk.Writes > 0 || hasUnrecordedVote {
+		voters = voters.With(cur.id)
+	}
+	return cur.observed.Configuration.IsQuorum(voters)
+}
+
 // The transition goals that [history.recordVotes] detects.
 var (
-	oneVoteGoal           = &TransitionGoal{Name: invariant.OneVote.String(), Description: invariant.OneVote.Statement(), needsVotes: true}
-	electedByMajorityGoal = &TransitionGoal{Name: invariant.ElectedByMajority.String(), Description: invariant.ElectedByMajority.Statement(), needsVotes: true}
+	oneVoteGoal = &TransitionGoal{
+		Name:        invariant.OneVote.String(),
+		Description: invariant.OneVote.Statement(),
+		needsVotes:  true,
+	}
+	electedByMajorityGoal = &TransitionGoal{
+		Name:        invariant.ElectedByMajority.String(),
+		Description: invariant.ElectedByMajority.Statement(),
+		needsVotes:  true,
+	}
 )

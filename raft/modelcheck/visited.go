@@ -28,8 +28,9 @@ type visitedShard struct {
 }
 
 const (
-	slotsPerPage  = 1 << 12
-	overflowSlots = 64 // overflowSlots is the number of extra slots at the end of the table, into which linear probing can spill.
+	slotsPerPage = 1 << 12
+	// overflowSlots is the number of extra slots at the end of the table, into which linear probing can spill.
+	overflowSlots = 64
 )
 
 // fingerprintPage is a slice rather than a pointer to an array. Indexing through such a pointer
@@ -69,23 +70,26 @@ func (v *visitedShard) prefetch(fingerprints []fingerprint) {
 	if v.len == 0 {
 		return
 	}
+
 	var slots [2 * prefetchBatch]*fingerprint
 	for i, fp := range fingerprints {
 		home := v.homeSlot(fp)
 		slots[2*i], slots[2*i+1] = v.slotAt(home), v.slotAt(home+3) // A cache line holds four fingerprints.
 	}
+
 	fetched := uint64(0)
 	for _, slot := range slots[:2*len(fingerprints)] {
 		fetched += slot.second
 	}
-	v.prefetchSink = fetched
+	v.prefetchSink = fetched // Storing the sum keeps the compiler from removing the loads.
 }
 
 // find returns the slot where a fingerprint is stored or belongs, and whether it is present.
 func (v *visitedShard) find(fp fingerprint) (slot uint64, present bool) {
+	// The entries are sorted and the last slot is always empty, so the probe stops within the table.
 	for slot = v.homeSlot(fp); ; slot++ {
 		entry := v.slotAt(slot)
-		isAtOrAfter := entry.second > fp.second || entry.second == fp.second && entry.first >= fp.first
+		isAtOrAfter := entry.second > fp.second || (entry.second == fp.second && entry.first >= fp.first)
 		if isAtOrAfter || *entry == (fingerprint{}) {
 			return slot, *entry == fp
 		}
@@ -103,17 +107,21 @@ func (v *visitedShard) has(fp fingerprint) bool {
 
 // add inserts a fingerprint and reports whether it was new.
 func (v *visitedShard) add(fp fingerprint) (added bool) {
-	if uint64(v.len) >= v.homeSlots/5*4 {
+	if uint64(v.len) >= v.homeSlots/5*4 { // The table is 80% full.
 		v.grow()
 	}
 	slot, present := v.find(fp)
 	if present {
 		return false
 	}
-	for ; fp != (fingerprint{}); slot++ { // Shift the following entries up by one slot.
+
+	// To keep the order, shift the entries from here to the next empty slot up by one.
+	for ; fp != (fingerprint{}); slot++ {
 		entry := v.slotAt(slot)
 		fp, *entry = *entry, fp
 	}
+
+	// The last slot must stay empty, because it ends every probe.
 	if v.isFull() {
 		v.grow()
 	}
@@ -131,36 +139,48 @@ func (v *visitedShard) isFull() bool {
 func (v *visitedShard) grow() {
 	old := v.pages
 	pageCount := len(old) + max(1, 2*len(old)/5)
-	v.pages, v.homeSlots = make([]fingerprintPage, 0, pageCount+1), uint64(pageCount)*slotsPerPage-overflowSlots
+	v.pages = make([]fingerprintPage, 0, pageCount+1)
+	v.homeSlots = uint64(pageCount)*slotsPerPage - overflowSlots
+
 	var free []fingerprintPage
-	addPage := func() {
-		if last := len(free) - 1; last >= 0 {
-			v.pages, free = append(v.pages, free[last]), free[:last]
-		} else {
-			v.pages = append(v.pages, make(fingerprintPage, slotsPerPage))
-		}
-	}
-	next, read := uint64(0), make(fingerprintPage, slotsPerPage)
+	var nextSlot uint64
+	contents := make(fingerprintPage, slotsPerPage)
 	for _, page := range old {
 		v.yield()
-		copy(read, page)
+
+		// Read from a copy, so that the page itself can already receive fingerprints.
+		copy(contents, page)
 		clear(page)
 		free = append(free, page)
-		for _, fp := range read {
+
+		for _, fp := range contents {
 			if fp == (fingerprint{}) {
 				continue
 			}
-			next = max(next, v.homeSlot(fp))
-			for next >= uint64(len(v.pages))*slotsPerPage {
-				addPage()
+			nextSlot = max(nextSlot, v.homeSlot(fp))
+			for nextSlot >= uint64(len(v.pages))*slotsPerPage {
+				free = v.addPage(free)
 			}
-			*v.slotAt(next) = fp
-			next++
+			*v.slotAt(nextSlot) = fp
+			nextSlot++
 		}
 	}
+
+	// The table needs all of its home slots, and its last slot must be empty.
 	for len(v.pages) < pageCount || v.isFull() {
-		addPage()
+		free = v.addPage(free)
 	}
+}
+
+// addPage appends an empty page to the table. It takes the page from free if possible, and returns the rest of free.
+func (v *visitedShard) addPage(free []fingerprintPage) []fingerprintPage {
+	if len(free) == 0 {
+		v.pages = append(v.pages, make(fingerprintPage, slotsPerPage))
+		return free
+	}
+	last := len(free) - 1
+	v.pages = append(v.pages, free[last])
+	return free[:last]
 }
 
 // recentCache is a direct-mapped cache of the states that one worker generated most recently.
@@ -176,7 +196,8 @@ func (c recentCache) checkAndAdd(fp fingerprint) (present bool) {
 	if len(c) == 0 {
 		return false
 	}
-	last := &c[fp.first%recentCacheSize]
-	present, *last = *last == fp, fp
+	slot := &c[fp.first%recentCacheSize]
+	present = *slot == fp
+	*slot = fp
 	return present
 }

@@ -54,36 +54,59 @@ type wideningSearch struct {
 	err    error
 }
 
+// run searches with the initial budget, then runs the trials, and finally raises the common kinds of step together.
+// It leaves the outcome in s.last, s.result and s.err.
 func (s *wideningSearch) run() {
 	// Violations and particular logs are usually too deep for a trial, and FitBudget knows what they need.
 	goal := s.opts.Goals[0]
-	isDeep := requiredLogs(s.opts.Goals) != nil || goal.Holds == nil && goal.Transition == nil
+	isViolation := goal.Holds == nil && goal.Transition == nil
+	isDeep := isViolation || requiredLogs(s.opts.Goals) != nil
 	firstLimit := trialStates
 	if isDeep {
-		firstLimit = 0
+		firstLimit = 0 // Only the caller's limit applies.
 	}
-	if s.try(s.opts.Budget, firstLimit) || s.result.StopReason == "time" {
+
+	if done := s.try(s.opts.Budget, firstLimit); done || s.result.StopReason == "time" {
 		return
 	}
-	isUnfinished := s.result.StopReason == "memory"
+	firstResult := s.result
+	isUnfinished := firstResult.StopReason == "memory"
 	if isUnfinished && isDeep {
 		return
 	}
-	start, first := summarizeStart(s.opts.Start), s.result
-	if s.runTrials(start) {
+
+	start := summarizeStart(s.opts.Start)
+	if done := s.runTrials(start); done {
 		return
 	}
-	if isUnfinished && !s.finishInitialBudget(first) {
-		return
+
+	// The first search was only a short one, so complete it before trying much larger budgets.
+	if isUnfinished {
+		if exhausted := s.finishInitialBudget(firstResult); !exhausted {
+			return
+		}
 	}
-	for b := s.opts.Budget; ; {
+	s.raiseCommonKinds(start)
+}
+
+// raiseCommonKinds raises the budget for all the common kinds of step and searches again. It repeats that until the
+// budget cannot grow, or a search ends without exhausting it.
+func (s *wideningSearch) raiseCommonKinds(start *startSummary) {
+	perRound := []addition{addTimeout, addTimeout, addWrite, addWrite, addRead, addCrash, addHeartbeat, addSnapshot}
+	budget := s.opts.Budget
+	for {
 		grew := false
-		for _, kind := range []addition{addTimeout, addTimeout, addWrite, addWrite, addRead, addCrash, addHeartbeat, addSnapshot} {
-			if wider, ok := s.widening.add(s.opts, start, b, kind); ok {
-				b, grew = wider, true
+		for _, kind := range perRound {
+			if wider, ok := s.widening.add(s.opts, start, budget, kind); ok {
+				budget = wider
+				grew = true
 			}
 		}
-		if !grew || !s.exhaust(b) {
+		if !grew {
+			return
+		}
+
+		if exhausted := s.exhaust(budget); !exhausted {
 			return
 		}
 	}
@@ -106,23 +129,38 @@ func (s *wideningSearch) finishInitialBudget(first Result) bool {
 // runTrials runs short searches with slightly larger budgets, and reports whether one found a trace or an error.
 func (s *wideningSearch) runTrials(start *startSummary) bool {
 	type trial struct {
-		budget        Budget
-		firstKind     addition // Only the kinds from firstKind on are added to budget, so that each combination occurs once.
-		added, states int
+		budget    Budget
+		firstKind addition // the lowest kind that may still be added, so that each combination occurs once
+		added     int      // the number of steps added to the initial budget
+		states    int      // the number of states that the search visited
 	}
-	for queue, trials := []trial{{budget: s.opts.Budget}}, 0; len(queue) > 0; queue = queue[1:] {
+
+	queue := []trial{{budget: s.opts.Budget}}
+	trials := 0
+	for len(queue) > 0 {
+		// Widen the budget with the fewest additions, and among those the one with the smallest search.
 		slices.SortStableFunc(queue, func(a, b trial) int { return cmp.Or(a.added-b.added, a.states-b.states) })
-		for kind := queue[0].firstKind; kind < numAdditions && trials < maxTrials && s.result.StopReason != "time"; kind++ {
-			b, ok := s.widening.add(s.opts, start, queue[0].budget, kind)
+		base := queue[0]
+		queue = queue[1:]
+
+		for kind := base.firstKind; kind < numAdditions; kind++ {
+			if trials >= maxTrials || s.result.StopReason == "time" {
+				return false
+			}
+			budget, ok := s.widening.add(s.opts, start, base.budget, kind)
 			if !ok {
 				continue
 			}
+
 			trials++
-			if s.try(b, trialStates) {
+			if done := s.try(budget, trialStates); done {
 				return true
 			}
+
+			// A budget that is already too large for a trial is not widened further.
 			if s.result.StopReason != "memory" {
-				queue = append(queue, trial{b, kind, queue[0].added + 1, s.result.States})
+				next := trial{budget: budget, firstKind: kind, added: base.added + 1, states: s.result.States}
+				queue = append(queue, next)
 			}
 		}
 	}
@@ -136,22 +174,26 @@ func (s *wideningSearch) exhaust(b Budget) bool {
 
 // try searches with budget b and reports whether it found a trace or an error. A positive maxStates caps the number of states.
 func (s *wideningSearch) try(b Budget, maxStates int) bool {
-	w, limit := s.widening, s.opts.Bounds.States
+	callerLimit := s.opts.Bounds.States // 0 means no limit.
 	s.last = s.opts
 	s.last.Budget = b
-	if maxStates > 0 && (limit == 0 || maxStates < limit) {
+	if maxStates > 0 && (callerLimit == 0 || maxStates < callerLimit) {
 		s.last.Bounds.States = maxStates
 	}
-	if !w.KeepsBounds {
+	if !s.widening.KeepsBounds {
 		s.last.Bounds = FitBounds(s.last)
 	}
+
 	s.result, s.err = s.search(s.last)
-	s.last.Bounds.States = limit
+	s.last.Bounds.States = callerLimit // The caller gets s.last back, without the cap of a trial.
 	if s.err != nil || len(s.result.Counterexamples) > 0 {
 		return true
 	}
-	if s.result.StopReason == "" && (len(w.Exhausted) > 0 || s.opts.Budget.includes(b)) { // The initial budget must come first.
-		w.recordExhausted(b, s.result.Truncated)
+
+	// The initial budget must come first in the list of exhausted budgets.
+	mayRecord := len(s.widening.Exhausted) > 0 || s.opts.Budget.includes(b)
+	if s.result.StopReason == "" && mayRecord {
+		s.widening.recordExhausted(b, s.result.Truncated)
 	}
 	return false
 }
@@ -167,7 +209,10 @@ func (w *Widening) recordExhausted(b Budget, truncated bool) {
 
 // includes reports whether b allows every trace that other allows.
 func (b Budget) includes(other Budget) bool {
-	return b.raisedTo(other).counts() == b.counts() && len(other.Commands) <= len(b.Commands) && slices.Equal(other.Commands, b.Commands[:len(other.Commands)])
+	hasEnoughSteps := b.raisedTo(other).counts() == b.counts()
+	n := len(other.Commands)
+	startsWithCommands := n <= len(b.Commands) && slices.Equal(other.Commands, b.Commands[:n])
+	return hasEnoughSteps && startsWithCommands
 }
 
 // addition is a way to widen a budget by one step.
@@ -195,43 +240,57 @@ const (
 // add returns b with one more step of the given kind. It reports false if that step could make no
 // difference, or if the search does not support it.
 func (w *Widening) add(opts Options, start *startSummary, b Budget, kind addition) (wider Budget, ok bool) {
-	command, ok := "", true
+	ok = true
 	switch kind {
 	case addTimeout:
 		b.Timeouts++
-	case addWrite:
-		command = fmt.Sprintf("set x %d", len(b.Commands)+1)
 	case addCrash:
 		b.Crashes++
 	case addHeartbeat:
 		b.Heartbeats++
 	case addSnapshot:
 		b.Snapshots++
-	case addLeave:
-		command, ok = start.removeVoter("leave", b)
-	case addDemote:
-		command, ok = start.removeVoter("demote", b)
-	case addJoin:
-		command = "join " + raft.NodeID(start.nodes+1).String()
-		ok = start.nodes < raft.MaxNodes && !slices.Contains(b.Commands, command) && !opts.Start.Cluster().IsPartitioned()
-	case addRead:
-		command = "get x"
 	case addTransfer:
 		b.Transfers++
-	case addRetry:
-		b.Retries, ok = b.Retries+1, len(b.Commands) > 0 || start.hasPastRequests
 	case addDuplicate:
 		b.Duplicates++
+	case addRetry:
+		b.Retries++
+		ok = len(b.Commands) > 0 || start.hasPastRequests
 	case addDrop:
-		b.Drops, ok = b.Drops+1, opts.InOrder
+		b.Drops++
+		ok = opts.InOrder // Otherwise, leaving a message undelivered has the same effect.
 	case addWait:
-		b.Waits, ok = b.Waits+1, DependsOnClocks(opts.Start.Cluster())
-	}
-	if command != "" {
+		b.Waits++
+		ok = DependsOnClocks(opts.Start.Cluster())
+	case addWrite, addRead, addJoin, addLeave, addDemote:
+		command, isPossible := start.commandToAdd(opts, b, kind)
+		if !isPossible || w.KeepsCommands {
+			return b, false
+		}
 		b.Commands = append(slices.Clip(b.Commands), command)
-		ok = ok && !w.KeepsCommands && len(b.Commands) < maxBudget // Registering a session may take one more request.
+		ok = len(b.Commands) < maxBudget // Registering a session may take one more request.
 	}
 	return b, ok && b.validate() == nil && validateRun(opts.Start, b) == nil
+}
+
+// commandToAdd returns the command that an addition of the given kind appends to b. It reports false if there is none.
+func (s *startSummary) commandToAdd(opts Options, b Budget, kind addition) (command string, ok bool) {
+	switch kind {
+	case addWrite:
+		return fmt.Sprintf("set x %d", len(b.Commands)+1), true
+	case addRead:
+		return "get x", true
+	case addLeave:
+		return s.removeVoter("leave", b)
+	case addDemote:
+		return s.removeVoter("demote", b)
+	case addJoin:
+		command = "join " + raft.NodeID(s.nodes+1).String()
+		canStartNode := s.nodes < raft.MaxNodes && !opts.Start.Cluster().IsPartitioned()
+		return command, canStartNode && !slices.Contains(b.Commands, command)
+	}
+	return "", false
 }
 
 // removeVoter returns a command with the given verb for the last member that b neither removes nor demotes.

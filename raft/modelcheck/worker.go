@@ -30,10 +30,10 @@ type worker struct {
 
 	fifoScratch []fingerprint // fifoScratch is the reusable buffer that fifoFingerprints returns.
 
-	transitions   []transitionCache          // cached transitions, indexed by the node state's intern ID
-	historyCache  [1 << 10]*history          // direct-mapped cache of interned histories
-	reactionCache [1 << 13]messageReaction   // direct-mapped cache for reactionTo
-	clientCache   [1 << 9]cachedClientEffect // direct-mapped cache for clientEffectOf
+	transitions   []transitionCache                       // cached transitions, indexed by the node state's intern ID
+	historyCache  [1 << 10]*history                       // direct-mapped cache of interned histories
+	reactionCache [1 << reactionCacheBits]messageReaction // direct-mapped cache for reactionTo
+	clientCache   [1 << 9]cachedClientEffect              // direct-mapped cache for clientEffectOf
 	recent        recentCache
 	out           *successorBatch
 	viewState     globalState  // viewState is the reusable buffer into which toTraceState decodes a state.
@@ -45,10 +45,17 @@ type worker struct {
 // newWorker returns a worker that is in sync with the intern table.
 func (s *search) newWorker() *worker {
 	permCount := len(s.table.permutations)
-	w := &worker{search: s, out: &successorBatch{}, nodes: makePadded[*nodeState](s.nodeCount), inFlight: makePadded[*message](0),
-		base: makePadded[fingerprint](permCount), scratch: makePadded[fingerprint](permCount), zeroDelta: makePadded[fingerprint](permCount)}
-	w.state.nodes, w.state.messages = makePadded[uint32](0), makePadded[uint32](0)
-	w.view = trace.NewState(s.nodeCount)
+	w := &worker{
+		search:    s,
+		state:     globalState{nodes: makePadded[uint32](0), messages: makePadded[uint32](0)},
+		nodes:     makePadded[*nodeState](s.nodeCount),
+		inFlight:  makePadded[*message](0),
+		base:      makePadded[fingerprint](permCount),
+		scratch:   makePadded[fingerprint](permCount),
+		zeroDelta: makePadded[fingerprint](permCount),
+		out:       &successorBatch{},
+		view:      trace.NewState(s.nodeCount),
+	}
 	s.charge(sizeOf[worker]())
 	w.syncInternTable()
 	return w
@@ -64,7 +71,11 @@ func makePadded[T any](length int) []T { return make([]T, length, length+64) }
 // syncInternTable updates the worker's cached lists of interned node states, messages and
 // histories.
 func (w *worker) syncInternTable() {
-	w.knownNodes, w.knownMessages, w.knownHistories = w.table.nodes.get(), w.table.messages.get(), w.table.histories.get()
+	w.knownNodes = w.table.nodes.get()
+	w.knownMessages = w.table.messages.get()
+	w.knownHistories = w.table.histories.get()
+
+	// Each new node state gets an empty cache of transitions.
 	before := sliceBytes(w.transitions)
 	w.transitions = append(w.transitions, make([]transitionCache, len(w.knownNodes)-len(w.transitions))...)
 	w.charge(sliceBytes(w.transitions) - before)
@@ -99,22 +110,32 @@ func (w *worker) chargeBatch() {
 // states.
 func (w *worker) loadState(from packedStates) (rest packedStates) {
 	rest = w.state.unpack(from, w.nodeCount)
-	w.usage, w.history = w.state.usage, w.knownHistories[w.state.history]
+	w.usage = w.state.usage
+	w.history = w.knownHistories[w.state.history]
+
+	// The state's fingerprints, in w.base, are the sums of those of its history, nodes and messages.
 	copy(w.base, w.history.fingerprints)
+
 	w.logsHash = 0
-	for i, n := range w.state.nodes {
-		if w.nodes[i] = nil; n > 0 {
-			w.nodes[i] = w.knownNodes[n-1]
-			w.logsHash += w.nodes[i].logHash
-			addFingerprints(w.base, w.table.nodeFingerprints(w.nodes[i]))
+	for i, ref := range w.state.nodes {
+		if ref == notJoined {
+			w.nodes[i] = nil
+			continue
 		}
+		node := w.knownNodes[ref-1] // A state stores the intern ID plus one.
+		w.nodes[i] = node
+		w.logsHash += node.logHash
+		addFingerprints(w.base, w.table.nodeFingerprints(node))
 	}
+
 	w.inFlight = w.inFlight[:0]
-	for _, n := range w.state.messages {
-		msg := w.knownMessages[n]
-		addFingerprints(w.base, w.fifoFingerprints(msg, w.lastMessageOnLink(w.inFlight, msg)))
+	for _, internID := range w.state.messages {
+		msg := w.knownMessages[internID]
+		ahead := w.lastMessageOnLink(w.inFlight, msg)
+		addFingerprints(w.base, w.fifoFingerprints(msg, ahead))
 		w.inFlight = append(w.inFlight, msg)
 	}
+
 	if w.dropsDeadMessages {
 		w.terms = findHighestTerms(w.nodes)
 		w.indexMessages()
@@ -131,17 +152,24 @@ func (w *worker) fingerprintOf(encoded packedStates) fingerprint {
 // transitionFor returns the result of giving an input to node i. The pointer is valid only until
 // the next call.
 func (w *worker) transitionFor(i int, in packedInput) *cachedTransition {
-	cache := &w.transitions[w.state.nodes[i]-1]
+	cache := &w.transitions[w.state.nodes[i]-1] // A state stores the intern ID plus one.
 	if tr := cache.find(in); tr != nil {
 		return tr
 	}
+
 	w.yield() // Yield the CPU here, because computing an uncached transition is slow.
 	tr := w.table.applyInput(w.nodes[i], in)
-	slots := len(cache.slots)
 	checksEveryStep := w.needsGlobalCheck || w.table.eventCondition != nil || w.tracksVotes
-	entry := cache.add(cachedTransition{in: in, transition: tr, unchanged: tr.next == w.nodes[i],
-		skipChecks:  !checksEveryStep && tr.outcomes&w.goalOutcomes == 0 && !tr.needsHistoryCheck,
-		outOfBounds: int(tr.next.term) > w.bounds.Terms || tr.next.log.length > w.bounds.Log})
-	w.chargeObjects((len(cache.slots) - slots) * sizeOf[cachedTransition]())
+	mayReachGoal := tr.outcomes&w.goalOutcomes != 0
+
+	oldSlots := len(cache.slots)
+	entry := cache.add(cachedTransition{
+		in:          in,
+		transition:  tr,
+		unchanged:   tr.next == w.nodes[i],
+		skipChecks:  !checksEveryStep && !mayReachGoal && !tr.needsHistoryCheck,
+		outOfBounds: int(tr.next.term) > w.bounds.Terms || tr.next.log.length > w.bounds.Log,
+	})
+	w.chargeObjects((len(cache.slots) - oldSlots) * sizeOf[cachedTransition]())
 	return entry
 }
