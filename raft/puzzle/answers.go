@@ -12,8 +12,9 @@ import (
 // Answers holds the answers to the questions about a puzzle. Its JSON form is the response to
 // POST /api/puzzle.
 type Answers struct {
-	Puzzle     string       `json:"puzzle"`  // Puzzle is the canonical text form of the puzzle.
-	Cluster    string       `json:"cluster"` // Cluster says which cluster size the answers assume, and how to change it.
+	Puzzle string `json:"puzzle"` // Puzzle is the canonical text form of the puzzle.
+	// Cluster says which cluster size the answers assume, and how to change it.
+	Cluster    string       `json:"cluster"`
 	Election   Election     `json:"election"`
 	Safety     Safety       `json:"safety"`
 	Occurrence Occurrence   `json:"occurrence"`
@@ -28,19 +29,28 @@ type Answers struct {
 // the logs cannot occur, the other answers still apply Raft's rules to them, and say so. Solve calls
 // yield from time to time unless it is nil.
 func Solve(p Puzzle, yield func()) Answers {
-	a := Answers{Puzzle: p.String(), Election: solveElection(p), Safety: solveSafety(p, yield), Occurrence: CanOccur(p, yield)}
+	a := Answers{
+		Puzzle:     p.String(),
+		Election:   solveElection(p),
+		Safety:     solveSafety(p, yield),
+		Occurrence: CanOccur(p, yield),
+	}
 	a.Election.CanShow = p.validateNodeStates() == nil
-	a.Commitment, a.Discard = solveCommitment(p, a.Occurrence.Verdict, yield), solveDiscard(p, yield)
+	a.Commitment = solveCommitment(p, a.Occurrence.Verdict, yield)
+	a.Discard = solveDiscard(p, yield)
+
 	a.Cluster = fmt.Sprintf("The answers assume a cluster of %s.", english.Plural(len(p.Logs), "node", ""))
 	if len(p.Logs) < MaxNodes {
 		a.Cluster += " If it has more, write _ for each log that is not given."
 	}
+
 	if a.Occurrence.Verdict == No {
 		const warning = " This state cannot occur, so Raft's guarantees do not apply to it."
 		a.Safety.Reason += warning
 		a.Discard.Reason += warning
 		a.Occurrence.Reason += suggestLargerCluster(p, yield)
 	}
+
 	if leader := p.defaultLeader(); leader != raft.None {
 		a.Repair = solveRepair(p, leader)
 	}
@@ -57,8 +67,10 @@ func (p Puzzle) givenNodes() raft.NodeSet { return raft.FirstNodes(len(p.Logs)) 
 // the index. It ignores an index beyond the end of its log, and returns [raft.None] if no index remains.
 func (p Puzzle) longestCommit() (id raft.NodeID, prefix []raft.Term) {
 	for i, log := range p.Logs {
-		if c := int(p.givenCommit(i)); c > len(prefix) && c <= len(log) {
-			id, prefix = raft.NodeID(i+1), log[:c]
+		commit := int(p.givenCommit(i))
+		if commit > len(prefix) && commit <= len(log) {
+			id = raft.NodeID(i + 1)
+			prefix = log[:commit]
 		}
 	}
 	return id, prefix
@@ -78,25 +90,13 @@ func (p Puzzle) validateNode(id raft.NodeID) error {
 // assumedTerms returns the current term of each node, and fills in those that the puzzle does not
 // give. Such a node gets the leader's term, or the puzzle's highest term if there is no leader, but
 // never a term before that of its last entry.
-//
-// If the leader's own term is not given, it is the lowest term whose entries are all in the
-// leader's log. The search for that term starts at the puzzle's highest term. If the leader could
-// not win an election now, it must have been elected earlier, so the search starts at the term of
-// its last entry.
 func (p Puzzle) assumedTerms() []raft.Term {
 	terms := make([]raft.Term, len(p.Logs))
 	copy(terms, p.Terms)
+
 	common := p.highestTerm()
-	if p.leaderTerm() != 0 {
-		common = p.leaderTerm()
-	} else if p.Leader != raft.None {
-		own := p.Logs[p.Leader-1]
-		if supporters(p.Logs, p.Leader).Len() < p.votesNeeded() {
-			common = tipOf(own).term
-		}
-		for common == 0 || !p.hasAllEntriesOf(own, common) {
-			common++
-		}
+	if p.Leader != raft.None {
+		common = p.assumedLeaderTerm()
 	}
 	for i, log := range p.Logs {
 		if terms[i] == 0 {
@@ -106,23 +106,46 @@ func (p Puzzle) assumedTerms() []raft.Term {
 	return terms
 }
 
+// assumedLeaderTerm returns the term of the puzzle's leader, which must exist. If that term is not given, it is
+// the lowest plausible term whose entries are all in the leader's log.
+func (p Puzzle) assumedLeaderTerm() raft.Term {
+	if given := p.leaderTerm(); given != 0 {
+		return given
+	}
+
+	log := p.Logs[p.Leader-1]
+	term := p.highestTerm()
+	if supporters(p.Logs, p.Leader).Len() < p.votesNeeded() {
+		// The leader could not win an election now, so it must have been elected earlier.
+		term = tipOf(log).term
+	}
+
+	for term == 0 || !p.hasAllEntriesOf(log, term) { // No node leads term 0.
+		term++
+	}
+	return term
+}
+
 // assumeCurrentLeader fills in the current terms that p omits, on the assumption that its leader has not been
 // deposed, as an exam question implies. It also returns a sentence that states the assumption and starts with a
 // space. It returns p unchanged if p has no leader, or if it finds no history that produces the completed
 // puzzle.
 func (p Puzzle) assumeCurrentLeader(yield func()) (Puzzle, string) {
-	q := p
-	q.Terms = p.assumedTerms()
-	if p.Leader == raft.None || slices.Equal(q.Terms, p.Terms) {
+	completed := p
+	completed.Terms = p.assumedTerms()
+	if p.Leader == raft.None || slices.Equal(completed.Terms, p.Terms) {
 		return p, "" // There is nothing to assume.
 	}
-	if slices.Max(q.Terms) > min(q.leaderTerm(), MaxTerm) {
+	if slices.Max(completed.Terms) > min(completed.leaderTerm(), MaxTerm) {
+		return p, "" // A node is past the leader's term, or the terms exceed a puzzle's limit.
+	}
+	if checkNecessaryConditions(completed) != nil || findHistory(completed, newSideWork(yield), nil) == nil {
 		return p, ""
 	}
-	if checkNecessaryConditions(q) != nil || findHistory(q, newSideWork(yield), nil) == nil {
-		return p, ""
-	}
-	return q, fmt.Sprintf(" This assumes that %s leads term %d and that no node is in a later term.", p.Leader, q.leaderTerm())
+
+	assumption := fmt.Sprintf(" This assumes that %s leads term %d and that no node is in a later term.",
+		p.Leader, completed.leaderTerm())
+	return completed, assumption
 }
 
 // hasAllEntriesOf reports whether log contains every entry of the given term that any node has.

@@ -3,6 +3,7 @@ package puzzle
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/dustin/go-humanize/english"
 
@@ -27,8 +28,9 @@ type Candidacy struct {
 	CanWin bool        `json:"canWin"`
 	// MayWin is true if CanWin is false, but Node could win depending on the logs that are not given, which may
 	// include its own.
-	MayWin bool   `json:"mayWin"`
-	Voters []int  `json:"voters"` // Voters holds the numbers of the nodes that are known to vote for Node, including its own.
+	MayWin bool `json:"mayWin"`
+	// Voters holds the numbers of the nodes that are known to vote for Node, including its own.
+	Voters []int  `json:"voters"`
 	Reason string `json:"reason"`
 }
 
@@ -79,13 +81,19 @@ func (p Puzzle) votersFor(candidate raft.NodeID) raft.NodeSet {
 // mayWin reports whether node id is not a known winner of the next election, but could win depending on the logs
 // that are not given. It returns false if the node's given log lacks a committed entry.
 func (p Puzzle) mayWin(id raft.NodeID) bool {
-	voters := p.votersFor(id) | p.Unspecified
-	if p.Unspecified.Has(id) {
-		voters = raft.FirstNodes(len(p.Logs))
-	} else if _, committed := p.longestCommit(); p.Unspecified == 0 || !startsWith(p.Logs[id-1], committed) {
+	if p.Unspecified == 0 || p.Crashed.Has(id) || p.winners().Has(id) {
 		return false
 	}
-	return !p.Crashed.Has(id) && !p.winners().Has(id) && (voters&^p.Crashed).Len() >= p.votesNeeded()
+
+	// At best, a log that is not given gets every vote, and its node votes for every other candidate.
+	voters := raft.FirstNodes(len(p.Logs))
+	if !p.Unspecified.Has(id) {
+		if _, committed := p.longestCommit(); !startsWith(p.Logs[id-1], committed) {
+			return false
+		}
+		voters = p.votersFor(id) | p.Unspecified
+	}
+	return (voters &^ p.Crashed).Len() >= p.votesNeeded()
 }
 
 // winners returns the nodes that can win the next election.
@@ -98,12 +106,19 @@ func (p Puzzle) winners() (set raft.NodeSet) {
 	return set
 }
 
+// solveElection says which nodes can win the next election. It does not set [Election.CanShow].
 func solveElection(p Puzzle) Election {
 	winners := p.winners()
 	e := Election{Quorum: p.votesNeeded()}
 	var possible raft.NodeSet
 	for _, id := range p.nodeIDs() {
-		c := Candidacy{Node: id, CanWin: winners.Has(id), MayWin: p.mayWin(id), Voters: []int{}, Reason: p.explainCandidacy(id)}
+		c := Candidacy{
+			Node:   id,
+			CanWin: winners.Has(id),
+			MayWin: p.mayWin(id),
+			Voters: []int{},
+			Reason: p.explainCandidacy(id),
+		}
 		if c.MayWin {
 			possible = possible.With(id)
 		}
@@ -112,27 +127,49 @@ func solveElection(p Puzzle) Election {
 		}
 		e.Nodes = append(e.Nodes, c)
 	}
+
+	e.Answer = nameWinners(winners, possible)
+	e.Reason = p.explainElection(winners, possible)
+	return e
+}
+
+// nameWinners lists the nodes that can win, and those that possibly can, depending on the logs that are not given.
+func nameWinners(winners, possible raft.NodeSet) string {
+	switch {
+	case winners == 0 && possible == 0:
+		return "None"
+	case winners == 0:
+		return "Possibly " + nameNodes(possible)
+	case possible == 0:
+		return nameNodes(winners)
+	}
+	return nameNodes(winners) + "; possibly " + nameNodes(possible)
+}
+
+// explainElection gives the reason for the answer that [nameWinners] returns for the same arguments.
+func (p Puzzle) explainElection(winners, possible raft.NodeSet) string {
+	votes := english.Plural(p.votesNeeded(), "vote", "")
 	switch {
 	case possible != 0:
-		if e.Answer = "Possibly " + nameNodes(possible); winners != 0 {
-			e.Answer = nameNodes(winners) + "; possibly " + nameNodes(possible)
-		}
-		e.Reason = fmt.Sprintf("A candidate needs %s, and the logs that are not given decide some of them.", english.Plural(e.Quorum, "vote", ""))
+		return fmt.Sprintf("A candidate needs %s, and the logs that are not given decide some of them.", votes)
 	case winners == 0: // The most up-to-date running node gets the votes of all running nodes.
-		e.Answer = "None"
-		e.Reason = fmt.Sprintf("A candidate needs %s, but %s %s crashed.", english.Plural(e.Quorum, "vote", ""),
-			nameNodes(p.Crashed), english.PluralWord(p.Crashed.Len(), "has", "have"))
+		return fmt.Sprintf("A candidate needs %s, but %s.", votes, p.describeCrashed())
 	case len(p.Logs) == 1:
-		e.Answer, e.Reason = nameNodes(winners), "Its own vote is a majority."
-	default:
-		e.Answer = nameNodes(winners)
-		e.Reason = fmt.Sprintf("%s can get at least %d votes. A node votes only for a candidate whose log is at least as up-to-date as its own.",
-			english.PluralWord(winners.Len(), "It", "Each"), e.Quorum)
-		if p.Crashed != 0 {
-			e.Reason += " Crashed nodes neither run nor vote."
-		}
+		return "Its own vote is a majority."
 	}
-	return e
+
+	reason := fmt.Sprintf("%s can get at least %d votes. "+
+		"A node votes only for a candidate whose log is at least as up-to-date as its own.",
+		english.PluralWord(winners.Len(), "It", "Each"), p.votesNeeded())
+	if p.Crashed != 0 {
+		reason += " Crashed nodes neither run nor vote."
+	}
+	return reason
+}
+
+// describeCrashed returns a clause such as "N-1 and N-2 have crashed".
+func (p Puzzle) describeCrashed() string {
+	return fmt.Sprintf("%s %s crashed", nameNodes(p.Crashed), english.PluralWord(p.Crashed.Len(), "has", "have"))
 }
 
 // explainCandidacy says why the node id can or cannot win the next election.
@@ -140,41 +177,61 @@ func (p Puzzle) explainCandidacy(id raft.NodeID) string {
 	if p.Crashed.Has(id) {
 		return fmt.Sprintf("%s has crashed, so it neither runs nor votes.", id)
 	}
-	voters, own := p.votersFor(id), tipOf(p.Logs[id-1])
-	unknown := p.Unspecified &^ p.Crashed
-	var text string
-	switch holder, committed := p.longestCommit(); {
-	case p.Unspecified.Has(id):
-		return fmt.Sprintf("%s's log is not given. It needs the votes of %d running nodes whose logs are no more up-to-date.", id, p.votesNeeded())
-	case p.mayWin(id):
-		text = fmt.Sprintf("%s gets %d of the %d votes it needs from the given logs. It wins only if it gets %d more from %s.",
-			id, voters.Len(), p.votesNeeded(), p.votesNeeded()-voters.Len(), nameNodes(unknown))
-	case voters.Len() < p.votesNeeded() && (voters|unknown).Len() >= p.votesNeeded():
-		text = fmt.Sprintf("%s lacks %s, which is committed, so a majority rejects it as a candidate.", id, nameEntry(holder, committed))
-	case voters.Len() < p.votesNeeded() && unknown != 0:
-		text = fmt.Sprintf("%s gets at most %d of the %d votes it needs.", id, (voters | unknown).Len(), p.votesNeeded())
-	case voters.Len() < p.votesNeeded():
-		text = fmt.Sprintf("%s gets only %d of the %d votes it needs.", id, voters.Len(), p.votesNeeded())
-	case voters.Len() == 1:
-		text = fmt.Sprintf("%s wins with its own vote.", id)
-	default:
-		text = fmt.Sprintf("%s needs %d votes and can get %d, from %s.", id, p.votesNeeded(), voters.Len(), nameNodes(voters))
+	if p.Unspecified.Has(id) {
+		return fmt.Sprintf("%s's log is not given. "+
+			"It needs the votes of %d running nodes whose logs are no more up-to-date.", id, p.votesNeeded())
 	}
-	if refusers := p.givenNodes() &^ voters &^ p.Crashed; refusers != 0 {
-		ending := fmt.Sprintf("Its last entry is from term %d", own.term)
-		for _, other := range refusers.IDs() {
-			if tipOf(p.Logs[other-1]).term == own.term {
-				ending = fmt.Sprintf("Its last entry is from term %d at index %d", own.term, own.index)
-			}
-		}
-		if own.index == 0 {
-			ending = "Its log is empty"
-		}
-		text += fmt.Sprintf(" %s, so %s %s.", ending, nameNodes(refusers),
-			english.PluralWord(refusers.Len(), "has a more up-to-date log", "have more up-to-date logs"))
+
+	text := p.describeVotes(id)
+	if refusers := p.givenNodes() &^ p.votersFor(id) &^ p.Crashed; refusers != 0 {
+		text += " " + p.explainRefusals(id, refusers)
 	}
 	if p.Crashed != 0 {
-		text += fmt.Sprintf(" %s %s crashed and cannot vote.", nameNodes(p.Crashed), english.PluralWord(p.Crashed.Len(), "has", "have"))
+		text += fmt.Sprintf(" %s and cannot vote.", p.describeCrashed())
 	}
 	return text
+}
+
+// describeVotes says how many votes the node id can get. The node must be running, and its log must be given.
+func (p Puzzle) describeVotes(id raft.NodeID) string {
+	voters := p.votersFor(id)
+	unknown := p.Unspecified &^ p.Crashed
+	needed := p.votesNeeded()
+	certain := voters.Len()
+	atMost := (voters | unknown).Len()
+
+	switch {
+	case p.mayWin(id):
+		return fmt.Sprintf("%s gets %d of the %d votes it needs from the given logs. "+
+			"It wins only if it gets %d more from %s.", id, certain, needed, needed-certain, nameNodes(unknown))
+	case certain < needed && atMost >= needed: // The votes could suffice, so mayWin found a committed entry missing.
+		entry := nameEntry(p.longestCommit())
+		return fmt.Sprintf("%s lacks %s, which is committed, so a majority rejects it as a candidate.", id, entry)
+	case certain < needed && unknown != 0:
+		return fmt.Sprintf("%s gets at most %d of the %d votes it needs.", id, atMost, needed)
+	case certain < needed:
+		return fmt.Sprintf("%s gets only %d of the %d votes it needs.", id, certain, needed)
+	case certain == 1:
+		return fmt.Sprintf("%s wins with its own vote.", id)
+	}
+	return fmt.Sprintf("%s needs %d votes and can get %d, from %s.", id, needed, certain, nameNodes(voters))
+}
+
+// explainRefusals says why the nodes in refusers do not vote for candidate.
+func (p Puzzle) explainRefusals(candidate raft.NodeID, refusers raft.NodeSet) string {
+	own := tipOf(p.Logs[candidate-1])
+	endsInSameTerm := func(id raft.NodeID) bool { return tipOf(p.Logs[id-1]).term == own.term }
+
+	var ending string
+	switch {
+	case own.index == 0:
+		ending = "Its log is empty"
+	case slices.ContainsFunc(refusers.IDs(), endsInSameTerm): // The index matters only between equal terms (§5.4.1).
+		ending = fmt.Sprintf("Its last entry is from term %d at index %d", own.term, own.index)
+	default:
+		ending = fmt.Sprintf("Its last entry is from term %d", own.term)
+	}
+
+	predicate := english.PluralWord(refusers.Len(), "has a more up-to-date log", "have more up-to-date logs")
+	return fmt.Sprintf("%s, so %s %s.", ending, nameNodes(refusers), predicate)
 }

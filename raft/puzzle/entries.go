@@ -11,9 +11,11 @@ import (
 
 // EntryAnswers holds the answer to a question that applies to each entry of the given logs.
 type EntryAnswers struct {
-	Answer string       `json:"answer"` // Answer lists the entries whose verdict is [Yes], and names each entry for only one node that has it.
-	Reason string       `json:"reason"`
-	Ranges []EntryRange `json:"ranges"` // Ranges covers all entries, unless the state cannot occur and the question is about its history.
+	// Answer lists the entries whose verdict is [Yes], and names each entry for only one node that has it.
+	Answer string `json:"answer"`
+	Reason string `json:"reason"`
+	// Ranges covers all entries, unless the state cannot occur and the question is about its history.
+	Ranges []EntryRange `json:"ranges"`
 }
 
 // An EntryRange is a sequence of entries in one log that have the same verdict.
@@ -27,82 +29,102 @@ type EntryRange struct {
 	IsRepeat bool `json:"isRepeat"`
 }
 
-// judgeEntries calls judge for the last entry of each prefix of each log. judge returns a verdict and the rest
-// of a sentence that starts with the entry's name. The parameter leading is the verdict that extends backward:
-// if an entry has that verdict, so do all earlier entries. If an entry has the opposite verdict, so do all later
-// entries.
-func (p Puzzle) judgeEntries(leading Verdict, reason string, judge func(prefix []raft.Term) (Verdict, string)) EntryAnswers {
-	a := EntryAnswers{Answer: "None", Reason: reason, Ranges: []EntryRange{}}
+// An entryJudge returns the verdict on the last entry of prefix, and the rest of a sentence that starts with the
+// entry's name.
+type entryJudge func(prefix []raft.Term) (verdict Verdict, predicate string)
+
+// judgeEntries answers a question for every entry of every log. See [judgeLog] for leading.
+func (p Puzzle) judgeEntries(leading Verdict, reason string, judge entryJudge) EntryAnswers {
+	ranges := []EntryRange{}
 	for i, log := range p.Logs {
-		for n := 1; n <= len(log); n++ {
-			verdict, predicate := judge(log[:n])
-			r := EntryRange{Node: raft.NodeID(i + 1), First: n, Last: n, Verdict: verdict}
-			r.Reason = nameEntry(r.Node, log[:n]) + " " + predicate
-			switch last := len(a.Ranges) - 1; {
-			case verdict == leading:
-				r.First, a.Ranges = 1, slices.DeleteFunc(a.Ranges, func(o EntryRange) bool { return o.Node == r.Node })
-			case verdict != Unknown:
-				r.Last, n = len(log), len(log)
-			case n > 1 && a.Ranges[last].Verdict == Unknown:
-				r.First, a.Ranges = a.Ranges[last].First, a.Ranges[:last]
-			}
-			if r.First < r.Last {
-				r.Reason += fmt.Sprintf(" The answer is the same for %s's %s.", r.Node, nameEntries(r.First, r.Last))
-			}
-			a.Ranges = append(a.Ranges, r)
-		}
+		ranges = append(ranges, judgeLog(raft.NodeID(i+1), log, leading, judge)...)
 	}
+	for i := range ranges {
+		ranges[i].IsRepeat = p.isRepeatedRange(ranges[i], ranges)
+	}
+	return EntryAnswers{Answer: summarizeRanges(ranges), Reason: reason, Ranges: ranges}
+}
+
+// judgeLog divides the log of node into ranges of entries with the same verdict. The parameter leading is the verdict
+// that extends backward: if an entry has that verdict, so do all earlier entries. If an entry has the opposite
+// verdict, so do all later entries.
+func judgeLog(node raft.NodeID, log []raft.Term, leading Verdict, judge entryJudge) []EntryRange {
+	var ranges []EntryRange
+	for index := 1; index <= len(log); {
+		verdict, predicate := judge(log[:index])
+		r := EntryRange{Node: node, First: index, Last: index, Verdict: verdict}
+
+		previous := len(ranges) - 1
+		switch {
+		case verdict == leading: // The range replaces all earlier ones.
+			r.First = 1
+			ranges = nil
+		case verdict != Unknown:
+			r.Last = len(log)
+		case previous >= 0 && ranges[previous].Verdict == Unknown: // Adjacent undecided entries form one range.
+			r.First = ranges[previous].First
+			ranges = ranges[:previous]
+		}
+
+		r.Reason = nameEntry(node, log[:index]) + " " + predicate
+		if r.First < r.Last {
+			r.Reason += fmt.Sprintf(" The answer is the same for %s's %s.", node, nameEntries(r.First, r.Last))
+		}
+		ranges = append(ranges, r)
+		index = r.Last + 1
+	}
+	return ranges
+}
+
+// isRepeatedRange reports whether another of the ranges covers the entries of r and takes precedence over it. The
+// longest range takes precedence, and then that of the lowest node.
+func (p Puzzle) isRepeatedRange(r EntryRange, ranges []EntryRange) bool {
+	prefix := p.Logs[r.Node-1][:r.Last]
+	return slices.ContainsFunc(ranges, func(other EntryRange) bool {
+		takesPrecedence := other.Last > r.Last || (other.Last == r.Last && other.Node < r.Node)
+		return other.First == r.First && takesPrecedence && startsWith(p.Logs[other.Node-1], prefix)
+	})
+}
+
+// summarizeRanges lists the entries whose verdict is [Yes], for [EntryAnswers.Answer].
+func summarizeRanges(ranges []EntryRange) string {
 	var names []string
-	for k := range a.Ranges {
-		r := &a.Ranges[k]
-		r.IsRepeat = slices.ContainsFunc(a.Ranges, func(o EntryRange) bool {
-			takesPrecedence := o.Last > r.Last || o.Last == r.Last && o.Node < r.Node
-			return o.First == r.First && takesPrecedence && startsWith(p.Logs[o.Node-1], p.Logs[r.Node-1][:r.Last])
-		})
+	for _, r := range ranges {
 		if r.Verdict == Yes && !r.IsRepeat {
 			names = append(names, fmt.Sprintf("%s's %s", r.Node, nameEntries(r.First, r.Last)))
 		}
 	}
-	if names != nil {
-		a.Answer = joinPhrases(names)
+
+	hasUnknown := slices.ContainsFunc(ranges, func(r EntryRange) bool { return r.Verdict == Unknown })
+	switch {
+	case names == nil && hasUnknown:
+		return "Unknown"
+	case names == nil:
+		return "None"
+	case hasUnknown:
+		return "At least " + joinPhrases(names)
 	}
-	if slices.ContainsFunc(a.Ranges, func(r EntryRange) bool { return r.Verdict == Unknown }) {
-		if a.Answer = "At least " + a.Answer; names == nil {
-			a.Answer = "Unknown"
-		}
-	}
-	return a
+	return joinPhrases(names)
 }
 
 // solveCommitment says which entries a leader could already have committed, in some history that
 // produces p. A commit index can lag behind, so a given one rules out only conflicting entries.
 func solveCommitment(p Puzzle, occurrence Verdict, yield func()) EntryAnswers {
 	if occurrence == No {
-		return EntryAnswers{Answer: "No answer", Reason: "This state cannot occur, so it has no history.", Ranges: []EntryRange{}}
+		const reason = "This state cannot occur, so it has no history."
+		return EntryAnswers{Answer: "No answer", Reason: reason, Ranges: []EntryRange{}}
 	}
+
 	p, assumption := p.assumeCurrentLeader(yield)
-	tree, work := newLogTree(p.Logs, false), newSideWork(yield)
-	var undecided logSet
-	var commits [maxTreeLogs]string // commits says, for each log, how its last entry could have been committed.
-	for id := range tree.all.descending() {
-		prefix := tree.logs[id].terms
-		if id == emptyLog || commits[id] != "" || p.ruleOutCommit(prefix) != "" {
-			continue
-		}
-		verdict, how := Unknown, ""
-		if occurrence == Yes {
-			verdict, how = p.findCommit(prefix, work)
-		}
-		for a := id; a != emptyLog && commits[a] == ""; a = tree.logs[a].parent {
-			if commits[a] = how; verdict == Unknown {
-				undecided = undecided.with(a)
-			}
-		}
-	}
-	const rule = "A leader commits an entry of its own term, and all earlier entries with it, by replicating it to a majority (§5.4.2)."
+	tree := newLogTree(p.Logs, false)
+	commits, undecided := p.findCommits(tree, occurrence, newSideWork(yield))
+
+	const rule = "A leader commits an entry of its own term, and all earlier entries with it, " +
+		"by replicating it to a majority (§5.4.2)."
 	return p.judgeEntries(Yes, rule+assumption, func(prefix []raft.Term) (Verdict, string) {
 		id := tree.find(prefix)
-		switch obstacle := p.ruleOutCommit(prefix); {
+		obstacle := p.ruleOutCommit(prefix)
+		switch {
 		case obstacle != "":
 			return No, "cannot be committed yet, because " + obstacle
 		case commits[id] != "":
@@ -110,29 +132,72 @@ func solveCommitment(p Puzzle, occurrence Verdict, yield func()) EntryAnswers {
 		case undecided.has(id):
 			return Unknown, "is undecided. The search found no history that commits it, but could not rule one out."
 		}
-		const unused = "No history with these logs lets a leader commit a later entry that follows it."
-		for _, term := range tree.terms {
-			if term > tipOf(prefix).term && !tree.extends(tree.base[term], id) {
-				first := p.cellsOfTerm(term)[0]
-				return No, fmt.Sprintf("was not committed in its own term, because the leader that created %s was elected without it (§5.4.3). %s",
-					nameEntry(first.Node, p.Logs[first.Node-1][:first.Index]), unused)
+		return No, p.explainMissedCommit(tree, prefix) +
+			" No history with these logs lets a leader commit a later entry that follows it."
+	})
+}
+
+// findCommits searches for a way to commit the last entry of each log in tree, unless occurrence says that p has no
+// known history. commits is indexed by [logID], and holds a sentence that describes the commit, or "". undecided
+// holds the logs for which a search was skipped or inconclusive.
+func (p Puzzle) findCommits(tree *logTree, occurrence Verdict, work *workLimit) (commits []string, undecided logSet) {
+	commits = make([]string, len(tree.logs))
+
+	// Committing an entry commits all earlier ones, so each log is searched before its prefixes.
+	for id := range tree.all.descending() {
+		prefix := tree.logs[id].terms
+		if id == emptyLog || commits[id] != "" || p.ruleOutCommit(prefix) != "" {
+			continue
+		}
+
+		verdict, how := Unknown, ""
+		if occurrence == Yes {
+			verdict, how = p.findCommit(prefix, work)
+		}
+		for ancestor := id; ancestor != emptyLog && commits[ancestor] == ""; ancestor = tree.logs[ancestor].parent {
+			commits[ancestor] = how
+			if verdict == Unknown {
+				undecided = undecided.with(ancestor)
 			}
 		}
-		if p.leaderTerm() > tipOf(prefix).term && !startsWith(p.Logs[p.Leader-1], prefix) {
-			return No, fmt.Sprintf("was not committed in its own term, because %s was elected in term %d without it (§5.4.3). %s", p.Leader, p.leaderTerm(), unused)
+	}
+	return commits, undecided
+}
+
+// explainMissedCommit says why the last entry of prefix was not committed in its own term, given that a search has
+// ruled that out. The result is the rest of a sentence that starts with the entry's name.
+func (p Puzzle) explainMissedCommit(tree *logTree, prefix []raft.Term) string {
+	id := tree.find(prefix)
+	ownTerm := tipOf(prefix).term
+	for _, term := range tree.terms {
+		logAtElection := tree.base[term]
+		if term > ownTerm && !tree.extends(logAtElection, id) {
+			first := p.cellsOfTerm(term)[0]
+			entry := nameEntry(first.Node, p.Logs[first.Node-1][:first.Index])
+			return fmt.Sprintf("was not committed in its own term, "+
+				"because the leader that created %s was elected without it (§5.4.3).", entry)
 		}
-		return No, "cannot have reached a majority in its own term, because the elections that this state needs would then have failed (§5.4.1). " + unused
-	})
+	}
+
+	if p.leaderTerm() > ownTerm && !startsWith(p.Logs[p.Leader-1], prefix) {
+		return fmt.Sprintf("was not committed in its own term, because %s was elected in term %d without it (§5.4.3).",
+			p.Leader, p.leaderTerm())
+	}
+	return "cannot have reached a majority in its own term, " +
+		"because the elections that this state needs would then have failed (§5.4.1)."
 }
 
 // ruleOutCommit returns a reason why the last entry of prefix is not committed, or "" if only a search can tell.
 func (p Puzzle) ruleOutCommit(prefix []raft.Term) string {
-	if holders := p.holders(prefix); (holders | p.Unspecified).Len() < p.votesNeeded() {
+	possibleHolders := p.holders(prefix) | p.Unspecified
+	if possibleHolders.Len() < p.votesNeeded() {
+		names := nameNodes(possibleHolders)
 		if p.Unspecified != 0 {
-			return fmt.Sprintf("at most %s can store it, and a majority is %d nodes.", nameNodes(holders|p.Unspecified), p.votesNeeded())
+			return fmt.Sprintf("at most %s can store it, and a majority is %d nodes.", names, p.votesNeeded())
 		}
-		return fmt.Sprintf("it is only on %s, and a majority is %d nodes.", nameNodes(holders), p.votesNeeded())
+		return fmt.Sprintf("it is only on %s, and a majority is %d nodes.", names, p.votesNeeded())
 	}
+
 	if id, committed := p.longestCommit(); conflicts(prefix, committed) {
 		return fmt.Sprintf("it conflicts with %s, which is committed.", nameEntry(id, committed))
 	}
@@ -145,28 +210,41 @@ func (p Puzzle) ruleOutCommit(prefix []raft.Term) string {
 func (p Puzzle) findCommit(prefix []raft.Term, work *workLimit) (Verdict, string) {
 	verdict := No
 	for _, id := range slices.Concat(p.holders(prefix).IDs(), p.Unspecified.IDs()) {
-		q := p
-		q.Logs, q.Commits = slices.Clone(p.Logs), make([]raft.Index, len(p.Logs))
-		if q.Commits[id-1] = raft.Index(len(prefix)); p.Unspecified.Has(id) {
-			q.Logs[id-1] = prefix
-		}
 		if !work.hasSteps() {
 			return Unknown, ""
-		} else if checkNecessaryConditions(q) != nil {
+		}
+		variant := p.withOnlyCommit(id, prefix)
+		if checkNecessaryConditions(variant) != nil {
 			continue
 		}
-		o := decide(q, work)
-		for _, t := range o.history {
-			if int(t.committed) >= len(prefix) || len(p.Logs) == 1 && int(t.end) >= len(prefix) {
-				index := max(int(t.committed), len(prefix))
-				return Yes, fmt.Sprintf("%s replicated its entry %d to a majority as the leader of term %d.", t.leader, index, t.term)
+
+		occurrence := decide(variant, work)
+		for _, plan := range occurrence.history {
+			// A single node is its own majority, so it commits an entry by appending it.
+			commitsAlone := len(p.Logs) == 1 && int(plan.end) >= len(prefix)
+			if int(plan.committed) >= len(prefix) || commitsAlone {
+				index := max(int(plan.committed), len(prefix))
+				return Yes, fmt.Sprintf("%s replicated its entry %d to a majority as the leader of term %d.",
+					plan.leader, index, plan.term)
 			}
 		}
-		if o.Verdict != No {
+		if occurrence.Verdict != No {
 			verdict = Unknown
 		}
 	}
 	return verdict, ""
+}
+
+// withOnlyCommit returns a copy of p whose only given commit index is that of node id, at the end of prefix.
+func (p Puzzle) withOnlyCommit(id raft.NodeID, prefix []raft.Term) Puzzle {
+	p.Commits = make([]raft.Index, len(p.Logs))
+	p.Commits[id-1] = raft.Index(len(prefix))
+
+	p.Logs = slices.Clone(p.Logs)
+	if p.Unspecified.Has(id) {
+		p.Logs[id-1] = prefix // The log can still be anything that starts with prefix.
+	}
+	return p
 }
 
 // solveDiscard says which entries no future leader can have, under the assumptions of [Safety]. Such
@@ -174,32 +252,53 @@ func (p Puzzle) findCommit(prefix []raft.Term, work *workLimit) (Verdict, string
 func solveDiscard(p Puzzle, yield func()) EntryAnswers {
 	const rule = "An entry is certain to be discarded if no node that has it can win an election, now or later."
 	if p.Unspecified != 0 {
-		id, safe, _ := p.knownSafePrefix(yield)
-		return p.judgeEntries(No, rule, func(prefix []raft.Term) (Verdict, string) {
-			switch {
-			case startsWith(safe, prefix):
-				return No, "is safe, so it is never discarded."
-			case conflicts(safe, prefix):
-				return Yes, fmt.Sprintf("will be discarded, because it conflicts with %s, which is safe.", nameEntry(id, safe))
-			}
-			return Unknown, "is undecided, because some logs are not given and it conflicts with no entry that is known to be safe."
-		})
+		return p.judgeEntries(No, rule, judgeDiscardBySafePrefix(p, yield))
 	}
+
+	// The planner looks for a future leader that has the entry, so finding a plan means that the answer is no.
 	planner := newLossPlanner(p, yield)
 	planner.wantsHolder = true
 	return p.judgeEntries(No, rule, func(prefix []raft.Term) (Verdict, string) {
-		switch plan, verdict := planner.plan(prefix); verdict {
-		case Yes:
-			return No, fmt.Sprintf("can survive, because %s can win with it%s.", plan.winner, planner.describeMoves(plan))
-		case Unknown:
+		plan, canSurvive := planner.plan(prefix)
+		if canSurvive == Unknown {
 			return Unknown, "is undecided, because the search reached its limit."
-		case No:
 		}
-		holders := p.holders(prefix)
-		best := slices.MaxFunc(holders.IDs(), func(a, b raft.NodeID) int { return tipOf(p.Logs[a-1]).compare(tipOf(p.Logs[b-1])) })
-		return Yes, fmt.Sprintf("will be discarded. It is only on %s. %s would reject %s in an election, and no later election changes that outcome.",
-			nameNodes(holders), nameNodes(raft.FirstNodes(len(p.Logs))&^supporters(p.Logs, best)), english.PluralWord(holders.Len(), "that node", "those nodes"))
+		if canSurvive == No {
+			return Yes, p.explainDiscard(prefix)
+		}
+		return No, fmt.Sprintf("can survive, because %s can win with it%s.", plan.winner, planner.describeMoves(plan))
 	})
+}
+
+// judgeDiscardBySafePrefix returns the judge for a puzzle in which some logs are not given. It can only compare an
+// entry with those that are known to be safe.
+func judgeDiscardBySafePrefix(p Puzzle, yield func()) entryJudge {
+	id, safe, _ := p.knownSafePrefix(yield)
+	return func(prefix []raft.Term) (Verdict, string) {
+		switch {
+		case startsWith(safe, prefix):
+			return No, "is safe, so it is never discarded."
+		case conflicts(safe, prefix):
+			entry := nameEntry(id, safe)
+			return Yes, fmt.Sprintf("will be discarded, because it conflicts with %s, which is safe.", entry)
+		}
+		return Unknown, "is undecided, because some logs are not given " +
+			"and it conflicts with no entry that is known to be safe."
+	}
+}
+
+// explainDiscard says why no node that has the last entry of prefix can win. The result follows the entry's name.
+func (p Puzzle) explainDiscard(prefix []raft.Term) string {
+	// A node that rejects the most up-to-date holder rejects all of them.
+	holders := p.holders(prefix)
+	best := slices.MaxFunc(holders.IDs(), func(a, b raft.NodeID) int {
+		return tipOf(p.Logs[a-1]).compare(tipOf(p.Logs[b-1]))
+	})
+	refusers := raft.FirstNodes(len(p.Logs)) &^ supporters(p.Logs, best)
+
+	return fmt.Sprintf("will be discarded. It is only on %s. "+
+		"%s would reject %s in an election, and no later election changes that outcome.",
+		nameNodes(holders), nameNodes(refusers), english.PluralWord(holders.Len(), "that node", "those nodes"))
 }
 
 // conflicts reports whether two logs have different entries at some index.

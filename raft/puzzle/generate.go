@@ -42,12 +42,16 @@ func Generate(seed uint64, nodes, count int, yield func()) ([]Puzzle, error) {
 	if count < 1 || count > MaxGenerated {
 		return nil, fmt.Errorf("a set of random puzzles needs 1 to %d puzzles, not %d", MaxGenerated, count)
 	}
+
 	g := generator{state: seed, nodes: nodes}
 	var puzzles []Puzzle
 	var flaws []historyFlaw
 	for len(puzzles) < count {
+		// The flaws are drawn without replacement from groups of five, which fixes the share of impossible puzzles.
 		if len(flaws) == 0 {
-			flaws = []historyFlaw{noFlaw, noFlaw, noFlaw, staleWinner, sharedTerm + historyFlaw(g.intN(2))}
+			rareFlaws := []historyFlaw{sharedTerm, uncheckedEntry}
+			rareFlaw := rareFlaws[g.intN(len(rareFlaws))]
+			flaws = []historyFlaw{noFlaw, noFlaw, noFlaw, staleWinner, rareFlaw}
 		}
 		i := g.intN(len(flaws))
 		puzzles = append(puzzles, g.findPuzzle(flaws[i], puzzles, yield))
@@ -78,14 +82,18 @@ func (g *generator) findPuzzle(flaw historyFlaw, taken []Puzzle, yield func()) P
 		if yield != nil {
 			yield()
 		}
+
 		p := Puzzle{Logs: g.playHistory(flaw)}
 		isTaken := func(other Puzzle) bool { return slices.EqualFunc(other.Logs, p.Logs, slices.Equal) }
 		if !isInstructive(p.Logs) || slices.ContainsFunc(taken, isTaken) {
 			continue
 		}
+
 		// The puzzle must state the current terms. Otherwise, almost any logs could be the work of a
 		// leader in a later term.
-		p.Terms = slices.Repeat([]raft.Term{slices.Max(slices.Concat(p.Logs...))}, g.nodes)
+		latestTerm := slices.Max(slices.Concat(p.Logs...))
+		p.Terms = slices.Repeat([]raft.Term{latestTerm}, g.nodes)
+
 		if flaw == noFlaw && CanOccur(p, yield).Verdict == Yes {
 			return p
 		}
@@ -98,43 +106,86 @@ func (g *generator) findPuzzle(flaw historyFlaw, taken []Puzzle, yield func()) P
 // playHistory returns the logs after a few leaders have each appended entries and replicated some of
 // them. It returns nil if the history never reaches a state in which its flaw can be injected.
 func (g *generator) playHistory(flaw historyFlaw) [][]raft.Term {
+	const (
+		minLeaders, maxLeaders = 3, 5
+		maxAppended            = 3 // entries per leader
+		splitVoteOdds          = 5 // One in this many elections follows a term that ended in a split vote.
+	)
 	logs := make([][]raft.Term, g.nodes)
-	leaders := 3 + g.intN(3)
-	flawedLeader := 1 + g.intN(leaders-1)
+	leaders := g.between(minLeaders, maxLeaders)
+	flawedRound := g.between(1, leaders-1) // Round 0 starts with empty logs, so it cannot have a flaw.
+
 	var term raft.Term
 	for round := range leaders {
-		breaks := func(f historyFlaw) bool { return flaw == f && round == flawedLeader }
-		if !breaks(sharedTerm) {
-			term += raft.Term(1 + g.intN(5)/4) // Some terms end in a split vote.
+		roundFlaw := noFlaw
+		if round == flawedRound {
+			roundFlaw = flaw
 		}
-		var candidates []int
-		for i := range logs {
-			if hasMajorityByLog(logs, i) != breaks(staleWinner) {
-				candidates = append(candidates, i)
+
+		if roundFlaw != sharedTerm {
+			term++
+			followsSplitVote := g.between(1, splitVoteOdds) == splitVoteOdds
+			if followsSplitVote {
+				term++
 			}
 		}
-		if candidates == nil {
+
+		leader, found := g.pickLeader(logs, roundFlaw)
+		if !found {
 			return nil
 		}
-		leader := candidates[g.intN(len(candidates))]
-		for range 1 + g.intN(3) {
+		for range g.between(1, maxAppended) {
 			logs[leader] = append(logs[leader], term)
 		}
-		reach := 1 + g.intN(3) // The leader reaches this many of every four followers, on average.
-		if breaks(staleWinner) {
-			reach = 1 // Overwrite few logs, because the logs of the nodes that should have refused to vote reveal the flaw.
-		} else if round == 0 {
-			reach = 4
-		}
-		for i := range logs {
-			if g.intN(4) >= reach {
-				continue
-			}
-			sent := logs[leader][:max(1, len(logs[leader])-g.intN(3))]
-			logs[i] = receiveEntries(logs[i], sent, breaks(uncheckedEntry))
-		}
+		g.replicate(logs, leader, round, roundFlaw)
 	}
 	return logs
+}
+
+// between returns a number from low to high, inclusive.
+func (g *generator) between(low, high int) int { return low + g.intN(high-low+1) }
+
+// pickLeader returns the index of a random node that can win an election or, with the flaw staleWinner, of one that
+// cannot. It reports false if there is no such node.
+func (g *generator) pickLeader(logs [][]raft.Term, flaw historyFlaw) (leader int, found bool) {
+	wantsMajority := flaw != staleWinner
+	var candidates []int
+	for i := range logs {
+		if hasMajorityByLog(logs, i) == wantsMajority {
+			candidates = append(candidates, i)
+		}
+	}
+
+	if candidates == nil {
+		return 0, false
+	}
+	return candidates[g.intN(len(candidates))], true
+}
+
+// replicate sends prefixes of logs[leader] to random nodes, and updates their logs. round counts the earlier leaders,
+// and flaw is the flaw of this round.
+func (g *generator) replicate(logs [][]raft.Term, leader, round int, flaw historyFlaw) {
+	const (
+		fullReach   = 4 // The leader reaches a node with the probability reach/fullReach.
+		maxWithheld = 2 // the number of entries at the end of the leader's log that a node may miss
+	)
+	reach := g.between(1, fullReach-1)
+	if flaw == staleWinner {
+		// Overwrite few logs, because the logs of the nodes that should have refused to vote reveal the flaw.
+		reach = 1
+	} else if round == 0 {
+		reach = fullReach
+	}
+
+	for i := range logs {
+		isReached := g.intN(fullReach) < reach
+		if !isReached {
+			continue
+		}
+		withheld := g.between(0, maxWithheld)
+		sent := logs[leader][:max(1, len(logs[leader])-withheld)]
+		logs[i] = receiveEntries(logs[i], sent, flaw == uncheckedEntry)
+	}
 }
 
 // receiveEntries returns a follower's log after the leader has replicated the prefix sent to it. If
@@ -142,9 +193,11 @@ func (g *generator) playHistory(flaw historyFlaw) [][]raft.Term {
 // terms in its log do not decrease.
 func receiveEntries(log, sent []raft.Term, skipsCheck bool) []raft.Term {
 	n := len(log)
-	if n >= len(sent) && log[len(sent)-1] == sent[len(sent)-1] {
+	hasLastSent := n >= len(sent) && log[len(sent)-1] == sent[len(sent)-1]
+	if hasLastSent {
 		return log
 	}
+
 	canExtend := n > 0 && n < len(sent)
 	if skipsCheck && canExtend && log[n-1] <= sent[n] {
 		return append(log, sent[n:]...)
@@ -161,18 +214,21 @@ func hasMajorityByLog(logs [][]raft.Term, candidate int) bool {
 // of them must conflict. At least two different logs must be able to win, and a node that cannot win
 // must have a longer log than one that can.
 func isInstructive(logs [][]raft.Term) bool {
-	var winners, losers [][]raft.Term
-	distinct, conflict := 0, false
+	const minDistinctLogs = 4 // A smaller cluster needs a different log on every node.
+
+	var winners, losers [][]raft.Term // Each distinct log is in one of these lists.
+	hasConflict := false
 	for i, log := range logs {
 		if len(log) == 0 || len(log) > maxGeneratedEntries || !slices.IsSorted(log) {
 			return false
 		}
-		if slices.ContainsFunc(logs[:i], func(other []raft.Term) bool { return slices.Equal(log, other) }) {
+		isRepeat := slices.ContainsFunc(logs[:i], func(other []raft.Term) bool { return slices.Equal(log, other) })
+		if isRepeat {
 			continue
 		}
-		distinct++
+
 		for _, other := range logs[:i] {
-			conflict = conflict || sharedLength(log, other) < min(len(log), len(other))
+			hasConflict = hasConflict || conflicts(log, other)
 		}
 		if hasMajorityByLog(logs, i) {
 			winners = append(winners, log)
@@ -180,12 +236,17 @@ func isInstructive(logs [][]raft.Term) bool {
 			losers = append(losers, log)
 		}
 	}
-	if !conflict || distinct < min(len(logs), 4) {
+
+	isVaried := len(winners)+len(losers) >= min(len(logs), minDistinctLogs)
+	if !hasConflict || !isVaried {
 		return false
 	}
 	if len(winners) < 2 || len(losers) == 0 {
 		return false
 	}
+
 	byLength := func(a, b []raft.Term) int { return cmp.Compare(len(a), len(b)) }
-	return len(slices.MaxFunc(losers, byLength)) > len(slices.MinFunc(winners, byLength))
+	longestLoser := slices.MaxFunc(losers, byLength)
+	shortestWinner := slices.MinFunc(winners, byLength)
+	return len(longestLoser) > len(shortestWinner)
 }

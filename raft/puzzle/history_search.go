@@ -107,8 +107,9 @@ type historySearch struct {
 	solved    map[uint64]termBudget
 	unsettled []uint64
 
-	history      []termPlan // history is the result.
-	hasCandidate bool       // hasCandidate is true if some path succeeded, even if it could not be made into a history. An optimistic search stops there.
+	history []termPlan // history is the result.
+	// hasCandidate is true if some path succeeded, even if it could not be made into a history. An optimistic search stops there.
+	hasCandidate bool
 }
 
 // termBudget is the number of terms without entries that the search may still give a leader, in the
@@ -119,17 +120,40 @@ func (a termBudget) covers(b termBudget) bool {
 	return a.inRange >= b.inRange && a.overall >= b.overall
 }
 
+// afterTerm returns the budget that remains after one more term.
+func (a termBudget) afterTerm() termBudget {
+	if a.inRange != unbounded {
+		a.inRange--
+	}
+	if a.overall != unbounded {
+		a.overall--
+	}
+	return a
+}
+
 // newHistorySearch prepares a search. It returns nil if the puzzle is too large for the options.
 func newHistorySearch(p Puzzle, options searchOptions, work *workLimit) *historySearch {
 	tree := newLogTree(p.Logs, options.withLost)
 	if tree == nil {
 		return nil
 	}
-	s := &historySearch{searchOptions: options, logTree: tree, puzzle: p, quorum: p.votesNeeded(), work: work, visited: map[uint64]termBudget{}}
+
+	s := &historySearch{
+		searchOptions: options,
+		logTree:       tree,
+		puzzle:        p,
+		quorum:        p.votesNeeded(),
+		work:          work,
+		visited:       map[uint64]termBudget{},
+	}
 	s.divideTerms()
+
+	// The relaxed search shares the tree, the ranges and the work limit, but has its own caches.
 	relaxed := *s
-	relaxed.isRelaxed, relaxed.isExhaustive = true, true
-	relaxed.visited, relaxed.solved = map[uint64]termBudget{}, map[uint64]termBudget{}
+	relaxed.isRelaxed = true
+	relaxed.isExhaustive = true
+	relaxed.visited = map[uint64]termBudget{}
+	relaxed.solved = map[uint64]termBudget{}
 	s.relaxed = &relaxed
 	return s
 }
@@ -138,9 +162,15 @@ func newHistorySearch(p Puzzle, options searchOptions, work *workLimit) *history
 func (s *historySearch) run() {
 	var final requirements
 	for i, log := range s.puzzle.Logs {
-		final[i] = requirement{logs: logSet{}.with(s.find(log)), commit: s.find(log[:s.puzzle.givenCommit(i)]), mustLead: s.puzzle.Leader == raft.NodeID(i+1)}
-		if s.puzzle.Unspecified.Has(raft.NodeID(i + 1)) {
-			final[i].logs = s.logs[s.find(log)].extensions
+		id := raft.NodeID(i + 1)
+		given := s.find(log)
+		final[i] = requirement{
+			logs:     logSetOf(given),
+			commit:   s.find(log[:s.puzzle.givenCommit(i)]),
+			mustLead: s.puzzle.Leader == id,
+		}
+		if s.puzzle.Unspecified.Has(id) {
+			final[i].logs = s.logs[given].extensions
 		}
 	}
 	s.enterRange(0, final, s.extraTerms)
@@ -153,6 +183,9 @@ func (s *historySearch) mayLeadTo(k int, state requirements, left termBudget) bo
 		state[i] = s.widen(state[i], s.ranges[k].after)
 	}
 	found := s.visit(k, &state, left)
+
+	// An unsettled state may have failed only because it led back to the path that has now succeeded. Later
+	// queries must therefore visit it again.
 	if found {
 		for _, key := range s.unsettled {
 			delete(s.visited, key)
@@ -172,131 +205,171 @@ func (s *historySearch) widen(r requirement, possible logSet) requirement {
 	return r
 }
 
-// divideTerms divides all terms into ranges.
+// divideTerms divides all terms into ranges, and stores them in s.ranges from the latest to the earliest.
 func (s *historySearch) divideTerms() {
 	last := raft.Term(unbounded)
 	for term := s.puzzle.highestTerm() + 1; term >= 1; term-- {
-		e := s.groupOf(term)
-		sharesGroup := term > 1 && e == s.groupOf(term-1)
-		followsGivenTerm := slices.Contains(s.puzzle.Terms, term-1)
-		if sharesGroup && !followsGivenTerm && term != s.puzzle.leaderTerm() {
-			continue
+		startsGroup := term == 1 || s.groupOf(term) != s.groupOf(term-1)
+		followsGivenTerm := slices.Contains(s.puzzle.Terms, term-1) // A node takes no part from here on.
+		startsRange := startsGroup || followsGivenTerm || term == s.puzzle.leaderTerm()
+		if startsRange {
+			s.ranges = append(s.ranges, s.newTermRange(term, last))
+			last = term - 1
 		}
-		tr := termRange{first: term, last: last, group: e, after: s.logsThrough(e), before: s.logsThrough(e)}
-		if tr.hasEntries() {
-			tr.before = s.logsThrough(e - 1)
-		}
-		for i := range s.puzzle.Logs {
-			if s.puzzle.canReach(i, term) {
-				tr.nodes = append(tr.nodes, i)
-			}
-		}
-		s.ranges, last = append(s.ranges, tr), term-1
 	}
+}
+
+// newTermRange returns the range of the terms from first to last, which must be in one term group.
+func (s *historySearch) newTermRange(first, last raft.Term) termRange {
+	group := s.groupOf(first)
+	logs := s.logsThrough(group)
+	terms := termRange{first: first, last: last, group: group, after: logs, before: logs}
+	if terms.hasEntries() {
+		terms.before = s.logsThrough(group - 1) // The group is a single term, whose entries did not exist before it.
+	}
+
+	for i := range s.puzzle.Logs {
+		if s.puzzle.canReach(i, first) {
+			terms.nodes = append(terms.nodes, i)
+		}
+	}
+	return terms
 }
 
 // enterRange searches the terms of range k and the earlier ones. Like the other steps of the search,
 // it returns true to stop, because it has found a history or reached the work limit.
 func (s *historySearch) enterRange(k int, state requirements, extraTerms int) bool {
 	awaitsLeader := s.puzzle.Leader != raft.None && state[s.puzzle.Leader-1].mustLead
-	if awaitsLeader && k > 0 && s.ranges[k-1].first <= max(1, s.minLeaderTerm, s.puzzle.leaderTerm()) {
+	earliestLeaderTerm := max(1, s.minLeaderTerm, s.puzzle.leaderTerm())
+	if awaitsLeader && k > 0 && s.ranges[k-1].first <= earliestLeaderTerm {
 		return false // The search has passed the given leader's term without electing it.
 	}
-	after := s.logsThrough(0)
-	if k < len(s.ranges) {
-		after = s.ranges[k].after
+
+	// Each node needs a log that can exist at this point. Before term 1, that is only the empty log.
+	isBeforeFirstTerm := k == len(s.ranges)
+	possible := logSetOf(emptyLog)
+	if !isBeforeFirstTerm {
+		possible = s.ranges[k].after
 	}
 	for i := range s.puzzle.Logs {
-		if state[i].logs = state[i].logs.and(after); state[i].logs.isEmpty() {
+		state[i].logs = state[i].logs.and(possible)
+		if state[i].logs.isEmpty() {
 			return false
 		}
 	}
-	if k == len(s.ranges) {
-		if s.isRelaxed {
-			return true
-		}
-		s.hasCandidate = true
-		s.history = s.planHistory()
-		return s.history != nil || s.isOptimistic || !s.work.spend(planCost)
+	if isBeforeFirstTerm {
+		return s.finishPath()
 	}
-	inRange := unbounded
-	if tr := &s.ranges[k]; tr.last != unbounded {
-		inRange = int(tr.last-tr.first) + 1
+
+	budget := termBudget{inRange: unbounded, overall: extraTerms}
+	if terms := &s.ranges[k]; terms.last != unbounded {
+		budget.inRange = int(terms.last-terms.first) + 1
 	}
-	mark := len(s.unsettled)
-	if s.visit(k, &state, termBudget{inRange, extraTerms}) {
-		return true
+	unsettledBefore := len(s.unsettled)
+	stop := s.visit(k, &state, budget)
+	if !stop {
+		s.unsettled = s.unsettled[:unsettledBefore] // No state of this range is on the path any more.
 	}
-	s.unsettled = s.unsettled[:mark] // No state of this range is on the path any more.
-	return false
+	return stop
 }
 
-// visit calls expand, unless the result for state is already known.
-func (s *historySearch) visit(k int, state *requirements, left termBudget) bool {
+// finishPath tries to turn the current path, which has reached an empty cluster, into a history. It returns true to
+// stop the search.
+func (s *historySearch) finishPath() (stop bool) {
+	if s.isRelaxed {
+		return true // The relaxed search only asks whether there is a path.
+	}
+
+	s.hasCandidate = true
+	s.history = s.planHistory()
+	if s.history != nil || s.isOptimistic {
+		return true
+	}
+	mayContinue := s.work.spend(planCost)
+	return !mayContinue
+}
+
+// visit calls expand, unless the result for state is already known. It returns true to stop the search.
+func (s *historySearch) visit(k int, state *requirements, left termBudget) (stop bool) {
+	// A failure also holds for any smaller budget, and a success for any larger one.
 	key := hashState(k, &s.ranges[k], state[:len(s.puzzle.Logs)], s.puzzle)
-	if old, ok := s.visited[key]; ok && old.covers(left) {
+	if tried, ok := s.visited[key]; ok && tried.covers(left) {
 		return false
 	}
+
+	// The main search expands only the states that the relaxed search cannot rule out.
 	if !s.isRelaxed {
 		s.visited[key] = left
-		return s.relaxed.mayLeadTo(k, *state, left) && s.expand(k, state, left)
+		if !s.relaxed.mayLeadTo(k, *state, left) {
+			return false
+		}
+		return s.expand(k, state, left)
 	}
-	if old, ok := s.solved[key]; ok && left.covers(old) {
+
+	// The relaxed search is queried many times, so it also remembers its successes.
+	if sufficient, ok := s.solved[key]; ok && left.covers(sufficient) {
 		return true
 	}
-	s.visited[key], s.unsettled = left, append(s.unsettled, key)
-	if !s.expand(k, state, left) {
-		return false
+	s.visited[key] = left
+	s.unsettled = append(s.unsettled, key)
+	stop = s.expand(k, state, left)
+	if stop {
+		s.solved[key] = left
 	}
-	s.solved[key] = left
-	return true
+	return stop
 }
 
-// expand searches for the terms that lead to state, starting in range k.
+// expand searches for the terms that lead to state, starting in range k. It returns true to stop the search, because it
+// has found a history or reached the work limit.
 func (s *historySearch) expand(k int, state *requirements, left termBudget) bool {
-	tr := &s.ranges[k]
-	if tr.hasEntries() {
-		return s.chooseLeader(tr, state, func(before *requirements) bool { return s.enterRange(k+1, *before, left.overall) })
+	// A range with entries is a single term, which must have had a leader.
+	terms := &s.ranges[k]
+	if terms.hasEntries() {
+		return s.chooseLeader(terms, state, func(before *requirements) bool {
+			return s.enterRange(k+1, *before, left.overall)
+		})
 	}
-	if s.enterRange(k+1, *state, left.overall) {
+
+	// Any other range needs no further leader, so first try to go on without one.
+	if stop := s.enterRange(k+1, *state, left.overall); stop {
 		return true
 	}
 	if left.inRange == 0 || left.overall == 0 {
 		return false
 	}
-	// If terms are unlimited, it is always safe to add a term that only loosens requirements. Any
-	// history that leads to state also leads to the state before that term, so no alternative needs to
-	// be tried.
-	if left == (termBudget{unbounded, unbounded}) {
-		stop := false
-		if s.chooseLeader(tr, state, func(before *requirements) bool {
-			if !isLooser(before, state) {
-				return false
-			}
-			stop = s.visit(k, before, left)
-			return true
-		}) {
-			return stop || !s.work.spend(0)
+
+	if left.inRange == unbounded && left.overall == unbounded {
+		if stop, isDecided := s.tryLooseningTerm(k, state, left); isDecided {
+			return stop
 		}
 	}
-	for _, count := range []*int{&left.inRange, &left.overall} {
-		if *count != unbounded {
-			*count--
+	return s.chooseLeader(terms, state, func(before *requirements) bool {
+		return s.visit(k, before, left.afterTerm())
+	})
+}
+
+// tryLooseningTerm continues the search through the first term of range k that only loosens the requirements of state.
+// If terms are unlimited, that is always safe. Any history that leads to state also leads to the state before that
+// term, so no alternative needs to be tried.
+//
+// isDecided is true if there is such a term or the work limit is reached. stop is then the result for state.
+func (s *historySearch) tryLooseningTerm(k int, state *requirements, left termBudget) (stop, isDecided bool) {
+	isDecided = s.chooseLeader(&s.ranges[k], state, func(before *requirements) bool {
+		if !isLooser(before, state) {
+			return false
 		}
-	}
-	return s.chooseLeader(tr, state, func(before *requirements) bool { return s.visit(k, before, left) })
+		stop = s.visit(k, before, left)
+		return true
+	})
+	return stop || s.work.isExceeded(), isDecided
 }
 
 // isLooser reports whether a allows everything that b allows, and more.
 func isLooser(a, b *requirements) bool {
 	for i := range a {
-		if !b[i].logs.minus(a[i].logs).isEmpty() {
-			return false
-		}
-		if a[i].commit != emptyLog && a[i].commit != b[i].commit {
-			return false
-		}
-		if a[i].mustLead != b[i].mustLead {
+		allowsSameLogs := b[i].logs.minus(a[i].logs).isEmpty()
+		allowsSameCommit := a[i].commit == emptyLog || a[i].commit == b[i].commit // emptyLog allows any.
+		if !allowsSameLogs || !allowsSameCommit || a[i].mustLead != b[i].mustLead {
 			return false
 		}
 	}
@@ -306,14 +379,22 @@ func isLooser(a, b *requirements) bool {
 // hashState returns a 64-bit fingerprint of a state in range k. It ignores the order of the nodes,
 // because two nodes differ only in their requirements and in the terms in which they can take part.
 func hashState(k int, tr *termRange, state []requirement, p Puzzle) (sum uint64) {
+	// A node's hash starts from one word. Its lowest byte is for the given term, which is at most MaxTerm.
+	const (
+		mustLeadBit = 1 << 8
+		nonzeroBit  = 1 << 15 // mix64 maps 0 to itself.
+		commitShift = 16
+		rangeShift  = 32
+	)
 	for i, r := range state {
-		h := uint64(k)<<32 | uint64(r.commit)<<16 | 1<<15
+		h := uint64(k)<<rangeShift | uint64(r.commit)<<commitShift | nonzeroBit
 		if !p.canReach(i, tr.first) {
 			h |= uint64(p.givenTerm(i))
 		}
 		if r.mustLead {
-			h |= 1 << 8
+			h |= mustLeadBit
 		}
+
 		for _, word := range r.logs {
 			h = mix64(mix64(h) ^ word)
 		}
@@ -329,25 +410,35 @@ func mix64(h uint64) uint64 {
 	return h ^ h>>31
 }
 
-// continuation continues the search from the state before a term that has a leader.
+// continuation continues the search from the state before a term that has a leader. It returns true to stop the search.
 type continuation func(before *requirements) bool
 
-// chooseLeader tries each leader for a term of tr that ends in state.
-func (s *historySearch) chooseLeader(tr *termRange, state *requirements, next continuation) bool {
-	if len(tr.nodes) < s.quorum {
+// chooseLeader tries each leader for a term of the range that ends in state. It returns true to stop the search.
+func (s *historySearch) chooseLeader(terms *termRange, state *requirements, next continuation) bool {
+	if len(terms.nodes) < s.quorum {
 		return false
 	}
-	r := termChoice{termRange: tr, after: *state}
+	choice := termChoice{termRange: terms, after: *state}
+
+	// With minLeaderTerm, no node leads after the given leader, and the search goes backward in time.
+	needsGivenLeader := s.minLeaderTerm != 0 && state[s.puzzle.Leader-1].mustLead
+
 	// Try the nodes whose logs cannot be empty first, because they are the most plausible leaders.
 	for _, canBeEmpty := range []bool{false, true} {
-		for k, i := range tr.nodes {
-			isRepeat := slices.ContainsFunc(tr.nodes[:k], func(j int) bool { return state[j] == state[i] })
-			mustWait := s.minLeaderTerm != 0 && state[s.puzzle.Leader-1].mustLead && !state[i].mustLead
-			if state[i].logs.has(emptyLog) != canBeEmpty || isRepeat || mustWait {
+		for position, node := range terms.nodes {
+			isEligible := !needsGivenLeader || state[node].mustLead
+			if !isEligible || state[node].logs.has(emptyLog) != canBeEmpty {
 				continue
 			}
-			r.leader = i
-			if s.chooseLog(&r, next) {
+
+			// Nodes with the same requirement are interchangeable, so only the first of them is tried.
+			isAlike := func(other int) bool { return state[other] == state[node] }
+			if slices.ContainsFunc(terms.nodes[:position], isAlike) {
+				continue
+			}
+
+			choice.leader = node
+			if stop := s.chooseLog(&choice, next); stop {
 				return true
 			}
 		}
@@ -355,101 +446,161 @@ func (s *historySearch) chooseLeader(tr *termRange, state *requirements, next co
 	return false
 }
 
-// chooseLog tries each log that the leader of r can have at the start and at the end of its term.
-func (s *historySearch) chooseLog(r *termChoice, next continuation) bool {
-	try := func(base, end logID) bool {
-		r.base, r.end = base, end
-		return r.after[r.leader].logs.has(end) && !s.hasBetterLeader(r) && s.chooseCommits(r, next)
+// chooseLog tries each log that the chosen leader can have at the start and at the end of its term. It returns true to
+// stop the search.
+func (s *historySearch) chooseLog(choice *termChoice, next continuation) bool {
+	if choice.termRange.hasEntries() {
+		return s.chooseLogWithEntries(choice, next)
 	}
-	if term := r.termRange.first; r.termRange.hasEntries() {
-		// The one leader of the term created all of its entries, directly after its log at the election.
-		if try(s.base[term], s.end[term]) {
+
+	for end := range choice.after[choice.leader].logs.descending() {
+		// The leader may have appended nothing.
+		if stop := s.tryLog(choice, end, end, next); stop {
 			return true
 		}
-		for end := range s.logs[s.end[term]].lost.and(r.termRange.after).descending() {
-			if try(s.base[term], end) {
+
+		// If its log ends in lost entries of this term group, it may have appended them itself, to a less
+		// up-to-date log with the same prefix. Such a log has a lower ID.
+		if s.logs[end].group != choice.termRange.group {
+			continue
+		}
+		prefix := s.logs[end].parent
+		for base := range s.logs[prefix].lost.with(prefix).descending() {
+			if base >= end {
+				continue
+			}
+			if stop := s.tryLog(choice, base, end, next); stop {
 				return true
 			}
 		}
+	}
+	return false
+}
+
+// chooseLogWithEntries is like chooseLog for a term that has entries in the puzzle.
+func (s *historySearch) chooseLogWithEntries(choice *termChoice, next continuation) bool {
+	// The one leader of the term created all of its entries, directly after its log at the election.
+	term := choice.termRange.first
+	if stop := s.tryLog(choice, s.base[term], s.end[term], next); stop {
+		return true
+	}
+
+	// It may also have appended further entries that are now lost.
+	longerLogs := s.logs[s.end[term]].lost.and(choice.termRange.after)
+	for end := range longerLogs.descending() {
+		if stop := s.tryLog(choice, s.base[term], end, next); stop {
+			return true
+		}
+	}
+	return false
+}
+
+// tryLog continues the search with a leader that is elected with the log base and ends its term with the log end. It
+// returns true to stop the search.
+func (s *historySearch) tryLog(choice *termChoice, base, end logID, next continuation) bool {
+	choice.base = base
+	choice.end = end
+	meetsRequirement := choice.after[choice.leader].logs.has(end)
+	if !meetsRequirement || s.hasBetterLeader(choice) {
 		return false
 	}
-	for end := range r.after[r.leader].logs.descending() {
-		if try(end, end) {
-			return true
-		}
-		if l := &s.logs[end]; l.group == r.termRange.group { // The leader may have appended the lost entries itself.
-			for base := range s.logs[l.parent].lost.with(l.parent).descending() {
-				if base < end && try(base, end) {
-					return true
-				}
-			}
-		}
-	}
-	return false
+	return s.chooseCommits(choice, next)
 }
 
-// hasBetterLeader reports whether a relaxed search can skip r. It can if r's leader is free to have
+// hasBetterLeader reports whether a relaxed search can skip choice. It can if the chosen leader is free to have
 // any log, while another node must have the log chosen for that leader or a longer one. The other
 // node gets the same votes and can send the same entries, and electing it places no requirement on
-// r's leader.
-func (s *historySearch) hasBetterLeader(r *termChoice) bool {
+// the chosen leader.
+func (s *historySearch) hasBetterLeader(choice *termChoice) bool {
 	if !s.isRelaxed || s.puzzle.Commits != nil {
 		return false
 	}
-	if own := r.after[r.leader]; own.mustLead || !own.logs.has(emptyLog) {
+
+	// In a relaxed search, a node that may have the empty log is free to have any log.
+	if own := choice.after[choice.leader]; own.mustLead || !own.logs.has(emptyLog) {
 		return false
 	}
-	return slices.ContainsFunc(r.termRange.nodes, func(i int) bool {
-		other := r.after[i]
+
+	end := &s.logs[choice.end]
+	return slices.ContainsFunc(choice.termRange.nodes, func(i int) bool {
+		other := choice.after[i]
 		if other.mustLead || other.logs.has(emptyLog) {
 			return false
 		}
-		if other.logs.has(r.end) {
+		if other.logs.has(choice.end) {
 			return true
 		}
-		return !s.logs[r.end].isLost && !other.logs.and(s.logs[r.end].extensions).isEmpty()
+		return !end.isLost && !other.logs.and(end.extensions).isEmpty()
 	})
 }
 
-// chooseCommits tries the commit indexes that the leader of r can have at the start and at the end
-// of its term. If the leader's requirement has no commit index, its commit index matters only when
-// a follower needs to learn it. That is because the leader can forget its commit index by
-// restarting before the election, and it can avoid committing if the replies are lost. Lost entries
-// are not committed in this search; see [Puzzle.hiddenCommitTerm].
-func (s *historySearch) chooseCommits(r *termChoice, next continuation) bool {
-	base, end := s.withoutLost(r.base), s.withoutLost(r.end)
-	inherited, committed := logSet{}.with(emptyLog), logSet{}.with(emptyLog)
-	for _, i := range r.termRange.nodes {
-		switch c := r.after[i].commit; {
-		case i == r.leader || c == emptyLog || !s.extends(end, c):
-		case !s.extends(base, c):
-			committed = committed.with(c)
-		default:
-			for a := base; a != s.logs[c].parent; a = s.logs[a].parent {
-				inherited = inherited.with(a)
-			}
-			if end != base {
-				committed = committed.with(s.find(s.logs[end].terms[:s.length(base)+1]))
+// chooseCommits tries the commit indexes that the chosen leader can have at the start and at the end
+// of its term. It returns true to stop the search.
+func (s *historySearch) chooseCommits(choice *termChoice, next continuation) bool {
+	inheritedOptions, committedOptions := s.listCommitOptions(choice)
+	for committed := range committedOptions.descending() {
+		choice.committed = committed
+
+		// Inheriting no commit index requires the least of the earlier terms, so it is tried first.
+		if inheritedOptions.has(emptyLog) {
+			choice.inherited = emptyLog
+			if stop := s.chooseFollowers(choice, next); stop {
+				return true
 			}
 		}
-	}
-	// A leader's commit index changes only when it commits an entry of its own term (§5.4.2).
-	if c := r.after[r.leader].commit; c != emptyLog && s.extends(base, c) {
-		inherited, committed = logSet{}.with(c), logSet{}.with(emptyLog)
-	} else if c != emptyLog {
-		committed = logSet{}.with(c)
-	}
-	for r.committed = range committed.descending() {
-		if r.inherited = emptyLog; inherited.has(emptyLog) && s.chooseFollowers(r, next) {
-			return true
-		}
-		for r.inherited = range inherited.descending() {
-			if r.inherited != emptyLog && s.chooseFollowers(r, next) {
+		for inherited := range inheritedOptions.minus(logSetOf(emptyLog)).descending() {
+			choice.inherited = inherited
+			if stop := s.chooseFollowers(choice, next); stop {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// listCommitOptions returns the prefixes that the chosen leader may know to be committed at its election, and those
+// that it may commit itself. In both sets, emptyLog stands for none.
+//
+// If the leader's requirement has no commit index, its commit index matters only when
+// a follower needs to learn it. That is because the leader can forget its commit index by
+// restarting before the election, and it can avoid committing if the replies are lost. Lost entries
+// are not committed in this search; see [Puzzle.hiddenCommitTerm].
+func (s *historySearch) listCommitOptions(choice *termChoice) (inherited, committed logSet) {
+	base, end := s.withoutLost(choice.base), s.withoutLost(choice.end)
+
+	// A leader's commit index changes only when it commits an entry of its own term (§5.4.2).
+	leaderCommit := choice.after[choice.leader].commit
+	if leaderCommit != emptyLog && s.extends(base, leaderCommit) {
+		return logSetOf(leaderCommit), logSetOf(emptyLog)
+	}
+
+	inherited = logSetOf(emptyLog)
+	committed = logSetOf(emptyLog)
+	for _, i := range choice.termRange.nodes {
+		wanted := choice.after[i].commit
+		canLearn := i != choice.leader && wanted != emptyLog && s.extends(end, wanted)
+		if !canLearn {
+			continue
+		}
+		if !s.extends(base, wanted) { // The entry is from this term.
+			committed = committed.with(wanted)
+			continue
+		}
+
+		// An older entry is covered by any inherited prefix that includes it, or by the leader's first own entry.
+		for prefix := base; prefix != s.logs[wanted].parent; prefix = s.logs[prefix].parent {
+			inherited = inherited.with(prefix)
+		}
+		if end != base {
+			firstOwn := s.find(s.logs[end].terms[:s.length(base)+1])
+			committed = committed.with(firstOwn)
+		}
+	}
+
+	if leaderCommit != emptyLog {
+		committed = logSetOf(leaderCommit)
+	}
+	return inherited, committed
 }
 
 // A followerOption is one way for a follower to meet its requirement at the end of a term.
@@ -478,72 +629,106 @@ type followerAssignment struct {
 // commit carries that entry. In that case, a follower whose chosen log lacks that entry cannot be
 // part of the majority.
 func (c *followerAssignment) canAnnounceCommit(quorum int) bool {
-	acks, appendsFirst := 1, false
-	for _, p := range c.chosen[:c.count] {
-		if p.acks && !p.stopsAtCommit {
+	acks := 1 // The leader counts itself.
+	appendsFirst := false
+	for _, option := range c.chosen[:c.count] {
+		if option.acks && !option.stopsAtCommit {
 			acks++
 		}
-		appendsFirst = appendsFirst || p.goesPastCommit
+		appendsFirst = appendsFirst || option.goesPastCommit
 	}
 	return !appendsFirst || acks >= quorum
 }
 
-// chooseFollowers tries each choice of options and voters for the followers in r.
-func (s *historySearch) chooseFollowers(r *termChoice, next continuation) bool {
-	if !s.work.spend(1) {
+// chooseFollowers tries each combination of options and votes for the followers of the chosen leader. It returns true
+// to stop the search.
+func (s *historySearch) chooseFollowers(choice *termChoice, next continuation) bool {
+	if mayContinue := s.work.spend(1); !mayContinue {
 		return true
 	}
-	r.before = r.after
-	r.before[r.leader] = s.widen(requirement{logs: logSet{}.with(r.base), commit: r.inherited}, r.termRange.before)
-	// A term without entries can be left out unless it loosens some requirement.
-	isUseful := r.termRange.hasEntries() || s.loosens(r.before[r.leader], r.after[r.leader])
-	var c followerAssignment
-	for _, i := range r.termRange.nodes {
-		if i == r.leader || r.after[i].mustLead {
+
+	// A node that takes no part in the term keeps its requirement.
+	choice.before = choice.after
+	atElection := requirement{logs: logSetOf(choice.base), commit: choice.inherited}
+	choice.before[choice.leader] = s.widen(atElection, choice.termRange.before)
+
+	var followers followerAssignment
+	for _, i := range choice.termRange.nodes {
+		if i == choice.leader || choice.after[i].mustLead {
 			continue
 		}
-		options := s.listFollowerOptions(r, r.after[i])
+		options := s.listFollowerOptions(choice, choice.after[i])
 		if options[0].before.logs.isEmpty() {
-			return false
+			return false // The follower has no way to meet its requirement.
 		}
-		isUseful = isUseful || s.loosens(options[0].before, r.after[i]) || s.loosens(options[1].before, r.after[i])
-		c.nodes[c.count], c.options[c.count] = i, options
-		c.count++
+		followers.nodes[followers.count] = i
+		followers.options[followers.count] = options
+		followers.count++
 	}
-	if !isUseful {
+	if !s.isUsefulTerm(choice, &followers) {
 		return false
 	}
-	voters := s.votersOf(r.base)
-	for k := c.count - 1; k >= 0; k-- {
-		c.votesFrom[k], c.freeFrom[k] = c.votesFrom[k+1], c.freeFrom[k+1]
-		logs := c.options[k][0].before.logs.or(c.options[k][1].before.logs)
-		if !logs.and(voters).isEmpty() {
-			c.votesFrom[k]++
-		}
-		if !slices.ContainsFunc(c.options[k][:], func(p followerOption) bool { return s.asVoter(r, p.before) != p.before }) {
-			c.freeFrom[k]++
-		}
-	}
+	s.countPossibleVotes(choice, &followers)
+
+	// The leader supplies one vote and one acknowledgment itself.
+	votes := s.votesFor(choice) - 1
 	acks := 0
-	if r.committed != emptyLog {
+	if choice.committed != emptyLog {
 		acks = s.quorum - 1
 	}
-	return s.assignFollowerOptions(r, &c, 0, s.votesFor(r)-1, acks, next)
+	return s.assignFollowerOptions(choice, &followers, 0, votes, acks, next)
 }
 
-// votesFor returns the number of votes that the leader of r needs.
-func (s *historySearch) votesFor(r *termChoice) int {
+// isUsefulTerm reports whether a history may need the chosen term. A term without entries can be left out unless it
+// loosens some requirement.
+func (s *historySearch) isUsefulTerm(choice *termChoice, followers *followerAssignment) bool {
+	if choice.termRange.hasEntries() || s.loosens(choice.before[choice.leader], choice.after[choice.leader]) {
+		return true
+	}
+
+	for k, node := range followers.nodes[:followers.count] {
+		for _, option := range &followers.options[k] {
+			if s.loosens(option.before, choice.after[node]) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// countPossibleVotes fills in followers.votesFrom and followers.freeFrom. Each element counts the followers from its
+// position on, so the loop runs backward.
+func (s *historySearch) countPossibleVotes(choice *termChoice, followers *followerAssignment) {
+	voterLogs := s.votersOf(choice.base)
+	for k := followers.count - 1; k >= 0; k-- {
+		first, second := followers.options[k][0].before, followers.options[k][1].before
+
+		followers.votesFrom[k] = followers.votesFrom[k+1]
+		canVote := !first.logs.or(second.logs).and(voterLogs).isEmpty()
+		if canVote {
+			followers.votesFrom[k]++
+		}
+
+		followers.freeFrom[k] = followers.freeFrom[k+1]
+		votesWithoutRestriction := s.asVoter(choice, first) == first && s.asVoter(choice, second) == second
+		if votesWithoutRestriction {
+			followers.freeFrom[k]++
+		}
+	}
+}
+
+// votesFor returns the number of votes that the chosen leader needs.
+func (s *historySearch) votesFor(choice *termChoice) int {
 	if s.shortfall == nil {
 		return s.quorum
 	}
-	return s.quorum - s.shortfall(r)
+	return s.quorum - s.shortfall(choice)
 }
 
-// asVoter narrows the requirement before to the logs with which a node can vote for the leader of
-// r.
-func (s *historySearch) asVoter(r *termChoice, before requirement) requirement {
-	before.logs = before.logs.and(s.votersOf(r.base))
-	return s.widen(before, r.termRange.before)
+// asVoter narrows the requirement before to the logs with which a node can vote for the chosen leader.
+func (s *historySearch) asVoter(choice *termChoice, before requirement) requirement {
+	before.logs = before.logs.and(s.votersOf(choice.base))
+	return s.widen(before, choice.termRange.before)
 }
 
 // votersOf returns the logs with which a node would vote for a candidate that has the given log.
@@ -570,103 +755,167 @@ func (s *historySearch) loosens(before, after requirement) bool {
 	return allowsMoreLogs && (s.isExhaustive || !after.logs.has(emptyLog))
 }
 
-// listFollowerOptions returns the ways in which a follower in r can meet the requirement after.
-func (s *historySearch) listFollowerOptions(r *termChoice, after requirement) (options [2]followerOption) {
-	// The follower can have received any prefix of the leader's log that is in after.logs, if its
-	// log did not start with that prefix. The longest such prefix allows the most logs.
-	prefix, sources := s.withoutLost(r.end), s.all
-	if !s.canReceiveLost(r, after.logs) {
-		for prefix != emptyLog && !after.logs.has(prefix) {
-			prefix = s.logs[prefix].parent
-		}
-		sources = s.all.minus(s.logs[prefix].extensions)
-	}
+// listFollowerOptions returns the ways in which a follower in the chosen term can meet the requirement after. The
+// options are filled in from the front, and an unused one has no logs.
+func (s *historySearch) listFollowerOptions(choice *termChoice, after requirement) (options [2]followerOption) {
+	received, sources := s.findReceivedPrefix(choice, after.logs)
 	count := 0
-	add := func(logs logSet, commit logID, acks bool) {
-		if logs = logs.and(r.termRange.before); !logs.isEmpty() {
-			options[count] = followerOption{before: s.widen(requirement{logs: logs, commit: commit}, r.termRange.before), acks: acks && s.extends(prefix, r.committed),
-				stopsAtCommit:  after.commit == r.committed && prefix == r.committed,
-				goesPastCommit: commit != emptyLog && !after.logs.has(r.committed) && after.logs.minus(s.logs[r.committed].extensions).isEmpty()}
+	add := func(before requirement, mayAck bool) {
+		before.logs = before.logs.and(choice.termRange.before)
+		if !before.logs.isEmpty() {
+			options[count] = s.newFollowerOption(choice, before, after, received, mayAck)
 			count++
 		}
 	}
-	logs, c := after.logs.or(sources), after.commit
-	if c == emptyLog {
-		add(logs, emptyLog, true)
+
+	// Before the term, the follower had either a log that it can keep or one that the leader replaces.
+	logs := after.logs.or(sources)
+	commit := after.commit
+	if commit == emptyLog {
+		add(requirement{logs: logs}, true)
 		return options
 	}
 
 	// The follower can learn its commit index in this term, as min(leaderCommit, index of last new
 	// entry). Its earlier commit index is then irrelevant, because it can restart before the
 	// deciding request arrives.
-	holders := s.logs[c].extensions
-	if s.extends(r.inherited, c) || s.extends(r.committed, c) {
+	holders := s.logs[commit].extensions
+	isInherited := s.extends(choice.inherited, commit)
+	if isInherited || s.extends(choice.committed, commit) {
 		switch {
-		case s.isOptimistic || !s.extends(r.base, c):
-			add(logs, emptyLog, true)
+		case s.isOptimistic || !s.extends(choice.base, commit):
+			add(requirement{logs: logs}, true)
 			return options
-		case c == r.inherited: // The request is the first heartbeat, or it carries a missing entry.
-			add(sources.or(after.logs.and(s.logs[s.withoutLost(r.base)].extensions)), emptyLog, true)
-		case !sources.isEmpty(): // The request ends at c, so nextIndex must not pass c before the leader has committed it.
-			add(s.all.minus(holders), emptyLog, s.extends(r.inherited, c))
+		case commit == choice.inherited:
+			// The request is the first heartbeat, or it carries a missing entry.
+			acceptsHeartbeat := after.logs.and(s.logs[s.withoutLost(choice.base)].extensions)
+			add(requirement{logs: sources.or(acceptsHeartbeat)}, true)
+		case !sources.isEmpty():
+			// The request ends at commit, so nextIndex must not pass that entry before the leader has committed it.
+			add(requirement{logs: s.all.minus(holders)}, isInherited)
 		}
 	}
 
 	// The follower can keep a commit index from an earlier term, unless it accepts later entries
 	// from a leader whose commit index is higher from the start.
-	if s.length(r.inherited) > s.length(c) {
-		add(after.logs, c, false)
+	if s.length(choice.inherited) > s.length(commit) {
+		add(requirement{logs: after.logs, commit: commit}, false)
 	} else {
-		add(logs.and(holders), c, true)
+		add(requirement{logs: logs.and(holders), commit: commit}, true)
 	}
 	return options
+}
+
+// findReceivedPrefix returns the longest prefix of the chosen leader's log, without lost entries, that a follower can
+// receive and end the term with one of the allowed logs. sources holds the logs that the follower can have had before.
+func (s *historySearch) findReceivedPrefix(choice *termChoice, allowed logSet) (prefix logID, sources logSet) {
+	prefix = s.withoutLost(choice.end)
+	if s.canReceiveLost(choice, allowed) {
+		return prefix, s.all
+	}
+
+	// A prefix replaces any log that does not start with it, so the longest one allows the most logs.
+	for prefix != emptyLog && !allowed.has(prefix) {
+		prefix = s.logs[prefix].parent
+	}
+	return prefix, s.all.minus(s.logs[prefix].extensions)
+}
+
+// newFollowerOption returns the option in which a follower goes from the requirement before to after, and can receive
+// the leader's log through received. mayAck is false if the option rules out acknowledging the committed entry.
+func (s *historySearch) newFollowerOption(
+	choice *termChoice, before, after requirement, received logID, mayAck bool,
+) followerOption {
+	committed := choice.committed
+	option := followerOption{
+		before:        s.widen(before, choice.termRange.before),
+		acks:          mayAck && s.extends(received, committed),
+		stopsAtCommit: after.commit == committed && received == committed,
+	}
+
+	keepsCommitIndex := before.commit != emptyLog
+	if keepsCommitIndex {
+		needsCommittedEntry := after.logs.minus(s.logs[committed].extensions).isEmpty()
+		option.goesPastCommit = needsCommittedEntry && !after.logs.has(committed)
+	}
+	return option
 }
 
 // canReceiveLost reports whether logs may contain a prefix of the leader's log that includes lost
 // entries. The tree does not record the term groups of all lost entries, so an optimistic search
 // counts any earlier group.
-func (s *historySearch) canReceiveLost(r *termChoice, logs logSet) bool {
-	end := &s.logs[r.end]
-	if !end.isLost || !s.isOptimistic {
-		return end.isLost && logs.has(r.end)
-	}
-	return !s.logs[end.parent].lost.and(s.logs[r.base].voters).with(r.end).and(logs).isEmpty()
-}
-
-// assignFollowerOptions chooses what each follower from k on did in the term, from c.options. Those
-// followers must supply the given numbers of votes and acknowledgments. A vote can only narrow the set
-// of logs that a follower may have had before the term, so the search never tries extra votes.
-func (s *historySearch) assignFollowerOptions(r *termChoice, c *followerAssignment, k, votes, acks int, next continuation) bool {
-	if votes > c.votesFrom[k] || acks > c.count-k {
+func (s *historySearch) canReceiveLost(choice *termChoice, logs logSet) bool {
+	end := &s.logs[choice.end]
+	if !end.isLost {
 		return false
 	}
-	if k == c.count {
-		if r.committed != emptyLog && !s.isOptimistic && !c.canAnnounceCommit(s.quorum) {
-			return false
-		}
-		s.path = append(s.path, *r)
-		stop := !s.work.spend(1) || next(&r.before)
-		s.path = s.path[:len(s.path)-1]
-		return stop
+	if !s.isOptimistic {
+		return logs.has(choice.end)
 	}
-	for _, p := range c.options[k] {
-		if p.before.logs.isEmpty() {
-			break
+
+	earlierLost := s.logs[end.parent].lost.and(s.logs[choice.base].voters)
+	return !earlierLost.with(choice.end).and(logs).isEmpty()
+}
+
+// assignFollowerOptions chooses what each follower from position k on did in the term. Those followers must supply the
+// given numbers of votes and acknowledgments. It returns true to stop the search.
+func (s *historySearch) assignFollowerOptions(
+	choice *termChoice, followers *followerAssignment, k, votes, acks int, next continuation,
+) bool {
+	if votes > followers.votesFrom[k] || acks > followers.count-k {
+		return false
+	}
+	if k == followers.count {
+		return s.finishTerm(choice, followers, next)
+	}
+
+	node := followers.nodes[k]
+	for _, option := range followers.options[k] {
+		if option.before.logs.isEmpty() {
+			break // This option is unused.
 		}
-		c.chosen[k] = p
+		followers.chosen[k] = option
 		acksLeft := acks
-		if p.acks {
+		if option.acks {
 			acksLeft--
 		}
-		voter := s.asVoter(r, p.before)
-		isFree := voter == p.before
-		if r.before[c.nodes[k]] = p.before; !isFree && s.assignFollowerOptions(r, c, k+1, votes, acksLeft, next) {
-			return true
+
+		// A vote can only narrow the set of logs that the follower may have had before the term. If it does,
+		// try to do without that vote first.
+		voter := s.asVoter(choice, option.before)
+		isVoteFree := voter == option.before
+		if !isVoteFree {
+			choice.before[node] = option.before
+			if stop := s.assignFollowerOptions(choice, followers, k+1, votes, acksLeft, next); stop {
+				return true
+			}
 		}
-		isWanted := isFree || votes > c.freeFrom[k+1] && !voter.logs.isEmpty()
-		if r.before[c.nodes[k]] = voter; isWanted && s.assignFollowerOptions(r, c, k+1, votes-1, acksLeft, next) {
-			return true
+
+		// Such a vote is worth trying only if the later followers have too few free votes.
+		isVoteUseful := votes > followers.freeFrom[k+1] && !voter.logs.isEmpty()
+		if isVoteFree || isVoteUseful {
+			choice.before[node] = voter
+			if stop := s.assignFollowerOptions(choice, followers, k+1, votes-1, acksLeft, next); stop {
+				return true
+			}
 		}
 	}
 	return false
+}
+
+// finishTerm continues the search before a term in which every choice has been made, and keeps that term on the path
+// meanwhile. It returns true to stop the search.
+func (s *historySearch) finishTerm(choice *termChoice, followers *followerAssignment, next continuation) bool {
+	mustAnnounceCommit := choice.committed != emptyLog && !s.isOptimistic
+	if mustAnnounceCommit && !followers.canAnnounceCommit(s.quorum) {
+		return false
+	}
+	if mayContinue := s.work.spend(1); !mayContinue {
+		return true
+	}
+
+	s.path = append(s.path, *choice)
+	stop := next(&choice.before)
+	s.path = s.path[:len(s.path)-1]
+	return stop
 }

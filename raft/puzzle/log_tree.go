@@ -21,6 +21,9 @@ const (
 // logSet is a bit set of logs.
 type logSet [maxTreeLogs / 64]uint64
 
+// logSetOf returns the set that contains only id.
+func logSetOf(id logID) logSet { return logSet{}.with(id) }
+
 func (s logSet) has(id logID) bool { return s[id/64]&(1<<(id%64)) != 0 }
 
 func (s logSet) with(id logID) logSet {
@@ -62,6 +65,9 @@ func (s logSet) descending() iter.Seq[logID] {
 // are group 2t+1.
 type termGroup int
 
+// groupWithEntries returns the group of a term that has entries. The next group holds the terms without entries that follow it.
+func groupWithEntries(term raft.Term) termGroup { return termGroup(2 * term) }
+
 // treeLog is a log that a node can have at some point in a history. It is either a prefix of one of
 // the puzzle's logs, or such a prefix followed by lost entries, which appear in none of them.
 //
@@ -102,19 +108,21 @@ type logTree struct {
 // newLogTree returns the tree of logs, which must have passed [findInconsistency]. If withLost is
 // true, the tree includes the logs with lost entries, and it is nil if they do not fit in a logSet.
 func newLogTree(logs [][]raft.Term, withLost bool) *logTree {
-	t := &logTree{logs: []treeLog{{}}}
+	t := &logTree{logs: []treeLog{emptyLog: {}}}
 	for _, log := range logs {
 		for i, term := range log {
-			t.logs = append(t.logs, treeLog{terms: log[:i+1], group: termGroup(2 * term)})
+			t.logs = append(t.logs, treeLog{terms: log[:i+1], group: groupWithEntries(term)})
 			t.terms = append(t.terms, term)
 		}
 	}
-	byRank := func(a, b treeLog) int { return cmp.Compare(a.rank(), b.rank()) }
-	slices.SortFunc(t.logs, byRank)
-	// By Log Matching, the last term and the length identify a prefix.
-	t.logs = slices.CompactFunc(t.logs, func(a, b treeLog) bool { return a.rank() == b.rank() })
 	slices.Sort(t.terms)
 	t.terms = slices.Compact(t.terms)
+
+	// By Log Matching, the last term and the length identify a prefix, so logs of equal rank are duplicates.
+	byRank := func(a, b treeLog) int { return cmp.Compare(a.rank(), b.rank()) }
+	slices.SortFunc(t.logs, byRank)
+	t.logs = slices.CompactFunc(t.logs, func(a, b treeLog) bool { return a.rank() == b.rank() })
+
 	if withLost {
 		t.logs = append(t.logs, t.listLostLogs()...)
 		if len(t.logs) > maxTreeLogs {
@@ -122,6 +130,7 @@ func newLogTree(logs [][]raft.Term, withLost bool) *logTree {
 		}
 		slices.SortStableFunc(t.logs, byRank)
 	}
+
 	t.link()
 	return t
 }
@@ -129,15 +138,21 @@ func newLogTree(logs [][]raft.Term, withLost bool) *logTree {
 // listLostLogs returns the logs with lost entries, given a tree that has only the prefixes.
 func (t *logTree) listLostLogs() (lost []treeLog) {
 	for i, last := range t.logs {
-		if i+1 < len(t.logs) && t.logs[i+1].group == last.group {
+		// The logs are sorted, and only the longest one of each term matters.
+		isFinal := i+1 == len(t.logs)
+		if !isFinal && t.logs[i+1].group == last.group {
 			continue
 		}
+
 		// The leader of a term with entries can have appended more of them.
-		if i > 0 {
+		if len(last.terms) > 0 {
 			lost = append(lost, treeLog{terms: last.terms, group: last.group, isLost: true})
 		}
+
 		// The leader of a term without entries can have extended any earlier log.
-		if i+1 == len(t.logs) || t.logs[i+1].group > last.group+2 {
+		nextTerm := tipOf(last.terms).term + 1
+		nextTermHasEntries := !isFinal && t.logs[i+1].group == groupWithEntries(nextTerm)
+		if !nextTermHasEntries {
 			for _, prefix := range t.logs[:i+1] {
 				lost = append(lost, treeLog{terms: prefix.terms, group: last.group + 1, isLost: true})
 			}
@@ -149,27 +164,42 @@ func (t *logTree) listLostLogs() (lost []treeLog) {
 // link fills in the relations between the sorted logs.
 func (t *logTree) link() {
 	for i := range t.logs {
-		id, l := logID(i), &t.logs[i]
+		id := logID(i)
 		t.all = t.all.with(id)
-		for j := i; j >= 0 && t.logs[j].rank() == l.rank(); j-- {
+
+		// So far, t.all holds the logs that are no more up to date than this one. Logs of the same rank
+		// may vote for each other, so the earlier ones are updated too.
+		for j := i; j >= 0 && t.logs[j].rank() == t.logs[i].rank(); j-- {
 			t.logs[j].voters = t.all
 		}
-		switch {
-		case l.isLost:
-			l.parent = t.find(l.terms)
-			t.logs[l.parent].lost = t.logs[l.parent].lost.with(id)
-		case id != emptyLog:
-			l.parent = t.find(l.terms[:len(l.terms)-1])
-			if t.end[l.group/2] == emptyLog {
-				t.base[l.group/2] = l.parent
-			}
-			t.end[l.group/2] = id
+
+		if id != emptyLog {
+			t.linkToParent(id)
 		}
-		for a := id; a != emptyLog; a = t.logs[a].parent {
-			t.logs[a].extensions = t.logs[a].extensions.with(id)
+		for ancestor := id; ancestor != emptyLog; ancestor = t.logs[ancestor].parent {
+			t.logs[ancestor].extensions = t.logs[ancestor].extensions.with(id)
 		}
 	}
 	t.logs[emptyLog].extensions = t.all
+}
+
+// linkToParent sets the parent of a nonempty log, and updates t.base and t.end for its last term. It must be called in
+// ascending order of IDs.
+func (t *logTree) linkToParent(id logID) {
+	log := &t.logs[id]
+	if log.isLost {
+		log.parent = t.find(log.terms)
+		t.logs[log.parent].lost = t.logs[log.parent].lost.with(id)
+		return
+	}
+
+	log.parent = t.find(log.terms[:len(log.terms)-1])
+	term := tipOf(log.terms).term
+	isFirstOfTerm := t.end[term] == emptyLog
+	if isFirstOfTerm {
+		t.base[term] = log.parent
+	}
+	t.end[term] = id
 }
 
 // find returns the longest prefix of log that is a prefix of one of the puzzle's logs.
@@ -183,27 +213,34 @@ func (t *logTree) find(log []raft.Term) logID {
 
 // classify returns the treeLog that stands for log.
 func (t *logTree) classify(log []raft.Term) logID {
-	id := t.find(log)
-	if t.length(id) < len(log) {
-		for lost := range t.logs[id].lost.descending() {
-			if t.logs[lost].group <= t.groupOf(log[len(log)-1]) {
-				return lost
-			}
+	prefix := t.find(log)
+	if t.length(prefix) == len(log) {
+		return prefix
+	}
+
+	// The remaining entries are lost. Choose the latest term group that is not after that of the last entry.
+	group := t.groupOf(tipOf(log).term)
+	for lost := range t.logs[prefix].lost.descending() {
+		if t.logs[lost].group <= group {
+			return lost
 		}
 	}
-	return id
+	return prefix
 }
 
 // groupOf returns the term group of term.
 func (t *logTree) groupOf(term raft.Term) termGroup {
 	i, found := slices.BinarySearch(t.terms, term)
-	switch {
-	case found:
-		return termGroup(2 * term)
-	case i == 0:
-		return 1
+	if found {
+		return groupWithEntries(term)
 	}
-	return termGroup(2*t.terms[i-1] + 1)
+
+	// A term without entries is in the group after the last earlier term that has entries, or after term 0.
+	var previous raft.Term
+	if i > 0 {
+		previous = t.terms[i-1]
+	}
+	return groupWithEntries(previous) + 1
 }
 
 // logsThrough returns the logs that end in term group e or earlier.

@@ -1,6 +1,7 @@
 package puzzle
 
 import (
+	"math"
 	"slices"
 
 	"raftplay/raft"
@@ -39,6 +40,16 @@ type lossPlan struct {
 	winner raft.NodeID
 }
 
+// overwrittenNodes returns the followers whose logs the plan's moves overwrite.
+func (p lossPlan) overwrittenNodes() (nodes raft.NodeSet) {
+	for _, m := range p.moves {
+		if m.follower != raft.None {
+			nodes = nodes.With(m.follower)
+		}
+	}
+	return nodes
+}
+
 // lossState is the state of the cluster after some moves. Its logs are immutable.
 type lossState struct {
 	logs         [][]raft.Term
@@ -63,18 +74,24 @@ type lossPlanner struct {
 	yield       func()
 }
 
+// newLossPlanner returns a planner that starts from the state of p. Its searches call yield unless it is nil.
 func newLossPlanner(p Puzzle, yield func()) *lossPlanner {
 	l := &lossPlanner{puzzle: p, start: lossState{logs: p.Logs}, isWellFormed: p.hasWellFormedLogs(), yield: yield}
 	terms := p.assumedTerms()
 	l.freshTerm = max(slices.Max(terms), p.highestTerm()) + 1
-	if p.isLeading(p.Leader) {
-		own := p.Logs[p.Leader-1]
-		l.leaderTerm = terms[p.Leader-1]
-		l.start.hasIncumbent = tipOf(own).term <= l.leaderTerm && p.hasAllEntriesOf(own, l.leaderTerm)
-		for i, term := range terms {
-			if max(term, tipOf(p.Logs[i]).term) <= l.leaderTerm {
-				l.followers = l.followers.With(raft.NodeID(i + 1))
-			}
+	if !p.isLeading(p.Leader) {
+		return l
+	}
+
+	// The puzzle's leader can act without an election only if its log fits its term.
+	leaderLog := p.Logs[p.Leader-1]
+	l.leaderTerm = terms[p.Leader-1]
+	l.start.hasIncumbent = tipOf(leaderLog).term <= l.leaderTerm && p.hasAllEntriesOf(leaderLog, l.leaderTerm)
+
+	// A node in a later term rejects that leader's requests.
+	for i, term := range terms {
+		if max(term, tipOf(p.Logs[i]).term) <= l.leaderTerm {
+			l.followers = l.followers.With(raft.NodeID(i + 1))
 		}
 	}
 	return l
@@ -83,19 +100,29 @@ func newLossPlanner(p Puzzle, yield func()) *lossPlanner {
 // hasWellFormedLogs reports whether the logs have no gaps, have their terms in order and satisfy Log
 // Matching.
 func (p Puzzle) hasWellFormedLogs() bool {
-	for i, a := range p.Logs {
-		if !slices.IsSorted(a) || slices.Contains(a, 0) {
+	for i, log := range p.Logs {
+		hasGap := slices.Contains(log, 0)
+		if hasGap || !slices.IsSorted(log) {
 			return false
 		}
-		for _, b := range p.Logs[:i] {
-			for k := sharedLength(a, b); k < min(len(a), len(b)); k++ {
-				if a[k] == b[k] {
-					return false
-				}
+		for _, other := range p.Logs[:i] {
+			if findMatchAfterFork(log, other) != 0 {
+				return false
 			}
 		}
 	}
 	return true
+}
+
+// findMatchAfterFork returns the first log index at which a and b have the same term although they differ at an earlier
+// index, which violates Log Matching. It returns 0 if there is none.
+func findMatchAfterFork(a, b []raft.Term) int {
+	for k := sharedLength(a, b); k < min(len(a), len(b)); k++ {
+		if a[k] == b[k] {
+			return k + 1
+		}
+	}
+	return 0
 }
 
 // plan reports whether the last entry of prefix can be lost, and returns a plan if it can.
@@ -106,18 +133,28 @@ func (l *lossPlanner) plan(prefix []raft.Term) (lossPlan, Verdict) {
 	if !l.isWellFormed || !l.mayReachGoal(l.start, prefix) {
 		return lossPlan{}, No
 	}
-	// The search is enforced hill climbing with backtracking. It proceeds breadth-first until it finds
-	// states whose logs are less up-to-date than those at the start of the current level, and
-	// continues from those states on a new level. It returns to the previous level if that fails.
-	type path struct {
-		state lossState
-		moves []lossMove
-	}
-	type level struct {
-		heuristic int
-		queue     []path
-	}
-	levels := []*level{{l.start.heuristic(), []path{{state: l.start}}}}
+	return l.search(prefix)
+}
+
+// A lossPath is a state together with the moves that lead to it.
+type lossPath struct {
+	state lossState
+	moves []lossMove
+}
+
+// A lossLevel is one breadth-first search within [lossPlanner.search].
+type lossLevel struct {
+	heuristic int // heuristic is the lowest value among the states with which the level started.
+	queue     []lossPath
+}
+
+// search looks for moves that reach the goal for prefix. The verdict is [Unknown] if it visits too many states.
+//
+// The search is enforced hill climbing with backtracking. It proceeds breadth-first until it finds
+// states whose logs are less up-to-date than those at the start of the current level, and
+// continues from those states on a new level. It returns to the previous level if that fails.
+func (l *lossPlanner) search(prefix []raft.Term) (lossPlan, Verdict) {
+	levels := []*lossLevel{{heuristic: l.start.heuristic(), queue: []lossPath{{state: l.start}}}}
 	visited := map[string]bool{l.start.key(): true}
 	for len(levels) > 0 {
 		top := levels[len(levels)-1]
@@ -125,40 +162,63 @@ func (l *lossPlanner) plan(prefix []raft.Term) (lossPlan, Verdict) {
 			levels = levels[:len(levels)-1]
 			continue
 		}
-		if l.isExhausted = l.isExhausted || len(visited) > maxLossStates; l.isExhausted {
+
+		if l.isExhausted || len(visited) > maxLossStates {
+			l.isExhausted = true
 			return lossPlan{}, Unknown
 		}
 		if l.yield != nil {
 			l.yield()
 		}
-		current := top.queue[0]
-		top.queue = top.queue[1:]
-		lower := &level{heuristic: top.heuristic}
-		for _, m := range l.candidateMoves(current.state) {
-			next, ok := l.apply(current.state, m)
-			if !ok {
-				continue
-			}
-			key := next.key()
-			if visited[key] {
-				continue
-			}
-			visited[key] = true
-			moves := append(slices.Clip(current.moves), m)
-			switch heuristic := next.heuristic(); {
-			case l.findWinner(next, prefix) != raft.None:
-				return l.shorten(moves, prefix), Yes
-			case !l.mayReachGoal(next, prefix):
-			case heuristic < top.heuristic:
-				lower.heuristic, lower.queue = min(lower.heuristic, heuristic), append(lower.queue, path{next, moves})
-			default:
-				top.queue = append(top.queue, path{next, moves})
-			}
+
+		lower, solution := l.expandNext(top, prefix, visited)
+		if solution != nil {
+			return l.shorten(solution, prefix), Yes
 		}
-		slices.SortStableFunc(lower.queue, func(a, b path) int { return a.state.heuristic() - b.state.heuristic() })
 		levels = append(levels, lower)
 	}
 	return lossPlan{}, No
+}
+
+// expandNext takes the next path from level and tries every move after it. If a move reaches the goal for prefix, it
+// returns the moves of that solution. Otherwise it returns a new level with the successors that improve on level, best
+// first, and queues the other promising successors on level itself.
+func (l *lossPlanner) expandNext(
+	level *lossLevel, prefix []raft.Term, visited map[string]bool,
+) (lower *lossLevel, solution []lossMove) {
+	current := level.queue[0]
+	level.queue = level.queue[1:]
+
+	lower = &lossLevel{heuristic: level.heuristic}
+	for _, m := range l.candidateMoves(current.state) {
+		next, ok := l.apply(current.state, m)
+		if !ok {
+			continue
+		}
+		key := next.key()
+		if visited[key] {
+			continue
+		}
+		visited[key] = true
+
+		path := lossPath{state: next, moves: append(slices.Clip(current.moves), m)}
+		if l.findWinner(next, prefix) != raft.None {
+			return nil, path.moves
+		}
+		if !l.mayReachGoal(next, prefix) {
+			continue
+		}
+
+		if heuristic := next.heuristic(); heuristic < level.heuristic {
+			lower.heuristic = min(lower.heuristic, heuristic)
+			lower.queue = append(lower.queue, path)
+		} else {
+			level.queue = append(level.queue, path)
+		}
+	}
+
+	slices.SortStableFunc(lower.queue, func(a, b lossPath) int { return a.state.heuristic() - b.state.heuristic() })
+	return lower, nil
 }
 
 // mayReachGoal returns false only if no future leader meets the goal for prefix.
@@ -170,37 +230,56 @@ func (l *lossPlanner) plan(prefix []raft.Term) (lossPlan, Verdict) {
 // logs. Lowering the bound can make more nodes electable, so mayReachGoal repeats the computation until
 // lowerBound stops changing.
 func (l *lossPlanner) mayReachGoal(s lossState, prefix []raft.Term) bool {
-	tips := make([]logTip, len(s.logs))
-	for i, log := range s.logs {
-		tips[i] = tipOf(log)
-	}
+	tips := s.tips()
 	slices.SortFunc(tips, logTip.compare)
-	lowerBound, logs := tips[l.puzzle.votesNeeded()-1], s.logs
+	lowerBound := tips[l.puzzle.votesNeeded()-1]
+
+	// The puzzle's leader can make its log more up-to-date without an election, by appending an entry.
+	logs := s.logs
 	if raised, ok := l.apply(s, lossMove{leader: l.puzzle.Leader, isIncumbent: true}); ok {
 		logs = raised.logs
 	}
+
 	for {
-		var leaders [][]raft.Term
-		common := MaxEntries + maxNewEntries + 1
+		var electable [][]raft.Term
 		for _, log := range logs {
-			if tipOf(log).compare(lowerBound) >= 0 {
-				if startsWith(log, prefix) == l.wantsHolder {
-					return true
-				}
-				leaders = append(leaders, log)
-				common = min(common, sharedLength(log, leaders[0]))
+			if tipOf(log).compare(lowerBound) < 0 {
+				continue
 			}
-		}
-		before := lowerBound
-		for _, log := range leaders {
-			if tip := tipOf(log[:min(common+1, len(log))]); tip.compare(lowerBound) < 0 {
-				lowerBound = tip
+			if l.meetsGoal(log, prefix) {
+				return true
 			}
+			electable = append(electable, log)
 		}
-		if lowerBound == before {
+
+		lowered := lowestTipAfterFork(electable, lowerBound)
+		if lowered == lowerBound {
 			return false
 		}
+		lowerBound = lowered
 	}
+}
+
+// lowestTipAfterFork cuts each of the logs one entry after their common prefix, and returns the least up-to-date of the
+// resulting tips and bound.
+func lowestTipAfterFork(logs [][]raft.Term, bound logTip) logTip {
+	common := math.MaxInt
+	for _, log := range logs {
+		common = min(common, sharedLength(log, logs[0]))
+	}
+
+	for _, log := range logs {
+		tip := tipOf(log[:min(common+1, len(log))])
+		if tip.compare(bound) < 0 {
+			bound = tip
+		}
+	}
+	return bound
+}
+
+// meetsGoal reports whether a winner with the given log ends a plan for prefix.
+func (l *lossPlanner) meetsGoal(log, prefix []raft.Term) bool {
+	return startsWith(log, prefix) == l.wantsHolder
 }
 
 // canWin reports whether the node id can win an election in s once all nodes are running.
@@ -213,10 +292,12 @@ func (l *lossPlanner) canWin(s lossState, id raft.NodeID) bool {
 func (l *lossPlanner) findWinner(s lossState, prefix []raft.Term) (winner raft.NodeID) {
 	for i, log := range s.logs {
 		id := raft.NodeID(i + 1)
-		if startsWith(log, prefix) != l.wantsHolder || !l.canWin(s, id) {
+		if !l.meetsGoal(log, prefix) || !l.canWin(s, id) {
 			continue
 		}
-		if (Puzzle{Logs: s.logs, Crashed: l.puzzle.Crashed}).votersFor(id).Len() >= l.puzzle.votesNeeded() {
+
+		withoutRestarts := Puzzle{Logs: s.logs, Crashed: l.puzzle.Crashed}
+		if withoutRestarts.votersFor(id).Len() >= l.puzzle.votesNeeded() {
 			return id
 		}
 		if winner == raft.None {
@@ -229,10 +310,12 @@ func (l *lossPlanner) findWinner(s lossState, prefix []raft.Term) (winner raft.N
 // candidateMoves returns a list that includes every move that is possible in s.
 func (l *lossPlanner) candidateMoves(s lossState) (moves []lossMove) {
 	last := raft.NodeID(len(s.logs))
+
+	// The follower raft.None stands for the move in which the leader appends an entry.
 	for follower := raft.None; follower <= last; follower++ {
-		moves = append(moves, lossMove{l.puzzle.Leader, follower, true})
+		moves = append(moves, lossMove{leader: l.puzzle.Leader, follower: follower, isIncumbent: true})
 		for leader := raft.NodeID(1); leader <= last; leader++ {
-			moves = append(moves, lossMove{leader, follower, false})
+			moves = append(moves, lossMove{leader: leader, follower: follower})
 		}
 	}
 	return moves
@@ -246,49 +329,78 @@ func (l *lossPlanner) apply(s lossState, m lossMove) (lossState, bool) {
 	if !m.isIncumbent && !l.canWin(s, m.leader) {
 		return s, false
 	}
-	target, log := m.leader, s.logs[m.leader-1]
+
+	// A move gives one node, the target, a new log that is derived from the leader's.
+	target := m.leader
+	log := s.logs[m.leader-1]
 	switch {
 	case m.follower != raft.None:
-		other := s.logs[m.follower-1]
-		shared := sharedLength(log, other)
-		if shared == len(log) || shared == len(other) {
+		followerLog := s.logs[m.follower-1]
+		shared := sharedLength(log, followerLog)
+		if shared == len(log) || shared == len(followerLog) {
 			return s, false // The logs do not conflict, so the follower would delete nothing.
 		}
 		if m.isIncumbent && !l.followers.Has(m.follower) {
-			return s, false
+			return s, false // The follower is in a later term.
 		}
-		target, log = m.follower, log[:shared+1]
+		target = m.follower
+		log = log[:shared+1]
+
 	case m.isIncumbent && tipOf(log).term < l.leaderTerm:
 		log = append(slices.Clip(log), l.leaderTerm)
+
 	case !m.isIncumbent && s.newEntries < maxNewEntries:
-		log = append(slices.Clip(log), l.freshTerm+raft.Term(s.newEntries))
+		newTerm := l.freshTerm + raft.Term(s.newEntries)
+		log = append(slices.Clip(log), newTerm)
 		s.newEntries++
+
 	default:
 		return s, false
 	}
-	s.logs, s.hasIncumbent = slices.Clone(s.logs), m.isIncumbent
+
+	s.hasIncumbent = m.isIncumbent // Any other leader's election deposes the puzzle's leader.
+	s.logs = slices.Clone(s.logs)
 	s.logs[target-1] = log
 	return s, true
 }
 
 // shorten returns a plan without the moves that the loss of prefix does not need.
 func (l *lossPlanner) shorten(moves []lossMove, prefix []raft.Term) lossPlan {
-	winnerAfter := func(moves []lossMove) raft.NodeID {
-		s := l.start
-		for _, m := range moves {
-			var ok bool
-			if s, ok = l.apply(s, m); !ok {
-				return raft.None
-			}
+	i := len(moves) - 1
+	for i >= 0 {
+		fewer := slices.Concat(moves[:i], moves[i+1:])
+		if l.findWinnerAfter(fewer, prefix) == raft.None {
+			i--
+			continue
 		}
-		return l.findWinner(s, prefix)
+
+		// Removing a move can make others unnecessary, so start again from the end.
+		moves = fewer
+		i = len(moves) - 1
 	}
-	for i := len(moves) - 1; i >= 0; i-- {
-		if fewer := slices.Concat(moves[:i], moves[i+1:]); winnerAfter(fewer) != raft.None {
-			moves, i = fewer, len(fewer)
+	return lossPlan{moves: moves, winner: l.findWinnerAfter(moves, prefix)}
+}
+
+// findWinnerAfter is like findWinner for the state after moves. It returns raft.None if a move is impossible.
+func (l *lossPlanner) findWinnerAfter(moves []lossMove, prefix []raft.Term) raft.NodeID {
+	state := l.start
+	for _, m := range moves {
+		next, ok := l.apply(state, m)
+		if !ok {
+			return raft.None
 		}
+		state = next
 	}
-	return lossPlan{moves, winnerAfter(moves)}
+	return l.findWinner(state, prefix)
+}
+
+// tips returns the last entry of each log.
+func (s lossState) tips() []logTip {
+	tips := make([]logTip, len(s.logs))
+	for i, log := range s.logs {
+		tips[i] = tipOf(log)
+	}
+	return tips
 }
 
 // heuristic measures how up-to-date all the logs are together. The search minimizes it, because a
@@ -303,16 +415,14 @@ func (s lossState) heuristic() (sum int) {
 // key identifies s within one search. By Log Matching, the last entry identifies a log. Nodes are
 // interchangeable once the puzzle's leader can no longer act.
 func (s lossState) key() string {
-	tips := make([]logTip, len(s.logs))
-	for i, log := range s.logs {
-		tips[i] = tipOf(log)
-	}
+	tips := s.tips()
 	key := []byte{byte(s.newEntries)}
 	if s.hasIncumbent {
-		key = append(key, 0)
+		key = append(key, 0) // The extra byte sets these keys apart by their length.
 	} else {
 		slices.SortFunc(tips, logTip.compare)
 	}
+
 	for _, tip := range tips {
 		key = append(key, byte(tip.term), byte(tip.index))
 	}

@@ -27,8 +27,9 @@ type Cell struct {
 // Occurrence is the answer to the question "Can these logs occur in Raft?"
 type Occurrence struct {
 	Verdict Verdict `json:"verdict"`
-	Reason  string  `json:"reason"`          // Reason summarizes the history if Verdict is Yes, and names the contradiction if it is No.
-	Cells   []Cell  `json:"cells,omitempty"` // Cells holds the entries that Reason refers to if Verdict is No.
+	// Reason summarizes the history if Verdict is Yes, and names the contradiction if it is No.
+	Reason string `json:"reason"`
+	Cells  []Cell `json:"cells,omitempty"` // Cells holds the entries that Reason refers to if Verdict is No.
 
 	puzzle  Puzzle
 	history []termPlan
@@ -73,11 +74,16 @@ func (w *workLimit) search(p Puzzle, options searchOptions, steps int) *historyS
 
 // spend counts steps and reports whether the search may continue.
 func (w *workLimit) spend(steps int) bool {
-	if w.steps += steps; w.yield != nil && w.steps%yieldInterval < steps {
+	w.steps += steps
+	crossesInterval := w.steps%yieldInterval < steps
+	if w.yield != nil && crossesInterval {
 		w.yield()
 	}
-	return w.steps <= w.limit
+	return !w.isExceeded()
 }
+
+// isExceeded reports whether the latest search has run out of steps.
+func (w *workLimit) isExceeded() bool { return w.steps > w.limit }
 
 // CanOccur decides whether a cluster that starts empty and follows Figure 2 of the Raft paper can
 // reach the state p, which must be within the limits that [Parse] checks. The given leader may have
@@ -104,14 +110,18 @@ func CanOccur(p Puzzle, yield func()) Occurrence {
 func suggestLargerCluster(p Puzzle, yield func()) string {
 	work := newSideWork(yield)
 	for nodes := len(p.Logs) + 1; nodes <= MaxNodes && work.hasSteps(); nodes++ {
-		q := p.withNodes(nodes)
-		if checkNecessaryConditions(q) != nil {
+		larger := p.withNodes(nodes)
+		if checkNecessaryConditions(larger) != nil {
 			continue
 		}
-		if verdict := decide(q, work).Verdict; verdict == Unknown {
+
+		verdict := decide(larger, work).Verdict
+		if verdict == Unknown {
 			break
-		} else if verdict == Yes {
-			return fmt.Sprintf(" This assumes a cluster of %d. In a cluster of %d, the answer is yes: %v.", len(p.Logs), nodes, q)
+		}
+		if verdict == Yes {
+			return fmt.Sprintf(" This assumes a cluster of %d. In a cluster of %d, the answer is yes: %v.",
+				len(p.Logs), nodes, larger)
 		}
 	}
 	return ""
@@ -137,11 +147,20 @@ func findHistory(p Puzzle, work *workLimit, shortfall func(*termChoice) int) []t
 			passes = append(passes, searchOptions{extraTerms: extraTerms, minLeaderTerm: max(1, p.highestTerm())})
 		}
 	}
-	passes = append(passes, searchOptions{}, searchOptions{extraTerms: 1}, searchOptions{extraTerms: 2}, searchOptions{extraTerms: unbounded},
-		searchOptions{extraTerms: 2, withLost: true}, searchOptions{extraTerms: unbounded, withLost: true})
+	passes = append(passes,
+		searchOptions{extraTerms: 0},
+		searchOptions{extraTerms: 1},
+		searchOptions{extraTerms: 2},
+		searchOptions{extraTerms: unbounded},
+		searchOptions{extraTerms: 2, withLost: true},
+		searchOptions{extraTerms: unbounded, withLost: true},
+	)
+
+	const stepsPerPass = maxSearchSteps / 50
 	for _, options := range passes {
 		options.shortfall = shortfall
-		if s := work.search(p, options, maxSearchSteps/50); s != nil && s.history != nil {
+		s := work.search(p, options, stepsPerPass)
+		if s != nil && s.history != nil {
 			return s.history
 		}
 	}
@@ -150,83 +169,128 @@ func findHistory(p Puzzle, work *workLimit, shortfall func(*termChoice) int) []t
 
 // decide searches for a history of p, which must pass [checkNecessaryConditions]. If the verdict is [No], the
 // Reason field of the result is empty.
-func decide(p Puzzle, work *workLimit) (o Occurrence) {
+func decide(p Puzzle, work *workLimit) Occurrence {
 	if history := findHistory(p, work, nil); history != nil {
 		return newPossibleOccurrence(p, history)
 	}
 	if _, committed := p.longestCommit(); committed != nil && p.hiddenCommitTerm() != 0 {
-		// The search commits only entries that are in the puzzle, so add one.
-		q, term := p, p.hiddenCommitTerm()
-		entryFits := term <= MaxTerm && len(committed) < MaxEntries
-		for _, id := range p.Unspecified.IDs() {
-			q.Logs = slices.Clone(p.Logs)
-			q.Logs[id-1] = append(slices.Clip(committed), term)
-			if entryFits && work.hasSteps() && findInconsistency(q) == nil {
-				if history := findHistory(q, work, nil); history != nil {
-					return newPossibleOccurrence(p, history)
-				}
-			}
-		}
-		return Occurrence{Verdict: Unknown, Reason: "No history was found, but the logs that are not given may hold committed entries that allow one."}
+		return decideWithHiddenCommit(p, committed, work)
+	}
+	return decideExhaustively(p, work)
+}
+
+// decideWithHiddenCommit searches for a history in which the prefix committed is committed together with an entry that
+// is in none of the given logs. It cannot try every such history, so its verdict is never [No].
+func decideWithHiddenCommit(p Puzzle, committed []raft.Term, work *workLimit) Occurrence {
+	unknown := newUnknownOccurrence(
+		"No history was found, but the logs that are not given may hold committed entries that allow one.")
+	term := p.hiddenCommitTerm()
+	entryFits := term <= MaxTerm && len(committed) < MaxEntries
+	if !entryFits {
+		return unknown
 	}
 
+	// The search commits only entries that are in the puzzle, so add one.
+	for _, id := range p.Unspecified.IDs() {
+		extended := p
+		extended.Logs = slices.Clone(p.Logs)
+		extended.Logs[id-1] = append(slices.Clip(committed), term)
+		if !work.hasSteps() || findInconsistency(extended) != nil {
+			continue
+		}
+		if history := findHistory(extended, work, nil); history != nil {
+			return newPossibleOccurrence(p, history)
+		}
+	}
+	return unknown
+}
+
+// decideExhaustively uses the remaining work to find a history of p, or to prove that there is none.
+func decideExhaustively(p Puzzle, work *workLimit) Occurrence {
 	// Only a search that allows everything can prove that there is no history.
 	options := searchOptions{extraTerms: unbounded, withLost: true, isExhaustive: true, isOptimistic: true}
 	s := work.search(p, options, maxSearchSteps)
 	if s == nil {
-		return Occurrence{Verdict: Unknown, Reason: "No history was found, but these logs have too many entries and skipped terms to rule one out."}
+		return newUnknownOccurrence(
+			"No history was found, but these logs have too many entries and skipped terms to rule one out.")
 	}
-	if !s.hasCandidate && work.steps <= work.limit {
+	if !s.hasCandidate && !work.isExceeded() {
 		return Occurrence{Verdict: No}
 	}
-	if options.isOptimistic = false; s.hasCandidate && s.history == nil {
+
+	// An optimistic search stops at its first candidate, even if that is not a real history.
+	if s.hasCandidate && s.history == nil {
+		options.isOptimistic = false
 		s = work.search(p, options, maxSearchSteps)
 	}
-	o = Occurrence{Verdict: Unknown}
+
 	switch {
 	case s.history != nil:
-		o = newPossibleOccurrence(p, s.history)
-	case work.steps > work.limit:
-		o.Reason = "The search reached its limit of a million steps without finding a history or ruling one out."
+		return newPossibleOccurrence(p, s.history)
+	case work.isExceeded():
+		return newUnknownOccurrence(
+			"The search reached its limit of a million steps without finding a history or ruling one out.")
 	case p.Commits != nil:
-		o.Reason = "The search found no run of the simulator with these commit indexes. " +
-			"They may be possible in an implementation that chooses the entries of its AppendEntries requests differently."
-	default:
-		o.Reason = "The search found no history, but it could not rule out one with several entries that were later overwritten."
+		return newUnknownOccurrence("The search found no run of the simulator with these commit indexes. " +
+			"They may be possible in an implementation that chooses the entries of its AppendEntries requests " +
+			"differently.")
 	}
-	return o
+	return newUnknownOccurrence(
+		"The search found no history, but it could not rule out one with several entries that were later overwritten.")
+}
+
+// newUnknownOccurrence returns an Occurrence with the verdict [Unknown].
+func newUnknownOccurrence(reason string) Occurrence {
+	return Occurrence{Verdict: Unknown, Reason: reason}
 }
 
 // newPossibleOccurrence returns an Occurrence with the verdict [Yes], whose reason says which node
 // led which term.
 func newPossibleOccurrence(p Puzzle, history []termPlan) Occurrence {
-	var leaders []raft.NodeID
-	var terms [MaxNodes + 1][]raft.Term
-	var unseen []raft.Term
-	for _, t := range history {
-		if terms[t.leader] == nil {
-			leaders = append(leaders, t.leader)
+	var termsWithoutEntries []raft.Term
+	var leaderTerm raft.Term // the last term that the puzzle's leader led, or 0
+	highestTerm := p.highestTerm()
+	for _, plan := range history {
+		if len(p.cellsOfTerm(plan.term)) == 0 {
+			termsWithoutEntries = append(termsWithoutEntries, plan.term)
 		}
-		terms[t.leader] = append(terms[t.leader], t.term)
-		if len(p.cellsOfTerm(t.term)) == 0 {
-			unseen = append(unseen, t.term)
+		if plan.leader == p.Leader {
+			leaderTerm = plan.term
 		}
+		highestTerm = max(highestTerm, plan.term)
 	}
-	var clauses []string
-	for _, id := range leaders {
-		clauses = append(clauses, fmt.Sprintf("%s led %s", id, nameTerms(terms[id])))
+
+	reason := describeLeaders(history)
+	if len(termsWithoutEntries) > 0 {
+		reason += fmt.Sprintf(" The logs have no entries from %s.", nameTerms(termsWithoutEntries))
 	}
-	reason := "In one such history, " + strings.Join(clauses, "; ") + "."
-	if len(history) == 0 {
-		reason = "Every cluster starts with empty logs."
-	}
-	if len(unseen) > 0 {
-		reason += fmt.Sprintf(" The logs have no entries from %s.", nameTerms(unseen))
-	}
-	if own := terms[p.Leader]; len(own) > 0 && own[len(own)-1] < max(p.highestTerm(), history[len(history)-1].term) {
-		reason += fmt.Sprintf(" %s still acts as the leader of term %d, because it has not heard of a later term.", p.Leader, own[len(own)-1])
+	if leaderTerm != 0 && leaderTerm < highestTerm {
+		reason += fmt.Sprintf(" %s still acts as the leader of term %d, because it has not heard of a later term.",
+			p.Leader, leaderTerm)
 	}
 	return Occurrence{Verdict: Yes, Reason: reason, puzzle: p, history: history}
+}
+
+// describeLeaders returns a sentence that says which node led which terms of history, in the order of their first elections.
+func describeLeaders(history []termPlan) string {
+	if len(history) == 0 {
+		return "Every cluster starts with empty logs."
+	}
+
+	var leaders []raft.NodeID
+	var termsByLeader [MaxNodes + 1][]raft.Term
+	for _, plan := range history {
+		if termsByLeader[plan.leader] == nil {
+			leaders = append(leaders, plan.leader)
+		}
+		termsByLeader[plan.leader] = append(termsByLeader[plan.leader], plan.term)
+	}
+
+	var clauses []string
+	for _, id := range leaders {
+		clauses = append(clauses, fmt.Sprintf("%s led %s", id, nameTerms(termsByLeader[id])))
+	}
+	return "In one such history, " + strings.Join(clauses, "; ") + "."
 }
 
 // nameTerms returns a phrase such as "terms 1 and 3".

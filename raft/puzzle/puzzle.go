@@ -45,7 +45,8 @@ type Puzzle struct {
 type Run struct {
 	Config  sim.Config
 	Actions []sim.Action
-	Start   int // Start is the number of events that only prepare the demonstration. A viewer should open the run after them.
+	// Start is the number of events that only prepare the demonstration. A viewer should open the run after them.
+	Start int
 }
 
 // Parse reads the text form of a puzzle, which has one word for each node's log, followed by
@@ -61,54 +62,97 @@ func Parse(text string) (Puzzle, error) {
 	if len(text) > maxTextBytes {
 		return Puzzle{}, fmt.Errorf("the puzzle is %d bytes long, but the limit is %d", len(text), maxTextBytes)
 	}
+
 	words := strings.FieldsFunc(text, func(r rune) bool { return r == '/' || unicode.IsSpace(r) })
-	count := slices.IndexFunc(words, func(word string) bool { return strings.Contains(word, "=") })
-	if count < 0 {
-		count = len(words)
+	firstSetting := slices.IndexFunc(words, func(word string) bool { return strings.Contains(word, "=") })
+	if firstSetting < 0 {
+		firstSetting = len(words)
 	}
-	if count == 0 {
-		return Puzzle{}, errors.New("the puzzle has no logs; give one log for each node, such as 1,1,2 1,1 -")
+
+	p, err := parseLogs(words[:firstSetting])
+	if err != nil {
+		return Puzzle{}, err
 	}
-	if count > MaxNodes {
-		return Puzzle{}, fmt.Errorf("the puzzle has %d logs, but the limit is %d nodes; separate the entries of one log with commas and no spaces", count, MaxNodes)
+	if err := p.parseSettings(words[firstSetting:]); err != nil {
+		return Puzzle{}, err
 	}
-	p := Puzzle{Logs: make([][]raft.Term, count)}
-	for i, word := range words[:count] {
-		var err error
-		if word == "_" {
-			p.Unspecified = p.Unspecified.With(raft.NodeID(i + 1))
-		} else if p.Logs[i], err = parseLog(raft.NodeID(i+1), word); err != nil {
-			return Puzzle{}, err
-		}
-	}
-	if k := slices.IndexFunc(words, func(word string) bool { return strings.HasPrefix(word, "nodes=") }); k >= 0 {
-		size := strings.TrimPrefix(words[k], "nodes=")
-		nodes, err := strconv.Atoi(size)
-		if err != nil || nodes < count || nodes > MaxNodes {
-			return Puzzle{}, fmt.Errorf("%.20q is not a possible size for this cluster; write a number from %d to %d", size, count, MaxNodes)
-		}
-		p = p.withNodes(nodes)
-	}
-	var seen []string
-	for _, word := range words[count:] {
-		name, value, ok := strings.Cut(word, "=")
-		if !ok {
-			return Puzzle{}, fmt.Errorf("%.20q follows a setting; put all logs before the settings", word)
-		}
-		if slices.Contains(seen, name) {
-			return Puzzle{}, fmt.Errorf("the setting %s appears twice; remove one", name)
-		}
-		seen = append(seen, name)
-		if err := p.parseSetting(name, value); err != nil {
-			return Puzzle{}, err
-		}
-	}
+
 	for _, id := range p.Unspecified.IDs() {
 		if id == p.Leader || p.givenCommit(int(id-1)) != 0 {
-			return Puzzle{}, fmt.Errorf("%v's log is not given, so it cannot be the leader or have a commit index; give its log or remove the setting", id)
+			return Puzzle{}, fmt.Errorf("%v's log is not given, so it cannot be the leader or have a commit index; "+
+				"give its log or remove the setting", id)
 		}
 	}
 	return p, nil
+}
+
+// parseLogs returns a puzzle that has one node for each word, and no settings.
+func parseLogs(words []string) (Puzzle, error) {
+	if len(words) == 0 {
+		return Puzzle{}, errors.New("the puzzle has no logs; give one log for each node, such as 1,1,2 1,1 -")
+	}
+	if len(words) > MaxNodes {
+		return Puzzle{}, fmt.Errorf("the puzzle has %d logs, but the limit is %d nodes; "+
+			"separate the entries of one log with commas and no spaces", len(words), MaxNodes)
+	}
+
+	p := Puzzle{Logs: make([][]raft.Term, len(words))}
+	for i, word := range words {
+		id := raft.NodeID(i + 1)
+		if word == "_" {
+			p.Unspecified = p.Unspecified.With(id)
+			continue
+		}
+
+		log, err := parseLog(id, word)
+		if err != nil {
+			return Puzzle{}, err
+		}
+		p.Logs[i] = log
+	}
+	return p, nil
+}
+
+// parseSettings applies words of the form name=value to p, which must already have its logs.
+func (p *Puzzle) parseSettings(words []string) error {
+	// The other settings depend on the size of the cluster, so it is applied first.
+	if err := p.parseSize(words); err != nil {
+		return err
+	}
+
+	var seen []string
+	for _, word := range words {
+		name, value, ok := strings.Cut(word, "=")
+		if !ok {
+			return fmt.Errorf("%.20q follows a setting; put all logs before the settings", word)
+		}
+		if slices.Contains(seen, name) {
+			return fmt.Errorf("the setting %s appears twice; remove one", name)
+		}
+		seen = append(seen, name)
+
+		if err := p.parseSetting(name, value); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// parseSize applies the first nodes setting among words, if there is one.
+func (p *Puzzle) parseSize(words []string) error {
+	i := slices.IndexFunc(words, func(word string) bool { return strings.HasPrefix(word, "nodes=") })
+	if i < 0 {
+		return nil
+	}
+
+	size := strings.TrimPrefix(words[i], "nodes=")
+	nodes, err := strconv.Atoi(size)
+	if err != nil || nodes < len(p.Logs) || nodes > MaxNodes {
+		return fmt.Errorf("%.20q is not a possible size for this cluster; write a number from %d to %d",
+			size, len(p.Logs), MaxNodes)
+	}
+	*p = p.withNodes(nodes)
+	return nil
 }
 
 // withNodes returns p with a cluster of the given size, in which the logs of the new nodes are not given.
@@ -125,30 +169,39 @@ func (p Puzzle) withNodes(nodes int) Puzzle {
 	return p
 }
 
+// parseLog reads the log of node id, such as "1,1,2", or "-" for an empty log. A gap gets the term 0.
 func parseLog(id raft.NodeID, word string) ([]raft.Term, error) {
 	if word == "-" {
 		return nil, nil
 	}
-	if count := strings.Count(word, ",") + 1; count > MaxEntries {
-		return nil, fmt.Errorf("%v's log has %d entries, but the limit is %d", id, count, MaxEntries)
+	fields := strings.Split(word, ",")
+	if len(fields) > MaxEntries {
+		return nil, fmt.Errorf("%v's log has %d entries, but the limit is %d", id, len(fields), MaxEntries)
 	}
+
 	var log []raft.Term
-	for i, field := range strings.Split(word, ",") {
+	for i, field := range fields {
+		isLast := i == len(fields)-1
+		isGap := (field == "_" || field == "-") && !isLast
+		if isGap {
+			log = append(log, 0)
+			continue
+		}
+
 		term, err := strconv.ParseUint(field, 10, 8)
-		isGap := (field == "_" || field == "-") && i < strings.Count(word, ",")
-		isTerm := err == nil && term >= 1 && term <= MaxTerm
-		if !isGap && !isTerm {
-			return nil, fmt.Errorf("entry %d of %v's log is %.20q; write a term from 1 to %d, and separate the entries with commas and no spaces, as in 1,1,2",
-				i+1, id, field, MaxTerm)
+		if err != nil || term < 1 || term > MaxTerm {
+			return nil, fmt.Errorf("entry %d of %v's log is %.20q; write a term from 1 to %d, "+
+				"and separate the entries with commas and no spaces, as in 1,1,2", i+1, id, field, MaxTerm)
 		}
 		log = append(log, raft.Term(term))
 	}
 	return log, nil
 }
 
+// parseSetting applies one setting of the text form to p.
 func (p *Puzzle) parseSetting(name, value string) (err error) {
 	switch name {
-	case "nodes": // Parse has applied it, because the other settings depend on it.
+	case "nodes": // parseSize has applied it, because the other settings depend on it.
 	case "terms": // Term 0 is an error, because a Puzzle would treat it as any term.
 		p.Terms, err = parseValues[raft.Term](name, "current term", value, p, 1, MaxTerm)
 	case "commits":
@@ -156,13 +209,7 @@ func (p *Puzzle) parseSetting(name, value string) (err error) {
 	case "leader":
 		p.Leader, err = p.parseNode(name, value)
 	case "crashed":
-		for field := range strings.SplitSeq(value, ",") {
-			id, err := p.parseNode(name, field)
-			if err != nil {
-				return err
-			}
-			p.Crashed = p.Crashed.With(id)
-		}
+		p.Crashed, err = p.parseNodeSet(name, value)
 	default:
 		err = fmt.Errorf("unknown setting %.20q; the settings are nodes, terms, commits, leader and crashed", name)
 	}
@@ -170,27 +217,46 @@ func (p *Puzzle) parseSetting(name, value string) (err error) {
 }
 
 // parseValues reads a setting that has one number for each node, except that it can stop after the
-// last given log. It returns nil if no number is given.
+// last given log. It returns nil if no number is given. Errors use noun to name one of the numbers.
 func parseValues[T raft.Term | raft.Index](setting, noun, text string, p *Puzzle, lowest, highest uint64) ([]T, error) {
 	nodes := len(p.Logs)
-	if count := strings.Count(text, ",") + 1; count > nodes || p.givenNodes()&^raft.FirstNodes(count) != 0 {
-		return nil, fmt.Errorf("%s needs one value for each node, which is %d, but it has %d; write _ for a value that is not given", setting, nodes, count)
+	fields := strings.Split(text, ",")
+	omittedNodes := p.givenNodes() &^ raft.FirstNodes(min(len(fields), nodes))
+	if len(fields) > nodes || omittedNodes != 0 {
+		return nil, fmt.Errorf("%s needs one value for each node, which is %d, but it has %d; "+
+			"write _ for a value that is not given", setting, nodes, len(fields))
 	}
-	values := make([]T, nodes)
-	for i, field := range strings.Split(text, ",") {
+
+	values := make([]T, nodes) // A value that is not given stays 0.
+	for i, field := range fields {
 		if field == "_" {
 			continue
 		}
 		value, err := strconv.ParseUint(field, 10, 8)
 		if err != nil || value < lowest || value > highest {
-			return nil, fmt.Errorf("%v's %s is %.20q; write a number from %d to %d, or _ if it is not given", raft.NodeID(i+1), noun, field, lowest, highest)
+			return nil, fmt.Errorf("%v's %s is %.20q; write a number from %d to %d, or _ if it is not given",
+				raft.NodeID(i+1), noun, field, lowest, highest)
 		}
 		values[i] = T(value)
 	}
+
 	if slices.Max(values) == 0 {
 		return nil, nil
 	}
 	return values, nil
+}
+
+// parseNodeSet reads a setting that lists nodes, separated by commas.
+func (p Puzzle) parseNodeSet(setting, text string) (raft.NodeSet, error) {
+	var nodes raft.NodeSet
+	for field := range strings.SplitSeq(text, ",") {
+		id, err := p.parseNode(setting, field)
+		if err != nil {
+			return 0, err
+		}
+		nodes = nodes.With(id)
+	}
+	return nodes, nil
 }
 
 func (p Puzzle) parseNode(setting, text string) (raft.NodeID, error) {
@@ -213,6 +279,7 @@ func (p Puzzle) String() string {
 			words = append(words, formatValues(log))
 		}
 	}
+
 	if len(p.Terms) > 0 && slices.Max(p.Terms) > 0 {
 		words = append(words, "terms="+formatValues(p.Terms))
 	}
@@ -228,6 +295,7 @@ func (p Puzzle) String() string {
 	return strings.Join(words, " ")
 }
 
+// formatValues joins values with commas, and writes an underscore for 0.
 func formatValues[T raft.Term | raft.Index | raft.NodeID](values []T) string {
 	fields := make([]string, len(values))
 	for i, value := range values {
@@ -248,7 +316,8 @@ type Preset struct {
 
 // Presets holds the logs in Figures 6, 7 and 8 of the Raft paper (extended version).
 var Presets = []Preset{
-	newPreset("figure-6", "Figure 6 of the Raft paper", "1,1,1,2,3,3,3,3 1,1,1,2,3 1,1,1,2,3,3,3,3 1,1 1,1,1,2,3,3,3 commits=7,_,_,_,_ leader=1"),
+	newPreset("figure-6", "Figure 6 of the Raft paper",
+		"1,1,1,2,3,3,3,3 1,1,1,2,3 1,1,1,2,3,3,3,3 1,1 1,1,1,2,3,3,3 commits=7,_,_,_,_ leader=1"),
 	newPreset("figure-7", "Figure 7 of the Raft paper",
 		"1,1,1,4,4,5,5,6,6,6 1,1,1,4,4,5,5,6,6 1,1,1,4 1,1,1,4,4,5,5,6,6,6,6 1,1,1,4,4,5,5,6,6,6,7,7 1,1,1,4,4,4,4 1,1,1,2,2,2,3,3,3,3,3"),
 	newPreset("figure-8a", "Figure 8(a) of the Raft paper", "1,2 1,2 1 1 1 leader=1"),

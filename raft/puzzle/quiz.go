@@ -47,24 +47,37 @@ const maxQuizChoices = 4
 // unless it is nil. It returns an error if the topic or the entry does not exist, or if the answer
 // is unknown.
 func Ask(p Puzzle, topic string, entry Cell, yield func()) (Quiz, error) {
-	switch {
-	case !slices.Contains(QuizTopics, topic):
+	if !slices.Contains(QuizTopics, topic) {
 		return Quiz{}, fmt.Errorf("unknown question %.20q; ask about one of %s", topic, strings.Join(QuizTopics, ", "))
-	case topic == "commitment":
-		return askEntry(p, entry, "Could %s already be committed?", solveCommitment(p, CanOccur(p, yield).Verdict, yield))
-	case topic == "discard":
-		return askEntry(p, entry, "Will %s certainly be discarded?", solveDiscard(p, yield))
-	case topic != "occurrence" && p.Unspecified != 0:
-		return Quiz{}, fmt.Errorf("a question about %s needs every log; replace each _ with a log", topic)
-	case topic == "safety" && entry == Cell{}:
-		return askSafePrefix(p, yield)
-	case topic == "safety":
-		return askSafeEntry(p, entry, yield)
-	case entry != Cell{}:
-		return Quiz{}, errors.New("an entry applies only to a question about safety, commitment or discard; remove it")
-	case topic == "election":
-		return askElection(p), nil
 	}
+	needsEveryLog := topic == "election" || topic == "safety"
+	if needsEveryLog && p.Unspecified != 0 {
+		return Quiz{}, fmt.Errorf("a question about %s needs every log; replace each _ with a log", topic)
+	}
+	hasEntry := entry != Cell{}
+	if hasEntry && (topic == "election" || topic == "occurrence") {
+		return Quiz{}, errors.New("an entry applies only to a question about safety, commitment or discard; remove it")
+	}
+
+	switch topic {
+	case "election":
+		return askElection(p), nil
+	case "safety":
+		if hasEntry {
+			return askSafeEntry(p, entry, yield)
+		}
+		return askSafePrefix(p, yield)
+	case "commitment":
+		answers := solveCommitment(p, CanOccur(p, yield).Verdict, yield)
+		return askEntry(p, entry, "Could %s already be committed?", answers)
+	case "discard":
+		return askEntry(p, entry, "Will %s certainly be discarded?", solveDiscard(p, yield))
+	}
+	return askOccurrence(p, yield)
+}
+
+// askOccurrence asks whether the logs can occur.
+func askOccurrence(p Puzzle, yield func()) (Quiz, error) {
 	occurrence := CanOccur(p, yield)
 	if occurrence.Verdict == Unknown {
 		return Quiz{}, errUndecidedQuiz
@@ -82,25 +95,46 @@ func newYesNoQuiz(prompt string, isYes bool, reason string) Quiz {
 	return Quiz{prompt, []Choice{{"Yes", isYes, reason}, {"No", !isYes, reason}}}
 }
 
-// askEntry asks a yes-or-no question about entry. If entry is zero, askEntry picks an entry at one end of a
-// range of entries that have the same verdict.
+// askEntry asks a yes-or-no question about entry, or about one that it picks if entry is zero. prompt is a format with
+// one verb for the entry's name.
 func askEntry(p Puzzle, entry Cell, prompt string, answers EntryAnswers) (Quiz, error) {
-	ranges := slices.DeleteFunc(answers.Ranges, func(r EntryRange) bool { return r.Verdict == Unknown || entry == Cell{} && r.IsRepeat })
-	if entry == (Cell{}) && len(ranges) > 0 {
-		wanted := []Verdict{Yes, No}[p.pickPosition(2)]
-		r := ranges[max(0, slices.IndexFunc(ranges, func(r EntryRange) bool { return r.Verdict == wanted }))]
-		if entry = (Cell{r.Node, raft.Index(r.First)}); r.First == 1 {
-			entry.Index = raft.Index(r.Last)
-		}
-	} else if err := p.validateEntry(entry); err != nil && entry != (Cell{}) {
+	if entry == (Cell{}) {
+		entry = p.pickEntry(answers.Ranges)
+	} else if err := p.validateEntry(entry); err != nil {
 		return Quiz{}, err
 	}
-	for _, r := range ranges {
-		if r.Node == entry.Node && r.First <= int(entry.Index) && int(entry.Index) <= r.Last {
-			return newYesNoQuiz(fmt.Sprintf(prompt, nameEntry(r.Node, p.Logs[r.Node-1][:entry.Index])), r.Verdict == Yes, r.Reason), nil
+
+	for _, r := range answers.Ranges {
+		containsEntry := r.Node == entry.Node && r.First <= int(entry.Index) && int(entry.Index) <= r.Last
+		if containsEntry && r.Verdict != Unknown {
+			name := nameEntry(r.Node, p.Logs[r.Node-1][:entry.Index])
+			return newYesNoQuiz(fmt.Sprintf(prompt, name), r.Verdict == Yes, r.Reason), nil
 		}
 	}
-	return Quiz{}, errors.New("the solver has no answer to that question; give more of the state, and check that it has entries and can occur")
+	return Quiz{}, errors.New("the solver has no answer to that question; " +
+		"give more of the state, and check that it has entries and can occur")
+}
+
+// pickEntry returns an entry at one end of a range whose verdict is known, or the zero Cell if there is no such range.
+func (p Puzzle) pickEntry(ranges []EntryRange) Cell {
+	usable := slices.DeleteFunc(slices.Clone(ranges), func(r EntryRange) bool {
+		return r.Verdict == Unknown || r.IsRepeat
+	})
+	if len(usable) == 0 {
+		return Cell{}
+	}
+
+	// The preferred answer varies among puzzles. If no range has it, the first range is used.
+	verdicts := []Verdict{Yes, No}
+	wanted := verdicts[p.pickPosition(len(verdicts))]
+	match := slices.IndexFunc(usable, func(r EntryRange) bool { return r.Verdict == wanted })
+	chosen := usable[max(0, match)]
+
+	// Take the end of the range that can border on another verdict.
+	if chosen.First == 1 {
+		return Cell{Node: chosen.Node, Index: raft.Index(chosen.Last)}
+	}
+	return Cell{Node: chosen.Node, Index: raft.Index(chosen.First)}
 }
 
 // validateEntry returns an error if the puzzle does not give entry.
@@ -120,51 +154,71 @@ func (p Puzzle) pickPosition(n int) int {
 	return int(crc32.ChecksumIEEE([]byte(p.String())) % uint32(n))
 }
 
-// askElection asks which nodes can win. The wrong choices are the sets of nodes that common
-// misconceptions lead to.
+// askElection asks which nodes can win.
 func askElection(p Puzzle) Quiz {
 	winners := p.winners()
-	var byLength, mostRecent raft.NodeSet
-	for _, id := range p.nodeIDs() {
-		longer := 0
-		for _, log := range p.Logs {
-			if len(log) > len(p.Logs[id-1]) {
-				longer++
-			}
-		}
-		if len(p.Logs)-longer >= p.votesNeeded() {
-			byLength = byLength.With(id)
-		}
-		if supporters(p.Logs, id).Len() == len(p.Logs) {
-			mostRecent = mostRecent.With(id)
-		}
-	}
-	// The sets that differ from the answer in one node provide the remaining choices.
-	candidates := []raft.NodeSet{byLength, mostRecent, raft.FirstNodes(len(p.Logs)) &^ p.Crashed}
-	for _, id := range p.nodeIDs() {
-		candidates = append(candidates, winners^raft.SetOf(id))
-	}
-	var sets []raft.NodeSet
-	for _, set := range candidates {
-		if set != winners && !slices.Contains(sets, set) && len(sets) < maxQuizChoices-1 {
-			sets = append(sets, set)
-		}
-	}
+	sets := p.listWrongWinners(winners)
+	sets = slices.Insert(sets, p.pickPosition(len(sets)+1), winners)
+
 	q := Quiz{Prompt: ElectionPrompt}
-	for _, set := range slices.Insert(sets, p.pickPosition(len(sets)+1), winners) {
-		c := Choice{Text: "None", Correct: set == winners, Explanation: solveElection(p).Reason}
-		if set != 0 {
+	for _, set := range sets {
+		c := Choice{Text: "None", Correct: set == winners}
+		if set.Len() == 1 {
+			c.Text = "Only " + nameNodes(set)
+		} else if set != 0 {
 			c.Text = nameNodes(set)
 		}
-		if set.Len() == 1 {
-			c.Text = "Only " + c.Text
-		}
-		if !c.Correct {
-			c.Explanation = p.explainCandidacy(cmp.Or(set&^winners, winners&^set).Next(raft.None))
+
+		if c.Correct {
+			c.Explanation = solveElection(p).Reason
+		} else {
+			// Explain the first node that the choice wrongly includes, or else the first that it wrongly omits.
+			mistakes := cmp.Or(set&^winners, winners&^set)
+			c.Explanation = p.explainCandidacy(mistakes.Next(raft.None))
 		}
 		q.Choices = append(q.Choices, c)
 	}
 	return q
+}
+
+// listWrongWinners returns the wrong choices for the question of which nodes can win, given the correct answer.
+func (p Puzzle) listWrongWinners(winners raft.NodeSet) []raft.NodeSet {
+	// Common misconceptions are that only the length of a log counts, that only the most up-to-date log can win,
+	// and that any running node can.
+	var byLength, mostUpToDate raft.NodeSet
+	for _, id := range p.nodeIDs() {
+		if p.countLogsUpToLength(len(p.Logs[id-1])) >= p.votesNeeded() {
+			byLength = byLength.With(id)
+		}
+		if supporters(p.Logs, id).Len() == len(p.Logs) {
+			mostUpToDate = mostUpToDate.With(id)
+		}
+	}
+	running := raft.FirstNodes(len(p.Logs)) &^ p.Crashed
+	candidates := []raft.NodeSet{byLength, mostUpToDate, running}
+
+	// The sets that differ from the answer in one node provide the remaining choices.
+	for _, id := range p.nodeIDs() {
+		candidates = append(candidates, winners^raft.SetOf(id))
+	}
+
+	var wrong []raft.NodeSet
+	for _, set := range candidates {
+		if set != winners && !slices.Contains(wrong, set) {
+			wrong = append(wrong, set)
+		}
+	}
+	return wrong[:min(len(wrong), maxQuizChoices-1)]
+}
+
+// countLogsUpToLength returns the number of logs that have at most length entries.
+func (p Puzzle) countLogsUpToLength(length int) (count int) {
+	for _, log := range p.Logs {
+		if len(log) <= length {
+			count++
+		}
+	}
+	return count
 }
 
 // measureSafePrefix returns the number of safe entries at the start of log, which belongs to node. If the log has more
@@ -172,9 +226,11 @@ func askElection(p Puzzle) Quiz {
 func measureSafePrefix(p Puzzle, node raft.NodeID, log []raft.Term, yield func()) (safe int, loss string, err error) {
 	planner := newLossPlanner(p, yield)
 	for ; safe < len(log); safe++ {
-		switch _, verdict := planner.plan(log[:safe+1]); verdict {
+		prefix := log[:safe+1]
+		_, canBeLost := planner.plan(prefix)
+		switch canBeLost {
 		case Yes:
-			return safe, planner.explainLoss(node, log[:safe+1]), nil
+			return safe, planner.explainLoss(node, prefix), nil
 		case Unknown:
 			return 0, "", errUndecidedQuiz
 		}
@@ -186,22 +242,28 @@ func explainSafeEntry(node raft.NodeID, prefix []raft.Term) string {
 	return fmt.Sprintf("Every node that can win, now or later, has %s.", nameEntry(node, prefix))
 }
 
+// askSafeEntry asks whether entry is safe. The quiz is valid only if the error is nil.
 func askSafeEntry(p Puzzle, entry Cell, yield func()) (Quiz, error) {
 	if err := p.validateEntry(entry); err != nil {
 		return Quiz{}, err
 	}
-	log, index := p.Logs[entry.Node-1], int(entry.Index)
-	safe, reason, err := measureSafePrefix(p, entry.Node, log[:index], yield)
-	if safe == index {
-		reason = explainSafeEntry(entry.Node, log[:index])
-	} else if safe+1 < index {
+
+	index := int(entry.Index)
+	prefix := p.Logs[entry.Node-1][:index]
+	safe, reason, err := measureSafePrefix(p, entry.Node, prefix, yield)
+	isSafe := safe == index
+	if isSafe {
+		reason = explainSafeEntry(entry.Node, prefix)
+	} else if safe+1 < index { // The reason is about an earlier entry.
 		reason += " A leader that overwrites an entry also removes all later entries."
 	}
-	return newYesNoQuiz(fmt.Sprintf("Is entry %d in %v's log safe from being overwritten?", index, entry.Node), safe == index, reason), err
+
+	prompt := fmt.Sprintf("Is entry %d in %v's log safe from being overwritten?", index, entry.Node)
+	return newYesNoQuiz(prompt, isSafe, reason), err
 }
 
 // askSafePrefix asks how many entries of the longest log are safe. The choices are consecutive
-// lengths.
+// lengths. The quiz is valid only if the error is nil.
 func askSafePrefix(p Puzzle, yield func()) (Quiz, error) {
 	node := slices.MaxFunc(p.nodeIDs(), func(a, b raft.NodeID) int { return len(p.Logs[a-1]) - len(p.Logs[b-1]) })
 	log := p.Logs[node-1]
@@ -209,19 +271,26 @@ func askSafePrefix(p Puzzle, yield func()) (Quiz, error) {
 		return Quiz{}, errors.New("the logs have no entries to ask about; add one")
 	}
 	safe, loss, err := measureSafePrefix(p, node, log, yield)
-	count := min(maxQuizChoices, len(log)+1)
-	first := max(0, min(safe-p.pickPosition(count), len(log)+1-count))
+
+	// Put the correct length at the picked position, as far as the lengths from 0 to len(log) allow.
+	possibleLengths := len(log) + 1
+	count := min(maxQuizChoices, possibleLengths)
+	first := safe - p.pickPosition(count)
+	first = max(0, min(first, possibleLengths-count))
+
 	q := Quiz{Prompt: fmt.Sprintf("Which entries in %v's log are safe from being overwritten?", node)}
 	for length := first; length < first+count; length++ {
 		c := Choice{Text: "No entries", Correct: length == safe, Explanation: loss}
 		if length > 0 {
 			c.Text = sentence.Capitalize(english.PluralWord(length, "only entry 1", nameEntries(1, length)))
 		}
+
 		switch {
 		case length < safe:
 			c.Explanation = explainSafeEntry(node, log[:length+1]) + " That entry is therefore safe."
 		case length > safe: // The student may try again, so the text must not name the first unsafe entry.
-			c.Explanation = fmt.Sprintf("%s's entry %d is not safe. Look for a node that can win without it, now or later.", node, length)
+			c.Explanation = fmt.Sprintf("%s's entry %d is not safe. "+
+				"Look for a node that can win without it, now or later.", node, length)
 		case safe > 0:
 			c.Explanation = strings.TrimSpace(explainSafeEntry(node, log[:safe]) + " " + loss)
 		}

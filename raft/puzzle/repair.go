@@ -59,87 +59,139 @@ func (p Puzzle) defaultLeader() raft.NodeID {
 	if p.isLeading(p.Leader) {
 		return p.Leader
 	}
+	if winners := p.winners(); winners != 0 {
+		return (winners &^ p.Unspecified).Next(raft.None)
+	}
 	for _, id := range p.givenNodes().IDs() {
-		if p.winners() == 0 && p.mayWin(id) {
+		if p.mayWin(id) {
 			return id
 		}
 	}
-	return (p.winners() &^ p.Unspecified).Next(raft.None)
+	return raft.None
 }
 
+// solveRepair says how leader, whose log must be given, repairs the other given logs.
 func solveRepair(p Puzzle, leader raft.NodeID) *Repair {
-	_, _, err := p.stateBeforeElection(leader)
-	r := &Repair{Leader: leader, Followers: []FollowerRepair{}, CanShow: err == nil && p.validateNodeStates() == nil}
-	log, terms := p.Logs[leader-1], p.assumedTerms()
-	var ahead, changed raft.NodeSet
-	rounds := 0
-	for _, id := range p.givenNodes().Without(leader).IDs() {
-		f := repairFollower(log, p.Logs[id-1], id)
-		if p.isLeading(leader) && terms[id-1] > terms[leader-1] {
-			ahead = ahead.With(id)
-			f = FollowerRepair{Node: id, Rounds: []Round{}, Reason: fmt.Sprintf(
-				"%s is in term %d, so it rejects every request from term %d, and its reply makes %s step down.", id, terms[id-1], terms[leader-1], leader)}
-		}
-		if p.Crashed.Has(id) {
-			f.Reason = fmt.Sprintf("%s must restart first. %s", id, f.Reason)
-		}
-		if f.Appended > 0 {
-			changed = changed.With(id)
-		}
-		rounds = max(rounds, len(f.Rounds))
-		r.Followers = append(r.Followers, f)
+	_, _, electionErr := p.stateBeforeElection(leader)
+	r := &Repair{
+		Leader:    leader,
+		Followers: p.repairFollowers(leader),
+		CanShow:   electionErr == nil && p.validateNodeStates() == nil,
 	}
-	r.Reason = fmt.Sprintf("%s starts with nextIndex %d for each follower and lowers it by one after each rejection, until the entry before nextIndex matches.",
-		leader, len(log)+1)
-	switch {
-	case len(r.Followers) == 0 && p.Unspecified != 0:
-		r.Answer, r.Reason = "Unknown", "The logs of the followers are not given."
-	case len(r.Followers) == 0:
-		r.Answer, r.Reason = "Nothing to repair", fmt.Sprintf("%s has no followers.", leader)
-	case ahead != 0:
-		r.Answer = fmt.Sprintf("%s steps down when it hears from a later term", leader)
-		r.Reason = fmt.Sprintf("%s %s moved past term %d. Until then, %s",
-			nameNodes(ahead), english.PluralWord(ahead.Len(), "has", "have"), terms[leader-1], r.Reason)
-	case changed == 0:
-		r.Answer = "Nothing to repair"
-		r.Reason = fmt.Sprintf("Every follower whose log is given accepts the first request from %s, which has no entries.", leader)
-	default:
-		r.Answer = fmt.Sprintf("%s repairs %s in %s%d rounds", leader, nameNodes(changed), english.PluralWord(changed.Len(), "", "at most "), rounds)
-	}
-	if !p.isLeading(leader) && !p.winners().Has(leader) && !p.mayWin(leader) {
+	r.Answer, r.Reason = p.summarizeRepair(leader, r.Followers)
+
+	mayLead := p.isLeading(leader) || p.winners().Has(leader) || p.mayWin(leader)
+	if !mayLead {
 		r.Reason = fmt.Sprintf("%s cannot win the next election, so this is hypothetical. %s", leader, r.Reason)
 	}
 	return r
 }
 
+// repairFollowers returns the repair of each follower of leader whose log is given.
+func (p Puzzle) repairFollowers(leader raft.NodeID) []FollowerRepair {
+	terms := p.assumedTerms()
+	repairs := []FollowerRepair{}
+	for _, id := range p.givenNodes().Without(leader).IDs() {
+		// Only the puzzle's leader can be behind a follower, because any other node would first win a new term.
+		var repair FollowerRepair
+		if p.isLeading(leader) && terms[id-1] > terms[leader-1] {
+			reason := fmt.Sprintf("%s is in term %d, so it rejects every request from term %d, "+
+				"and its reply makes %s step down.", id, terms[id-1], terms[leader-1], leader)
+			repair = FollowerRepair{Node: id, Rounds: []Round{}, Reason: reason}
+		} else {
+			repair = repairFollower(p.Logs[leader-1], p.Logs[id-1], id)
+		}
+
+		if p.Crashed.Has(id) {
+			repair.Reason = fmt.Sprintf("%s must restart first. %s", id, repair.Reason)
+		}
+		repairs = append(repairs, repair)
+	}
+	return repairs
+}
+
+// summarizeRepair returns the overall answer and reason for the repairs of the followers of leader.
+func (p Puzzle) summarizeRepair(leader raft.NodeID, followers []FollowerRepair) (answer, reason string) {
+	var inLaterTerm, changed raft.NodeSet
+	rounds := 0
+	for _, f := range followers {
+		if len(f.Rounds) == 0 {
+			inLaterTerm = inLaterTerm.With(f.Node)
+		}
+		if f.Appended > 0 {
+			changed = changed.With(f.Node)
+		}
+		rounds = max(rounds, len(f.Rounds))
+	}
+
+	method := fmt.Sprintf("%s starts with nextIndex %d for each follower and lowers it by one after each rejection, "+
+		"until the entry before nextIndex matches.", leader, len(p.Logs[leader-1])+1)
+	switch {
+	case len(followers) == 0 && p.Unspecified != 0:
+		return "Unknown", "The logs of the followers are not given."
+	case len(followers) == 0:
+		return "Nothing to repair", fmt.Sprintf("%s has no followers.", leader)
+	case inLaterTerm != 0:
+		verb := english.PluralWord(inLaterTerm.Len(), "has", "have")
+		term := p.assumedTerms()[leader-1]
+		reason = fmt.Sprintf("%s %s moved past term %d. Until then, %s", nameNodes(inLaterTerm), verb, term, method)
+		return fmt.Sprintf("%s steps down when it hears from a later term", leader), reason
+	case changed == 0:
+		const format = "Every follower whose log is given accepts the first request from %s, which has no entries."
+		return "Nothing to repair", fmt.Sprintf(format, leader)
+	}
+
+	atMost := english.PluralWord(changed.Len(), "", "at most ")
+	return fmt.Sprintf("%s repairs %s in %s%d rounds", leader, nameNodes(changed), atMost, rounds), method
+}
+
 // repairFollower applies Figure 2's rules for AppendEntries to the log of the follower id.
 func repairFollower(leader, follower []raft.Term, id raft.NodeID) FollowerRepair {
-	f := FollowerRepair{Node: id}
-	prev := len(leader)
-	for ; ; prev-- {
-		success := prev == 0 || prev <= len(follower) && follower[prev-1] == leader[prev-1]
-		f.Rounds = append(f.Rounds, Round{raft.Index(prev + 1), raft.Index(prev), tipOf(leader[:prev]).term, success})
-		if success {
-			break
-		}
-	}
-	// The entry after prev is missing or conflicts, because the previous round failed on it.
-	if f.Appended = len(leader) - prev; f.Appended > 0 {
-		f.Deleted = len(follower) - prev
-		rejected := len(f.Rounds) - 1
-		f.Reason = fmt.Sprintf("%s rejects %s and accepts the one with nextIndex %d. It ", id, english.Plural(rejected, "request", ""), prev+1)
-		if f.Deleted > 0 {
-			f.Reason += fmt.Sprintf("deletes its %s and ", nameEntries(prev+1, len(follower)))
-		}
-		f.Reason += fmt.Sprintf("appends the leader's %s.", nameEntries(prev+1, len(leader)))
-	} else {
+	f := FollowerRepair{Node: id, Rounds: listRounds(leader, follower)}
+	rejected := len(f.Rounds) - 1
+	matched := int(f.Rounds[rejected].PrevLogIndex)
+	next := matched + 1
+
+	if rejected == 0 {
 		f.Reason = fmt.Sprintf("%s accepts the first request, and its log does not change.", id)
-		if len(follower) > prev {
-			f.Reason += fmt.Sprintf(" It keeps its extra %s until a new entry from the leader conflicts at index %d.", nameEntries(prev+1, len(follower)), prev+1)
+		if len(follower) > matched {
+			f.Reason += fmt.Sprintf(" It keeps its extra %s until a new entry from the leader conflicts at index %d.",
+				nameEntries(next, len(follower)), next)
 		}
+	} else {
+		// The entry at next is missing or conflicts, because the previous round failed on it.
+		f.Appended = len(leader) - matched
+		f.Deleted = len(follower) - matched
+		f.Reason = fmt.Sprintf("%s rejects %s and accepts the one with nextIndex %d. It ",
+			id, english.Plural(rejected, "request", ""), next)
+		if f.Deleted > 0 {
+			f.Reason += fmt.Sprintf("deletes its %s and ", nameEntries(next, len(follower)))
+		}
+		f.Reason += fmt.Sprintf("appends the leader's %s.", nameEntries(next, len(leader)))
 	}
-	if !slices.Equal(leader[:prev], follower[:prev]) {
-		f.Reason += fmt.Sprintf(" The logs violate Log Matching, so the leader never notices that they differ at index %d.", sharedLength(leader, follower)+1)
+
+	if !slices.Equal(leader[:matched], follower[:matched]) {
+		const format = " The logs violate Log Matching, so the leader never notices that they differ at index %d."
+		f.Reason += fmt.Sprintf(format, sharedLength(leader, follower)+1)
 	}
 	return f
+}
+
+// listRounds returns the requests that a new leader sends to a follower, given their logs, through the first one that
+// passes the consistency check (§5.3). A request with prevLogIndex 0 always passes.
+func listRounds(leader, follower []raft.Term) []Round {
+	var rounds []Round
+	for prev := len(leader); ; prev-- {
+		prevTerm := tipOf(leader[:prev]).term
+		success := prev == 0 || (prev <= len(follower) && follower[prev-1] == prevTerm)
+		rounds = append(rounds, Round{
+			NextIndex:    raft.Index(prev + 1),
+			PrevLogIndex: raft.Index(prev),
+			PrevLogTerm:  prevTerm,
+			Success:      success,
+		})
+		if success {
+			return rounds
+		}
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"raftplay/raft"
+	"raftplay/raft/sentence"
 )
 
 // Safety says which entries are safe. An entry is safe if the winner of every future election has
@@ -17,59 +18,98 @@ import (
 // other node still acts as a leader. An entry can be safe without being committed. If some logs
 // are not given, the answer lists only the entries that are known to be safe.
 type Safety struct {
-	Answer  string `json:"answer"`
-	Reason  string `json:"reason"`
-	Safe    []int  `json:"safe"`              // Safe[i] is the length of the safe prefix of node i+1's log.
-	Example *Cell  `json:"example,omitempty"` // Example is the most widely stored entry that can be lost, if there is one.
+	Answer string `json:"answer"`
+	Reason string `json:"reason"`
+	Safe   []int  `json:"safe"` // Safe[i] is the length of the safe prefix of node i+1's log.
+	// Example is the most widely stored entry that can be lost, if there is one.
+	Example *Cell `json:"example,omitempty"`
 	// CanShow is true if the puzzle's state lets [Demonstrate] show how an unsafe entry is lost.
 	CanShow bool `json:"canShow"`
 }
 
+// solveSafety says which entries are safe, and explains how one of the others can be lost.
 func solveSafety(p Puzzle, yield func()) Safety {
 	if p.Unspecified != 0 {
-		s := Safety{Answer: "None for certain", Reason: "An entry is known to be safe only if a commit index covers it, " +
-			"or if a majority stores an entry of the latest term that had an election. A log that is not given may hold a later entry."}
-		id, safe, reason := p.knownSafePrefix(yield)
-		if len(safe) > 0 {
-			s.Answer, s.Reason = fmt.Sprintf("At least %s in %s's log", nameEntries(1, len(safe)), id), reason
-		}
-		for _, log := range p.Logs {
-			s.Safe = append(s.Safe, sharedLength(log, safe))
-		}
-		return s
+		return solvePartialSafety(p, yield)
 	}
+
 	planner := newLossPlanner(p, yield)
-	// All safe entries are in the most up-to-date log, because its node can win.
-	best := slices.MaxFunc(p.Logs, func(a, b []raft.Term) int { return tipOf(a).compare(tipOf(b)) })
-	length := 0
-	for ; length < len(best); length++ {
-		if _, verdict := planner.plan(best[:length+1]); verdict != No {
-			break
-		}
+	safe := planner.findSafePrefix()
+	s := Safety{
+		Answer:  "None",
+		Safe:    p.sharedLengths(safe),
+		Example: p.findUnsafeExample(safe),
+		CanShow: p.validateNodeStates() == nil && p.hasWellFormedLogs(),
 	}
-	s := Safety{CanShow: p.validateNodeStates() == nil && p.hasWellFormedLogs()}
-	var example []raft.Term
-	for i, log := range p.Logs {
-		n := sharedLength(log, best[:length])
-		s.Safe = append(s.Safe, n)
-		if n < len(log) && (example == nil || p.holders(log[:n+1]).Len() > p.holders(example).Len()) {
-			example, s.Example = log[:n+1], &Cell{Node: raft.NodeID(i + 1), Index: raft.Index(n + 1)}
-		}
-	}
+
 	switch {
-	case length == 0 && example == nil:
-		s.Answer, s.Reason = "None", "The logs are empty."
-	case length == 0:
-		s.Answer, s.Reason = "None", "A future leader can overwrite any of the entries."
+	case len(safe) > 0:
+		firstHolder := p.holders(safe).Next(raft.None)
+		s.Answer = fmt.Sprintf("%s in %s's log", sentence.Capitalize(nameEntries(1, len(safe))), firstHolder)
+		s.Reason = fmt.Sprintf("Every node that can win, now or later, has %[1]s, "+
+			"so no future leader will overwrite %[1]s.", english.PluralWord(len(safe), "it", "them"))
+	case s.Example == nil:
+		s.Reason = "The logs are empty."
 	default:
-		s.Answer = fmt.Sprintf("E%s in %s's log", nameEntries(1, length)[1:], p.holders(best[:length]).Next(raft.None))
-		s.Reason = fmt.Sprintf("Every node that can win, now or later, has %[1]s, so no future leader will overwrite %[1]s.",
-			english.PluralWord(length, "it", "them"))
+		s.Reason = "A future leader can overwrite any of the entries."
 	}
-	if example != nil {
-		s.Reason += " " + planner.explainLoss(s.Example.Node, example)
+
+	if example := s.Example; example != nil {
+		s.Reason += " " + planner.explainLoss(example.Node, p.Logs[example.Node-1][:example.Index])
 	}
 	return s
+}
+
+// solvePartialSafety lists the entries that are known to be safe in a puzzle that does not give every log.
+func solvePartialSafety(p Puzzle, yield func()) Safety {
+	id, safe, reason := p.knownSafePrefix(yield)
+	if len(safe) == 0 {
+		const rule = "An entry is known to be safe only if a commit index covers it, " +
+			"or if a majority stores an entry of the latest term that had an election. " +
+			"A log that is not given may hold a later entry."
+		return Safety{Answer: "None for certain", Reason: rule, Safe: p.sharedLengths(safe)}
+	}
+
+	answer := fmt.Sprintf("At least %s in %s's log", nameEntries(1, len(safe)), id)
+	return Safety{Answer: answer, Reason: reason, Safe: p.sharedLengths(safe)}
+}
+
+// findSafePrefix returns the longest prefix whose loss the planner can rule out.
+func (l *lossPlanner) findSafePrefix() []raft.Term {
+	// All safe entries are in the most up-to-date log, because its node can win.
+	best := slices.MaxFunc(l.puzzle.Logs, func(a, b []raft.Term) int { return tipOf(a).compare(tipOf(b)) })
+	for length := range best {
+		if _, canBeLost := l.plan(best[:length+1]); canBeLost != No {
+			return best[:length]
+		}
+	}
+	return best
+}
+
+// sharedLengths returns, for each log, the number of leading entries that it shares with prefix.
+func (p Puzzle) sharedLengths(prefix []raft.Term) (lengths []int) {
+	for _, log := range p.Logs {
+		lengths = append(lengths, sharedLength(log, prefix))
+	}
+	return lengths
+}
+
+// findUnsafeExample returns the most widely stored entry outside the prefix safe, or nil if there is none.
+func (p Puzzle) findUnsafeExample(safe []raft.Term) *Cell {
+	var example *Cell
+	mostCopies := 0
+	for i, log := range p.Logs {
+		// A later entry never has more copies, so only the first unsafe entry of each log is a candidate.
+		index := sharedLength(log, safe) + 1
+		if index > len(log) {
+			continue
+		}
+		if copies := p.holders(log[:index]).Len(); copies > mostCopies {
+			example = new(cellAt(i, index))
+			mostCopies = copies
+		}
+	}
+	return example
 }
 
 // knownSafePrefix returns a node, a prefix of that node's log, and the reason why the prefix is safe. The prefix
@@ -77,12 +117,22 @@ func solveSafety(p Puzzle, yield func()) Safety {
 func (p Puzzle) knownSafePrefix(yield func()) (id raft.NodeID, safe []raft.Term, reason string) {
 	p, assumption := p.assumeCurrentLeader(yield)
 	id, safe = p.longestCommit()
-	reason = fmt.Sprintf("%s's commit index is %d, and every future leader has the committed entries (§5.4.3).", id, len(safe))
+	reason = fmt.Sprintf("%s's commit index is %d, and every future leader has the committed entries (§5.4.3).",
+		id, len(safe))
+
+	// A longer prefix is safe if a majority stores its last entry and no later term can have had a leader.
+	allNodes := raft.FirstNodes(len(p.Logs))
 	for i, log := range p.Logs {
-		for n := len(log); n > len(safe); n-- {
-			if p.holders(log[:n]).Len() >= p.votesNeeded() && p.countReaching(raft.FirstNodes(len(p.Logs)), log[n-1]+1) < p.votesNeeded() {
-				id, safe = raft.NodeID(i+1), log[:n]
-				reason = fmt.Sprintf("A majority stores %s, and too few nodes are in a later term to have elected another leader.%s", nameEntry(id, safe), assumption)
+		for length := len(log); length > len(safe); length-- {
+			prefix := log[:length]
+			isOnMajority := p.holders(prefix).Len() >= p.votesNeeded()
+			mayHaveLaterLeader := p.countReaching(allNodes, tipOf(prefix).term+1) >= p.votesNeeded()
+			if isOnMajority && !mayHaveLaterLeader {
+				id = raft.NodeID(i + 1)
+				safe = prefix
+				reason = fmt.Sprintf("A majority stores %s, and too few nodes are in a later term "+
+					"to have elected another leader.%s", nameEntry(id, safe), assumption)
+				break
 			}
 		}
 	}
@@ -106,6 +156,7 @@ func (l *lossPlanner) explainLoss(id raft.NodeID, prefix []raft.Term) string {
 	if verdict != Yes {
 		return fmt.Sprintf("The search reached its limit before it could decide whether %s is safe.", entry)
 	}
+
 	text := fmt.Sprintf("%s can win without %s", plan.winner, entry) + l.describeMoves(plan)
 	if l.puzzle.holders(prefix).Len() >= l.puzzle.votesNeeded() {
 		text += ", although a majority stores that entry now"
@@ -115,22 +166,19 @@ func (l *lossPlanner) explainLoss(id raft.NodeID, prefix []raft.Term) string {
 
 // describeMoves says when the winner of plan can win, in a phrase that starts with a space. It returns
 // "" if that node can win now.
-func (l *lossPlanner) describeMoves(plan lossPlan) (text string) {
-	switch p := l.puzzle; {
-	case len(plan.moves) == 0 && p.Crashed == raft.SetOf(plan.winner):
-		text = " after it restarts"
-	case len(plan.moves) == 0 && !p.winners().Has(plan.winner):
-		text = fmt.Sprintf(" after %s %s", nameNodes(p.Crashed), english.PluralWord(p.Crashed.Len(), "restarts", "restart"))
-	case len(plan.moves) == 1 && plan.moves[0].follower == raft.None:
-		text = fmt.Sprintf(" after it appends an entry as the leader of term %d", l.leaderTerm)
+func (l *lossPlanner) describeMoves(plan lossPlan) string {
+	crashed := l.puzzle.Crashed
+	onlyAppends := len(plan.moves) == 1 && plan.moves[0].follower == raft.None
+	switch {
+	case onlyAppends:
+		return fmt.Sprintf(" after it appends an entry as the leader of term %d", l.leaderTerm)
 	case len(plan.moves) > 0:
-		var overwritten raft.NodeSet
-		for _, m := range plan.moves {
-			if m.follower != raft.None {
-				overwritten = overwritten.With(m.follower)
-			}
-		}
-		text = fmt.Sprintf(" in a later election, after the last entries on %s are replaced with entries from an earlier term", nameNodes(overwritten))
+		return fmt.Sprintf(" in a later election, after the last entries on %s are replaced with entries "+
+			"from an earlier term", nameNodes(plan.overwrittenNodes()))
+	case crashed == raft.SetOf(plan.winner):
+		return " after it restarts"
+	case !l.puzzle.winners().Has(plan.winner):
+		return fmt.Sprintf(" after %s %s", nameNodes(crashed), english.PluralWord(crashed.Len(), "restarts", "restart"))
 	}
-	return text
+	return ""
 }

@@ -23,7 +23,10 @@ type script struct {
 // request carries at most one entry, so a follower can receive any prefix of the leader's log.
 func newScript(nodes int) *script {
 	config := sim.DefaultConfig()
-	config.Nodes, config.Rules.LeaderNoOp, config.Rules.MaxEntries = nodes, false, 1
+	config.Nodes = nodes
+	config.Rules.LeaderNoOp = false
+	config.Rules.MaxEntries = 1
+
 	s := &script{run: Run{Config: config}}
 	s.cluster, s.err = sim.New(config)
 	return s
@@ -83,6 +86,7 @@ func (s *script) deliver(kind raft.MessageType, from, to raft.NodeID) {
 
 // dropMessages drops every message that is in flight to a node.
 func (s *script) dropMessages() {
+	// Dropping a message changes its inbox, so the IDs are collected first.
 	var ids []trace.MessageID
 	for _, node := range raft.FirstNodes(s.run.Config.Nodes).IDs() {
 		for id := range s.cluster.Inbox(node) {

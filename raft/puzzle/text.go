@@ -20,35 +20,64 @@ var spacedLog = regexp.MustCompile(`^\[?((?:[\d_]+,?[ \t]+)+\d+)\]?(\s+\w+=.*)?$
 // spaces can separate the terms of one log.
 func Resolve(text string) (Puzzle, error) {
 	if _, path, isLink := strings.Cut(text, "#/puzzle"); isLink {
-		path, _, _ = strings.Cut(path, "?")
-		if text = strings.Trim(linkEscapes.Replace(path), "/ "); text == "" {
-			text = "figure-7" // The page opens this preset by default.
-		}
+		text = decodeLinkPath(path)
 	}
-	lines := strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '/' })
-	if len(lines) > 1 && strings.IndexAny(strings.TrimSpace(lines[1]), "0123456789[_-") == 0 && len(text) <= maxTextBytes {
-		for i, line := range lines {
-			if match := spacedLog.FindStringSubmatch(strings.TrimSpace(line)); match != nil {
-				lines[i] = strings.Join(strings.Fields(strings.ReplaceAll(match[1], ",", "")), ",") + match[2]
-			}
-		}
-	}
-	text = strings.TrimSpace(strings.Join(lines, " "))
-	first, settings, _ := strings.Cut(text, " ")
+	text = joinLines(text)
+
+	firstWord, settings, _ := strings.Cut(text, " ")
 	var names []string
 	for _, preset := range Presets {
-		if strings.EqualFold(preset.Name, first) {
-			if word, _, _ := strings.Cut(strings.TrimSpace(settings), " "); word != "" && !strings.Contains(word, "=") {
-				return Puzzle{}, fmt.Errorf("only settings can follow the name of a preset; to change its logs, edit its text form: %v", preset.Puzzle)
-			}
-			return preset.Puzzle.WithSettings(settings)
+		if strings.EqualFold(preset.Name, firstWord) {
+			return resolvePreset(preset, settings)
 		}
 		names = append(names, preset.Name)
 	}
-	if strings.HasPrefix(strings.ToLower(text), "fig") {
+
+	looksLikePreset := strings.HasPrefix(strings.ToLower(text), "fig")
+	if looksLikePreset {
 		return Puzzle{}, fmt.Errorf("unknown preset %.20q; the presets are %s", text, strings.Join(names, ", "))
 	}
 	return Parse(text)
+}
+
+// decodeLinkPath returns the puzzle's text, given the part of a link that follows "#/puzzle".
+func decodeLinkPath(path string) string {
+	path, _, _ = strings.Cut(path, "?")
+	text := strings.Trim(linkEscapes.Replace(path), "/ ")
+	if text == "" {
+		return "figure-7" // The page opens this preset by default.
+	}
+	return text
+}
+
+// joinLines replaces the line breaks and slashes in text with spaces. If they separate logs, it first rewrites each log
+// such as "1 1 2" as "1,1,2".
+func joinLines(text string) string {
+	lines := strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '/' })
+
+	// If the second line holds settings instead of a log, the spaces in the first line separate whole logs.
+	const logStarts = "0123456789[_-"
+	hasLogPerLine := len(lines) > 1 && strings.IndexAny(strings.TrimSpace(lines[1]), logStarts) == 0
+	if hasLogPerLine && len(text) <= maxTextBytes {
+		for i, line := range lines {
+			if match := spacedLog.FindStringSubmatch(strings.TrimSpace(line)); match != nil {
+				log, settings := match[1], match[2]
+				terms := strings.Fields(strings.ReplaceAll(log, ",", ""))
+				lines[i] = strings.Join(terms, ",") + settings
+			}
+		}
+	}
+	return strings.TrimSpace(strings.Join(lines, " "))
+}
+
+// resolvePreset returns the preset's puzzle with the settings that follow its name.
+func resolvePreset(preset Preset, settings string) (Puzzle, error) {
+	firstWord, _, _ := strings.Cut(strings.TrimSpace(settings), " ")
+	if firstWord != "" && !strings.Contains(firstWord, "=") {
+		return Puzzle{}, fmt.Errorf("only settings can follow the name of a preset; "+
+			"to change its logs, edit its text form: %v", preset.Puzzle)
+	}
+	return preset.Puzzle.WithSettings(settings)
 }
 
 // WithSettings returns p with the given settings of the text form, such as "leader=2 crashed=1". They
@@ -73,13 +102,16 @@ func (p Puzzle) DescribeSettings() string {
 	if p.Crashed != 0 {
 		parts = append(parts, fmt.Sprintf("Crashed: %s.", nameNodes(p.Crashed)))
 	}
-	for i, term := range p.Terms {
-		if term != 0 && slices.Min(p.Terms) == slices.Max(p.Terms) {
-			parts = append(parts, fmt.Sprintf("Every node is in term %d.", term))
-			break
-		}
-		if term != 0 {
-			parts = append(parts, fmt.Sprintf("%v is in term %d.", raft.NodeID(i+1), term))
+
+	// A term or commit index of 0 is not given.
+	shareOneTerm := len(p.Terms) > 0 && p.Terms[0] != 0 && slices.Min(p.Terms) == slices.Max(p.Terms)
+	if shareOneTerm {
+		parts = append(parts, fmt.Sprintf("Every node is in term %d.", p.Terms[0]))
+	} else {
+		for i, term := range p.Terms {
+			if term != 0 {
+				parts = append(parts, fmt.Sprintf("%v is in term %d.", raft.NodeID(i+1), term))
+			}
 		}
 	}
 	for i, index := range p.Commits {

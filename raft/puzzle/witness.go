@@ -13,15 +13,16 @@ import (
 
 // A termPlan says what happens in one term of a history.
 type termPlan struct {
-	term       raft.Term
-	leader     raft.NodeID
-	voters     raft.NodeSet
-	base, end  raft.Index // base and end are the lengths of the leader's log before and after it appends.
-	inherited  raft.Index // inherited is the commit index that the leader needs at its election, or 0.
-	committed  raft.Index // committed is the index that the leader must commit, or 0.
-	followers  []followerPlan
-	defeat     string // defeat says why the leader has too few votes. It is set only if the search allows a shortfall of votes.
-	hasCommits bool   // hasCommits is true if some node's commit index matters in this term.
+	term      raft.Term
+	leader    raft.NodeID
+	voters    raft.NodeSet
+	base, end raft.Index // base and end are the lengths of the leader's log before and after it appends.
+	inherited raft.Index // inherited is the commit index that the leader needs at its election, or 0.
+	committed raft.Index // committed is the index that the leader must commit, or 0.
+	followers []followerPlan
+	// defeat says why the leader has too few votes. It is set only if the search allows a shortfall of votes.
+	defeat     string
+	hasCommits bool // hasCommits is true if some node's commit index matters in this term.
 }
 
 // A followerPlan says what a follower does in one term. A zero index means that there is nothing to do.
@@ -36,17 +37,19 @@ type followerPlan struct {
 // returns nil if that fails, which is possible because the search is optimistic about lost entries
 // and about the timing of commits.
 func (s *historySearch) planHistory() []termPlan {
-	history := []termPlan{}
+	history := []termPlan{} // An empty history is a success, so it must not be nil.
 	logs := make([][]raft.Term, len(s.puzzle.Logs))
 	var term raft.Term
-	for _, r := range slices.Backward(s.path) {
-		term = max(term+1, r.termRange.first)
-		plan, ok := s.planTerm(&r, term, logs)
+	for _, choice := range slices.Backward(s.path) {
+		term = max(term+1, choice.termRange.first)
+		plan, ok := s.planTerm(&choice, term, logs)
 		if !ok {
 			return nil
 		}
 		history = append(history, plan)
 	}
+
+	// The plans do not show whether the commits can be timed as required, so play them in the simulator.
 	if s.puzzle.Commits != nil {
 		if _, err := scriptHistory(s.puzzle, history); err != nil {
 			return nil
@@ -55,56 +58,95 @@ func (s *historySearch) planHistory() []termPlan {
 	return history
 }
 
-// planTerm plans the term that r describes and updates logs. ok is false if the actual logs do not
+// planTerm plans the term that choice describes and updates logs. ok is false if the actual logs do not
 // allow it.
-func (s *historySearch) planTerm(r *termChoice, term raft.Term, logs [][]raft.Term) (plan termPlan, ok bool) {
-	base := logs[r.leader]
-	end := slices.Clone(base)
-	if r.termRange.hasEntries() {
-		end = slices.Clone(s.logs[r.end].terms)
-	}
-	if s.logs[r.end].isLost && r.end != r.base {
-		end = append(end, term)
-	}
-	index := func(id logID) raft.Index { return raft.Index(s.length(id)) }
-	plan = termPlan{term: term, leader: raft.NodeID(r.leader + 1), voters: raft.SetOf(raft.NodeID(r.leader + 1)),
-		base: raft.Index(len(base)), end: raft.Index(len(end)), inherited: index(r.inherited), committed: index(r.committed),
-		hasCommits: r.inherited != emptyLog || r.committed != emptyLog}
-	logs[r.leader] = end
+func (s *historySearch) planTerm(choice *termChoice, term raft.Term, logs [][]raft.Term) (plan termPlan, ok bool) {
+	base := logs[choice.leader]
+	plan, logs[choice.leader] = s.planLeader(choice, term, base)
+
 	var refusals []string
-	for _, i := range r.termRange.nodes {
-		after := r.after[i]
-		if i == r.leader || after.mustLead {
+	for _, i := range choice.termRange.nodes {
+		if i == choice.leader || choice.after[i].mustLead {
 			continue
 		}
-		f := followerPlan{node: raft.NodeID(i + 1), keeps: index(r.before[i].commit)}
-		if f.keeps == 0 {
-			f.learns = index(after.commit)
-		}
-		plan.hasCommits = plan.hasCommits || after.commit != emptyLog
+
+		// The follower votes with the log that it has before it receives any entries.
+		id := raft.NodeID(i + 1)
 		if tipOf(logs[i]).compare(tipOf(base)) > 0 {
-			refusals = append(refusals, nameEntry(f.node, logs[i]))
+			refusals = append(refusals, nameEntry(id, logs[i]))
 		} else if plan.voters.Len() < s.quorum {
-			plan.voters = plan.voters.With(f.node)
+			plan.voters = plan.voters.With(id)
 		}
-		mayStay := after.logs.has(s.classify(logs[i]))
-		// The follower receives as little as possible.
-		wanted := plan.wantedLength(f, logs[i], base)
-		canKeepCommitIndex := f.keeps == 0 || f.keeps >= plan.inherited
-		if !mayStay || wanted != 0 && canKeepCommitIndex {
-			f.receives = s.choosePrefix(logs[i], end, after.logs, max(wanted, 1))
-		}
-		if f.receives != 0 {
-			logs[i] = end[:f.receives]
-		} else if !mayStay {
+
+		follower, isPossible := s.planFollower(choice, &plan, i, logs, base)
+		if !isPossible {
 			return plan, false
 		}
-		plan.followers = append(plan.followers, f)
+		plan.followers = append(plan.followers, follower)
+		if choice.after[i].commit != emptyLog {
+			plan.hasCommits = true
+		}
 	}
+
 	if plan.voters.Len() < s.quorum && refusals != nil {
 		plan.defeat = s.describeDefeat(plan, base, refusals)
 	}
-	return plan, plan.voters.Len() >= s.votesFor(r)
+	return plan, plan.voters.Len() >= s.votesFor(choice)
+}
+
+// planLeader returns the plan for a term without its followers, and the leader's log at the end of that term. base is the
+// leader's log at its election.
+func (s *historySearch) planLeader(choice *termChoice, term raft.Term, base []raft.Term) (termPlan, []raft.Term) {
+	end := slices.Clone(base)
+	if choice.termRange.hasEntries() {
+		end = slices.Clone(s.logs[choice.end].terms)
+	}
+	appendsLostEntry := s.logs[choice.end].isLost && choice.end != choice.base
+	if appendsLostEntry {
+		end = append(end, term)
+	}
+
+	leader := raft.NodeID(choice.leader + 1)
+	plan := termPlan{
+		term:       term,
+		leader:     leader,
+		voters:     raft.SetOf(leader),
+		base:       raft.Index(len(base)),
+		end:        raft.Index(len(end)),
+		inherited:  raft.Index(s.length(choice.inherited)),
+		committed:  raft.Index(s.length(choice.committed)),
+		hasCommits: choice.inherited != emptyLog || choice.committed != emptyLog,
+	}
+	return plan, end
+}
+
+// planFollower plans what node i+1 receives and learns in the term, and updates logs[i]. logs must already hold the
+// leader's final log, and base is the leader's log at its election. ok is false if the node cannot meet its requirement.
+func (s *historySearch) planFollower(
+	choice *termChoice, plan *termPlan, i int, logs [][]raft.Term, base []raft.Term,
+) (f followerPlan, ok bool) {
+	after := choice.after[i]
+	f = followerPlan{node: raft.NodeID(i + 1), keeps: raft.Index(s.length(choice.before[i].commit))}
+	if f.keeps == 0 {
+		f.learns = raft.Index(s.length(after.commit))
+	}
+
+	// The follower receives as little as possible.
+	mayKeepLog := after.logs.has(s.classify(logs[i]))
+	wanted := plan.wantedLength(f, logs[i], base)
+	canKeepCommitIndex := f.keeps == 0 || f.keeps >= plan.inherited
+	receivesForCommit := wanted != 0 && canKeepCommitIndex
+	if mayKeepLog && !receivesForCommit {
+		return f, true
+	}
+
+	leaderLog := logs[choice.leader]
+	f.receives = s.choosePrefix(logs[i], leaderLog, after.logs, max(wanted, 1))
+	if f.receives == 0 { // No prefix of the leader's log is suitable.
+		return f, mayKeepLog
+	}
+	logs[i] = leaderLog[:f.receives]
+	return f, true
 }
 
 // wantedLength returns the length of the prefix that follower f, which has the given log, must receive to
@@ -119,7 +161,8 @@ func (t *termPlan) wantedLength(f followerPlan, log, base []raft.Term) raft.Inde
 // choosePrefix returns the length of the prefix of leaderLog that a follower with the given log receives.
 // The prefix must change that log, and it must be in allowed. The result is the shortest such length
 // that is at least wanted, or else the longest one, or else 0.
-func (s *historySearch) choosePrefix(log, leaderLog []raft.Term, allowed logSet, wanted raft.Index) (length raft.Index) {
+func (s *historySearch) choosePrefix(log, leaderLog []raft.Term, allowed logSet, wanted raft.Index) raft.Index {
+	var length raft.Index
 	for n := 1; n <= len(leaderLog) && length < wanted; n++ {
 		if !startsWith(log, leaderLog[:n]) && allowed.has(s.classify(leaderLog[:n])) {
 			length = raft.Index(n)
@@ -135,9 +178,10 @@ func (s *historySearch) describeDefeat(plan termPlan, log []raft.Term, refusals 
 	if len(log) > 0 {
 		ending = fmt.Sprintf("with a log that ends at index %d (term %d)", len(log), tipOf(log).term)
 	}
+
+	rejection := english.PluralWord(len(refusals), "makes that node reject", "make those nodes reject")
 	text := fmt.Sprintf("%s runs in term %d %s and gets only %d of the %d votes it needs, because %s %s it (§5.4.1).",
-		plan.leader, plan.term, ending, plan.voters.Len(), s.quorum, joinPhrases(refusals),
-		english.PluralWord(len(refusals), "makes that node reject", "make those nodes reject"))
+		plan.leader, plan.term, ending, plan.voters.Len(), s.quorum, joinPhrases(refusals), rejection)
 	if plan.voters.Len()+len(refusals) < len(s.puzzle.Logs) {
 		text += " The other nodes stay in earlier terms."
 	}
@@ -160,27 +204,15 @@ func scriptHistory(p Puzzle, history []termPlan) (Run, error) {
 	for _, plan := range history {
 		s.playTerm(p, plan)
 	}
-	nodes := p.nodeIDs()
-	for term := raft.Term(1); term <= p.highestTerm() && s.err == nil; term++ {
-		var late raft.NodeSet
-		for i, id := range nodes {
-			if p.givenTerm(i) == term && s.cluster.Observe(id).CurrentTerm < term {
-				late = late.With(id)
-			}
-		}
-		if late != 0 {
-			s.section("Timeouts take %s to term %d", nameNodes(late), term)
-		}
-		for _, id := range late.IDs() {
-			s.raiseTerm(id, term)
-		}
-		s.dropMessages()
-	}
-	for _, id := range nodes {
+	s.raiseToGivenTerms(p)
+
+	// A crash erases a node's role and commit index, so the nodes are compared with the puzzle first.
+	for _, id := range p.nodeIDs() {
 		if s.err == nil && !s.matchesPuzzle(p, id) {
 			s.failf("the run does not leave %s in the puzzle's state", id)
 		}
 	}
+
 	if p.Crashed != 0 {
 		s.section("Crash of %s", nameNodes(p.Crashed))
 	}
@@ -190,16 +222,41 @@ func scriptHistory(p Puzzle, history []termPlan) (Run, error) {
 	return s.finish()
 }
 
+// raiseToGivenTerms makes each node that is behind its given term time out until it reaches that term. The resulting
+// RequestVote messages are dropped, so that they affect no other node.
+func (s *script) raiseToGivenTerms(p Puzzle) {
+	for term := raft.Term(1); term <= p.highestTerm() && s.err == nil; term++ {
+		var behind raft.NodeSet
+		for i, id := range p.nodeIDs() {
+			if p.givenTerm(i) == term && s.cluster.Observe(id).CurrentTerm < term {
+				behind = behind.With(id)
+			}
+		}
+
+		if behind != 0 {
+			s.section("Timeouts take %s to term %d", nameNodes(behind), term)
+		}
+		for _, id := range behind.IDs() {
+			s.raiseTerm(id, term)
+		}
+		s.dropMessages()
+	}
+}
+
 // matchesPuzzle reports whether node id is in the state that p gives for it.
 func (s *script) matchesPuzzle(p Puzzle, id raft.NodeID) bool {
-	i, node := int(id-1), s.cluster.Observe(id)
+	i := int(id - 1)
+	node := s.cluster.Observe(id)
+
 	entries := node.Log.Entries
-	if p.Unspecified.Has(id) {
+	if p.Unspecified.Has(id) { // Such a log only has to start with the puzzle's entries.
 		entries = entries[:min(len(entries), len(p.Logs[i]))]
 	}
-	if !slices.EqualFunc(entries, p.Logs[i], func(e raft.Entry, t raft.Term) bool { return e.Term == t }) {
+	hasTerm := func(e raft.Entry, term raft.Term) bool { return e.Term == term }
+	if !slices.EqualFunc(entries, p.Logs[i], hasTerm) {
 		return false
 	}
+
 	if term := p.givenTerm(i); term != 0 && node.CurrentTerm != term {
 		return false
 	}
@@ -219,28 +276,33 @@ func (t termPlan) title() string {
 }
 
 // playTerm plays one term, and then drops the messages that are still in flight.
-func (s *script) playTerm(p Puzzle, t termPlan) {
-	s.section("%s", t.title())
-	if slices.ContainsFunc(t.followers, func(f followerPlan) bool {
-		return f.keeps != 0 && f.receives != 0 && f.keeps < s.cluster.Observe(t.leader).CommitIndex
-	}) {
-		s.forgetCommitIndex(t.leader)
+func (s *script) playTerm(p Puzzle, plan termPlan) {
+	s.section("%s", plan.title())
+
+	// A request passes the leader's commit index on, which must not raise one that a follower has to keep.
+	wouldLearnTooMuch := func(f followerPlan) bool {
+		return f.keeps != 0 && f.receives != 0 && f.keeps < s.cluster.Observe(plan.leader).CommitIndex
 	}
+	if slices.ContainsFunc(plan.followers, wouldLearnTooMuch) {
+		s.forgetCommitIndex(plan.leader)
+	}
+
 	// A node whose final term is this one learns the term from the RequestVote, even if it refuses to
 	// vote.
-	asked := t.voters
+	asked := plan.voters
 	for i := range p.Logs {
-		if p.givenTerm(i) == t.term {
+		if p.givenTerm(i) == plan.term {
 			asked = asked.With(raft.NodeID(i + 1))
 		}
 	}
-	s.elect(t.leader, t.term, asked)
-	if t.hasCommits {
-		s.replicateWithCommits(t)
+	s.elect(plan.leader, plan.term, asked)
+
+	if plan.hasCommits {
+		s.replicateWithCommits(plan)
 	} else {
-		s.appendThrough(t.leader, t.end)
-		for _, f := range t.followers {
-			s.replicate(t.leader, f.node, f.receives)
+		s.appendThrough(plan.leader, plan.end)
+		for _, f := range plan.followers {
+			s.replicate(plan.leader, f.node, f.receives)
 		}
 	}
 	s.dropMessages()

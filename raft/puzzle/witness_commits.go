@@ -26,6 +26,7 @@ func (s *script) replicateWithCommits(t termPlan) {
 	c := commitScript{script: s, termPlan: t, batch: 1}
 	stops := c.prepareFollowers()
 	c.replicateBeforeCommit(stops)
+
 	// An acknowledgment advances nextIndex, which makes it harder to send a follower its commit
 	// index without further entries. So the followers for which that matters acknowledge last.
 	followers := slices.Clone(t.followers)
@@ -33,11 +34,12 @@ func (s *script) replicateWithCommits(t termPlan) {
 	for _, stop := range stops {
 		c.commitThrough(stop, followers)
 	}
+
 	s.appendThrough(t.leader, t.end)
 	for _, f := range t.followers {
 		c.finishFollower(f)
 	}
-	c.setBatch(1)
+	c.setBatch(1) // Restore the limit with which the script started.
 }
 
 // prepareFollowers finds where each follower's log matches the leader's, and sends the notices of the
@@ -51,18 +53,22 @@ func (c *commitScript) prepareFollowers() (stops []raft.Index) {
 		if f.receives != 0 || f.learns != 0 {
 			c.findMatch(f.node)
 		}
+
+		// The leader commits an entry of its own term on its way, but can announce an inherited one at once.
 		if f.learns > c.base {
 			stops = append(stops, f.learns)
 		} else if f.learns != 0 && f.learns <= c.inherited {
 			c.notices[f.node] = c.send(f.node, f.learns)
 		}
 	}
+
 	slices.Sort(stops)
 	return slices.Compact(stops)
 }
 
 // replicateBeforeCommit delivers entries to the followers that keep their commit index, because they
-// must receive them before the leader commits. It delays their replies.
+// must receive them before the leader commits. It delays their replies. stops holds the values that the leader's
+// commit index must take, each of which needs its own reply.
 func (c *commitScript) replicateBeforeCommit(stops []raft.Index) {
 	for _, f := range c.followers {
 		if f.keeps == 0 || f.receives == 0 {
@@ -87,12 +93,13 @@ func (c *commitScript) commitThrough(stop raft.Index, followers []followerPlan) 
 			continue
 		}
 		reply := c.delayedAcks[f.node][stop]
-		if reply == 0 {
+		if reply == 0 { // The follower has no delayed reply for this index.
 			reply = c.deliverEntries(f.node, stop)
 		}
 		c.apply(sim.Action{Do: sim.Deliver, Message: reply})
 	}
 	c.appendThrough(c.leader, stop) // A single node commits without followers.
+
 	for _, f := range followers {
 		if f.learns != 0 && f.learns <= stop && c.notices[f.node] == 0 {
 			c.notices[f.node] = c.send(f.node, f.learns)
@@ -108,6 +115,8 @@ func (c *commitScript) finishFollower(f followerPlan) {
 	if f.learns == 0 {
 		return
 	}
+
+	// A request never lowers a commit index, so a follower that has learned too much must restart first.
 	if c.cluster.Observe(f.node).CommitIndex > f.learns {
 		c.forgetCommitIndex(f.node)
 	}
@@ -118,25 +127,36 @@ func (c *commitScript) finishFollower(f followerPlan) {
 // gets a higher key, and so acknowledges later, if acknowledging could keep it from ending with its
 // planned commit index.
 func (c *commitScript) ackCost(f followerPlan) int {
+	const first, second, last = 0, 1, 2
+	learnsOfOlderEntry := f.learns > c.inherited && f.learns <= c.base
 	switch {
-	case f.learns > c.inherited && f.learns <= c.base:
-		return 2
+	case learnsOfOlderEntry:
+		return last
 	case f.learns == f.receives:
-		return 1
+		return second
 	}
-	return 0
+	return first
 }
 
 // matches reports whether log has the same entry at index as the leader's log.
 func (c *commitScript) matches(log *trace.Log, index raft.Index) bool {
-	return index == 0 || index <= log.LastIndex() && log.Entries[index-1].Term == c.cluster.Observe(c.leader).Log.Entries[index-1].Term
+	if index == 0 {
+		return true
+	}
+	if index > log.LastIndex() {
+		return false
+	}
+	leaderLog := c.cluster.Observe(c.leader).Log
+	return log.Entries[index-1].Term == leaderLog.Entries[index-1].Term
 }
 
 // findMatch exchanges requests and rejections between the leader and follower, until follower would
 // accept the next request.
 func (c *commitScript) findMatch(follower raft.NodeID) {
 	for c.err == nil {
-		if log := c.cluster.Observe(follower).Log; c.matches(&log, c.nextIndex(follower)-1) {
+		log := c.cluster.Observe(follower).Log
+		prevLogIndex := c.nextIndex(follower) - 1
+		if c.matches(&log, prevLogIndex) {
 			return
 		}
 		c.exchange(c.leader, follower)
@@ -153,7 +173,9 @@ func (c *commitScript) send(follower raft.NodeID, index raft.Index) trace.Messag
 	if c.err != nil {
 		return 0
 	}
-	c.setBatch(max(1, int(index)-int(c.nextIndex(follower))+1))
+
+	entries := int(index) - int(c.nextIndex(follower)) + 1
+	c.setBatch(max(1, entries))
 	c.apply(sim.Action{Do: sim.Heartbeat, Node: c.leader, To: follower})
 	id, _ := c.pending(raft.AppendEntries, c.leader, follower)
 	return id
@@ -174,6 +196,8 @@ func (c *commitScript) setBatch(entries int) {
 		return
 	}
 	c.batch = entries
+
+	// The cluster's own limit is 1, to which an override without settings returns.
 	action := sim.Action{Do: sim.Override, Node: c.leader}
 	if entries != 1 {
 		action.Overrides = &sim.NodeSettings{Params: sim.Params{MaxEntries: &entries}}
