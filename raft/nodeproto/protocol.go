@@ -39,11 +39,13 @@ const (
 	Crash            Op = "crash"            // Crash discards all state that the node has not persisted.
 	Restart          Op = "restart"          // Restart recovers a crashed node from its persisted state.
 	Tick             Op = "tick"             // Tick advances the node's own clock by Request.Ms.
-	Lost             Op = "lost"             // Lost reports that the network lost Request.Payload, on its way from Request.From to Request.To.
-	Read             Op = "read"             // Read asks for the index at which the read Request.ReadID may be served.
-	TakeSnapshot     Op = "snapshot"         // TakeSnapshot gives the node Request.Snapshot, so that it can compact its log.
-	Transfer         Op = "transfer"         // Transfer asks a leader to transfer leadership to Request.To.
-	Reconfigure      Op = "reconfigure"      // Reconfigure asks a leader to change to Request.Configuration.
+	// Lost reports that the network lost Request.Payload, on its way from Request.From to Request.To.
+	Lost Op = "lost"
+	Read Op = "read" // Read asks for the index at which the read Request.ReadID may be served.
+	// TakeSnapshot gives the node Request.Snapshot, so that it can compact its log.
+	TakeSnapshot Op = "snapshot"
+	Transfer     Op = "transfer"    // Transfer asks a leader to transfer leadership to Request.To.
+	Reconfigure  Op = "reconfigure" // Reconfigure asks a leader to change to Request.Configuration.
 )
 
 // Capability names an optional feature of a node.
@@ -51,10 +53,11 @@ type Capability string
 
 // These are the capabilities that a node can declare in its reply to [Start].
 const (
-	CanRestart      Capability = "restart"     // The node handles Crash and Restart.
-	CanTick         Capability = "tick"        // The node has timers of its own and handles Tick.
-	CanHandleLoss   Capability = "lost"        // The node handles Lost, as an RPC library does by returning an error.
-	CanRead         Capability = "read"        // The node handles Read. Otherwise the simulator proposes reads as commands.
+	CanRestart    Capability = "restart" // The node handles Crash and Restart.
+	CanTick       Capability = "tick"    // The node has timers of its own and handles Tick.
+	CanHandleLoss Capability = "lost"    // The node handles Lost, as an RPC library does by returning an error.
+	// The node handles Read. Otherwise the simulator proposes reads as commands.
+	CanRead         Capability = "read"
 	CanForwardReads Capability = "forwardRead" // The node also handles Read when it is not the leader.
 	CanSnapshot     Capability = "snapshot"    // The node handles TakeSnapshot.
 	CanTransfer     Capability = "transfer"    // The node handles Transfer.
@@ -66,10 +69,11 @@ type Request struct {
 	Op Op `json:"op"`
 
 	// The following fields belong to Start.
-	Version int    `json:"version,omitempty"`
-	ID      int    `json:"id,omitempty"`
-	Peers   []int  `json:"peers,omitempty"` // Peers lists the initial voters. It includes ID unless the node joins later.
-	Seed    uint32 `json:"seed,omitempty"`  // Seed is the node's only permitted source of randomness.
+	Version int `json:"version,omitempty"`
+	ID      int `json:"id,omitempty"`
+	// Peers lists the initial voters. It includes ID unless the node joins later.
+	Peers []int  `json:"peers,omitempty"`
+	Seed  uint32 `json:"seed,omitempty"` // Seed is the node's only permitted source of randomness.
 	// Delays allows a node to hold back its own threads until a later request, as a busy machine
 	// would, in order to expose races. The delays must depend only on Seed.
 	Delays bool `json:"delays,omitempty"`
@@ -104,8 +108,9 @@ type Reply struct {
 	Accepted *Position   `json:"accepted,omitempty"`
 	Reads    []ReadIndex `json:"reads,omitempty"`
 	// Stored is true in a reply to Restart if the host knows that the node had written state to its disk.
-	Stored     bool   `json:"stored,omitempty"`
-	StoredHash string `json:"storedHash,omitempty"` // StoredHash identifies the term, vote and log on the node's disk, or is empty.
+	Stored bool `json:"stored,omitempty"`
+	// StoredHash identifies the term, vote and log on the node's disk, or is empty.
+	StoredHash string `json:"storedHash,omitempty"`
 	// ElapsedMs is the time that passed on the node's own clock during the request.
 	ElapsedMs int64 `json:"elapsedMs,omitempty"`
 
@@ -162,9 +167,10 @@ type Wait struct {
 	// On completes the phrase "waits for", as in "a lock", "a channel send", "a sleep" or "an RPC".
 	On         string `json:"on"`
 	Goroutines int    `json:"goroutines,omitempty"` // Goroutines is their number.
-	HoldsLock  bool   `json:"holdsLock,omitempty"`  // HoldsLock means that one of them holds a lock for which a goroutine waits.
-	WaitedMs   int64  `json:"waitedMs,omitempty"`   // WaitedMs is the longest time that one of them has waited so far.
-	DurationMs int64  `json:"durationMs,omitempty"` // DurationMs is the full duration of a sleep or a timer, or 0.
+	// HoldsLock means that one of them holds a lock for which a goroutine waits.
+	HoldsLock  bool  `json:"holdsLock,omitempty"`
+	WaitedMs   int64 `json:"waitedMs,omitempty"`   // WaitedMs is the longest time that one of them has waited so far.
+	DurationMs int64 `json:"durationMs,omitempty"` // DurationMs is the full duration of a sleep or a timer, or 0.
 }
 
 // State is the state of a node in the terms of Figure 2.
@@ -238,10 +244,11 @@ type ReadIndex struct {
 // Message is a message to another node.
 type Message struct {
 	To      int    `json:"to"`
-	Payload string `json:"payload"`        // Payload is all that the receiver gets.
-	Name    string `json:"name,omitempty"` // Name is the implementation's own name for the message type, such as "MsgApp".
-	Reply   bool   `json:"reply,omitempty"`
-	View    *View  `json:"view,omitempty"`
+	Payload string `json:"payload"` // Payload is all that the receiver gets.
+	// Name is the implementation's own name for the message type, such as "MsgApp".
+	Name  string `json:"name,omitempty"`
+	Reply bool   `json:"reply,omitempty"`
+	View  *View  `json:"view,omitempty"`
 	// Detail shows fields that View lacks, such as the hint in a rejection. It is private to the node's author.
 	Detail string `json:"detail,omitempty"`
 }
@@ -251,10 +258,12 @@ type Message struct {
 type View struct {
 	// Type is "RequestVote", "PreVote", "AppendEntries" or "InstallSnapshot", one of those followed
 	// by "Reply", "TimeoutNow", or empty for any other message.
-	Type         string  `json:"type,omitempty"`
-	Term         *uint64 `json:"term,omitempty"`
-	OK           *bool   `json:"ok,omitempty"`           // OK means that a vote was granted or that entries were accepted.
-	LastLogIndex *uint64 `json:"lastLogIndex,omitempty"` // In InstallSnapshot, LastLogIndex and LastLogTerm describe the snapshot.
+	Type string  `json:"type,omitempty"`
+	Term *uint64 `json:"term,omitempty"`
+	// OK means that a vote was granted or that entries were accepted.
+	OK *bool `json:"ok,omitempty"`
+	// In InstallSnapshot, LastLogIndex and LastLogTerm describe the snapshot.
+	LastLogIndex *uint64 `json:"lastLogIndex,omitempty"`
 	LastLogTerm  *uint64 `json:"lastLogTerm,omitempty"`
 	PrevLogIndex *uint64 `json:"prevLogIndex,omitempty"`
 	PrevLogTerm  *uint64 `json:"prevLogTerm,omitempty"`
@@ -270,11 +279,13 @@ type FaultKind string
 
 // These are the kinds of fault.
 const (
-	Panic    FaultKind = "panic"    // The code panicked.
-	Exit     FaultKind = "exit"     // The code tried to end the process, or returned an error that its caller must treat as fatal.
+	Panic FaultKind = "panic" // The code panicked.
+	// The code tried to end the process, or returned an error that its caller must treat as fatal.
+	Exit     FaultKind = "exit"
 	Deadlock FaultKind = "deadlock" // The code waits for a lock that will never be released.
 	BusyLoop FaultKind = "busyLoop" // The code runs without ever becoming idle.
-	Blocked  FaultKind = "blocked"  // A call that must return at once does not. The message begins with the name of the method.
+	// A call that must return at once does not. The message begins with the name of the method.
+	Blocked FaultKind = "blocked"
 )
 
 // Fault describes a failure of the Raft code. Message and Stack are private to the node's author.
