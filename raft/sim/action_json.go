@@ -122,24 +122,27 @@ func buildNodeSet(key string, numbers []uint) (set raft.NodeSet, err error) {
 	return set, nil
 }
 
+// decodeNodes decodes the value of an action's "nodes" key, which may be omitted.
 func decodeNodes(value json.RawMessage) (raft.NodeSet, error) {
 	if isOmitted(value) {
 		return 0, nil
 	}
 	var numbers []uint
 	if json.Unmarshal(value, &numbers) != nil {
-		return 0, &FormError{"nodes", value, "a list of node numbers, such as [1,2]"}
+		return 0, &FormError{key: "nodes", value: value, expected: "a list of node numbers, such as [1,2]"}
 	}
 	return buildNodeSet("nodes", numbers)
 }
 
+// decodeGroups decodes the value of an action's "groups" key, which may be omitted.
 func decodeGroups(value json.RawMessage) (groups []raft.NodeSet, err error) {
 	if isOmitted(value) {
 		return nil, nil
 	}
 	var lists [][]uint
 	if json.Unmarshal(value, &lists) != nil {
-		return nil, &FormError{"groups", value, "a list of lists of node numbers, such as [[1],[2,3]]"}
+		const expected = "a list of lists of node numbers, such as [[1],[2,3]]"
+		return nil, &FormError{key: "groups", value: value, expected: expected}
 	}
 
 	for _, numbers := range lists {
@@ -152,6 +155,7 @@ func decodeGroups(value json.RawMessage) (groups []raft.NodeSet, err error) {
 	return groups, nil
 }
 
+// decodeMessageType decodes the name of a stop condition's message type. It returns 0 if the name is omitted.
 func decodeMessageType(value json.RawMessage) (raft.MessageType, error) {
 	if isOmitted(value) {
 		return 0, nil
@@ -159,7 +163,7 @@ func decodeMessageType(value json.RawMessage) (raft.MessageType, error) {
 	const expected = `the name of a message type, such as "AppendEntries"`
 	var name string
 	if json.Unmarshal(value, &name) != nil {
-		return 0, &FormError{"until.type", value, expected}
+		return 0, &FormError{key: "until.type", value: value, expected: expected}
 	}
 
 	var names []string
@@ -169,5 +173,5 @@ func decodeMessageType(value json.RawMessage) (raft.MessageType, error) {
 		}
 		names = append(names, kind.Name)
 	}
-	return 0, &FormError{"until.type", value, expected + spelling.Suggest(name, names)}
+	return 0, &FormError{key: "until.type", value: value, expected: expected + spelling.Suggest(name, names)}
 }

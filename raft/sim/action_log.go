@@ -7,7 +7,8 @@ const actionsPerPage = 17
 // actionLog stores the actions of a run. It is paged so that a long log grows without being copied,
 // and so that [actionLog.prefix] can share pages with a fork.
 type actionLog struct {
-	released int              // released is the number of actions that precede the first page. See [Run.ReleaseHistory].
+	// released is the number of actions that precede the first page. See [Run.ReleaseHistory].
+	released int
 	pages    [][]loggedAction // Every page except the last is full.
 }
 
@@ -31,6 +32,7 @@ func (p *actionLog) at(i int) *loggedAction {
 	return &p.pages[index/actionsPerPage][index%actionsPerPage]
 }
 
+// add appends a copy of a and returns it. The caller must set its lastSeq.
 func (p *actionLog) add(a *Action) *loggedAction {
 	switch n := p.len() - p.released; {
 	case n == 0:
@@ -38,6 +40,7 @@ func (p *actionLog) add(a *Action) *loggedAction {
 	case n%actionsPerPage == 0:
 		p.pages = append(p.pages, make([]loggedAction, 0, actionsPerPage))
 	}
+
 	last := &p.pages[len(p.pages)-1]
 	*last = append(*last, loggedAction{Action: *a})
 	return &(*last)[len(*last)-1]

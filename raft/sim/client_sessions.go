@@ -8,7 +8,8 @@ import (
 
 // clientSession is a client's view of its session with the cluster (dissertation §6.3).
 type clientSession struct {
-	registerRequest uint32 // registerRequest is the number of the request that opens the session, or 0 if none was sent.
+	// registerRequest is the number of the request that opens the session, or 0 if none was sent.
+	registerRequest uint32
 	open            bool
 	queued          []queuedCommand // queued holds the commands to send once the session is open.
 }
@@ -20,7 +21,9 @@ type queuedCommand struct {
 	hold    HoldMode
 }
 
+// mixFingerprint mixes the session's state and its queued commands into the hash h.
 func (s *clientSession) mixFingerprint(h uint64) uint64 {
+	// The two small numbers share one word.
 	h = raft.Mix(h, uint64(s.registerRequest)<<1|uint64(len(s.queued))<<32)
 	if s.open {
 		h = raft.Mix(h, 1)
@@ -48,13 +51,17 @@ func (c *Cluster) registerAndQueue(client raft.NodeID, a Action) {
 	if s.registerRequest == 0 {
 		s.registerRequest = c.clients.assignRequestID(client, raft.Register).Number()
 	}
+
 	requestID := raft.NewRequestID(client, s.registerRequest)
-	r, pending := c.clients.removePending(requestID)
-	if !pending {
+	previous, wasPending := c.clients.removePending(requestID)
+	if !wasPending {
 		s.queued = nil
 	}
-	s.queued = append(slices.Clip(s.queued), queuedCommand{a.Command, a.Hold})
-	c.sendRequest(pendingRequest{id: requestID, target: a.Node, cause: r.cause}, false, textRegistering+a.Command)
+	// Clones share the queue, so the append must copy it.
+	s.queued = append(slices.Clip(s.queued), queuedCommand{command: a.Command, hold: a.Hold})
+
+	registration := pendingRequest{id: requestID, target: a.Node, cause: previous.cause}
+	c.sendRequest(registration, HoldNone, textRegistering+a.Command)
 }
 
 // handleSessionResponse updates the client's session from the response m. It reports whether m
@@ -71,13 +78,20 @@ func (c *Cluster) handleSessionResponse(m *raft.Message) bool {
 // receive updates the session from the response m. If m completes the registration, it also returns
 // the commands that waited for the session.
 func (s *clientSession) receive(m *raft.Message) (waiting []queuedCommand, registered bool) {
-	switch {
-	case m.Serial.Number() == s.registerRequest && m.Status == raft.Result:
+	number := m.Serial.Number()
+	if number == s.registerRequest && m.Status == raft.Result {
 		waiting = s.queued
-		s.open, s.queued = true, nil
+		s.open = true
+		s.queued = nil
 		return waiting, true
-	case m.Status == raft.Rejected && m.Text == raft.NoSession && m.Serial.Number() >= s.registerRequest:
-		s.open, s.registerRequest = false, 0 // The session has expired, so the client's next request opens a new one.
+	}
+
+	// The rejection of a request that precedes the registration is about an earlier session.
+	hasExpired := m.Status == raft.Rejected && m.Text == raft.NoSession
+	if hasExpired && number >= s.registerRequest {
+		// The client's next request opens a new session.
+		s.open = false
+		s.registerRequest = 0
 	}
 	return nil, false
 }

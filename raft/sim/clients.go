@@ -23,8 +23,10 @@ type clientState struct {
 	commands  [raft.MaxClients][]string // commands holds each client's commands, indexed by request number minus 1.
 	held      []raft.RequestID          // held lists the requests whose responses are held for manual delivery.
 	abandoned []raft.RequestID          // abandoned lists the requests that their clients no longer wait for.
-	pending   []pendingRequest          // pending lists the requests that await a response, ordered by their latest send.
-	shared    bool                      // shared is true if a clone shares the pending slice, which must then be copied before a write.
+	// pending lists the requests that await a response, ordered by their latest send.
+	pending []pendingRequest
+	// shared is true if a clone shares the pending slice, which must then be copied before a write.
+	shared bool
 
 	sessions [raft.MaxClients]clientSession
 	open     [raft.MaxClients]OpenRequests
@@ -39,17 +41,35 @@ type pendingRequest struct {
 	cause     int         // cause is the sequence number of the event that last sent the request.
 }
 
+// clone returns an independent copy of s. The pending list is shared until either side modifies it.
 func (s *clientState) clone() clientState {
-	if !s.shared { // See [Cluster.Clone].
+	// Several goroutines may clone a checkpoint, which is already marked as shared and must not be written to.
+	if !s.shared {
 		s.shared = true
 	}
+
+	// The lists that are never modified in place are only clipped, so that an append copies them.
 	c := *s
 	for i, commands := range c.commands {
-		c.commands[i] = commands[:len(commands):len(commands)]
+		c.commands[i] = slices.Clip(commands)
 		c.open[i] = slices.Clone(c.open[i])
 	}
-	c.held, c.abandoned = c.held[:len(c.held):len(c.held)], c.abandoned[:len(c.abandoned):len(c.abandoned)]
+	c.held = slices.Clip(c.held)
+	c.abandoned = slices.Clip(c.abandoned)
 	return c
+}
+
+// unsharePending copies the pending list if a clone shares it. It must precede every change to the list.
+func (s *clientState) unsharePending() {
+	if s.shared {
+		s.pending = slices.Clone(s.pending)
+		s.shared = false
+	}
+}
+
+// pendingIndex returns the position of a request in the pending list, or -1 if it is not pending.
+func (s *clientState) pendingIndex(requestID raft.RequestID) int {
+	return slices.IndexFunc(s.pending, func(r pendingRequest) bool { return r.id == requestID })
 }
 
 // mixFingerprint mixes the client state that affects future behavior into the hash h.
@@ -62,7 +82,9 @@ func (s *clientState) mixFingerprint(h uint64) uint64 {
 	}
 	for i := range s.sessions {
 		if s.sessions[i].registerRequest > 0 {
-			h = s.open[i].mixFingerprint(s.sessions[i].mixFingerprint(raft.Mix(h, uint64(i))))
+			h = raft.Mix(h, uint64(i))
+			h = s.sessions[i].mixFingerprint(h)
+			h = s.open[i].mixFingerprint(h)
 		}
 	}
 	return h
@@ -71,23 +93,20 @@ func (s *clientState) mixFingerprint(h uint64) uint64 {
 // removePending removes a request from the pending list and returns it. The boolean is false if the
 // request is not pending.
 func (s *clientState) removePending(requestID raft.RequestID) (pendingRequest, bool) {
-	i := slices.IndexFunc(s.pending, func(r pendingRequest) bool { return r.id == requestID })
+	i := s.pendingIndex(requestID)
 	if i < 0 {
 		return pendingRequest{}, false
 	}
+
 	r := s.pending[i]
-	if s.shared {
-		s.pending, s.shared = slices.Clone(s.pending), false
-	}
+	s.unsharePending()
 	s.pending = slices.Delete(s.pending, i, i+1)
 	return r, true
 }
 
 // addPending appends r to the requests that await a response.
 func (s *clientState) addPending(r pendingRequest) {
-	if s.shared {
-		s.pending, s.shared = slices.Clone(s.pending), false
-	}
+	s.unsharePending()
 	s.pending = append(s.pending, r)
 }
 
@@ -109,7 +128,8 @@ func (c *Cluster) resolveClient(a Action) (raft.NodeID, error) {
 		id = raft.Client
 	}
 	if !id.IsClient() || int(id-raft.Client) >= c.config.Clients.Count {
-		return id, RejectUnknownClient.Errorf("there is no client %d: the clients are C-1 to C-%d", id, c.config.Clients.Count)
+		return id, RejectUnknownClient.Errorf("there is no client %d: the clients are C-1 to C-%d",
+			id, c.config.Clients.Count)
 	}
 	return id, nil
 }
@@ -121,14 +141,16 @@ func (c *Cluster) resolveRequest(a Action) (raft.RequestID, error) {
 	if err != nil {
 		return 0, err
 	}
-	sent := len(c.clients.commands[id-raft.Client])
-	if a.Request == 0 {
-		a.Request = uint32(sent)
+
+	sent := c.RequestCount(id)
+	number := a.Request
+	if number == 0 {
+		number = uint32(sent) // The default is the client's latest request.
 	}
-	if a.Request == 0 || int(a.Request) > sent {
-		return 0, RejectNoRequest.Errorf("%s has no request %d: it has sent %d so far", id, a.Request, sent)
+	if number == 0 || int(number) > sent {
+		return 0, RejectNoRequest.Errorf("%s has no request %d: it has sent %d so far", id, number, sent)
 	}
-	return raft.NewRequestID(id, a.Request), nil
+	return raft.NewRequestID(id, number), nil
 }
 
 // submitRequest performs a [Request] action. It first opens a session if the command needs one.
@@ -143,6 +165,7 @@ func (c *Cluster) submitRequest(a Action) error {
 	if err := c.startNewNodes(a.Command, a.Node); err != nil {
 		return err
 	}
+
 	if c.config.Rules.NeedsSession(a.Command) && !c.clients.sessions[id-raft.Client].open {
 		c.registerAndQueue(id, a)
 		return nil
@@ -153,9 +176,12 @@ func (c *Cluster) submitRequest(a Action) error {
 
 // sendCommand makes the client id send the command of the action a for the first time.
 func (c *Cluster) sendCommand(id raft.NodeID, a Action) {
-	c.sendNewRequest(id, a.Node, a.Command, a.Hold, 0)
-	if s := &c.clients.sessions[id-raft.Client]; a.Command == raft.Register {
-		s.registerRequest, s.open = uint32(len(c.clients.commands[id-raft.Client])), false
+	c.sendNewRequest(id, a.Node, a.Command, a.Hold, noCause)
+	if a.Command == raft.Register {
+		// An explicit registration replaces the client's session.
+		session := &c.clients.sessions[id-raft.Client]
+		session.registerRequest = uint32(c.RequestCount(id))
+		session.open = false
 	}
 }
 
@@ -163,7 +189,7 @@ func (c *Cluster) sendCommand(id raft.NodeID, a Action) {
 func (c *Cluster) sendNewRequest(client, at raft.NodeID, command string, h HoldMode, cause int) {
 	requestID := c.clients.assignRequestID(client, command)
 	c.clients.setHold(requestID, h)
-	c.sendRequest(pendingRequest{id: requestID, target: at, cause: cause}, h == HoldRequest || h == HoldBoth, "")
+	c.sendRequest(pendingRequest{id: requestID, target: at, cause: cause}, h, "")
 }
 
 // assignRequestID records a new command of client id and returns its request ID.
@@ -188,7 +214,7 @@ func (c *Cluster) retryRequest(a Action) error {
 func (c *Cluster) resendRequest(requestID raft.RequestID, to raft.NodeID, h HoldMode) {
 	r, _ := c.clients.removePending(requestID)
 	c.clients.setHold(requestID, h)
-	c.sendRequest(pendingRequest{id: requestID, target: to, cause: r.cause}, h == HoldRequest || h == HoldBoth, textRetry)
+	c.sendRequest(pendingRequest{id: requestID, target: to, cause: r.cause}, h, textRetry)
 }
 
 // abandonRequest makes a client stop waiting for the response to a request.
@@ -199,11 +225,15 @@ func (c *Cluster) abandonRequest(a Action) error {
 	}
 	r, pending := c.clients.removePending(requestID)
 	if !pending {
-		return RejectNoRequest.Errorf("%s is no longer waiting for a response to request %d", requestID.Client(), requestID.Number())
+		return RejectNoRequest.Errorf("%s is no longer waiting for a response to request %d",
+			requestID.Client(), requestID.Number())
 	}
-	c.clients.open[requestID.Client()-raft.Client].remove(requestID)
+
+	clientIndex := requestID.Client() - raft.Client
+	c.clients.open[clientIndex].remove(requestID)
 	c.clients.abandoned = append(c.clients.abandoned, requestID)
-	c.clients.sessions[requestID.Client()-raft.Client].abandonRegistration(requestID)
+	c.clients.sessions[clientIndex].abandonRegistration(requestID)
+
 	c.recordEvent(event{
 		kind:  trace.Abandon,
 		node:  r.target,
@@ -220,41 +250,63 @@ func (s *clientState) commandOf(requestID raft.RequestID) string {
 // sendRequest sends the request r to the node r.target. Unless it is held, the request arrives
 // immediately while timers are manual, and after the network latency while they run. reason
 // explains why the request is being resent, and is empty for the first attempt.
-func (c *Cluster) sendRequest(r pendingRequest, held bool, reason string) {
-	from := r.id.Client()
+func (c *Cluster) sendRequest(r pendingRequest, hold HoldMode, reason string) {
+	isHeld := hold == HoldRequest || hold == HoldBoth
 	c.lastMessageID++
-	m := c.allocMessage(&raft.Message{Type: raft.ClientRequest, From: from, To: r.target, Serial: r.id, Text: c.clients.commandOf(r.id)})
-	open := c.clients.open[from-raft.Client]
-	m.Resent = !raft.IsRead(m.Text) && open.Send(r.id)
-	if c.config.Rules.NeedsSession(m.Text) {
-		m.Ack = open.Ack(r.id)
-	}
-	if c.interceptedRequest != nil {
-		*c.interceptedRequest = SentRequest{m, held}
+	m := c.beginAttempt(r.id, r.target)
+	if c.interceptedRequest != nil { // Detached clients have no network.
+		*c.interceptedRequest = SentRequest{Message: m, Held: isHeld}
 		c.clients.addPending(r)
 		return
 	}
-	p := packet{id: c.lastMessageID, from: from, due: c.now, cause: c.seq + 1, msg: m}
+
+	p := packet{id: c.lastMessageID, from: m.From, due: c.now, cause: c.nextSeq(), msg: m}
 	if c.timers.Running {
-		p.due = c.pickFate(from, r.target).due
+		p.due = c.pickFate(m.From, r.target).due
 		if c.config.Clients.Timeout > 0 {
 			r.deadline = c.now + c.config.Clients.Timeout
 		}
 	}
-	at := c.enqueue(r.target, p, c.timers.Running && !c.network.Reorder)
-	c.created = append(c.created[:0], trace.Message{ID: p.id, Message: p.msg})
+	inOrder := c.timers.Running && !c.network.Reorder
+	pos := c.enqueue(r.target, p, inOrder)
+
+	// The event of this attempt becomes the cause of the next attempt.
 	cause := r.cause
-	r.cause = c.seq + 1
+	r.cause = c.nextSeq()
 	c.clients.addPending(r)
-	c.recordEvent(event{kind: trace.ClientRequest, node: r.target, message: p.id, cause: cause,
-		change: trace.Change{Field: trace.Due, Value: uint64(p.due)}, extra: &eventExtra{created: c.created, text: reason}})
+	c.created = append(c.created[:0], trace.Message{ID: p.id, Message: m})
+	c.recordEvent(event{
+		kind:    trace.ClientRequest,
+		node:    r.target,
+		message: p.id,
+		cause:   cause,
+		change:  dueChange(p.due),
+		extra:   &eventExtra{created: c.created, text: reason},
+	})
+
 	switch {
-	case held:
-		c.packetAt(at).hold = trace.HeldManually
+	case isHeld:
+		c.packetAt(pos).hold = trace.HeldManually
 		c.recordEvent(event{kind: trace.Delay, node: r.target, message: p.id, cause: p.cause})
 	case !c.timers.Running && !c.paused.Has(r.target):
-		c.deliver(at)
+		c.deliver(pos)
 	}
+}
+
+// beginAttempt counts an attempt to send the request id to the node target, and returns the message to send.
+func (c *Cluster) beginAttempt(id raft.RequestID, target raft.NodeID) *raft.Message {
+	client := id.Client()
+	command := c.clients.commandOf(id)
+	m := c.allocMessage(&raft.Message{Type: raft.ClientRequest, From: client, To: target, Serial: id, Text: command})
+
+	open := c.clients.open[client-raft.Client]
+	if !raft.IsRead(command) { // Reads are not tracked, because they are safe to execute again.
+		m.Resent = open.Send(id)
+	}
+	if c.config.Rules.NeedsSession(command) {
+		m.Ack = open.Ack(id)
+	}
+	return m
 }
 
 // handleResponse processes the response that a client received in the previous event. A client that
@@ -264,33 +316,47 @@ func (c *Cluster) handleResponse(m *raft.Message) {
 	if c.onResponse != nil {
 		c.onResponse(m)
 	}
-	c.clients.open[m.Serial.Client()-raft.Client].Receive(m, c.config.Clients.Timeout > 0)
-	if m.Status != raft.Result && m.Status != raft.Rejected && c.config.Clients.Timeout > 0 {
-		i := slices.IndexFunc(c.clients.pending, func(r pendingRequest) bool { return r.id == m.Serial })
-		if i < 0 || m.Status == raft.Retry || c.clients.pending[i].redirects > c.size {
-			return
-		}
-		r, _ := c.clients.removePending(m.Serial)
-		r.target, r.cause, r.redirects = m.Leader, c.seq, r.redirects+1
-		c.sendRequest(r, false, textRedirected)
+	autoRetry := c.config.Clients.Timeout > 0
+	c.clients.open[m.Serial.Client()-raft.Client].Receive(m, autoRetry)
+
+	isFinal := m.Status == raft.Result || m.Status == raft.Rejected
+	switch {
+	case isFinal || !autoRetry:
+		c.clients.removePending(m.Serial)
+	case m.Status != raft.Retry:
+		c.followRedirect(m)
+	}
+}
+
+// followRedirect resends a request to the leader that the response m names, if the request is still pending.
+func (c *Cluster) followRedirect(m *raft.Message) {
+	i := c.clients.pendingIndex(m.Serial)
+	if i < 0 {
 		return
 	}
-	c.clients.removePending(m.Serial)
+	if c.clients.pending[i].redirects > c.size {
+		return // The redirects have gone in a circle, so the client waits for its timeout.
+	}
+
+	r, _ := c.clients.removePending(m.Serial)
+	r.target = m.Leader
+	r.cause = c.seq
+	r.redirects++
+	c.sendRequest(r, HoldNone, textRedirected)
 }
 
 // retryAtNextNode resends a request to the next node after the client's timeout expires.
 func (c *Cluster) retryAtNextNode(requestID raft.RequestID) {
 	r, _ := c.clients.removePending(requestID)
-	r.target, r.redirects = r.target%raft.NodeID(c.size)+1, 0
-	c.sendRequest(r, false, fmt.Sprintf(textTimedOut, c.config.Clients.Timeout))
+	r.target = r.target%raft.NodeID(c.size) + 1 // N-1 follows the last node.
+	r.redirects = 0
+	c.sendRequest(r, HoldNone, fmt.Sprintf(textTimedOut, c.config.Clients.Timeout))
 }
 
 // resetDeadlines restarts the timeout of every pending request at time now. It clears the deadlines
 // if timeout is 0 or timers are not running.
 func (s *clientState) resetDeadlines(now, timeout int64, running bool) {
-	if s.shared {
-		s.pending, s.shared = slices.Clone(s.pending), false
-	}
+	s.unsharePending()
 	for i := range s.pending {
 		s.pending[i].deadline = 0
 		if running && timeout > 0 {

@@ -17,7 +17,11 @@ type packet struct {
 	msg        *raft.Message
 }
 
-const numAddresses = int(raft.Client) + raft.MaxClients // Index 0 is unused, nodes are indexed by ID, and clients come last.
+// Index 0 is unused, nodes are indexed by ID, and clients come last.
+const numAddresses = int(raft.Client) + raft.MaxClients
+
+// allAddresses is the bitmask that has the bit of every address.
+const allAddresses = ^uint32(0)
 
 // inboxIndex returns the index of the inbox for the address id. All clients share one inbox.
 func inboxIndex(id raft.NodeID) raft.NodeID { return min(id, raft.Client) }
@@ -48,38 +52,44 @@ type Cluster struct {
 	// shortest timeout. Unlike electionDue, it is also maintained while timers are manual.
 	earliestElection [raft.MaxNodes + 1]int64
 	heartbeatDue     [numAddresses]int64
-	diskDue          [numAddresses]int64              // diskDue is the virtual time at which each node's oldest unflushed write becomes durable.
-	nodeConfigs      [numAddresses]*NodeConfig        // nodeConfigs holds each node's effective settings.
-	nodeOverrides    [raft.MaxNodes + 1]*NodeSettings // nodeOverrides holds the settings in which each node does not follow the cluster, or nil.
-	paused           raft.NodeSet
-	pausedAt         [numAddresses]int64
-	frozenClocks     raft.NodeSet // frozenClocks holds the paused nodes whose clocks are stopped too.
-	outbox           [numAddresses]trace.Queue[packet]
-	inbox            [numAddresses]trace.Queue[packet]
-	unordered        uint32 // unordered has a bit for each inbox in which a sender's messages may not be sorted by arrival time.
-	linkStates       [numAddresses][numAddresses]trace.LinkState
-	separation       separation
+	// diskDue is the virtual time at which each node's oldest unflushed write becomes durable.
+	diskDue     [numAddresses]int64
+	nodeConfigs [numAddresses]*NodeConfig // nodeConfigs holds each node's effective settings.
+	// nodeOverrides holds the settings in which each node does not follow the cluster, or nil.
+	nodeOverrides [raft.MaxNodes + 1]*NodeSettings
+	paused        raft.NodeSet
+	pausedAt      [numAddresses]int64
+	frozenClocks  raft.NodeSet // frozenClocks holds the paused nodes whose clocks are stopped too.
+	outbox        [numAddresses]trace.Queue[packet]
+	inbox         [numAddresses]trace.Queue[packet]
+	// unordered has a bit for each inbox in which a sender's messages may not be sorted by arrival time.
+	unordered  uint32
+	linkStates linkMatrix
+	separation separation
 
 	// shortestTimeout is the shortest minimum election timeout of any node, in milliseconds. It
 	// includes the cluster-wide setting, because a node can join with that setting at any time.
 	shortestTimeout int64
 
-	sharedNodes, sharedOut, sharedIn uint32 // These bitmasks mark the nodes, outboxes and inboxes that must be copied before a write.
+	// These bitmasks mark the nodes, outboxes and inboxes that must be copied before a write.
+	sharedNodes, sharedOut, sharedIn uint32
 	// ownsSuccessor has a bit for each node whose buffers this cluster owns. Such a node can be copied with the
 	// cheap Successor method instead of Clone.
 	ownsSuccessor uint32
 
-	seq         int // seq is the sequence number of the latest event.
-	action      int
-	move        int
-	unrecorded  bool
-	awaitedType raft.MessageType // awaitedType is the message type that the running delivery policy is waiting for before it stops.
+	seq        int // seq is the sequence number of the latest event.
+	action     int
+	move       int
+	unrecorded bool
+	// awaitedType is the message type that the running delivery policy is waiting for before it stops.
+	awaitedType raft.MessageType
 	outcome     moveOutcome
 	slab        []raft.Message  // slab is the current allocation block for messages.
 	created     []trace.Message // created is a scratch buffer for the messages that one input produces.
 	input       engine.Input    // input is a scratch value that avoids an allocation per input.
-	stepped     bool            // stepped is true if a node has processed an input that is not yet recorded as an event.
-	recorder    *recorder       // recorder writes the journal. It is nil if the cluster has no journal.
+	// stepped is true if a node has processed an input that is not yet recorded as an event.
+	stepped  bool
+	recorder *recorder // recorder writes the journal. It is nil if the cluster has no journal.
 
 	// losses holds the lost RPC messages that have not yet been reported to the nodes that made the calls.
 	// Copies of the cluster share the slice, so it must not be modified in place.
@@ -97,8 +107,9 @@ type Cluster struct {
 // moveOutcome records whether one step of a delivery policy elected a leader, sent or handled a
 // message, or responded to a client. The policy's stop condition tests these fields.
 type moveOutcome struct {
-	elected       raft.NodeID
-	sent, handled raft.NodeSet // sent and handled hold the nodes that sent or handled the type of message that the stop condition waits for.
+	elected raft.NodeID
+	// sent and handled hold the nodes that sent or handled the type of message that the stop condition waits for.
+	sent, handled raft.NodeSet
 	responded     bool
 }
 
@@ -111,25 +122,31 @@ func newCluster(config Config, journal *trace.Journal) (*Cluster, error) {
 	if err := config.Validate(); err != nil {
 		return nil, err
 	}
+
 	c := &Cluster{
 		config:        &config,
 		size:          config.Nodes,
 		network:       config.Network,
 		timers:        config.Timers,
 		random:        randomSource{root: newRNG(config.Seed)},
-		ownsSuccessor: ^uint32(0),
+		ownsSuccessor: allAddresses,
 	}
 	c.attachJournal(journal)
+
+	// A node's lease depends on the shortest timeout in the cluster, so that must be known before any node is created.
 	voters := raft.FirstNodes(config.Nodes)
 	c.shortestTimeout = config.Timers.ElectionMin
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
 		c.shortestTimeout = min(c.shortestTimeout, config.initialNodeConfig(id).ElectionMin)
 	}
+
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
-		if c.createNode(id); c.err != nil {
+		c.createNode(id)
+		if c.err != nil {
 			return nil, c.err
 		}
 	}
+
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
 		c.up = c.up.With(id)
 		c.updateTimers(id, raft.Restart, raft.Keep)
@@ -139,17 +156,20 @@ func newCluster(config Config, journal *trace.Journal) (*Cluster, error) {
 	return c, nil
 }
 
-// createNode creates the node id with an empty log.
+// createNode creates the node id with an empty log. If that fails, it sets c.err.
 func (c *Cluster) createNode(id raft.NodeID) {
-	members := raft.Configuration{Voters: raft.FirstNodes(c.config.Nodes)}
 	config := c.configWithCurrentTimers()
 	nodeConfig := config.initialNodeConfig(id)
-	c.nodeConfigs[id], c.nodeOverrides[id] = &nodeConfig, nodeConfig.overrides(config)
+	c.nodeConfigs[id] = &nodeConfig
+	c.nodeOverrides[id] = nodeConfig.overrides(config)
+
 	options := c.nodeOptions(id)
-	options.Configuration, options.Seed = members, c.config.Seed
+	options.Configuration = raft.Configuration{Voters: raft.FirstNodes(c.config.Nodes)}
+	options.Seed = c.config.Seed
 	c.nodes[id] = c.config.implementation().New(options)
+
 	if err := c.nodes[id].Observe().Err; err != nil && c.err == nil {
-		c.err = &NodeError{id, err}
+		c.err = &NodeError{Node: id, Err: err}
 	}
 }
 
@@ -157,7 +177,13 @@ func (c *Cluster) createNode(id raft.NodeID) {
 // node measures both timeouts on its own clock, so a clock that drifts too far still breaks a lease.
 func (c *Cluster) nodeOptions(id raft.NodeID) engine.Options {
 	n := c.nodeConfigs[id]
-	o := engine.Options{ID: id, Rules: n.Rules, MinElectionTimeout: n.ToClusterTime(n.ElectionMin), SlowDisk: c.config.Disk.Buffered}
+	o := engine.Options{
+		ID:                 id,
+		Rules:              n.Rules,
+		MinElectionTimeout: n.ToClusterTime(n.ElectionMin),
+		SlowDisk:           c.config.Disk.Buffered,
+	}
+
 	// A leader gives up its lease when LeaseTimeout changes. It must do so after a new cluster-wide timeout too,
 	// because its followers then refuse to vote for a different time.
 	hasNewTimeout := c.timers.ElectionMin != c.config.Timers.ElectionMin
@@ -196,26 +222,37 @@ func (c *Cluster) Observe(id raft.NodeID) engine.Observation { return c.nodes[id
 
 // Clone returns an independent copy of the cluster. The copy does not record a journal.
 func (c *Cluster) Clone() *Cluster {
-	d := *c
-	d.recorder, d.slab, d.created, d.onStep, d.onResponse, d.yield = nil, nil, nil, nil, nil, nil
-	if c.sharedNodes&c.sharedOut&c.sharedIn != ^uint32(0) { // Several goroutines may clone a checkpoint, so it must not be written to.
-		c.sharedNodes, c.sharedOut, c.sharedIn = ^uint32(0), ^uint32(0), ^uint32(0)
+	// Both sides must now copy a node or a queue before they modify it. Several goroutines may clone a checkpoint,
+	// which is already marked and must not be written to.
+	isAllShared := c.sharedNodes&c.sharedOut&c.sharedIn == allAddresses
+	if !isAllShared {
+		c.sharedNodes, c.sharedOut, c.sharedIn = allAddresses, allAddresses, allAddresses
 	}
-	d.sharedNodes, d.sharedOut, d.sharedIn, d.ownsSuccessor = ^uint32(0), ^uint32(0), ^uint32(0), 0
-	d.clients = c.clients.clone()
-	return &d
+
+	clone := *c
+	clone.clients = c.clients.clone()
+
+	// The journal, the buffers and the callbacks stay with the original.
+	clone.recorder = nil
+	clone.ownsSuccessor = 0
+	clone.slab, clone.created = nil, nil
+	clone.onStep, clone.onResponse, clone.yield = nil, nil, nil
+	return &clone
 }
 
 // cloneForCheckpoint returns a clone for long-term storage. It copies the queues eagerly, so that c
 // can keep using its allocated queue buffers.
 func (c *Cluster) cloneForCheckpoint() *Cluster {
+	// Clone marks the queues of c as shared, which they are not once the clone has its own copies.
 	sharedOut, sharedIn := c.sharedOut, c.sharedIn
-	d := c.Clone()
+	clone := c.Clone()
 	c.sharedOut, c.sharedIn = sharedOut, sharedIn
-	for id := range d.inbox {
-		d.outbox[id], d.inbox[id] = c.outbox[id].Clone(), c.inbox[id].Clone()
+
+	for id := range clone.inbox {
+		clone.outbox[id] = c.outbox[id].Clone()
+		clone.inbox[id] = c.inbox[id].Clone()
 	}
-	return d
+	return clone
 }
 
 // Fingerprint returns a hash of the state that determines the cluster's future behavior, excluding
@@ -223,27 +260,46 @@ func (c *Cluster) cloneForCheckpoint() *Cluster {
 // same configuration and fingerprint respond identically to the same actions. The cost is linear in
 // the number of nodes, pending messages and pending requests.
 func (c *Cluster) Fingerprint() uint64 {
-	h := raft.Mix(uint64(c.up)<<1|boolToUint(c.timers.Running), uint64(c.size))
-	h = raft.Mix(raft.Mix(h, uint64(c.network.LatencyMin)), uint64(c.network.LatencyMax))
-	h = raft.Mix(h, uint64(c.network.Loss)<<32|uint64(c.network.Duplicate)<<1|boolToUint(c.network.Reorder))
-	h = raft.Mix(h, uint64(c.timers.ElectionMin<<32|c.timers.ElectionMax<<16|c.timers.Heartbeat))
-	h = raft.Mix(h, uint64(c.paused)<<16|uint64(c.frozenClocks))
-	for _, o := range c.linkOverrides {
-		h = raft.MixString(raft.Mix(h, uint64(o.from)<<8|uint64(o.to)), o.settings.describe())
-	}
+	h := c.fingerprintSettings()
 	h = c.clients.mixFingerprint(h)
 	for _, l := range c.losses {
 		h = raft.Mix(h, l.msg.Digest())
 	}
+
+	const numLinkStates = 3 // Each link state is added as one digit in this base.
 	for id := 1; id <= c.size; id++ {
 		h = raft.Mix(h, c.nodes[id].Fingerprint())
 		for to := 1; to <= c.size; to++ {
-			h = h*3 + uint64(c.linkStates[id][to])
-			h = h*3 + uint64(c.separation.linkState(raft.NodeID(to), c.separation.group[id]))
+			// A node that is later added through the node id gets the link state ofNewNode.
+			ofNewNode := c.separation.linkState(raft.NodeID(to), c.separation.group[id])
+			h = h*numLinkStates + uint64(c.linkStates[id][to])
+			h = h*numLinkStates + uint64(ofNewNode)
 		}
-		h = mixQueue(mixQueue(h, c.outbox[id].All()), c.inbox[id].All())
+		h = mixQueue(h, c.outbox[id].All())
+		h = mixQueue(h, c.inbox[id].All())
 	}
 	return mixQueue(h, c.inbox[raft.Client].All())
+}
+
+// fingerprintSettings returns a hash of the network and timer settings, and of which nodes are up or paused.
+// The shifts pack small values into one word. A node set or a duration fits in 16 bits, and a node ID in 8.
+func (c *Cluster) fingerprintSettings() uint64 {
+	running := uint64(c.up)<<1 | boolToUint(c.timers.Running)
+	faults := uint64(c.network.Loss)<<32 | uint64(c.network.Duplicate)<<1 | boolToUint(c.network.Reorder)
+	durations := uint64(c.timers.ElectionMin<<32 | c.timers.ElectionMax<<16 | c.timers.Heartbeat)
+	pauses := uint64(c.paused)<<16 | uint64(c.frozenClocks)
+
+	h := raft.Mix(running, uint64(c.size))
+	h = raft.Mix(h, uint64(c.network.LatencyMin))
+	h = raft.Mix(h, uint64(c.network.LatencyMax))
+	h = raft.Mix(h, faults)
+	h = raft.Mix(h, durations)
+	h = raft.Mix(h, pauses)
+	for _, o := range c.linkOverrides {
+		h = raft.Mix(h, uint64(o.from)<<8|uint64(o.to))
+		h = raft.MixString(h, o.settings.describe())
+	}
+	return h
 }
 
 func mixQueue(h uint64, q []packet) uint64 {
@@ -258,50 +314,75 @@ func mixQueue(h uint64, q []packet) uint64 {
 // obtained by applying all of the cluster's events in order.
 func (c *Cluster) State() *trace.State {
 	s := trace.NewState(c.config.Nodes)
+	s.Seq = c.seq
+	s.Time = c.now
+	s.Running = c.timers.Running
+	s.Client = toTraceQueue(c.inbox[raft.Client].All())
+
+	// Membership changes may have added nodes. Index 0 is unused.
 	for len(s.Nodes) <= c.size {
 		s.Nodes = append(s.Nodes, trace.NodeState{})
 	}
-	s.Seq, s.Time, s.Running = c.seq, c.now, c.timers.Running
 	for id := raft.NodeID(1); int(id) <= c.size; id++ {
-		observed, n := c.nodes[id].Observe(), &s.Nodes[id]
-		n.Visible = *observed.Visible
-		n.Up, n.Foreign = c.up.Has(id), c.config.Implementation != nil
-		n.Log = observed.Log
-		n.StateMachine = append(n.StateMachine, observed.Pairs...)
-		n.Responses = append(n.Responses, observed.Responses...)
-		n.Paused, n.Overrides = c.pauseState(id), c.nodeOverrides[id].describe()
-		n.ElectionDue, n.HeartbeatDue, n.DiskDue = c.electionDue[id], c.heartbeatDue[id], c.diskDue[id]
-		n.Outbox, n.Inbox = toTraceQueue(c.outbox[id].All()), toTraceQueue(c.inbox[id].All())
+		c.readNodeState(id, &s.Nodes[id])
 		for to := 1; to <= c.size; to++ {
 			s.Links[id][to] = c.linkStates[id][to]
 		}
 	}
+
 	for _, o := range c.linkOverrides {
-		s.Nodes[o.from].LinkOverrides = append(s.Nodes[o.from].LinkOverrides, trace.LinkOverride{To: o.to, Text: o.settings.describe()})
+		sender := &s.Nodes[o.from]
+		sender.LinkOverrides = append(sender.LinkOverrides, trace.LinkOverride{To: o.to, Text: o.settings.describe()})
 	}
-	s.Client = toTraceQueue(c.inbox[raft.Client].All())
 	return s
 }
 
+// readNodeState fills the new value n with the visible state of the node id, except for its link overrides.
+func (c *Cluster) readNodeState(id raft.NodeID, n *trace.NodeState) {
+	observed := c.nodes[id].Observe()
+	n.Visible = *observed.Visible
+	n.Log = observed.Log
+	n.StateMachine = append(n.StateMachine, observed.Pairs...)
+	n.Responses = append(n.Responses, observed.Responses...)
+
+	n.Up = c.up.Has(id)
+	n.Foreign = c.config.Implementation != nil
+	n.Paused = c.pauseState(id)
+	n.Overrides = c.nodeOverrides[id].describe()
+
+	n.ElectionDue = c.electionDue[id]
+	n.HeartbeatDue = c.heartbeatDue[id]
+	n.DiskDue = c.diskDue[id]
+
+	n.Outbox = toTraceQueue(c.outbox[id].All())
+	n.Inbox = toTraceQueue(c.inbox[id].All())
+}
+
+// toTraceQueue converts pending messages to the form in which a [trace.State] holds them.
 func toTraceQueue(q []packet) trace.Queue[trace.Packet] {
 	var out []trace.Packet
 	for _, p := range q {
-		out = append(out, trace.Packet{Message: trace.Message{ID: p.id, DuplicateOf: p.parent, Message: p.msg}, Due: p.due, Hold: p.hold})
+		m := trace.Message{ID: p.id, DuplicateOf: p.parent, Message: p.msg}
+		out = append(out, trace.Packet{Message: m, Due: p.due, Hold: p.hold})
 	}
 	return trace.QueueOf(out)
 }
 
 // mutableNode returns the node id, first copying it if it is shared with a clone.
 func (c *Cluster) mutableNode(id raft.NodeID) engine.Node {
-	if c.sharedNodes&(1<<id) != 0 {
-		if c.ownsSuccessor&(1<<id) != 0 {
-			c.nodes[id] = c.nodes[id].Successor()
-		} else {
-			c.nodes[id] = c.nodes[id].Clone()
-		}
-		c.sharedNodes &^= 1 << id
-		c.ownsSuccessor |= 1 << id
+	bit := uint32(1) << id
+	if c.sharedNodes&bit == 0 {
+		return c.nodes[id]
 	}
+
+	// Successor is cheaper than Clone, but only the cluster that owns the node's buffers may use it.
+	if c.ownsSuccessor&bit != 0 {
+		c.nodes[id] = c.nodes[id].Successor()
+	} else {
+		c.nodes[id] = c.nodes[id].Clone()
+	}
+	c.sharedNodes &^= bit
+	c.ownsSuccessor |= bit
 	return c.nodes[id]
 }
 
@@ -331,17 +412,23 @@ type queuePos struct {
 	index  int
 }
 
+func inboxPos(id raft.NodeID, i int) queuePos  { return queuePos{node: id, index: i} }
+func outboxPos(id raft.NodeID, i int) queuePos { return queuePos{node: id, outbox: true, index: i} }
+
+// markUnordered notes that a sender's messages in the inbox of id may no longer be sorted by arrival time.
+func (c *Cluster) markUnordered(id raft.NodeID) { c.unordered |= 1 << id }
+
 // findMessage returns the position of the pending message id, or false if it is not pending.
 func (c *Cluster) findMessage(id trace.MessageID) (queuePos, bool) {
 	for at := raft.NodeID(1); at <= raft.Client; at++ {
 		for i, p := range c.outbox[at].All() {
 			if p.id == id {
-				return queuePos{at, true, i}, true
+				return outboxPos(at, i), true
 			}
 		}
 		for i, p := range c.inbox[at].All() {
 			if p.id == id {
-				return queuePos{at, false, i}, true
+				return inboxPos(at, i), true
 			}
 		}
 	}

@@ -79,12 +79,17 @@ func DefaultConfig() Config { return LatestVersion().Defaults }
 // Validate returns an error for the first invalid setting. The error names the setting and its
 // allowed range.
 func (c Config) Validate() error {
-	if impl := c.implementation(); !impl.Capabilities().Rules && c.Rules != DefaultConfig().Rules {
-		return RejectUnsupported.Errorf("the rules cannot be changed: the nodes run the implementation %s, which has no configurable rules", impl.Name())
+	impl := c.implementation()
+	if !impl.Capabilities().Rules && c.Rules != DefaultConfig().Rules {
+		return RejectUnsupported.Errorf(
+			"the rules cannot be changed: the nodes run the implementation %s, which has no configurable rules",
+			impl.Name())
 	}
-	if impl := c.implementation(); c.Disk.Buffered && !impl.Capabilities().SlowDisk {
-		return RejectUnsupported.Errorf("the disk cannot be buffered: the implementation %s makes its writes durable immediately", impl.Name())
+	if c.Disk.Buffered && !impl.Capabilities().SlowDisk {
+		return RejectUnsupported.Errorf(
+			"the disk cannot be buffered: the implementation %s makes its writes durable immediately", impl.Name())
 	}
+
 	return firstError(
 		checkRange("nodes", int64(c.Nodes), 1, raft.MaxNodes),
 		validateParams(c.Rules),
@@ -103,8 +108,10 @@ func (c *Config) SetImplementation(name string) error {
 	if err != nil {
 		return err
 	}
-	if c.Implementation = impl; impl == (engine.Raftplay{}) {
-		c.Implementation = nil
+
+	c.Implementation = impl
+	if impl == (engine.Raftplay{}) {
+		c.Implementation = nil // The simulator recognizes package raft by nil.
 	}
 	return nil
 }

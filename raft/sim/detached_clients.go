@@ -25,6 +25,8 @@ type SentRequest struct {
 // DetachClients returns a copy of the cluster's clients.
 func (c *Cluster) DetachClients() DetachedClients {
 	d := DetachedClients{state: c.clients.clone(), config: c.config}
+
+	// Neither list covers the other. A read is never open, and a request that got an error may no longer be pending.
 	for _, r := range d.state.pending {
 		d.retryable = append(d.retryable, r.id)
 	}
@@ -65,7 +67,9 @@ func (d DetachedClients) Retry(id raft.RequestID, to raft.NodeID, hold HoldMode)
 // client may react in two ways. If it follows a redirect, redirected.Message is not nil. If its
 // session opens, queued holds the commands that waited for the session, and the caller must pass
 // them to Request.
-func (d DetachedClients) Receive(m *raft.Message, nodeCount int) (next DetachedClients, redirected SentRequest, queued []Action) {
+func (d DetachedClients) Receive(
+	m *raft.Message, nodeCount int,
+) (next DetachedClients, redirected SentRequest, queued []Action) {
 	next, redirected = d.update(func(c *Cluster) {
 		c.size = nodeCount
 		c.handleResponse(m)
@@ -98,14 +102,19 @@ func (d *DetachedClients) HasAbandoned(id raft.RequestID) bool {
 // response that opens it.
 func (d *DetachedClients) Session(client raft.NodeID) (open, opening bool) {
 	s := &d.state.sessions[client-raft.Client]
-	return s.open, !s.open && slices.ContainsFunc(d.state.pending, func(r pendingRequest) bool { return r.id == raft.NewRequestID(client, s.registerRequest) })
+	if s.open {
+		return true, false
+	}
+	registration := raft.NewRequestID(client, s.registerRequest)
+	return false, d.state.pendingIndex(registration) >= 0
 }
 
 // MayReact reports whether a response can make a client send a request without an action, because
 // the client follows redirects or has commands that wait for a session.
 func (d *DetachedClients) MayReact() bool {
-	return d.config.Clients.Timeout > 0 && len(d.retryable) > 0 ||
-		slices.ContainsFunc(d.state.sessions[:], func(s clientSession) bool { return len(s.queued) > 0 })
+	mayFollowRedirect := d.config.Clients.Timeout > 0 && len(d.retryable) > 0
+	hasQueuedCommands := func(s clientSession) bool { return len(s.queued) > 0 }
+	return mayFollowRedirect || slices.ContainsFunc(d.state.sessions[:], hasQueuedCommands)
 }
 
 // Fingerprint returns a hash of the state that determines the clients' future requests. The hash
@@ -113,21 +122,31 @@ func (d *DetachedClients) MayReact() bool {
 // same call to [Cluster.DetachClients]. If withResent is false, the hash ignores differences that
 // affect only [raft.Message.Resent].
 func (d *DetachedClients) Fingerprint(withResent bool) (h uint64) {
-	for _, id := range d.state.held { // A sum does not depend on the order.
-		h += raft.Mix(1, uint64(id))
+	// These two lists are summed, so that their order does not matter. The tags keep their elements apart.
+	const heldTag, pendingTag = 1, 2
+	for _, id := range d.state.held {
+		h += raft.Mix(heldTag, uint64(id))
 	}
-	for _, r := range d.state.pending {
-		if d.config.Clients.Timeout > 0 {
-			h += raft.Mix(uint64(r.redirects)+2, uint64(r.id))
+	if followsRedirects := d.config.Clients.Timeout > 0; followsRedirects {
+		for _, r := range d.state.pending {
+			h += raft.Mix(pendingTag+uint64(r.redirects), uint64(r.id))
 		}
 	}
+
 	for _, id := range d.retryable {
-		h = raft.MixString(raft.Mix(h, uint64(id)), d.state.commandOf(id))
+		h = raft.Mix(h, uint64(id))
+		h = raft.MixString(h, d.state.commandOf(id))
 	}
+
 	for i, open := range d.state.open {
-		h = open.mixFingerprint(d.state.sessions[i].mixFingerprint(h))
+		h = d.state.sessions[i].mixFingerprint(h)
+		h = open.mixFingerprint(h)
 		for _, r := range open {
-			h = raft.Mix(h, uint64(r.attempts)*boolToUint(withResent))
+			attempts := 0
+			if withResent {
+				attempts = r.attempts
+			}
+			h = raft.Mix(h, uint64(attempts))
 		}
 	}
 	return h

@@ -14,16 +14,20 @@ func (c *Cluster) applyFlush(a Action) error {
 	writes := int(c.nodes[a.Node].Observe().Disk.Writes)
 	switch {
 	case !c.config.Disk.Buffered:
-		return RejectNoWrite.Errorf("%s has nothing to flush: its disk is not buffered, so writes are durable immediately", a.Node)
+		return RejectNoWrite.Errorf(
+			"%s has nothing to flush: its disk is not buffered, so writes are durable immediately", a.Node)
 	case writes == 0:
 		return RejectNoWrite.Errorf("%s has no unflushed writes", a.Node)
 	case a.Count < 0 || a.Count > writes:
 		return RejectNoWrite.Errorf("there is no unflushed write %d: %s has %d", a.Count, a.Node, writes)
 	}
-	c.flush(a.Node, max(a.Count, 1)-1)
+
+	writeIndex := max(a.Count, 1) - 1 // a.Count is 1-based, and 0 also selects the oldest write.
+	c.flush(a.Node, writeIndex)
 	return nil
 }
 
+// flush makes one unflushed write of the node id durable. The oldest has the index 0.
 func (c *Cluster) flush(id raft.NodeID, writeIndex int) {
 	c.diskDue[id] = 0
 	c.stepAndRecord(id, trace.Flush, engine.Input{Kind: engine.Flush, Writes: writeIndex})
@@ -32,11 +36,16 @@ func (c *Cluster) flush(id raft.NodeID, writeIndex int) {
 // scheduleFlush picks the time at which the node's oldest unflushed write becomes durable, unless a
 // flush is already scheduled. It clears the deadline if no writes are pending.
 func (c *Cluster) scheduleFlush(id raft.NodeID) {
-	switch pending := c.nodes[id].Observe().Disk.Writes > 0; {
-	case !pending:
+	if c.nodes[id].Observe().Disk.Writes == 0 {
 		c.diskDue[id] = 0
-	case c.diskDue[id] == 0:
-		latency, r := c.nodeConfigs[id].DiskLatency, c.random.forDisk(c.now, id)
-		c.diskDue[id] = max(1, c.now+r.between(latency[0], latency[1]))
+		return
 	}
+	if c.diskDue[id] != 0 {
+		return
+	}
+
+	bounds := c.nodeConfigs[id].DiskLatency
+	r := c.random.forDisk(c.now, id)
+	latency := r.between(bounds[0], bounds[1])
+	c.diskDue[id] = max(1, c.now+latency) // A deadline of 0 would mean that no flush is scheduled.
 }

@@ -24,13 +24,14 @@ func (c *Cluster) forceConfiguration(survivors raft.NodeSet) error {
 	if err := c.checkNodeIDs(survivors); err != nil {
 		return err
 	}
-	var usedTerm raft.Term
+
+	var highestUsedTerm raft.Term
 	var ends [raft.MaxNodes + 1]logEnd
 	var distinctEnds []logEnd
 	for id := raft.NodeID(1); int(id) <= c.size; id++ {
 		state := c.nodes[id].Observe()
-		ends[id] = logEnd{state.Log.LastTerm(), state.Log.LastIndex()}
-		usedTerm = max(usedTerm, state.CurrentTerm, ends[id].term)
+		ends[id] = logEnd{term: state.Log.LastTerm(), index: state.Log.LastIndex()}
+		highestUsedTerm = max(highestUsedTerm, state.CurrentTerm, ends[id].term)
 		if survivors.Has(id) && !slices.Contains(distinctEnds, ends[id]) {
 			distinctEnds = append(distinctEnds, ends[id])
 		}
@@ -38,9 +39,13 @@ func (c *Cluster) forceConfiguration(survivors raft.NodeSet) error {
 	slices.SortFunc(distinctEnds, func(a, b logEnd) int {
 		return cmp.Or(cmp.Compare(a.term, b.term), cmp.Compare(a.index, b.index))
 	})
-	term, vote := usedTerm+raft.Term(len(distinctEnds)), raft.None
+
+	// Every survivor moves to the highest of the new terms, in which it has not voted.
+	term := highestUsedTerm + raft.Term(len(distinctEnds))
+	vote := raft.None
 	for _, id := range survivors.IDs() {
-		entryTerm := usedTerm + 1 + raft.Term(slices.Index(distinctEnds, ends[id]))
+		rank := slices.Index(distinctEnds, ends[id])
+		entryTerm := highestUsedTerm + 1 + raft.Term(rank)
 		entry := raft.EditedConfiguration(entryTerm, raft.Configuration{Voters: survivors})
 		c.applyEdit(id, &raft.Edit{Term: &term, Vote: &vote, Append: []raft.EditedEntry{entry}})
 	}

@@ -30,7 +30,10 @@ func (e *NodeError) Unwrap() error { return e.Err }
 // perform the action.
 func (c *Config) CheckSupported(a Action) error {
 	impl := c.implementation()
-	can, supported, feature := impl.Capabilities(), true, ""
+	can := impl.Capabilities()
+
+	supported := true // Every implementation supports the verbs that have no case.
+	var feature string
 	switch a.Do {
 	case EditNode, ForceConfiguration:
 		supported, feature = can.Edits, "editing a node's state"
@@ -61,6 +64,7 @@ func (c *Config) CheckSupported(a Action) error {
 	case Tick:
 		supported, feature = can.Tick, "advancing the clock of a single node"
 	}
+
 	if !supported {
 		return RejectUnsupported.Errorf("the implementation %s does not support %s", impl.Name(), feature)
 	}
@@ -75,17 +79,25 @@ func (c *Config) UnsupportedActions() map[string]string {
 		return nil
 	}
 	if c.Capabilities().Recorded {
-		return map[string]string{"all": "This is a recording. To act on it, open the link in a Raftplay that runs the recorded program."}
+		const reason = "This is a recording. To act on it, open the link in a Raftplay that runs the recorded program."
+		return map[string]string{"all": reason}
 	}
+
 	reasons := map[string]string{}
 	check := func(key string, a Action) {
 		if err := c.CheckSupported(a); err != nil {
 			reasons[key] = err.Error()
 		}
 	}
-	for _, verb := range []Verb{EditNode, ForceConfiguration, Crash, Restart, Wipe, Campaign, StepDown, Compact, Transfer, Join, Leave, Flush, Override, Tick} {
+	optionalVerbs := []Verb{
+		EditNode, ForceConfiguration, Crash, Restart, Wipe, Campaign, StepDown,
+		Compact, Transfer, Join, Leave, Flush, Override, Tick,
+	}
+	for _, verb := range optionalVerbs {
 		check(string(verb), Action{Do: verb})
 	}
+
+	// Support for these verbs depends on the action's other fields, so an example stands for each variant.
 	check("heartbeat-to", Action{Do: Heartbeat, To: 1})
 	check("membership", Action{Do: Request, Command: "join N-1"})
 	check("freeze", Action{Do: Pause, FreezeClock: true})
@@ -104,10 +116,13 @@ func (c Config) WithImplementation(name string) (Config, error) {
 	if err != nil {
 		return c, err
 	}
+
 	s := SettingsOf(c)
 	s.Implementation = name
 	if !impl.Capabilities().Rules {
-		s.Profile, s.Rules, s.Params = "", nil, Params{}
+		s.Profile = ""
+		s.Rules = nil
+		s.Params = Params{}
 	}
 	return s.Config()
 }
@@ -142,7 +157,10 @@ func (c *Cluster) Inbox(id raft.NodeID) iter.Seq2[trace.MessageID, *raft.Message
 
 // HistoryBytes returns the sum of [engine.Observation.HistoryBytes] over all nodes.
 func (c *Cluster) HistoryBytes() (bytes int64) {
-	for id := 1; id <= c.size && c.config.Implementation != nil; id++ {
+	if c.config.Implementation == nil {
+		return 0
+	}
+	for id := 1; id <= c.size; id++ {
 		bytes += int64(c.nodes[id].Observe().HistoryBytes)
 	}
 	return bytes
@@ -170,11 +188,14 @@ func (c *Cluster) monitorStep(n engine.Node) {
 	if o.Request == nil {
 		return
 	}
-	if c.monitor = new(c.Monitor()); c.input.Kind == engine.Wipe {
+
+	c.monitor = new(c.Monitor()) // Clones share the monitor, so each step works on a copy.
+	if c.input.Kind == engine.Wipe {
 		c.monitor.Wipe(o.ID)
 		return
 	}
-	c.problems = c.monitor.Observe(monitor.Step{ID: c.seq + 1, Node: o.ID, Request: o.Request, Reply: o.Reply}).Problems
+	step := monitor.Step{ID: c.nextSeq(), Node: o.ID, Request: o.Request, Reply: o.Reply}
+	c.problems = c.monitor.Observe(step).Problems
 }
 
 // maxTickMs is the longest time that one [Tick] action can let pass, in milliseconds.
@@ -194,11 +215,14 @@ func (c *Cluster) tick(a Action) error {
 func (c *Cluster) stopFaultyNode(id raft.NodeID, fault *raft.Fault, cause int) {
 	c.markDown(id)
 	c.leaders = c.leaders.Without(id)
+
 	text := fault.Kind
 	if fault.PublicMessage != "" {
 		text += ": " + fault.PublicMessage
 	}
-	c.loseOutbox(id, c.recordEvent(event{kind: trace.Fault, node: id, cause: cause, extra: &eventExtra{text: text, debug: fault.Detail}}))
+	extra := &eventExtra{text: text, debug: fault.Detail}
+	seq := c.recordEvent(event{kind: trace.Fault, node: id, cause: cause, extra: extra})
+	c.loseOutbox(id, seq)
 }
 
 // loss is a lost message that has not been reported yet.
@@ -220,7 +244,8 @@ func (c *Cluster) scheduleLossReport(p *packet, cause int) {
 		caller = p.msg.To
 	}
 	if c.up.Has(caller) && len(c.losses) < maxLosses && c.config.Capabilities().Loss {
-		c.losses = append(slices.Clip(c.losses), loss{caller, p.id, p.msg, cause})
+		// Clones share the slice, so the append must copy it.
+		c.losses = append(slices.Clip(c.losses), loss{caller: caller, id: p.id, msg: p.msg, cause: cause})
 	}
 }
 
@@ -233,7 +258,7 @@ func (c *Cluster) reportLosses() {
 	for _, l := range losses {
 		switch {
 		case c.paused.Has(l.caller):
-			c.losses = append(slices.Clip(c.losses), l)
+			c.losses = append(slices.Clip(c.losses), l) // The report waits until the node resumes.
 		case c.up.Has(l.caller):
 			out := c.stepNode(l.caller, engine.Input{Kind: engine.Lost, Message: l.msg})
 			c.processOutput(event{kind: trace.LossReport, node: l.caller, message: l.id, cause: l.cause}, out)
@@ -252,8 +277,15 @@ func (r *Run) rollBack(seq int) {
 	if err != nil {
 		return
 	}
+
+	// A fork has its own recorder and inherits no callbacks.
+	restored.cluster.recorder = r.cluster.recorder
+	restored.cluster.onStep = r.cluster.onStep
+	restored.cluster.yield = r.cluster.yield
+
 	// Callers may hold pointers to the cluster and the journal, so both are restored in place.
-	restored.cluster.recorder, restored.cluster.onStep, restored.cluster.yield = r.cluster.recorder, r.cluster.onStep, r.cluster.yield
-	*r.cluster, *r.journal = *restored.cluster, *restored.journal
-	r.actions, r.checkpoints = restored.actions, restored.checkpoints
+	*r.cluster = *restored.cluster
+	*r.journal = *restored.journal
+	r.actions = restored.actions
+	r.checkpoints = restored.checkpoints
 }

@@ -42,10 +42,11 @@ func (c *Cluster) MaxLatency(from, to raft.NodeID) int64 { return c.linkSettings
 // HasUnreliableLinks reports whether any link loses or duplicates messages at random.
 func (c *Cluster) HasUnreliableLinks() bool {
 	isUnreliable := func(l Network) bool { return l.Loss > 0 || l.Duplicate > 0 }
-	return isUnreliable(c.network) || slices.ContainsFunc(c.linkOverrides, func(o linkOverride) bool { return isUnreliable(c.network.With(&o.settings)) })
+	isUnreliableOverride := func(o linkOverride) bool { return isUnreliable(c.network.With(&o.settings)) }
+	return isUnreliable(c.network) || slices.ContainsFunc(c.linkOverrides, isUnreliableOverride)
 }
 
-// setNetwork applies a [SetNetwork] action.
+// setNetwork applies a [SetNetwork] action to the link that it names, or else to the whole network and the timers.
 func (c *Cluster) setNetwork(a Action) error {
 	if a.Network == nil && a.Timers == nil {
 		return errors.New("the network settings are missing")
@@ -53,6 +54,7 @@ func (c *Cluster) setNetwork(a Action) error {
 	if a.Node != raft.None || a.To != raft.None {
 		return c.overrideLink(a)
 	}
+
 	settings := cmp.Or(a.Network, &NetworkSettings{})
 	if err := settings.validate(); err != nil {
 		return err
@@ -61,8 +63,10 @@ func (c *Cluster) setNetwork(a Action) error {
 	if err != nil {
 		return err
 	}
+
 	changesOnlyTimers := a.Timers != nil && *settings == NetworkSettings{}
 	if !changesOnlyTimers {
+		// An omitted network setting returns to its initial value.
 		c.changeSettings(c.config.Network.With(settings), timers)
 		return nil
 	}
@@ -75,8 +79,12 @@ func (c *Cluster) setNetwork(a Action) error {
 
 // changeSettings replaces the cluster-wide network and timer settings, which must be valid.
 func (c *Cluster) changeSettings(network Network, timers Timers) {
-	text, changesTimers := c.describeChange(network, timers), timers != c.timers
-	c.network, c.timers = network, timers
+	text := c.describeChange(network, timers)
+	changesTimers := timers != c.timers
+	c.network = network
+	c.timers = timers
+
+	// The event holds all network settings, and all timer durations if any of them changes.
 	changes := []trace.Change{
 		{Field: trace.LatencyMin, Value: uint64(c.network.LatencyMin)},
 		{Field: trace.LatencyMax, Value: uint64(c.network.LatencyMax)},
@@ -91,6 +99,7 @@ func (c *Cluster) changeSettings(network Network, timers Timers) {
 			trace.Change{Field: trace.HeartbeatInterval, Value: uint64(timers.Heartbeat)})
 	}
 	seq := c.recordEvent(event{kind: trace.ConfigureNetwork, extra: &eventExtra{changes: changes, text: text}})
+
 	if changesTimers {
 		c.propagateTimers(seq)
 	}
@@ -98,19 +107,17 @@ func (c *Cluster) changeSettings(network Network, timers Timers) {
 
 // describeChange describes the given settings that differ from the current ones, or all network settings if none differs.
 func (c *Cluster) describeChange(network Network, timers Timers) string {
-	old, settings := c.network.Settings(), network.Settings()
-	changed := NetworkSettings{
-		Latency:          nilIfDefault(*old.Latency, *settings.Latency),
-		LossPercent:      nilIfDefault(*old.LossPercent, *settings.LossPercent),
-		DuplicatePercent: nilIfDefault(*old.DuplicatePercent, *settings.DuplicatePercent),
-		Reorder:          nilIfDefault(*old.Reorder, *settings.Reorder),
-	}
 	var parts []string
 	if network != c.network {
+		changed := diffNetwork(c.network, network)
 		parts = append(parts, changed.describe())
 	}
 	parts = append(parts, diffTimers(c.timers, timers).describe()...)
-	return cmp.Or(strings.Join(parts, ", "), settings.describe())
+
+	if len(parts) == 0 {
+		return network.Settings().describe()
+	}
+	return strings.Join(parts, ", ")
 }
 
 // overrideLink replaces the overrides of the link from a.Node to a.To with a.Network.
@@ -124,22 +131,38 @@ func (c *Cluster) overrideLink(a Action) error {
 	if a.Node == a.To {
 		return RejectSameNode.Errorf("%s has no link to itself", a.Node)
 	}
-	override, text := linkOverride{a.Node, a.To, *a.Network}, a.Network.describe()
-	at, found := slices.BinarySearchFunc(c.linkOverrides, override, func(x, y linkOverride) int {
+
+	// The settings hold pointers, so they are compared by their descriptions.
+	current := c.LinkOverrides(a.Node, a.To)
+	text := a.Network.describe()
+	if text == current.describe() {
+		return RejectNoChange.Errorf("the link from %s to %s already has these settings", a.Node, a.To)
+	}
+
+	c.replaceLinkOverride(linkOverride{from: a.Node, to: a.To, settings: *a.Network})
+	c.recordEvent(event{
+		kind:   trace.ConfigureLink,
+		node:   a.Node,
+		change: trace.Change{Field: trace.LinkTo, Value: uint64(a.To)},
+		extra:  &eventExtra{text: text},
+	})
+	return nil
+}
+
+// replaceLinkOverride makes o the override of its link, or removes that override if o has no settings. It builds a new
+// sorted slice, because clones share the old one.
+func (c *Cluster) replaceLinkOverride(o linkOverride) {
+	at, found := slices.BinarySearchFunc(c.linkOverrides, o, func(x, y linkOverride) int {
 		return cmp.Or(cmp.Compare(x.from, y.from), cmp.Compare(x.to, y.to))
 	})
-	before, after, previous := c.linkOverrides[:at], c.linkOverrides[at:], ""
+	before, after := c.linkOverrides[:at], c.linkOverrides[at:]
 	if found {
-		previous, after = after[0].settings.describe(), after[1:]
+		after = after[1:]
 	}
-	switch text {
-	case previous:
-		return RejectNoChange.Errorf("the link from %s to %s already has these settings", a.Node, a.To)
-	case "":
+
+	if o.settings == (NetworkSettings{}) {
 		c.linkOverrides = slices.Concat(before, after)
-	default:
-		c.linkOverrides = slices.Concat(before, []linkOverride{override}, after)
+	} else {
+		c.linkOverrides = slices.Concat(before, []linkOverride{o}, after)
 	}
-	c.recordEvent(event{kind: trace.ConfigureLink, node: a.Node, change: trace.Change{Field: trace.LinkTo, Value: uint64(a.To)}, extra: &eventExtra{text: text}})
-	return nil
 }

@@ -8,12 +8,17 @@ import (
 	"raftplay/raft/trace"
 )
 
+// linkMatrix holds the state of each link, indexed by sender and receiver.
+type linkMatrix = [numAddresses][numAddresses]trace.LinkState
+
 // separation records the isolations and the partition that are in effect. The link states cover only
 // the existing nodes, so the cluster needs it to decide which links of a new node are cut.
 type separation struct {
-	isolated     [raft.MaxNodes + 1]trace.LinkState // isolated is the state of each isolated node's links, and Open for other nodes.
-	group        [raft.MaxNodes + 1]uint8           // group is each node's partition group, or 0 if the node is in no group.
-	acrossGroups trace.LinkState                    // acrossGroups is the state of the links between two groups.
+	// isolated is the state of each isolated node's links, and Open for other nodes.
+	isolated [raft.MaxNodes + 1]trace.LinkState
+	// group is each node's partition group, or 0 if the node is in no group.
+	group        [raft.MaxNodes + 1]uint8
+	acrossGroups trace.LinkState // acrossGroups is the state of the links between two groups.
 }
 
 // release ends the isolation of the node id and takes the node out of its partition group.
@@ -39,13 +44,17 @@ func (c *Cluster) IsPartitioned() bool { return c.separation.group != [raft.MaxN
 func (c *Cluster) connectNewNode(id, contact raft.NodeID, cause int) {
 	group := c.separation.group[contact]
 	c.separation.group[id] = group
+
 	var cut []trace.Link
 	for other := raft.NodeID(1); other < id; other++ {
-		if state := c.separation.linkState(other, group); state != trace.Open {
-			c.linkStates[other][id], c.linkStates[id][other] = state, state
-			cut = append(cut, trace.Link{From: other, To: id, State: state}, trace.Link{From: id, To: other, State: state})
+		state := c.separation.linkState(other, group)
+		if state == trace.Open {
+			continue
 		}
+		c.linkStates[other][id], c.linkStates[id][other] = state, state
+		cut = append(cut, trace.Link{From: other, To: id, State: state}, trace.Link{From: id, To: other, State: state})
 	}
+
 	if len(cut) > 0 {
 		c.recordEvent(event{kind: trace.Network, cause: cause, extra: &eventExtra{links: cut}})
 	}
@@ -63,83 +72,108 @@ func (c *Cluster) applyToNetwork(a Action) error {
 	if err != nil {
 		return err
 	}
-	var changed []trace.Link
-	connected := raft.FirstNodes(c.size) // connected holds the nodes that have no cut link.
-	c.forEachLink(func(x, y raft.NodeID) {
-		if linkStates[x][y] != trace.Open {
-			connected = connected.Without(x).Without(y)
-		}
-		if linkStates[x][y] != c.linkStates[x][y] {
-			changed = append(changed, trace.Link{From: x, To: y, State: linkStates[x][y]})
-		}
-	})
+
+	// A node that is left without a cut link is no longer isolated or in a partition group.
+	changed, connected := c.diffLinkStates(&linkStates)
 	if a.Do == Isolate { // The only node of a cluster has no link to cut yet.
 		connected = connected.Without(a.Node)
 	}
 	for id := connected.Next(raft.None); id != raft.None; id = connected.Next(id) {
 		separated.release(id)
 	}
+
+	// An action that changes no link can still affect the links of future nodes.
 	extra := &eventExtra{links: changed}
-	switch {
-	case len(changed) > 0:
-	case separated.isolated == c.separation.isolated || a.Do == Partition:
-		return RejectNoChange.Errorf("the links are already in the requested state")
-	case a.Do == Isolate:
-		extra.text = fmt.Sprintf("%s is isolated from nodes that join later", a.Node)
-	default:
-		extra.text = "Nodes that join later are connected"
+	if len(changed) == 0 {
+		switch {
+		case separated.isolated == c.separation.isolated || a.Do == Partition:
+			return RejectNoChange.Errorf("the links are already in the requested state")
+		case a.Do == Isolate:
+			extra.text = fmt.Sprintf("%s is isolated from nodes that join later", a.Node)
+		default:
+			extra.text = "Nodes that join later are connected"
+		}
 	}
-	c.linkStates, c.separation = linkStates, separated
+
+	c.linkStates = linkStates
+	c.separation = separated
 	seq := c.recordEvent(event{kind: trace.Network, node: a.Node, extra: extra})
 	c.applyLinkStates(seq, a.Keep)
 	return nil
 }
 
+// diffLinkStates returns the links whose planned state differs from the current one, and the nodes whose planned links
+// are all open.
+func (c *Cluster) diffLinkStates(planned *linkMatrix) (changed []trace.Link, connected raft.NodeSet) {
+	connected = raft.FirstNodes(c.size)
+	c.forEachLink(func(from, to raft.NodeID) {
+		state := planned[from][to]
+		if state != trace.Open {
+			connected = connected.Without(from).Without(to)
+		}
+		if state != c.linkStates[from][to] {
+			changed = append(changed, trace.Link{From: from, To: to, State: state})
+		}
+	})
+	return changed, connected
+}
+
 // planLinkStates returns the link states and the separation that the network action a asks for. It does not change the cluster.
-func (c *Cluster) planLinkStates(a Action) (states [numAddresses][numAddresses]trace.LinkState, separated separation, err error) {
-	states, separated = c.linkStates, c.separation
-	state := trace.Cut // state is the new state of the links that the action names.
-	switch {
-	case a.Do == Rejoin || a.Do == ReconnectLink:
-		state = trace.Open
-	case a.Keep:
-		state = trace.Holding
-	}
+func (c *Cluster) planLinkStates(a Action) (links linkMatrix, separated separation, err error) {
+	links = c.linkStates
+	separated = c.separation
+	requested := requestedLinkState(&a)
+
 	switch a.Do {
 	case Isolate, Rejoin:
 		if err := c.checkNodeID(a.Node); err != nil {
-			return states, separated, err
+			return links, separated, err
 		}
-		separated.isolated[a.Node] = state
-		c.forEachLink(func(x, y raft.NodeID) {
-			if x == a.Node || y == a.Node {
-				states[x][y] = state
+		separated.isolated[a.Node] = requested
+		c.forEachLink(func(from, to raft.NodeID) {
+			if from == a.Node || to == a.Node {
+				links[from][to] = requested
 			}
 		})
+
 	case Partition:
 		group, err := c.groupIndexes(a.Groups)
 		if err != nil {
-			return states, separated, err
+			return links, separated, err
 		}
-		separated = separation{group: group, acrossGroups: state}
-		c.forEachLink(func(x, y raft.NodeID) {
-			states[x][y] = trace.Open
-			if group[x] != group[y] {
-				states[x][y] = state
+		// A partition replaces all earlier cuts and isolations.
+		separated = separation{group: group, acrossGroups: requested}
+		c.forEachLink(func(from, to raft.NodeID) {
+			links[from][to] = trace.Open
+			if group[from] != group[to] {
+				links[from][to] = requested
 			}
 		})
+
 	case Heal:
-		c.forEachLink(func(x, y raft.NodeID) { states[x][y] = trace.Open })
+		c.forEachLink(func(from, to raft.NodeID) { links[from][to] = requested })
+
 	case CutLink, ReconnectLink:
 		if err := errors.Join(c.checkNodeID(a.Node), c.checkNodeID(a.To)); err != nil {
-			return states, separated, err
+			return links, separated, err
 		}
 		if a.Node == a.To {
-			return states, separated, RejectSameNode.Errorf("%s has no link to itself", a.Node)
+			return links, separated, RejectSameNode.Errorf("%s has no link to itself", a.Node)
 		}
-		states[a.Node][a.To] = state
+		links[a.Node][a.To] = requested
 	}
-	return states, separated, nil
+	return links, separated, nil
+}
+
+// requestedLinkState returns the new state of the links that the network action a names.
+func requestedLinkState(a *Action) trace.LinkState {
+	switch {
+	case a.Do == Rejoin || a.Do == ReconnectLink || a.Do == Heal:
+		return trace.Open
+	case a.Keep:
+		return trace.Holding
+	}
+	return trace.Cut
 }
 
 // forEachLink calls do for each ordered pair of different nodes.
@@ -159,24 +193,27 @@ func (c *Cluster) forEachLink(do func(from, to raft.NodeID)) {
 func (c *Cluster) groupIndexes(sets []raft.NodeSet) ([raft.MaxNodes + 1]uint8, error) {
 	var group [raft.MaxNodes + 1]uint8
 	all := raft.FirstNodes(c.size)
+	lastGroup := uint8(len(sets) + 1)
 	for id := all.Next(raft.None); id != raft.None; id = all.Next(id) {
-		group[id] = uint8(len(sets) + 1)
-	}
-	var listed raft.NodeSet
-	for i, s := range sets {
-		switch {
-		case s == 0 || s&^all != 0:
-			return group, fmt.Errorf("group %d must list one or more nodes from N-1 to N-%d", i+1, c.size)
-		case s&listed != 0:
-			return group, fmt.Errorf("%s is in two groups", (s & listed).Next(raft.None))
-		}
-		listed |= s
-		for id := s.Next(raft.None); id != raft.None; id = s.Next(id) {
-			group[id] = uint8(i + 1)
-		}
+		group[id] = lastGroup
 	}
 	if len(sets) == 0 {
 		return group, errors.New("a partition needs at least one group of nodes")
+	}
+
+	var listed raft.NodeSet
+	for i, set := range sets {
+		if unknown := set &^ all; set == 0 || unknown != 0 {
+			return group, fmt.Errorf("group %d must list one or more nodes from N-1 to N-%d", i+1, c.size)
+		}
+		if repeated := set & listed; repeated != 0 {
+			return group, fmt.Errorf("%s is in two groups", repeated.Next(raft.None))
+		}
+
+		listed |= set
+		for id := set.Next(raft.None); id != raft.None; id = set.Next(id) {
+			group[id] = uint8(i + 1)
+		}
 	}
 	return group, nil
 }
@@ -186,22 +223,24 @@ func (c *Cluster) groupIndexes(sets []raft.NodeSet) ([raft.MaxNodes + 1]uint8, e
 // released if keep is true, and discarded otherwise.
 func (c *Cluster) applyLinkStates(seq int, keep bool) {
 	for to := raft.NodeID(1); int(to) <= c.size; to++ {
-		for i := 0; i < c.inbox[to].Len(); {
-			p, at := *c.inbox[to].At(i), queuePos{to, false, i}
+		for i := 0; i < c.inbox[to].Len(); i++ {
+			p := *c.inbox[to].At(i)
 			if p.from.IsClient() {
-				i++
-				continue
+				continue // A client's link cannot be cut.
 			}
-			switch state := c.linkStates[p.from][to]; {
-			case state == trace.Cut, state == trace.Open && p.hold == trace.HeldOnLink && !keep:
-				c.discardMessage(at, trace.Lose, seq)
-				continue
+
+			pos := inboxPos(to, i)
+			state := c.linkStates[p.from][to]
+			isReconnected := state == trace.Open && p.hold == trace.HeldOnLink
+			switch {
+			case isReconnected && keep:
+				c.releaseMessage(pos)
+			case isReconnected || state == trace.Cut:
+				c.discardMessage(pos, trace.Lose, seq)
+				i-- // The next message has moved to this index.
 			case state == trace.Holding && p.hold != trace.HeldOnLink:
-				c.holdAtLink(at, p.cause)
-			case state == trace.Open && p.hold == trace.HeldOnLink:
-				c.releaseMessage(at)
+				c.holdAtLink(pos, p.cause)
 			}
-			i++
 		}
 	}
 }

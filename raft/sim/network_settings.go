@@ -8,10 +8,13 @@ import (
 
 // NetworkSettings is the serialized form of [Network]. Every field is optional.
 type NetworkSettings struct {
-	Latency          *[2]int64 `json:"latency,omitempty"`          // Latency is the minimum and maximum message delay in milliseconds.
-	LossPercent      *Percent  `json:"lossPercent,omitempty"`      // LossPercent is the share of messages that are lost.
-	DuplicatePercent *Percent  `json:"duplicatePercent,omitempty"` // DuplicatePercent is the share of messages that arrive twice.
-	Reorder          *bool     `json:"reorder,omitempty"`
+	// Latency is the minimum and maximum message delay in milliseconds.
+	Latency *[2]int64 `json:"latency,omitempty"`
+	// LossPercent is the share of messages that are lost.
+	LossPercent *Percent `json:"lossPercent,omitempty"`
+	// DuplicatePercent is the share of messages that arrive twice.
+	DuplicatePercent *Percent `json:"duplicatePercent,omitempty"`
+	Reorder          *bool    `json:"reorder,omitempty"`
 }
 
 // Percent is a percentage from 0 to 100, in steps of 0.1.
@@ -44,15 +47,30 @@ func (n Network) Settings() *NetworkSettings {
 	}
 }
 
+// diffNetwork returns the settings in which after differs from before.
+func diffNetwork(before, after Network) NetworkSettings {
+	oldLatency := [2]int64{before.LatencyMin, before.LatencyMax}
+	newLatency := [2]int64{after.LatencyMin, after.LatencyMax}
+	return NetworkSettings{
+		Latency:          nilIfDefault(oldLatency, newLatency),
+		LossPercent:      nilIfDefault(PercentOf(before.Loss), PercentOf(after.Loss)),
+		DuplicatePercent: nilIfDefault(PercentOf(before.Duplicate), PercentOf(after.Duplicate)),
+		Reorder:          nilIfDefault(before.Reorder, after.Reorder),
+	}
+}
+
 // validate returns an error for the first invalid setting that s specifies.
 func (s *NetworkSettings) validate() error {
 	if s.Latency != nil {
 		low, high := s.Latency[0], s.Latency[1]
 		if low < 0 || high < low || high > maxDurationMs {
-			return fmt.Errorf("network.latency is %d to %d: it must be an ascending range within 0 to %d", low, high, maxDurationMs)
+			return fmt.Errorf("network.latency is %d to %d: it must be an ascending range within 0 to %d",
+				low, high, maxDurationMs)
 		}
 	}
-	return firstError(s.LossPercent.validate("network.lossPercent"), s.DuplicatePercent.validate("network.duplicatePercent"))
+	return firstError(
+		s.LossPercent.validate("network.lossPercent"),
+		s.DuplicatePercent.validate("network.duplicatePercent"))
 }
 
 // With returns n with the settings that s specifies, which must be valid.
@@ -84,7 +102,14 @@ func (s *NetworkSettings) describe() string {
 		parts = append(parts, fmt.Sprintf("duplication %g%%", *s.DuplicatePercent))
 	}
 	if s.Reorder != nil {
-		parts = append(parts, map[bool]string{true: "reordering on", false: "reordering off"}[*s.Reorder])
+		parts = append(parts, "reordering "+formatOnOff(*s.Reorder))
 	}
 	return strings.Join(parts, ", ")
+}
+
+func formatOnOff(isOn bool) string {
+	if isOn {
+		return "on"
+	}
+	return "off"
 }

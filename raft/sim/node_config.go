@@ -13,13 +13,17 @@ import (
 // NodeConfig is the complete set of effective settings of one node, which combines the cluster-wide
 // settings with the node's overrides.
 type NodeConfig struct {
-	Rules         raft.Rules
-	ElectionMin   int64 // ElectionMin, ElectionMax and Heartbeat have the same meaning as in [Timers], but are measured on the node's own clock.
+	Rules raft.Rules
+	// ElectionMin, ElectionMax and Heartbeat have the same meaning as in [Timers], but are measured on the node's own clock.
+	ElectionMin   int64
 	ElectionMax   int64
 	Heartbeat     int64
 	ClockPerMille int64    // ClockPerMille is the node's clock speed, from 100 to 10000. 1000 is normal speed.
 	DiskLatency   [2]int64 // DiskLatency is the minimum and maximum flush time in milliseconds. See [Disk].
 }
+
+// normalClockPerMille is the ClockPerMille of a clock that runs at the normal speed.
+const normalClockPerMille = 1000
 
 // NodeSettings is the serialized form of a node's overrides. Omitted fields inherit the
 // cluster-wide settings.
@@ -55,7 +59,14 @@ func (s ClockSpeed) validate() error {
 
 // defaultNodeConfig returns the settings of a node that has no overrides.
 func (c *Config) defaultNodeConfig() NodeConfig {
-	return NodeConfig{c.Rules, c.Timers.ElectionMin, c.Timers.ElectionMax, c.Timers.Heartbeat, 1000, [2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax}}
+	return NodeConfig{
+		Rules:         c.Rules,
+		ElectionMin:   c.Timers.ElectionMin,
+		ElectionMax:   c.Timers.ElectionMax,
+		Heartbeat:     c.Timers.Heartbeat,
+		ClockPerMille: normalClockPerMille,
+		DiskLatency:   [2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax},
+	}
 }
 
 // initialNodeConfig returns the settings that the node id starts with.
@@ -73,7 +84,11 @@ func (c *Config) resolveOverrides(s *NodeSettings) (NodeConfig, error) {
 	if err := setRules(&n.Rules, s.Rules); err != nil {
 		return n, err
 	}
-	s.applyTo(&n.Rules)
+	s.applyParams(&n.Rules)
+
+	if s.ElectionTimeout != nil {
+		n.ElectionMin, n.ElectionMax = s.ElectionTimeout[0], s.ElectionTimeout[1]
+	}
 	setIfPresent(&n.Heartbeat, s.HeartbeatInterval)
 	if s.ClockSpeed != nil {
 		if err := s.ClockSpeed.validate(); err != nil {
@@ -81,15 +96,13 @@ func (c *Config) resolveOverrides(s *NodeSettings) (NodeConfig, error) {
 		}
 		n.ClockPerMille = s.ClockSpeed.Thousandths()
 	}
-	if s.Disk != nil && !c.Disk.Buffered {
-		return n, RejectUnsupported.Errorf("a disk latency needs buffered disks, because writes are otherwise durable immediately: " +
-			"start the cluster with disk: {mode: buffered}")
-	}
+
 	if s.Disk != nil {
+		if !c.Disk.Buffered {
+			return n, RejectUnsupported.Errorf("a disk latency needs buffered disks, " +
+				"because writes are otherwise durable immediately: start the cluster with disk: {mode: buffered}")
+		}
 		n.DiskLatency = s.Disk.Latency
-	}
-	if s.ElectionTimeout != nil {
-		n.ElectionMin, n.ElectionMax = s.ElectionTimeout[0], s.ElectionTimeout[1]
 	}
 	return n, n.validate(c)
 }
@@ -101,8 +114,10 @@ func (c *Config) SetOverrides(overrides map[string]*NodeSettings) error {
 	for _, name := range slices.Sorted(maps.Keys(overrides)) {
 		id, known := raft.ParseNodeID(name)
 		if !known || int(id) > c.Nodes || overrides[name] == nil {
-			return RejectUnknownNode.Errorf("cannot override the settings of unknown node %.20q: the nodes are N-1 to N-%d", name, c.Nodes)
+			return RejectUnknownNode.Errorf(
+				"cannot override the settings of unknown node %.20q: the nodes are N-1 to N-%d", name, c.Nodes)
 		}
+
 		nodeConfig, err := c.resolveOverrides(overrides[name])
 		if err != nil {
 			return fmt.Errorf("overrides for %s: %w", id, err)
@@ -117,16 +132,22 @@ func (c *Config) SetOverrides(overrides map[string]*NodeSettings) error {
 // SetRule turns a rule on or off for every node, except those that override the rule.
 func (c *Config) SetRule(rule raft.Rule, on bool) {
 	for id := range c.Overrides {
-		if nodeConfig := &c.Overrides[id]; *nodeConfig != (NodeConfig{}) && rule.IsEnabled(nodeConfig.Rules) == rule.IsEnabled(c.Rules) {
+		// A node with any override has its own copy of all rules, including those that it inherits.
+		nodeConfig := &c.Overrides[id]
+		hasOverrides := *nodeConfig != NodeConfig{}
+		if hasOverrides && rule.IsEnabled(nodeConfig.Rules) == rule.IsEnabled(c.Rules) {
 			rule.Set(&nodeConfig.Rules, on)
 		}
 	}
 	rule.Set(&c.Rules, on)
 }
 
+// validate returns an error for the first setting of n that is invalid in a cluster with the configuration c.
 func (n NodeConfig) validate(c *Config) error {
 	if impl := c.implementation(); !impl.Capabilities().Rules && n.Rules != c.Rules {
-		return RejectUnsupported.Errorf("the rules cannot be changed: the nodes run the implementation %s, which has no configurable rules", impl.Name())
+		return RejectUnsupported.Errorf(
+			"the rules cannot be changed: the nodes run the implementation %s, which has no configurable rules",
+			impl.Name())
 	}
 	return firstError(
 		ClockSpeedOf(n.ClockPerMille).validate(),
@@ -137,17 +158,20 @@ func (n NodeConfig) validate(c *Config) error {
 		checkRange("heartbeatInterval", n.Heartbeat, 1, maxDurationMs))
 }
 
+// validateOverrides returns an error for the first node that has overrides but does not exist, or has an invalid one.
 func (c *Config) validateOverrides() error {
 	for id := range c.Overrides {
 		nodeConfig := c.Overrides[id]
-		switch {
-		case nodeConfig == (NodeConfig{}):
-		case id == 0 || id > c.Nodes:
-			return RejectUnknownNode.Errorf("cannot override the settings of unknown node %s: the nodes are N-1 to N-%d", raft.NodeID(id), c.Nodes)
-		default:
-			if err := nodeConfig.validate(c); err != nil {
-				return fmt.Errorf("overrides for %s: %w", raft.NodeID(id), err)
-			}
+		if nodeConfig == (NodeConfig{}) {
+			continue
+		}
+
+		if id == 0 || id > c.Nodes {
+			return RejectUnknownNode.Errorf(
+				"cannot override the settings of unknown node %s: the nodes are N-1 to N-%d", raft.NodeID(id), c.Nodes)
+		}
+		if err := nodeConfig.validate(c); err != nil {
+			return fmt.Errorf("overrides for %s: %w", raft.NodeID(id), err)
 		}
 	}
 	return nil
@@ -160,10 +184,12 @@ func (n NodeConfig) overrides(c *Config) *NodeSettings {
 	if n == defaults || n == (NodeConfig{}) {
 		return nil
 	}
+
+	defaultTimeout := [2]int64{defaults.ElectionMin, defaults.ElectionMax}
 	return &NodeSettings{
 		Rules:             diffRules(n.Rules, defaults.Rules),
 		Params:            diffParams(n.Rules, defaults.Rules),
-		ElectionTimeout:   nilIfDefault([2]int64{defaults.ElectionMin, defaults.ElectionMax}, [2]int64{n.ElectionMin, n.ElectionMax}),
+		ElectionTimeout:   nilIfDefault(defaultTimeout, [2]int64{n.ElectionMin, n.ElectionMax}),
 		HeartbeatInterval: nilIfDefault(defaults.Heartbeat, n.Heartbeat),
 		ClockSpeed:        nilIfDefault(ClockSpeedOf(defaults.ClockPerMille), ClockSpeedOf(n.ClockPerMille)),
 		Disk:              nilIfDefault(NodeDiskSettings{defaults.DiskLatency}, NodeDiskSettings{n.DiskLatency}),
@@ -177,24 +203,26 @@ func (s *NodeSettings) describe() string {
 	if s == nil {
 		return ""
 	}
+
 	var parts []string
-	add := func(format string, values ...any) { parts = append(parts, fmt.Sprintf(format, values...)) }
 	for _, rule := range raft.RuleList {
 		if on, overridden := s.Rules[rule.Name]; overridden {
-			add("%s %s", rule.Name, map[bool]string{true: "on", false: "off"}[on])
+			parts = append(parts, rule.Name+" "+formatOnOff(on))
 		}
 	}
-	for i, n := range s.Fields() {
-		if *n != nil {
-			add("%s %d", raft.Params[i].Name, **n)
+	for i, field := range s.Fields() { // The fields are in the order of raft.Params.
+		if value := *field; value != nil {
+			parts = append(parts, fmt.Sprintf("%s %d", raft.Params[i].Name, *value))
 		}
 	}
-	parts = append(parts, TimerDurations{s.ElectionTimeout, s.HeartbeatInterval}.describe()...)
+
+	timers := TimerDurations{ElectionTimeout: s.ElectionTimeout, HeartbeatInterval: s.HeartbeatInterval}
+	parts = append(parts, timers.describe()...)
 	if s.ClockSpeed != nil {
-		add("clock at %d ‰", s.ClockSpeed.Thousandths())
+		parts = append(parts, fmt.Sprintf("clock at %d ‰", s.ClockSpeed.Thousandths()))
 	}
 	if s.Disk != nil {
-		add("disk latency %s", formatMsRange(s.Disk.Latency))
+		parts = append(parts, "disk latency "+formatMsRange(s.Disk.Latency))
 	}
 	return strings.Join(parts, ", ")
 }
@@ -218,8 +246,8 @@ func (n *NodeConfig) ShortestElectionTimeout(op raft.TimerOp) int64 {
 // ToClusterTime converts ms milliseconds on the node's clock to cluster time. The result is at
 // least 1 ms for a clock that runs fast.
 func (n *NodeConfig) ToClusterTime(ms int64) int64 {
-	if n.ClockPerMille == 1000 {
+	if n.ClockPerMille == normalClockPerMille {
 		return ms
 	}
-	return max(1, ms*1000/n.ClockPerMille)
+	return max(1, ms*normalClockPerMille/n.ClockPerMille)
 }

@@ -19,8 +19,10 @@ type openRequest struct {
 	command  string
 }
 
+// index returns the position of the request id, or -1 if it is not open.
 func (o OpenRequests) index(id raft.RequestID) int {
-	if i := sort.Search(len(o), func(i int) bool { return o[i].id >= id }); i < len(o) && o[i].id == id {
+	i := sort.Search(len(o), func(i int) bool { return o[i].id >= id })
+	if i < len(o) && o[i].id == id {
 		return i
 	}
 	return -1
@@ -40,9 +42,10 @@ func (o *OpenRequests) Add(id raft.RequestID, command string) {
 func (o OpenRequests) Send(id raft.RequestID) (resent bool) {
 	i := o.index(id)
 	if i < 0 {
-		return true
+		return true // The request is no longer open, so its earlier attempts are unknown.
 	}
-	o[i].attempts, o[i].answered = o[i].attempts+1, false
+	o[i].attempts++
+	o[i].answered = false
 	return o[i].attempts > 1
 }
 
@@ -51,11 +54,17 @@ func (o OpenRequests) Send(id raft.RequestID) (resent bool) {
 func (o *OpenRequests) Receive(m *raft.Message, autoRetry bool) {
 	if m.Status == raft.Result || m.Status == raft.Rejected {
 		o.remove(m.Serial)
-	} else if i := o.index(m.Serial); i >= 0 {
-		r := &(*o)[i]
-		if r.answered = !autoRetry; m.NotApplied && r.attempts > 0 {
-			r.attempts--
-		}
+		return
+	}
+
+	i := o.index(m.Serial)
+	if i < 0 {
+		return
+	}
+	r := &(*o)[i]
+	r.answered = !autoRetry
+	if m.NotApplied && r.attempts > 0 {
+		r.attempts-- // Only the attempts that may have been applied count.
 	}
 }
 

@@ -11,7 +11,8 @@ import (
 // unless a.FreezeClock stops its clock too.
 func (c *Cluster) pause(a Action) error {
 	id := a.Node
-	c.paused, c.pausedAt[id] = c.paused.With(id), c.now
+	c.paused = c.paused.With(id)
+	c.pausedAt[id] = c.now
 	if a.FreezeClock {
 		c.frozenClocks = c.frozenClocks.With(id)
 	}
@@ -25,15 +26,18 @@ func (c *Cluster) resume(id raft.NodeID) error {
 	if !c.paused.Has(id) {
 		return RejectNodeNotPaused.Errorf("%s is not paused", id)
 	}
+
 	frozen := c.frozenClocks.Has(id)
-	c.paused, c.frozenClocks = c.paused.Without(id), c.frozenClocks.Without(id)
+	c.paused = c.paused.Without(id)
+	c.frozenClocks = c.frozenClocks.Without(id)
 	if !frozen {
 		c.recordEvent(event{kind: trace.Resume, node: id})
 		return nil
 	}
+
 	pausedFor := c.now - c.pausedAt[id]
 	for _, due := range []*int64{&c.electionDue[id], &c.earliestElection[id], &c.heartbeatDue[id]} {
-		if *due > 0 {
+		if *due > 0 { // A deadline of 0 belongs to a stopped timer.
 			*due += pausedFor
 		}
 	}
@@ -56,6 +60,7 @@ func (c *Cluster) pauseState(id raft.NodeID) trace.PauseState {
 // that use leases are reconfigured too.
 // A new disk latency restarts the flush in progress, so that a stall can end.
 func (c *Cluster) applyOverrides(a Action) error {
+	id := a.Node
 	config := c.configWithCurrentTimers()
 	nodeConfig := config.defaultNodeConfig()
 	if a.Overrides != nil {
@@ -64,26 +69,37 @@ func (c *Cluster) applyOverrides(a Action) error {
 			return err
 		}
 	}
+
 	// Removing an override is a change even if the cluster has since been given the same value.
 	overrides := nodeConfig.overrides(config)
-	if nodeConfig == *c.nodeConfigs[a.Node] && overrides.describe() == c.nodeOverrides[a.Node].describe() {
-		return RejectNoChange.Errorf("%s already has these settings", a.Node)
+	if nodeConfig == *c.nodeConfigs[id] && overrides.describe() == c.nodeOverrides[id].describe() {
+		return RejectNoChange.Errorf("%s already has these settings", id)
 	}
-	diskChanged := nodeConfig.DiskLatency != c.nodeConfigs[a.Node].DiskLatency
-	c.nodeConfigs[a.Node], c.nodeOverrides[a.Node] = &nodeConfig, overrides
-	if diskChanged && c.diskDue[a.Node] > 0 {
-		c.diskDue[a.Node] = 0
-		c.scheduleFlush(a.Node)
+
+	diskChanged := nodeConfig.DiskLatency != c.nodeConfigs[id].DiskLatency
+	c.nodeConfigs[id] = &nodeConfig
+	c.nodeOverrides[id] = overrides
+	if diskChanged && c.diskDue[id] > 0 {
+		c.diskDue[id] = 0
+		c.scheduleFlush(id)
 	}
-	before := c.shortestTimeout
+
+	oldShortestTimeout := c.shortestTimeout
 	c.updateShortestTimeout()
-	cause := c.configureNode(a.Node, 0)
-	for id := raft.NodeID(1); int(id) <= c.size && c.shortestTimeout != before; id++ {
-		if id != a.Node && c.nodeConfigs[id].Rules.LeaseReads {
+	seq := c.configureNode(id, noCause)
+	if c.shortestTimeout != oldShortestTimeout {
+		c.configureLeaseUsers(id, seq)
+	}
+	return nil
+}
+
+// configureLeaseUsers calls configureNode for each node that uses leases, other than the node except.
+func (c *Cluster) configureLeaseUsers(except raft.NodeID, cause int) {
+	for id := raft.NodeID(1); int(id) <= c.size; id++ {
+		if id != except && c.nodeConfigs[id].Rules.LeaseReads {
 			c.configureNode(id, cause)
 		}
 	}
-	return nil
 }
 
 // configureNode passes the node id its current options, and returns the sequence number of the
@@ -92,9 +108,10 @@ func (c *Cluster) configureNode(id raft.NodeID, cause int) int {
 	options := c.nodeOptions(id)
 	out := c.stepNode(id, engine.Input{Kind: engine.Configure, Settings: &options})
 	if !c.up.Has(id) {
-		out.Election, out.Heartbeat = raft.Keep, raft.Keep
+		out.Election, out.Heartbeat = raft.Keep, raft.Keep // The timers stay stopped until the node restarts.
 	}
 	c.updateTimers(id, out.Election, out.Heartbeat)
-	return c.recordEvent(event{kind: trace.Configure, node: id, cause: cause,
-		extra: &eventExtra{notes: out.Notes, text: c.nodeOverrides[id].describe()}})
+
+	extra := &eventExtra{notes: out.Notes, text: c.nodeOverrides[id].describe()}
+	return c.recordEvent(event{kind: trace.Configure, node: id, cause: cause, extra: extra})
 }

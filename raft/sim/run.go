@@ -89,7 +89,7 @@ func (r *Run) apply(a Action, shouldContinue func() bool) error {
 		if err != nil {
 			return err
 		}
-		r.actions.add(&a)
+		r.actions.add(&a) // runPolicy needs the action in the log for its checkpoints and to store an interruption.
 		r.runPolicy(&p, shouldContinue)
 	} else {
 		if err := r.cluster.applySingleAction(a); err != nil {
@@ -97,6 +97,7 @@ func (r *Run) apply(a Action, shouldContinue func() bool) error {
 		}
 		r.actions.add(&a)
 	}
+
 	r.actions.at(r.actions.len()).lastSeq = r.journal.Len()
 	r.maybeCheckpoint(nil)
 	return nil
@@ -104,15 +105,13 @@ func (r *Run) apply(a Action, shouldContinue func() bool) error {
 
 // runPolicy runs a policy until it ends or shouldContinue returns false.
 func (r *Run) runPolicy(p *policyRun, shouldContinue func() bool) {
-	for more := true; more; {
-		more = r.cluster.advancePolicy(p)
-		if more && !shouldContinue() {
+	for r.cluster.advancePolicy(p) {
+		if !shouldContinue() {
+			// A replay of the stored action must stop after the same move.
 			r.actions.at(r.actions.len()).Count = p.moves
-			more = false
+			return
 		}
-		if more {
-			r.maybeCheckpoint(p)
-		}
+		r.maybeCheckpoint(p)
 	}
 }
 
@@ -128,11 +127,12 @@ func (r *Run) maybeCheckpoint(p *policyRun) {
 	if r.cluster.seq-last.cluster.seq < r.interval || r.journal.SkippedCheckpoint() {
 		return
 	}
+
 	c := checkpoint{cluster: r.cluster.cloneForCheckpoint(), actions: r.actions.len()}
 	if p != nil {
-		c.actions--
-		q := *p
-		c.policy = &q
+		c.actions-- // The policy's action is in the log, but has not completed.
+		progress := *p
+		c.policy = &progress
 	}
 	r.checkpoints = append(r.checkpoints, c)
 }
@@ -142,7 +142,8 @@ func (r *Run) maybeCheckpoint(p *policyRun) {
 // events or actions, and the run can no longer be forked. Earlier forks are not affected.
 func (r *Run) ReleaseHistory() {
 	r.journal.ReleaseEvents()
-	r.actions, r.checkpoints = actionLog{released: r.actions.len()}, nil
+	r.actions = actionLog{released: r.actions.len()}
+	r.checkpoints = nil
 }
 
 // HasHistory reports whether the run holds all of its events and actions, which is true until
@@ -164,28 +165,44 @@ func (r *Run) Fork(seq int) (*Run, error) {
 	if seq < 0 || seq > r.journal.Len() {
 		return nil, fmt.Errorf("there is no event %d: the run has %d events", seq, r.journal.Len())
 	}
-	action, move, end := r.forkPoint(seq)
-	k := len(r.checkpoints) - 1
-	for r.checkpoints[k].cluster.seq > end {
-		k--
+
+	action, moves, end := r.forkPoint(seq)
+	checkpoints := r.checkpointsThrough(end)
+	nearest := checkpoints[len(checkpoints)-1]
+	fork := &Run{
+		cluster:     nearest.cluster.Clone(),
+		actions:     r.actions.prefix(action),
+		checkpoints: checkpoints,
+		interval:    r.interval,
 	}
-	from := r.checkpoints[k]
-	c := from.cluster.Clone()
-	f := &Run{cluster: c, actions: r.actions.prefix(action), interval: r.interval}
-	if move > 0 {
-		f.actions = r.actions.prefix(action - 1)
-		last := f.actions.add(&r.actions.at(action).Action)
-		last.Count, last.lastSeq = move, end
+	if moves > 0 {
+		// The logs share their actions, so the policy that is cut short needs its own copy.
+		fork.actions = r.actions.prefix(action - 1)
+		policy := fork.actions.add(&r.actions.at(action).Action)
+		policy.Count = moves
+		policy.lastSeq = end
 	}
-	c.yield = r.cluster.yield
-	if err := c.replayFromCheckpoint(&f.actions, from); err != nil {
+
+	fork.cluster.yield = r.cluster.yield
+	if err := fork.cluster.replayFromCheckpoint(&fork.actions, nearest); err != nil {
 		return nil, err
 	}
-	c.yield = nil
-	f.journal = r.journal.Prefix(end)
-	f.checkpoints = r.checkpoints[: k+1 : k+1]
-	c.attachJournal(f.journal)
-	return f, nil
+	fork.cluster.yield = nil
+
+	// The journal already has the replayed events, so it is attached only now.
+	fork.journal = r.journal.Prefix(end)
+	fork.cluster.attachJournal(fork.journal)
+	return fork, nil
+}
+
+// checkpointsThrough returns the checkpoints up to event seq, which must not precede the first checkpoint. Appending to
+// the result does not affect r.
+func (r *Run) checkpointsThrough(seq int) []checkpoint {
+	n := len(r.checkpoints)
+	for r.checkpoints[n-1].cluster.seq > seq {
+		n--
+	}
+	return slices.Clip(r.checkpoints[:n])
 }
 
 // Clone is like [Run.Fork] at the last event, but it replays nothing. r must have its history.
@@ -204,7 +221,11 @@ func (r *Run) Clone() *Run {
 // ForkWithoutHistory returns an independent run that continues from the end of r, and that behaves as
 // if [Run.ReleaseHistory] had been called on it. It works even if r has released its own history.
 func (r *Run) ForkWithoutHistory() *Run {
-	f := &Run{cluster: r.cluster.Clone(), journal: r.journal.CloneWithoutEvents(), actions: actionLog{released: r.actions.len()}}
+	f := &Run{
+		cluster: r.cluster.Clone(),
+		journal: r.journal.CloneWithoutEvents(),
+		actions: actionLog{released: r.actions.len()},
+	}
 	f.cluster.attachJournal(f.journal)
 	return f
 }
@@ -213,6 +234,7 @@ func (r *Run) ForkWithoutHistory() *Run {
 // action to retain, the number of that action's moves to retain (0 for all), and the sequence
 // number of the last retained event.
 func (r *Run) forkPoint(seq int) (action, move, end int) {
+	// Every fork includes the startup events, which belong to no action.
 	if seq == 0 {
 		return 0, 0, r.startupEventCount()
 	}
@@ -220,11 +242,16 @@ func (r *Run) forkPoint(seq int) (action, move, end int) {
 	if e.Action == 0 {
 		return 0, 0, r.startupEventCount()
 	}
-	end = r.actions.at(e.Action).lastSeq
-	if e.Move == 0 || e.Move == r.journal.Event(end).Move {
-		return e.Action, 0, end
+
+	actionEnd := r.actions.at(e.Action).lastSeq
+	isPolicy := e.Move != 0
+	if !isPolicy || e.Move == r.journal.Event(actionEnd).Move {
+		return e.Action, 0, actionEnd
 	}
-	for end = seq; r.journal.Event(end+1).Move == e.Move; {
+
+	// Another move follows, so the scan ends within the action.
+	end = seq
+	for r.journal.Event(end+1).Move == e.Move {
 		end++
 	}
 	return e.Action, e.Move, end
@@ -236,16 +263,12 @@ func (r *Run) startupEventCount() int { return r.cluster.config.Nodes }
 // replayFromCheckpoint applies the actions and policy moves that follow a checkpoint. The cluster c
 // must be a clone of that checkpoint.
 func (c *Cluster) replayFromCheckpoint(actions *actionLog, from checkpoint) error {
-	for i := from.actions + 1; i <= actions.len(); i++ {
+	first := from.actions + 1
+	for i := first; i <= actions.len(); i++ {
 		c.Yield()
 		action := actions.at(i).Action
-		if i == from.actions+1 && from.policy != nil {
-			p := *from.policy
-			p.action = action
-			if p.action.Count == 0 || p.moves < p.action.Count {
-				for c.advancePolicy(&p) {
-				}
-			}
+		if i == first && from.policy != nil {
+			c.resumePolicy(*from.policy, action)
 			continue
 		}
 		if err := c.Apply(action); err != nil {
@@ -253,4 +276,13 @@ func (c *Cluster) replayFromCheckpoint(actions *actionLog, from checkpoint) erro
 		}
 	}
 	return nil
+}
+
+// resumePolicy makes the remaining moves of the policy that a checkpoint saved as p. stored is the policy's action in
+// the log, whose Count differs from that in p if the policy was later cut short.
+func (c *Cluster) resumePolicy(p policyRun, stored Action) {
+	p.action = stored
+	for more := p.hasMovesLeft(); more; {
+		more = c.advancePolicy(&p)
+	}
 }

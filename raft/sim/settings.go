@@ -11,10 +11,12 @@ import (
 // Settings is the serialized form of a [Config], used in the API, links and data files. Every field
 // is optional. A setting has the same name, unit and keywords as in a scenario file.
 type Settings struct {
-	BehaviorVersion string          `json:"behaviorVersion,omitempty"` // BehaviorVersion supplies the profiles and defaults. Empty selects the latest.
-	Nodes           *int            `json:"nodes,omitempty"`
-	Profile         string          `json:"profile,omitempty"`
-	Rules           map[string]bool `json:"rules,omitempty"` // Rules turns individual rules on or off, using the names in raft.RuleList.
+	// BehaviorVersion supplies the profiles and defaults. Empty selects the latest.
+	BehaviorVersion string `json:"behaviorVersion,omitempty"`
+	Nodes           *int   `json:"nodes,omitempty"`
+	Profile         string `json:"profile,omitempty"`
+	// Rules turns individual rules on or off, using the names in raft.RuleList.
+	Rules map[string]bool `json:"rules,omitempty"`
 	Params
 	Timers  *TimerSettings   `json:"timers,omitempty"`
 	Network *NetworkSettings `json:"network,omitempty"`
@@ -22,7 +24,8 @@ type Settings struct {
 	Overrides map[string]*NodeSettings `json:"overrides,omitempty"`
 	Clients   *ClientSettings          `json:"clients,omitempty"`
 	Disk      *DiskSettings            `json:"disk,omitempty"`
-	SendMode  string                   `json:"sendMode,omitempty"` // SendMode is "immediate" or "manual". See Config.ManualSend.
+	// SendMode is "immediate" or "manual". See Config.ManualSend.
+	SendMode string `json:"sendMode,omitempty"`
 	// Implementation names the Raft implementation that the nodes run. Empty selects package raft.
 	Implementation string  `json:"implementation,omitempty"`
 	Seed           *uint64 `json:"seed,omitempty"`
@@ -51,9 +54,9 @@ type DiskSettings struct {
 type modeSetting struct{ name, off, on string }
 
 var (
-	timerModes = modeSetting{"timers.mode", "manual", "running"}
-	diskModes  = modeSetting{"disk.mode", "instant", "buffered"}
-	sendModes  = modeSetting{"sendMode", "immediate", "manual"}
+	timerModes = modeSetting{name: "timers.mode", off: "manual", on: "running"}
+	diskModes  = modeSetting{name: "disk.mode", off: "instant", on: "buffered"}
+	sendModes  = modeSetting{name: "sendMode", off: "immediate", on: "manual"}
 )
 
 // parse stores the meaning of keyword in isOn. An empty keyword leaves isOn unchanged.
@@ -96,27 +99,14 @@ func (s Settings) Config() (Config, error) {
 	if err != nil {
 		return DefaultConfig(), err
 	}
+
 	c := version.Defaults
 	setIfPresent(&c.Nodes, s.Nodes)
-	if s.Profile != "" {
-		p, err := version.Profile(s.Profile)
-		if err != nil {
-			return c, err
-		}
-		c.Rules = p.Rules
-	}
-	if err := setRules(&c.Rules, s.Rules); err != nil {
+	if err := s.applyRules(&c.Rules, version); err != nil {
 		return c, err
 	}
-	s.applyTo(&c.Rules)
-	if t := s.Timers; t != nil {
-		if err := timerModes.parse(t.Mode, &c.Timers.Running); err != nil {
-			return c, err
-		}
-		setIfPresent(&c.Timers.Heartbeat, t.HeartbeatInterval)
-		if t.ElectionTimeout != nil {
-			c.Timers.ElectionMin, c.Timers.ElectionMax = t.ElectionTimeout[0], t.ElectionTimeout[1]
-		}
+	if err := s.Timers.applyTo(&c.Timers); err != nil {
+		return c, err
 	}
 	if s.Network != nil {
 		if err := s.Network.validate(); err != nil {
@@ -128,13 +118,8 @@ func (s Settings) Config() (Config, error) {
 		setIfPresent(&c.Clients.Count, s.Clients.Count)
 		setIfPresent(&c.Clients.Timeout, s.Clients.Timeout)
 	}
-	if s.Disk != nil {
-		if err := diskModes.parse(s.Disk.Mode, &c.Disk.Buffered); err != nil {
-			return c, err
-		}
-		if s.Disk.Latency != nil {
-			c.Disk.LatencyMin, c.Disk.LatencyMax = s.Disk.Latency[0], s.Disk.Latency[1]
-		}
+	if err := s.Disk.applyTo(&c.Disk); err != nil {
+		return c, err
 	}
 	if err := sendModes.parse(s.SendMode, &c.ManualSend); err != nil {
 		return c, err
@@ -143,13 +128,61 @@ func (s Settings) Config() (Config, error) {
 		return c, err
 	}
 	setIfPresent(&c.Seed, s.Seed)
+
+	// The overrides come last, because a node inherits the cluster-wide settings that it omits.
 	if err := c.SetOverrides(s.Overrides); err != nil {
 		return c, err
 	}
-	if err := c.Validate(); err != nil {
-		return c, err
+	return c, c.Validate()
+}
+
+// applyRules sets rules to the profile that s names, if any, as version defines it. It then applies the individual
+// rules and parameters of s.
+func (s Settings) applyRules(rules *raft.Rules, version BehaviorVersion) error {
+	if s.Profile != "" {
+		profile, err := version.Profile(s.Profile)
+		if err != nil {
+			return err
+		}
+		*rules = profile.Rules
 	}
-	return c, nil
+
+	if err := setRules(rules, s.Rules); err != nil {
+		return err
+	}
+	s.applyParams(rules)
+	return nil
+}
+
+// applyTo copies the settings that s specifies into timers. s may be nil.
+func (s *TimerSettings) applyTo(timers *Timers) error {
+	if s == nil {
+		return nil
+	}
+
+	if err := timerModes.parse(s.Mode, &timers.Running); err != nil {
+		return err
+	}
+	setIfPresent(&timers.Heartbeat, s.HeartbeatInterval)
+	if s.ElectionTimeout != nil {
+		timers.ElectionMin, timers.ElectionMax = s.ElectionTimeout[0], s.ElectionTimeout[1]
+	}
+	return nil
+}
+
+// applyTo copies the settings that s specifies into disk. s may be nil.
+func (s *DiskSettings) applyTo(disk *Disk) error {
+	if s == nil {
+		return nil
+	}
+
+	if err := diskModes.parse(s.Mode, &disk.Buffered); err != nil {
+		return err
+	}
+	if s.Latency != nil {
+		disk.LatencyMin, disk.LatencyMax = s.Latency[0], s.Latency[1]
+	}
+	return nil
 }
 
 // setRules turns the named rules in r on or off. It returns an error for an unknown name.
@@ -183,16 +216,29 @@ func overrideSettings(c *Config) map[string]*NodeSettings {
 // Profile only if the rules exactly match a profile of some behavior version.
 func SettingsOf(c Config) Settings {
 	s := Settings{
-		Nodes: &c.Nodes, Rules: RulesByName(c.Rules), Params: ParamsOf(c.Rules),
-		Timers:  &TimerSettings{timerModes.format(c.Timers.Running), &[2]int64{c.Timers.ElectionMin, c.Timers.ElectionMax}, &c.Timers.Heartbeat},
-		Network: c.Network.Settings(),
-		Seed:    &c.Seed, SendMode: sendModes.format(c.ManualSend),
-		Overrides: overrideSettings(&c), Clients: &ClientSettings{&c.Clients.Count, &c.Clients.Timeout},
-		Disk: &DiskSettings{diskModes.format(c.Disk.Buffered), &[2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax}},
+		Nodes:  &c.Nodes,
+		Rules:  RulesByName(c.Rules),
+		Params: ParamsOf(c.Rules),
+		Timers: &TimerSettings{
+			Mode:              timerModes.format(c.Timers.Running),
+			ElectionTimeout:   &[2]int64{c.Timers.ElectionMin, c.Timers.ElectionMax},
+			HeartbeatInterval: &c.Timers.Heartbeat,
+		},
+		Network:   c.Network.Settings(),
+		Overrides: overrideSettings(&c),
+		Clients:   &ClientSettings{Count: &c.Clients.Count, Timeout: &c.Clients.Timeout},
+		Disk: &DiskSettings{
+			Mode:    diskModes.format(c.Disk.Buffered),
+			Latency: &[2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax},
+		},
+		SendMode: sendModes.format(c.ManualSend),
+		Seed:     &c.Seed,
 	}
 	if c.Implementation != nil {
 		s.Implementation = c.Implementation.Name()
 	}
+
+	// The versions are listed oldest first, so the newest match wins.
 	for _, version := range BehaviorVersions {
 		for _, p := range version.Profiles {
 			if p.Rules == c.Rules {
@@ -215,49 +261,74 @@ func RulesByName(r raft.Rules) map[string]bool {
 // MinimalSettings returns minimal settings for c. They name the closest profile and contain only the
 // values that differ from that profile and from the latest version's defaults.
 func MinimalSettings(c Config) Settings {
-	var s Settings
-	d := DefaultConfig()
-	profiles := LatestVersion().Profiles
-	profile, rules := profiles[0], diffRules(c.Rules, profiles[0].Rules)
-	for _, p := range profiles[1:] {
-		if other := diffRules(c.Rules, p.Rules); len(other) < len(rules) {
-			profile, rules = p, other
-			s.Profile = p.Name
-		}
+	defaults := DefaultConfig()
+	profile := findClosestProfile(c.Rules)
+	s := Settings{
+		Nodes:     nilIfDefault(defaults.Nodes, c.Nodes),
+		Rules:     diffRules(c.Rules, profile.Rules),
+		Params:    diffParams(c.Rules, profile.Rules),
+		Timers:    nilIfZero(diffTimerSettings(defaults.Timers, c.Timers)),
+		Network:   nilIfZero(diffNetwork(defaults.Network, c.Network)),
+		Overrides: overrideSettings(&c),
+		Clients:   nilIfZero(diffClients(defaults.Clients, c.Clients)),
+		Disk:      nilIfZero(diffDisk(defaults.Disk, c.Disk)),
+		SendMode:  sendModes.formatIfChanged(defaults.ManualSend, c.ManualSend),
+		Seed:      nilIfDefault(defaults.Seed, c.Seed),
 	}
-	s.Rules = rules
-	s.Nodes = nilIfDefault(d.Nodes, c.Nodes)
-	s.Params = diffParams(c.Rules, profile.Rules)
-	s.Seed = nilIfDefault(d.Seed, c.Seed)
-	s.Overrides = overrideSettings(&c)
-	clients := ClientSettings{nilIfDefault(d.Clients.Count, c.Clients.Count), nilIfDefault(d.Clients.Timeout, c.Clients.Timeout)}
-	if clients != (ClientSettings{}) {
-		s.Clients = &clients
+
+	if defaultProfile := LatestVersion().Profiles[0]; profile.Name != defaultProfile.Name {
+		s.Profile = profile.Name
 	}
-	if disk := (DiskSettings{diskModes.formatIfChanged(d.Disk.Buffered, c.Disk.Buffered),
-		nilIfDefault([2]int64{d.Disk.LatencyMin, d.Disk.LatencyMax}, [2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax})}); disk != (DiskSettings{}) {
-		s.Disk = &disk
-	}
-	s.SendMode = sendModes.formatIfChanged(d.ManualSend, c.ManualSend)
 	if c.Implementation != nil {
 		s.Implementation = c.Implementation.Name()
 	}
-	if t := (TimerSettings{
-		timerModes.formatIfChanged(d.Timers.Running, c.Timers.Running),
-		nilIfDefault([2]int64{d.Timers.ElectionMin, d.Timers.ElectionMax}, [2]int64{c.Timers.ElectionMin, c.Timers.ElectionMax}),
-		nilIfDefault(d.Timers.Heartbeat, c.Timers.Heartbeat),
-	}); t != (TimerSettings{}) {
-		s.Timers = &t
-	}
-	if network := (NetworkSettings{
-		nilIfDefault([2]int64{d.Network.LatencyMin, d.Network.LatencyMax}, [2]int64{c.Network.LatencyMin, c.Network.LatencyMax}),
-		nilIfDefault(PercentOf(d.Network.Loss), PercentOf(c.Network.Loss)),
-		nilIfDefault(PercentOf(d.Network.Duplicate), PercentOf(c.Network.Duplicate)),
-		nilIfDefault(d.Network.Reorder, c.Network.Reorder),
-	}); network != (NetworkSettings{}) {
-		s.Network = &network
-	}
 	return s
+}
+
+// findClosestProfile returns the first of the latest version's profiles that differ from r in the fewest rules.
+func findClosestProfile(r raft.Rules) raft.Profile {
+	profiles := LatestVersion().Profiles
+	closest := profiles[0]
+	fewest := len(diffRules(r, closest.Rules))
+	for _, profile := range profiles[1:] {
+		if differences := len(diffRules(r, profile.Rules)); differences < fewest {
+			closest, fewest = profile, differences
+		}
+	}
+	return closest
+}
+
+// diffTimerSettings returns the settings in which timers differs from defaults.
+func diffTimerSettings(defaults, timers Timers) TimerSettings {
+	durations := diffTimers(defaults, timers)
+	return TimerSettings{
+		Mode:              timerModes.formatIfChanged(defaults.Running, timers.Running),
+		ElectionTimeout:   durations.ElectionTimeout,
+		HeartbeatInterval: durations.HeartbeatInterval,
+	}
+}
+
+// diffClients returns the settings in which clients differs from defaults.
+func diffClients(defaults, clients Clients) ClientSettings {
+	return ClientSettings{
+		Count:   nilIfDefault(defaults.Count, clients.Count),
+		Timeout: nilIfDefault(defaults.Timeout, clients.Timeout),
+	}
+}
+
+// diffDisk returns the settings in which disk differs from defaults.
+func diffDisk(defaults, disk Disk) DiskSettings {
+	defaultLatency := [2]int64{defaults.LatencyMin, defaults.LatencyMax}
+	return DiskSettings{
+		Mode:    diskModes.formatIfChanged(defaults.Buffered, disk.Buffered),
+		Latency: nilIfDefault(defaultLatency, [2]int64{disk.LatencyMin, disk.LatencyMax}),
+	}
+}
+
+// nilIfZero returns a pointer to value, or nil if value is the zero value.
+func nilIfZero[T comparable](value T) *T {
+	var zero T
+	return nilIfDefault(zero, value)
 }
 
 // nilIfDefault returns a pointer to value, or nil if value equals defaultValue.
@@ -302,11 +373,11 @@ func (s *Params) Fields() []**int {
 	return []**int{&s.MaxEntries, &s.SnapshotAfter, &s.ChunkSize, &s.ClockDrift, &s.MaxSessions, &s.RetainEntries}
 }
 
-// applyTo copies the non-nil parameters into r.
-func (s *Params) applyTo(r *raft.Rules) {
-	for i, n := range s.Fields() {
-		if *n != nil {
-			raft.Params[i].Set(r, **n)
+// applyParams copies the non-nil parameters into r.
+func (s *Params) applyParams(r *raft.Rules) {
+	for i, field := range s.Fields() {
+		if value := *field; value != nil {
+			raft.Params[i].Set(r, *value)
 		}
 	}
 }

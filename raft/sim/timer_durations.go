@@ -51,8 +51,10 @@ func (t Timers) validate() error {
 
 // diffTimers returns the durations in which after differs from before.
 func diffTimers(before, after Timers) TimerDurations {
+	oldTimeout := [2]int64{before.ElectionMin, before.ElectionMax}
+	newTimeout := [2]int64{after.ElectionMin, after.ElectionMax}
 	return TimerDurations{
-		ElectionTimeout:   nilIfDefault([2]int64{before.ElectionMin, before.ElectionMax}, [2]int64{after.ElectionMin, after.ElectionMax}),
+		ElectionTimeout:   nilIfDefault(oldTimeout, newTimeout),
 		HeartbeatInterval: nilIfDefault(before.Heartbeat, after.Heartbeat),
 	}
 }
@@ -72,28 +74,38 @@ func (c *Cluster) configWithCurrentTimers() *Config {
 func (c *Cluster) propagateTimers(cause int) {
 	nodes := raft.FirstNodes(c.size).IDs()
 	for _, id := range nodes {
-		n, own := *c.nodeConfigs[id], c.nodeOverrides[id]
-		if own == nil || own.ElectionTimeout == nil {
-			n.ElectionMin, n.ElectionMax = c.timers.ElectionMin, c.timers.ElectionMax
-		}
-		if own == nil || own.HeartbeatInterval == nil {
-			n.Heartbeat = c.timers.Heartbeat
-		}
-		c.nodeConfigs[id] = &n
+		c.inheritTimers(id)
 	}
 	c.updateShortestTimeout()
+
 	if !c.config.Capabilities().Configure {
 		return // Another implementation never learns the durations, because the simulator fires its timers.
 	}
 	for _, id := range nodes {
-		lease := c.Observe(id).LeaseUntil
-		out := c.stepNode(id, engine.Input{Kind: engine.Configure, Settings: new(c.nodeOptions(id))})
+		oldLease := c.Observe(id).LeaseUntil
+		options := c.nodeOptions(id)
+		out := c.stepNode(id, engine.Input{Kind: engine.Configure, Settings: &options})
+
 		// The rules are unchanged, so the only visible effect is that a leader can give up its lease.
-		if c.Observe(id).LeaseUntil != lease {
-			c.recordEvent(event{kind: trace.Configure, node: id, cause: cause, extra: &eventExtra{notes: out.Notes, text: c.nodeOverrides[id].describe()}})
+		if c.Observe(id).LeaseUntil != oldLease {
+			extra := &eventExtra{notes: out.Notes, text: c.nodeOverrides[id].describe()}
+			c.recordEvent(event{kind: trace.Configure, node: id, cause: cause, extra: extra})
 		}
-		c.stepped = false
+		c.stepped = false // The next event must not be taken for this step.
 	}
+}
+
+// inheritTimers updates the settings of the node id with the cluster-wide durations that it does not override.
+func (c *Cluster) inheritTimers(id raft.NodeID) {
+	config := *c.nodeConfigs[id] // Clones share the old settings.
+	overrides := c.nodeOverrides[id]
+	if overrides == nil || overrides.ElectionTimeout == nil {
+		config.ElectionMin, config.ElectionMax = c.timers.ElectionMin, c.timers.ElectionMax
+	}
+	if overrides == nil || overrides.HeartbeatInterval == nil {
+		config.Heartbeat = c.timers.Heartbeat
+	}
+	c.nodeConfigs[id] = &config
 }
 
 func (c *Cluster) updateShortestTimeout() {

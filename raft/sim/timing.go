@@ -25,9 +25,10 @@ type timingSuspect struct {
 	cause, fix string
 }
 
+// consider makes a setting the suspect if its duration reaches limit, by a higher ratio than that of the current suspect.
 func (s *timingSuspect) consider(duration, limit int64, cause, fix string) {
 	if ratio := float64(duration) / float64(limit); ratio >= 1 && ratio > s.ratio {
-		*s = timingSuspect{ratio, cause, fix}
+		*s = timingSuspect{ratio: ratio, cause: cause, fix: fix}
 	}
 }
 
@@ -42,15 +43,26 @@ type linkTiming struct {
 	ofSender, ofReceiver, direction, path, flushes string
 }
 
+// newLinkTiming returns the timing of the link between two voters. isUniform is true if all voters and links have the
+// same settings, so that the phrases need not name the nodes.
 func (c *Cluster) newLinkTiming(from, to raft.NodeID, isUniform bool) linkTiming {
-	sender, receiver, link := c.nodeConfigs[from], c.nodeConfigs[to], c.linkSettings(from, to)
+	sender, receiver := c.nodeConfigs[from], c.nodeConfigs[to]
+	link := c.linkSettings(from, to)
 	t := linkTiming{
-		sender: sender, receiver: receiver, latencyMin: link.LatencyMin, latencyMax: link.LatencyMax,
-		interval: sender.ToClusterTime(sender.Heartbeat), trip: link.LatencyMax + c.MaxLatency(to, from),
-		low: receiver.ToClusterTime(receiver.ElectionMin), high: receiver.ToClusterTime(receiver.ElectionMax),
+		sender:     sender,
+		receiver:   receiver,
+		latencyMin: link.LatencyMin,
+		latencyMax: link.LatencyMax,
+		interval:   sender.ToClusterTime(sender.Heartbeat),
+		low:        receiver.ToClusterTime(receiver.ElectionMin),
+		high:       receiver.ToClusterTime(receiver.ElectionMax),
+		trip:       link.LatencyMax + c.MaxLatency(to, from),
 	}
+
 	if !isUniform {
-		t.ofSender, t.ofReceiver, t.path = " of "+from.String(), " of "+to.String(), fmt.Sprintf(" between %s and %s", min(from, to), max(from, to))
+		t.ofSender = " of " + from.String()
+		t.ofReceiver = " of " + to.String()
+		t.path = fmt.Sprintf(" between %s and %s", min(from, to), max(from, to))
 		t.direction = fmt.Sprintf(" from %s to %s", from, to)
 	}
 	if c.config.Disk.Buffered { // A candidate and its voter each flush a vote.
@@ -70,11 +82,11 @@ func (c *Cluster) describeFlushes(a, b raft.NodeID) string {
 }
 
 // toOwnTime converts a duration in cluster time to the value of a setting that lasts that long on the node's clock.
-func (n *NodeConfig) toOwnTime(ms int64) int64 { return max(ms*int64(n.ClockPerMille)/1000, 1) }
+func (n *NodeConfig) toOwnTime(ms int64) int64 { return max(ms*n.ClockPerMille/normalClockPerMille, 1) }
 
 // describeClock returns a remark on the node's clock that can follow a duration, or "" if the clock runs at the normal speed.
 func (n *NodeConfig) describeClock() string {
-	if n.ClockPerMille == 1000 {
+	if n.ClockPerMille == normalClockPerMille {
 		return ""
 	}
 	return fmt.Sprintf(", because its clock runs at %g times the normal speed", float64(n.ClockPerMille)/1000)
@@ -95,43 +107,76 @@ func (t linkTiming) adviseTimeout(low int64) string {
 // considerHeartbeatGap considers the longest gap between two heartbeats, which is the interval plus the spread of the latency.
 // It blames the larger of the two.
 func (t linkTiming) considerHeartbeatGap(s *timingSuspect) {
+	const heartbeatsPerTimeout = 3 // The advice fits this many heartbeats into the shortest timeout.
 	spread := t.latencyMax - t.latencyMin
 	gap := t.interval + spread
+	lengthenTimeout := t.adviseTimeout(heartbeatsPerTimeout * gap)
+
 	if spread > t.interval {
-		cause := formatText("The latency%s (%v–%v ms) varies too much for %s, so heartbeats can arrive %v ms apart and followers time out (§5.6).",
+		cause := formatText("The latency%s (%v–%v ms) varies too much for %s, "+
+			"so heartbeats can arrive %v ms apart and followers time out (§5.6).",
 			t.direction, t.latencyMin, t.latencyMax, t.describeTimeout(), gap)
-		s.consider(gap, t.low, cause, t.adviseTimeout(3*gap)+", or make the latency vary less.")
+		s.consider(gap, t.low, cause, lengthenTimeout+", or make the latency vary less.")
 		return
 	}
-	fix, shorter := t.adviseTimeout(3*gap)+".", t.sender.toOwnTime(t.low/3)
-	if shorter < t.sender.Heartbeat && t.sender.ToClusterTime(shorter)+spread < t.low {
-		fix = formatText("Shorten the interval to about %v ms, or lengthen the timeout.", shorter)
+
+	cause := formatText("The heartbeat interval%s (%v ms%s) is too long for %s, "+
+		"so followers time out between heartbeats (§5.6).",
+		t.ofSender, t.interval, t.sender.describeClock(), t.describeTimeout())
+	fix := lengthenTimeout + "."
+	advisedInterval := t.sender.toOwnTime(t.low / heartbeatsPerTimeout)
+	advisedGap := t.sender.ToClusterTime(advisedInterval) + spread
+	if advisedInterval < t.sender.Heartbeat && advisedGap < t.low {
+		fix = formatText("Shorten the interval to about %v ms, or lengthen the timeout.", advisedInterval)
 	}
-	s.consider(gap, t.low, formatText("The heartbeat interval%s (%v ms%s) is too long for %s, so followers time out between heartbeats (§5.6).",
-		t.ofSender, t.interval, t.sender.describeClock(), t.describeTimeout()), fix)
+	s.consider(gap, t.low, cause, fix)
 }
 
-// considerRoundTrip compares the round trip with the election timeout, and with the width of its range.
-func (t linkTiming) considerRoundTrip(roundTrip, narrow *timingSuspect) {
-	trip := formatText("round trip%s (up to %v ms%s)", t.path, t.trip, t.flushes)
-	roundTrip.consider(3*t.trip, 2*t.low, // A node hears of a victory one and a half round trips after the election has started.
-		formatText("The %s is too long for %s, so nodes time out before messages arrive (§5.6).", trip, t.describeTimeout()),
-		t.adviseTimeout(5*t.trip)+", or reduce the latency.")
-	narrow.consider(3*t.trip+1, t.high-t.low+1,
-		formatText("The range of %s is too narrow for the %s, so candidates split the vote (§5.2, §9.3).", t.describeTimeout(), trip),
-		formatText("Use a range of timeouts such as %v–%v ms.", t.receiver.ElectionMin, t.receiver.toOwnTime(t.low+max(t.low, 5*t.trip))))
+// advisedTrips is the number of round trips that an advised election timeout, or the width of its range, allows for.
+const advisedTrips = 5
+
+func (t linkTiming) describeTrip() string {
+	return formatText("round trip%s (up to %v ms%s)", t.path, t.trip, t.flushes)
+}
+
+// considerRoundTrip compares the round trip with the shortest election timeout.
+func (t linkTiming) considerRoundTrip(s *timingSuspect) {
+	cause := formatText("The %s is too long for %s, so nodes time out before messages arrive (§5.6).",
+		t.describeTrip(), t.describeTimeout())
+	fix := t.adviseTimeout(advisedTrips*t.trip) + ", or reduce the latency."
+
+	// A node hears of a victory 3/2 round trips after the election has started.
+	s.consider(3*t.trip, 2*t.low, cause, fix)
+}
+
+// considerTimeoutRange compares the round trip with the width of the range of election timeouts.
+func (t linkTiming) considerTimeoutRange(s *timingSuspect) {
+	cause := formatText("The range of %s is too narrow for the %s, so candidates split the vote (§5.2, §9.3).",
+		t.describeTimeout(), t.describeTrip())
+	advisedWidth := max(t.low, advisedTrips*t.trip)
+	advisedMax := t.receiver.toOwnTime(t.low + advisedWidth)
+	fix := formatText("Use a range of timeouts such as %v–%v ms.", t.receiver.ElectionMin, advisedMax)
+
+	// Adding 1 to both sides keeps the ratio finite for a fixed timeout, whose width is 0.
+	const narrowTrips = 3
+	width := t.high - t.low
+	s.consider(narrowTrips*t.trip+1, width+1, cause, fix)
 }
 
 // timingSuspects holds the worst instance of each kind of suspicious setting.
 type timingSuspects struct{ heartbeat, roundTrip, narrow timingSuspect }
 
+// findTimingSuspects returns the worst settings of each kind on the links between the voters.
 func (c *Cluster) findTimingSuspects(voters []raft.NodeID) (s timingSuspects) {
-	isUniform := len(c.linkOverrides) == 0 && !slices.ContainsFunc(voters, func(id raft.NodeID) bool { return c.NodeConfig(id) != c.NodeConfig(voters[0]) })
+	differsFromFirst := func(id raft.NodeID) bool { return c.NodeConfig(id) != c.NodeConfig(voters[0]) }
+	isUniform := len(c.linkOverrides) == 0 && !slices.ContainsFunc(voters, differsFromFirst)
+
 	for _, to := range voters {
 		for _, from := range raft.SetOf(voters...).Without(to).IDs() {
 			link := c.newLinkTiming(from, to, isUniform)
 			link.considerHeartbeatGap(&s.heartbeat)
-			link.considerRoundTrip(&s.roundTrip, &s.narrow)
+			link.considerRoundTrip(&s.roundTrip)
+			link.considerTimeoutRange(&s.narrow)
 		}
 	}
 	return s
@@ -140,12 +185,21 @@ func (c *Cluster) findTimingSuspects(voters []raft.NodeID) (s timingSuspects) {
 // findCulprit returns the suspect that best explains slow elections (if isSlow is true) or lost leaders (otherwise).
 // It returns the zero value if there is no suspect.
 func (s timingSuspects) findCulprit(isSlow bool) timingSuspect {
-	tripTimeouts := s.roundTrip.ratio / 1.5
-	if !isSlow && s.heartbeat.ratio > 0 && s.heartbeat.ratio >= tripTimeouts {
+	// A ratio is 0 if its setting is not suspicious. The round trip's ratio is that of a whole election to the timeout.
+	const tripsPerElection = 1.5
+	tripRatio := s.roundTrip.ratio / tripsPerElection
+
+	isHeartbeatWorst := s.heartbeat.ratio > 0 && s.heartbeat.ratio >= tripRatio
+	if !isSlow && isHeartbeatWorst {
 		return s.heartbeat
 	}
-	blamesRange := isSlow && s.narrow.ratio != 0 // Split votes explain slow elections, unless the round trip exceeds the timeout.
-	if tripTimeouts >= 1 || tripTimeouts > 0 && !blamesRange {
+
+	// Split votes explain slow elections, unless the round trip exceeds the timeout.
+	if tripRatio >= 1 {
+		return s.roundTrip
+	}
+	blamesRange := isSlow && s.narrow.ratio != 0
+	if tripRatio > 0 && !blamesRange {
 		return s.roundTrip
 	}
 	return s.narrow
@@ -163,18 +217,26 @@ func (c *Cluster) DescribeTiming(voters raft.NodeSet, isSlow bool) string {
 // deterministic trials without faults decide whether they are a problem. The cause's durations are in cluster time, so they reflect clock speeds.
 // The fix gives values for the settings, which a node measures on its own clock.
 func (c *Cluster) CheckTiming() string {
-	voters := slices.DeleteFunc((raft.FirstNodes(c.size) &^ c.removed).IDs(), func(id raft.NodeID) bool {
-		return c.config.Implementation != nil || !c.Observe(id).Configuration.AllVoters().Has(id)
-	})
+	if c.config.Implementation != nil {
+		return ""
+	}
+
+	remaining := raft.FirstNodes(c.size) &^ c.removed
+	isNonVoter := func(id raft.NodeID) bool { return !c.Observe(id).Configuration.AllVoters().Has(id) }
+	voters := slices.DeleteFunc(remaining.IDs(), isNonVoter)
 	suspects := c.findTimingSuspects(voters)
 	if suspects == (timingSuspects{}) {
 		return ""
 	}
+
 	timeouts := make([]int64, len(voters))
 	for i, id := range voters {
 		timeouts[i] = c.nodeConfigs[id].ToClusterTime(c.nodeConfigs[id].ElectionMax)
 	}
-	effect, isSlow := c.runTimingTrials(voters, slices.Sorted(slices.Values(timeouts))[len(voters)/2])
+	slices.Sort(timeouts)
+	medianTimeout := timeouts[len(timeouts)/2]
+
+	effect, isSlow := c.runTimingTrials(voters, medianTimeout)
 	culprit := suspects.findCulprit(isSlow)
 	if effect == "" || culprit.ratio == 0 {
 		return ""
@@ -185,37 +247,75 @@ func (c *Cluster) CheckTiming() string {
 // runTimingTrials runs new clusters that have the settings of the voters, and describes how they lose their leaders or are slow
 // to elect one. It returns "" if they do neither. timeout is the unit of the trials' durations, in milliseconds.
 func (c *Cluster) runTimingTrials(voters []raft.NodeID, timeout int64) (effect string, isSlow bool) {
-	config := Config{Nodes: len(voters), Rules: c.config.Rules, Timers: c.timers, Clients: c.config.Clients, Disk: c.config.Disk}
+	config, links := c.timingTrialSettings(voters)
+	maxTotalWaitMs := timingTrials * timingMaxWait * timeout
+
+	var totalLosses, totalMs, totalWaitMs int64
+	for trials := uint64(1); trials <= timingTrials; trials++ {
+		config.Seed = trials
+		trial, _ := New(config) // The settings come from a valid cluster.
+		trial.linkOverrides = links
+
+		losses, waitMs := trial.watchLeaders(timingDuration * timeout)
+		totalLosses += losses
+		totalWaitMs += waitMs
+		totalMs += trial.now
+
+		if totalLosses > timingMaxLosses {
+			const format = "In %.1f simulated seconds without faults, a leader was lost %v times."
+			return formatText(format, float64(totalMs)/1000, totalLosses), false
+		}
+		if totalWaitMs > maxTotalWaitMs {
+			const format = "In %v simulated starts without faults, the first election took at least %v ms on average."
+			return formatText(format, trials, totalWaitMs/int64(trials)), true
+		}
+	}
+	return "", false
+}
+
+// timingTrialSettings returns the settings of a cluster that has only the voters, renumbered from 1. Its timers run,
+// and its links have the voters' latencies but no faults.
+func (c *Cluster) timingTrialSettings(voters []raft.NodeID) (Config, []linkOverride) {
+	config := Config{
+		Nodes:   len(voters),
+		Rules:   c.config.Rules,
+		Timers:  c.timers,
+		Clients: c.config.Clients,
+		Disk:    c.config.Disk,
+	}
 	config.Timers.Running = true
+
 	var links []linkOverride
 	for i, from := range voters {
 		config.Overrides[i+1] = c.NodeConfig(from)
 		for j, to := range voters {
-			l := c.linkSettings(from, to)
-			links = append(links, linkOverride{raft.NodeID(i + 1), raft.NodeID(j + 1), NetworkSettings{Latency: &[2]int64{l.LatencyMin, l.LatencyMax}}})
+			link := c.linkSettings(from, to)
+			settings := NetworkSettings{Latency: &[2]int64{link.LatencyMin, link.LatencyMax}}
+			links = append(links, linkOverride{from: raft.NodeID(i + 1), to: raft.NodeID(j + 1), settings: settings})
 		}
 	}
-	var losses, elapsed, waited int64
-	for config.Seed = 1; config.Seed <= timingTrials; config.Seed++ {
-		trial, _ := New(config) // The settings come from a valid cluster.
-		trial.linkOverrides = links
-		leaders, elected := raft.NodeSet(0), timingDuration*timeout
-		trial.OnStep(func(_ *engine.Input, n engine.Observation) {
-			if n.Role == raft.Leader {
-				leaders, elected = leaders.With(n.ID), min(elected, trial.now)
-			} else if leaders.Has(n.ID) {
-				leaders, losses = leaders.Without(n.ID), losses+1
-			}
-		})
-		_ = trial.Apply(Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: timingDuration * timeout}, Count: timingMaxMoves})
-		elapsed, waited = elapsed+trial.now, waited+min(elected, trial.now)
-		if losses > timingMaxLosses {
-			return formatText("In %.1f simulated seconds without faults, a leader was lost %v times.", float64(elapsed)/1000, losses), false
-		} else if waited > timingTrials*timingMaxWait*timeout {
-			return formatText("In %v simulated starts without faults, the first election took at least %v ms on average.", config.Seed, waited/int64(config.Seed)), true
+	return config, links
+}
+
+// watchLeaders runs a new cluster for durationMs, or for timingMaxMoves if that is shorter. It returns how often a
+// leader stepped down, and the wait for the first leader, which is the whole run if none was elected.
+func (c *Cluster) watchLeaders(durationMs int64) (losses, waitMs int64) {
+	var leaders raft.NodeSet
+	firstElectedAt := durationMs
+	c.OnStep(func(_ *engine.Input, n engine.Observation) {
+		if n.Role == raft.Leader {
+			leaders = leaders.With(n.ID)
+			firstElectedAt = min(firstElectedAt, c.now)
+		} else if leaders.Has(n.ID) {
+			leaders = leaders.Without(n.ID)
+			losses++
 		}
-	}
-	return "", false
+	})
+
+	until := &StopCondition{When: Elapsed, Ms: durationMs}
+	// If the action is rejected, no time passes and both results are 0.
+	_ = c.Apply(Action{Do: RunPolicy, Policy: Timed, Until: until, Count: timingMaxMoves})
+	return losses, min(firstElectedAt, c.now)
 }
 
 // formatText is like [fmt.Sprintf], but writes each int64 with thousands separators, as the page writes times.

@@ -14,16 +14,19 @@ import (
 type BehaviorVersion struct {
 	Version  string
 	Profiles []raft.Profile // Profiles lists the rule profiles of this version. The first is the default.
-	Defaults Config         // Defaults holds the values of omitted settings, including the rules of the default profile.
-	Fixes    string         // user-facing description of the bugs that this version fixed, or ""
+	// Defaults holds the values of omitted settings, including the rules of the default profile.
+	Defaults Config
+	Fixes    string // user-facing description of the bugs that this version fixed, or ""
 }
 
 // versionDelta defines a behavior version by its differences from the next one.
 type versionDelta struct {
-	version        string
-	fixes          string
-	revertRules    map[string]func(*raft.Rules) // revertRules maps a profile name to a function that undoes the next version's changes to that profile.
-	revertDefaults func(*Config)                // revertDefaults undoes the next version's changes to the default settings. It may be nil.
+	version string
+	fixes   string
+	// revertRules maps a profile name to a function that undoes the next version's changes to that profile.
+	revertRules map[string]func(*raft.Rules)
+	// revertDefaults undoes the next version's changes to the default settings. It may be nil.
+	revertDefaults func(*Config)
 }
 
 // versionDeltas lists all behavior versions, oldest first. The last one uses [raft.Profiles] and
@@ -60,17 +63,24 @@ var BehaviorVersions = buildVersions(versionDeltas, raft.Profiles, latestDefault
 func buildVersions(deltas []versionDelta, profiles []raft.Profile, defaults Config) []BehaviorVersion {
 	versions := make([]BehaviorVersion, len(deltas))
 	for i, delta := range slices.Backward(deltas) {
-		profiles = slices.Clone(profiles)
+		profiles = slices.Clone(profiles) // The newer version keeps the original.
 		for k := range profiles {
 			if revert := delta.revertRules[profiles[k].Name]; revert != nil {
 				revert(&profiles[k].Rules)
 			}
 		}
+
 		if delta.revertDefaults != nil {
 			delta.revertDefaults(&defaults)
 		}
-		defaults.Rules = profiles[0].Rules
-		versions[i] = BehaviorVersion{Version: delta.version, Profiles: profiles, Defaults: defaults, Fixes: delta.fixes}
+		defaults.Rules = profiles[0].Rules // The first profile is the default.
+
+		versions[i] = BehaviorVersion{
+			Version:  delta.version,
+			Profiles: profiles,
+			Defaults: defaults,
+			Fixes:    delta.fixes,
+		}
 	}
 	return versions
 }
@@ -91,7 +101,8 @@ func VersionByName(version string) (BehaviorVersion, error) {
 		}
 		names[i] = v.Version
 	}
-	return BehaviorVersion{}, fmt.Errorf("unknown behavior version %.20q: the supported versions are %s, and later versions need a newer Raftplay",
+	return BehaviorVersion{}, fmt.Errorf(
+		"unknown behavior version %.20q: the supported versions are %s, and later versions need a newer Raftplay",
 		version, strings.Join(names, ", "))
 }
 
@@ -112,10 +123,14 @@ func (v BehaviorVersion) Profile(name string) (raft.Profile, error) {
 // first, or "" if there are none.
 func FixesSince(version string) string {
 	var fixes []string
-	for i := len(BehaviorVersions) - 1; i >= 0 && BehaviorVersions[i].Version != version; i-- {
-		if fix := BehaviorVersions[i].Fixes; fix != "" {
-			fixes = append([]string{fix}, fixes...)
+	for _, v := range slices.Backward(BehaviorVersions) {
+		if v.Version == version {
+			break
+		}
+		if v.Fixes != "" {
+			fixes = append(fixes, v.Fixes)
 		}
 	}
+	slices.Reverse(fixes)
 	return strings.Join(fixes, " ")
 }

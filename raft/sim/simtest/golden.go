@@ -17,9 +17,11 @@ func AbbreviateRules(text string) string {
 	profile := raft.Profiles[0]
 	return booleanObject.ReplaceAllStringFunc(text, func(object string) string {
 		var rules map[string]bool
-		if json.Unmarshal([]byte(object), &rules) != nil || len(rules) != len(raft.RuleList) {
+		err := json.Unmarshal([]byte(object), &rules)
+		if err != nil || len(rules) != len(raft.RuleList) {
 			return object
 		}
+
 		differences := ""
 		for _, rule := range raft.RuleList {
 			on, listed := rules[rule.Name]

@@ -39,16 +39,22 @@ func AddVersionWithFix(t testing.TB) {
 	installVersions(t, versions, FixText)
 }
 
+// installVersions replaces the behavior versions until the test ends. It installs versions, followed by the version
+// that [AddVersion] describes, which lists the given fixes.
 func installVersions(t testing.TB, versions []sim.BehaviorVersion, fixes string) {
 	original := sim.BehaviorVersions
 	t.Cleanup(func() { sim.BehaviorVersions = original })
+
 	next := versions[len(versions)-1]
-	next.Version, next.Fixes = NextVersion, fixes
+	next.Version = NextVersion
+	next.Fixes = fixes
 	next.Profiles = slices.Clone(next.Profiles)
 	for i := range next.Profiles {
 		r := &next.Profiles[i].Rules
 		r.FastBackup = !r.FastBackup
 	}
-	next.Defaults.Rules, next.Defaults.Nodes = next.Profiles[0].Rules, 5
+	next.Defaults.Rules = next.Profiles[0].Rules
+	next.Defaults.Nodes = 5
+
 	sim.BehaviorVersions = append(versions, next)
 }
