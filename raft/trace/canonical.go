@@ -28,7 +28,9 @@ const (
 
 // messageFields lists the message fields sorted by number. The canonical encoding uses this order,
 // which may differ from the order in the JSON form.
-var messageFields = slices.SortedFunc(slices.Values(raft.MessageFields), func(a, b raft.MessageField) int { return a.Number - b.Number })
+var messageFields = slices.SortedFunc(slices.Values(raft.MessageFields), func(a, b raft.MessageField) int {
+	return a.Number - b.Number
+})
 
 // canonicalEncoder appends varints and length-prefixed strings to a buffer.
 type canonicalEncoder struct{ b []byte }
@@ -56,6 +58,7 @@ func (e *Event) AppendCanonical(b []byte) []byte {
 	c.taggedUint(tagTime, uint64(e.Time))
 	c.taggedUint(tagNode, uint64(e.Node))
 	c.taggedUint(tagMessage, uint64(e.Message))
+
 	c.writeChanges(e.Changes)
 	for i := range e.Entries {
 		c.writeEntry(tagEntry, &e.Entries[i])
@@ -63,16 +66,9 @@ func (e *Event) AppendCanonical(b []byte) []byte {
 	for _, w := range e.Writes {
 		if w.Request != 0 {
 			c.writeCachedResponse(w)
-			continue
+		} else {
+			c.writeKeyUpdate(&w)
 		}
-		if w.Deleted {
-			c.uint(tagDelete)
-			c.string(w.Key)
-			continue
-		}
-		c.uint(tagWrite)
-		c.string(w.Key)
-		c.string(w.Value)
 	}
 	for i := range e.NewMessages {
 		c.uint(tagCreated)
@@ -84,8 +80,21 @@ func (e *Event) AppendCanonical(b []byte) []byte {
 		c.uint(uint64(l.To))
 		c.uint(uint64(l.State))
 	}
+
 	c.uint(tagEnd)
 	return c.b
+}
+
+// writeKeyUpdate encodes the new value or the deletion of a state machine's key.
+func (c *canonicalEncoder) writeKeyUpdate(w *Write) {
+	if w.Deleted {
+		c.uint(tagDelete)
+		c.string(w.Key)
+		return
+	}
+	c.uint(tagWrite)
+	c.string(w.Key)
+	c.string(w.Value)
 }
 
 // writeCachedResponse encodes an insertion into, or an eviction from, the response cache.
@@ -102,6 +111,8 @@ func (c *canonicalEncoder) writeCachedResponse(w Write) {
 
 // writeChanges encodes the state changes, sorted by field number and then by peer.
 func (c *canonicalEncoder) writeChanges(changes []Change) {
+	// The journal shares changes, so they are sorted into a copy. Most events have few changes, and an insertion sort
+	// in a buffer on the stack then allocates nothing.
 	var buf [16]Change
 	sorted := buf[:0]
 	for _, change := range changes {
@@ -112,6 +123,7 @@ func (c *canonicalEncoder) writeChanges(changes []Change) {
 		}
 		sorted[i] = change
 	}
+
 	for _, change := range sorted {
 		if change.Peer == raft.None {
 			c.uint(tagChange)
@@ -135,7 +147,8 @@ func sortsBefore(a, b Change) bool {
 
 func (c *canonicalEncoder) writeEntry(tag uint64, e *raft.Entry) {
 	c.uint(tag)
-	c.uint(uint64(e.Ack)<<8 | uint64(e.Kind)) // The acknowledgment is usually zero, so it shares a number with the kind.
+	// The acknowledgment is usually zero, so it shares a number with the kind.
+	c.uint(uint64(e.Ack)<<8 | uint64(e.Kind))
 	c.uint(uint64(e.Term))
 	c.uint(uint64(e.Serial))
 	c.string(e.Command)
@@ -146,17 +159,22 @@ func (c *canonicalEncoder) writeMessage(m *Message) {
 	c.uint(uint64(m.ID))
 	c.uint(uint64(m.DuplicateOf))
 	c.uint(uint64(m.Type))
+
+	// Each field is tagged with its number. Omitting zero values keeps stored hashes valid when a field is added.
 	for i := range messageFields {
 		f := &messageFields[i]
 		v := f.Value(m.Message)
-		switch {
-		case v == 0:
-		case f.Unit == raft.UnitEntries:
+		if v == 0 {
+			continue
+		}
+
+		switch f.Unit {
+		case raft.UnitEntries:
 			entries := f.Entries(m.Message)
 			for k := range entries {
 				c.writeEntry(uint64(f.Number), &entries[k])
 			}
-		case f.Unit == raft.UnitText:
+		case raft.UnitText:
 			c.uint(uint64(f.Number))
 			c.string(f.Text(m.Message))
 		default:

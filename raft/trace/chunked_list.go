@@ -12,7 +12,8 @@ type chunkedList[T any] struct {
 // add appends one or more elements to a single chunk. Chunk capacities double up to maxChunkLen.
 func (l *chunkedList[T]) add(elements []T, maxChunkLen int) {
 	last := len(l.chunks) - 1
-	if last < 0 || cap(l.chunks[last])-len(l.chunks[last]) < len(elements) {
+	hasRoom := last >= 0 && cap(l.chunks[last])-len(l.chunks[last]) >= len(elements)
+	if !hasRoom {
 		capacity := 8 // Start with a small chunk, so that a short list stays small.
 		if last >= 0 {
 			capacity = min(max(capacity, 2*cap(l.chunks[last])), maxChunkLen)
@@ -21,6 +22,7 @@ func (l *chunkedList[T]) add(elements []T, maxChunkLen int) {
 		l.offsets = append(l.offsets, l.length)
 		last++
 	}
+
 	l.chunks[last] = append(l.chunks[last], elements...)
 	l.length += uint32(len(elements))
 }
@@ -31,12 +33,13 @@ func (l *chunkedList[T]) slice(from, to, hint uint32) []T {
 	if from == to {
 		return nil
 	}
+
 	k := int(hint)
 	for k+1 < len(l.offsets) && l.offsets[k+1] <= from {
 		k++
 	}
 	first := l.offsets[k]
-	return l.chunks[k][from-first : to-first : to-first]
+	return l.chunks[k][from-first : to-first : to-first] // The capacity keeps an append from overwriting the chunk.
 }
 
 // lastChunk returns the index of the last chunk, or 0 if the list is empty. The caller can pass it
@@ -45,14 +48,18 @@ func (l *chunkedList[T]) lastChunk() uint32 { return uint32(max(0, len(l.chunks)
 
 // prefix returns a list of the first n elements. Appending to the result does not affect l.
 func (l *chunkedList[T]) prefix(n uint32) chunkedList[T] {
-	k := 0
-	for k < len(l.offsets) && l.offsets[k] < n {
-		k++
+	numChunks := 0
+	for numChunks < len(l.offsets) && l.offsets[numChunks] < n {
+		numChunks++
 	}
-	p := chunkedList[T]{offsets: l.offsets[:k:k], length: n}
-	if k > 0 {
-		rest := n - l.offsets[k-1]
-		p.chunks = append(append(p.chunks, l.chunks[:k-1]...), l.chunks[k-1][:rest:rest])
+
+	// The capacities are limited, so that an append cannot write to memory that l uses.
+	p := chunkedList[T]{offsets: l.offsets[:numChunks:numChunks], length: n}
+	if numChunks > 0 {
+		last := numChunks - 1
+		lastLen := n - l.offsets[last]
+		p.chunks = append(p.chunks, l.chunks[:last]...)
+		p.chunks = append(p.chunks, l.chunks[last][:lastLen:lastLen])
 	}
 	return p
 }

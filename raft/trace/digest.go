@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"errors"
+	"math"
 	"slices"
 )
 
@@ -14,7 +15,8 @@ import (
 type Digest struct {
 	Events int    // Events is the number of events covered.
 	Sum    []byte // Sum is the hash of all covered events, truncated to [sumSize] bytes.
-	Checks []byte // Checks holds one byte of the running hash at up to [maxChecks] evenly spaced events, which helps to locate a divergence.
+	// Checks holds one byte of the running hash at up to [maxChecks] evenly spaced events, which helps to locate a divergence.
+	Checks []byte
 }
 
 const (
@@ -46,11 +48,13 @@ func (j *Journal) Digest(from, to int, pause func()) Digest {
 func (j *Journal) hashEvents(from, to int, visit func(n int, sum func() []byte) bool) []byte {
 	h := sha256.New()
 	var buf [sha256.Size]byte
-	var text []byte
+	runningSum := func() []byte { return h.Sum(buf[:0]) }
+
+	var encoded []byte
 	for seq := from + 1; seq <= to; seq++ {
-		text = j.Event(seq).AppendCanonical(text[:0])
-		h.Write(text)
-		if !visit(seq-from, func() []byte { return h.Sum(buf[:0]) }) {
+		encoded = j.Event(seq).AppendCanonical(encoded[:0])
+		h.Write(encoded)
+		if !visit(seq-from, runningSum) {
 			break
 		}
 	}
@@ -62,38 +66,47 @@ func (j *Journal) hashEvents(from, to int, visit func(n int, sum func() []byte) 
 // if all events match. The intermediate checksums are only one byte long, so with probability 1/256
 // the difference lies before the returned range.
 func (d Digest) FindDivergence(j *Journal, from int) (first, last int) {
-	n := min(d.Events, j.Len()-from)
+	available := j.Len() - from
+	compared := min(d.Events, available)
 	interval := checkInterval(d.Events)
-	agreed := 0 // agreed is the number of leading events whose checksums match.
-	found := false
-	sum := j.hashEvents(from, from+n, func(n int, sum func() []byte) bool {
-		switch {
-		case n%interval != 0:
-		case n/interval > len(d.Checks) || d.Checks[n/interval-1] != sum()[0]:
-			last, found = n, true
-		default:
-			agreed = n
+
+	// These are the positions of the last check that passed and of the one that failed, relative to from, or 0.
+	var passedAt, failedAt int
+	sum := j.hashEvents(from, from+compared, func(n int, runningSum func() []byte) bool {
+		if n%interval != 0 {
+			return true
 		}
-		return !found
+		check := n/interval - 1
+		if check >= len(d.Checks) || d.Checks[check] != runningSum()[0] {
+			failedAt = n
+			return false
+		}
+		passedAt = n
+		return true
 	})
+
+	first = from + passedAt + 1
 	switch {
-	case found:
-	case d.Events != j.Len()-from: // The journals have different lengths.
-		last = n + 1
+	case failedAt != 0:
+		last = from + failedAt
+	case d.Events != available: // The first event that only one side has is certain to differ.
+		last = from + compared + 1
 	case string(sum) == string(d.Sum):
 		return 0, 0
+	case passedAt == compared: // Every check matches but the sum does not, so the difference could be anywhere.
+		first, last = from+1, from+compared
 	default:
-		if last = n; agreed == n { // Every check matches but the sum does not, so the difference could be anywhere.
-			agreed = 0
-		}
+		last = from + compared
 	}
-	return from + agreed + 1, max(from+last, from+1)
+	return first, max(last, from+1)
 }
 
 // AppendBinary appends the binary encoding of d to b and returns the extended slice. The encoding
 // is d.Events as a uvarint, followed by the bytes of d.Sum and d.Checks. The error is always nil.
 func (d Digest) AppendBinary(b []byte) ([]byte, error) {
-	return append(append(binary.AppendUvarint(b, uint64(d.Events)), d.Sum...), d.Checks...), nil
+	b = binary.AppendUvarint(b, uint64(d.Events))
+	b = append(b, d.Sum...)
+	return append(b, d.Checks...), nil
 }
 
 var errInvalidDigest = errors.New("the event digest is missing or malformed")
@@ -102,13 +115,14 @@ var errInvalidDigest = errors.New("the event digest is missing or malformed")
 // contains exactly one digest.
 func (d *Digest) UnmarshalBinary(b []byte) error {
 	events, n := binary.Uvarint(b)
-	if n <= 0 || events > 1<<31-1 {
+	if n <= 0 || events > math.MaxInt32 {
 		return errInvalidDigest
 	}
 	checks := int(events) / checkInterval(int(events))
 	if len(b) != n+sumSize+checks {
 		return errInvalidDigest
 	}
+
 	*d = Digest{Events: int(events), Sum: slices.Clone(b[n : n+sumSize])}
 	if checks > 0 {
 		d.Checks = slices.Clone(b[n+sumSize:])

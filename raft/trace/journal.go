@@ -26,10 +26,11 @@ type checkpoint struct {
 // state after any event can be rebuilt quickly. Events are stored in a packed form and assembled
 // when they are read.
 type Journal struct {
-	nodes       int
-	storage     eventStorage
-	last        *State
-	checkpoints []checkpoint // checkpoints[k] is the state after event (k+1)*checkpointInterval, or the previous checkpoint if that state was too large.
+	nodes   int
+	storage eventStorage
+	last    *State
+	// checkpoints[k] is the state after event (k+1)*checkpointInterval, or the previous checkpoint if that state was too large.
+	checkpoints []checkpoint
 }
 
 // NewJournal returns an empty journal for a cluster that starts with the given number of nodes.
@@ -68,7 +69,8 @@ func (j *Journal) Events(from int) iter.Seq[*Event] {
 
 // Event returns the event with the given sequence number, which must be from 1 to Len.
 func (j *Journal) Event(seq int) *Event {
-	e := &Event{Seq: seq} // This method is small enough to inline, so e stays on the stack unless the caller retains it.
+	// This method is small enough to inline, so e stays on the stack unless the caller retains it.
+	e := &Event{Seq: seq}
 	j.storage.readEvent(e)
 	return e
 }
@@ -87,13 +89,23 @@ func (j *Journal) Append(e *Event) { j.AppendWithLog(e, nil) }
 func (j *Journal) AppendWithLog(e *Event, log []raft.Entry) {
 	j.storage.add(e)
 	j.last.apply(e, log)
-	if j.last.Seq%checkpointInterval == 0 && j.storage.released == 0 {
-		c := j.checkpointBefore(len(j.checkpoints))
-		if copies := c.copies + j.last.countCopies(c.State); copies <= copiesPerEvent*j.Weight() {
-			c = checkpoint{j.last.Clone(), copies}
-		}
-		j.checkpoints = append(j.checkpoints, c)
+
+	hasAllEvents := j.storage.released == 0
+	if hasAllEvents && j.last.Seq%checkpointInterval == 0 {
+		j.addCheckpoint()
 	}
+}
+
+// addCheckpoint saves the last state. If that would copy too much, it repeats the previous checkpoint instead, so that
+// every interval still has one.
+func (j *Journal) addCheckpoint() {
+	previous := j.checkpointBefore(len(j.checkpoints))
+	copies := previous.copies + j.last.countCopies(previous.State)
+	if copies > copiesPerEvent*j.Weight() {
+		j.checkpoints = append(j.checkpoints, previous)
+		return
+	}
+	j.checkpoints = append(j.checkpoints, checkpoint{State: j.last.Clone(), copies: copies})
 }
 
 // checkpointBefore returns j.checkpoints[k-1], or the initial state if k is 0.
@@ -135,14 +147,19 @@ func (j *Journal) Last() *State { return j.last }
 // StateAt returns the state after event seq, which must be from 0 to Len. The caller owns the
 // result.
 func (j *Journal) StateAt(seq int) *State {
-	s, k := NewState(j.nodes), seq/checkpointInterval
+	// The first k checkpoints are at or before seq.
+	k := seq / checkpointInterval
+	s := NewState(j.nodes)
 	if k > 0 {
 		s = j.checkpoints[k-1].Clone()
 	}
+
+	// The replay shares the logs of a later state where it can. The next checkpoint may only repeat an earlier one.
 	later := j.last
 	if k < len(j.checkpoints) && j.checkpoints[k].Seq >= seq {
 		later = j.checkpoints[k].State
 	}
+
 	for s.Seq < seq {
 		e := j.Event(s.Seq + 1)
 		s.apply(e, s.sharedLog(later, e))
@@ -159,7 +176,12 @@ func (j *Journal) Prefix(n int) *Journal {
 
 // Clone is like [Journal.Prefix] for all events, but it copies the last state instead of computing it.
 func (j *Journal) Clone() *Journal {
-	return &Journal{nodes: j.nodes, storage: j.storage.prefix(j.Len()), last: j.last.Clone(), checkpoints: slices.Clip(j.checkpoints)}
+	return &Journal{
+		nodes:       j.nodes,
+		storage:     j.storage.prefix(j.Len()),
+		last:        j.last.Clone(),
+		checkpoints: slices.Clip(j.checkpoints),
+	}
 }
 
 // FirstDifference returns the sequence number of the first event whose JSON differs between the two
@@ -182,15 +204,18 @@ func FirstDifferenceIgnoringTitles(a, b *Journal) int {
 	})
 }
 
+// firstDifference implements [FirstDifference]. It compares the bytes that encode appends to a buffer for each event.
 func firstDifference(a, b *Journal, yield func(), encode func(*Event, []byte) []byte) int {
 	var jsonA, jsonB []byte
 	for seq := 1; seq <= min(a.Len(), b.Len()); seq++ {
 		yield()
-		jsonA, jsonB = encode(a.Event(seq), jsonA[:0]), encode(b.Event(seq), jsonB[:0])
+		jsonA = encode(a.Event(seq), jsonA[:0])
+		jsonB = encode(b.Event(seq), jsonB[:0])
 		if !bytes.Equal(jsonA, jsonB) {
 			return seq
 		}
 	}
+
 	if a.Len() == b.Len() {
 		return 0
 	}

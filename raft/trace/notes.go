@@ -8,9 +8,17 @@ import (
 
 // Notes is a packed list of the notes that explain a node's decisions during one event.
 type Notes struct {
-	words []uint64 // Each note is a header word (code, argument count, 1-based index into texts) followed by its arguments.
+	// Each note is a header word (code, argument count, 1-based index into texts) followed by its arguments.
+	words []uint64
 	texts []string
 }
+
+// These constants give the layout of a note's header word, whose lowest bits hold the code.
+const (
+	noteArgCountShift = 16
+	noteArgCountMask  = 0xff
+	noteTextShift     = 24
+)
 
 // NotesOf packs the given notes.
 func NotesOf(notes ...raft.Note) Notes {
@@ -33,12 +41,15 @@ func (n *Notes) add(note *raft.Note) {
 	for numArgs > 0 && note.Args[numArgs-1] == 0 {
 		numArgs--
 	}
-	word := uint64(note.Code) | uint64(numArgs)<<16
+
+	header := uint64(note.Code) | uint64(numArgs)<<noteArgCountShift
 	if note.Code == raft.NoteFreeText {
 		n.texts = append(n.texts, raft.FreeTextNote(note.Text).Text)
-		word |= uint64(len(n.texts)) << 24
+		header |= uint64(len(n.texts)) << noteTextShift // Texts are numbered from 1, so that 0 means no text.
 	}
-	n.words = append(append(n.words, word), note.Args[:numArgs]...)
+
+	n.words = append(n.words, header)
+	n.words = append(n.words, note.Args[:numArgs]...)
 }
 
 // withTextTable returns a copy of the notes that stores its free-text strings at the end of texts.
@@ -54,12 +65,15 @@ func (n Notes) withTextTable(texts []string) Notes {
 func (n Notes) All() iter.Seq[raft.Note] {
 	return func(yield func(raft.Note) bool) {
 		for words := n.words; len(words) > 0; {
-			word, numArgs := words[0], int(words[0]>>16&0xff)
-			note := raft.Note{Code: raft.NoteCode(word)}
+			// Each note is a header, whose lowest bits hold the code, followed by its arguments.
+			header := words[0]
+			numArgs := int((header >> noteArgCountShift) & noteArgCountMask)
+			note := raft.Note{Code: raft.NoteCode(header)}
 			copy(note.Args[:], words[1:1+numArgs])
-			if text := word >> 24; text != 0 {
-				note.Text = n.texts[text-1]
+			if textNumber := header >> noteTextShift; textNumber != 0 {
+				note.Text = n.texts[textNumber-1]
 			}
+
 			words = words[1+numArgs:]
 			if !yield(note) {
 				return

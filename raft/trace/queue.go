@@ -22,6 +22,7 @@ func (q *Queue[T]) At(i int) *T { return &q.buf[q.head+i] }
 
 // Push appends v to the end of the queue.
 func (q *Queue[T]) Push(v T) {
+	// Reuse the space of removed elements instead of growing, once they take up more than half of the buffer.
 	if len(q.buf) == cap(q.buf) && q.head > len(q.buf)/2 {
 		q.buf = q.buf[:copy(q.buf, q.All())]
 		q.head = 0
@@ -39,8 +40,10 @@ func (q *Queue[T]) Take(i int) T {
 		copy(elements[i:], elements[i+1:])
 		q.buf = q.buf[:len(q.buf)-1]
 	}
-	if q.Len() == 0 {
-		q.buf, q.head = q.buf[:0], 0
+
+	if q.Len() == 0 { // An empty queue can use its whole buffer again.
+		q.buf = q.buf[:0]
+		q.head = 0
 	}
 	return v
 }

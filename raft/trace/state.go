@@ -28,16 +28,18 @@ type PauseState uint8
 // These are the pause states. Their values appear in the journal's JSON and must not change.
 const (
 	NotPaused PauseState = 0
-	Suspended PauseState = 1 // Suspended means that the node is paused but its clock runs, so expired timers fire after it resumes.
+	// Suspended means that the node is paused but its clock runs, so expired timers fire after it resumes.
+	Suspended PauseState = 1
 	Frozen    PauseState = 2 // Frozen means that the node is paused and its clock is stopped.
 )
 
 // Packet is a pending message in an inbox or outbox.
 type Packet struct {
 	Message
-	Due     int64 // Due is the arrival time in virtual ms. It is 0 while the message is in an outbox.
-	Hold    Hold
-	orderID MessageID // orderID is the sort key that a Reorder event assigned to the message, or 0 if the message sorts by its own ID.
+	Due  int64 // Due is the arrival time in virtual ms. It is 0 while the message is in an outbox.
+	Hold Hold
+	// orderID is the sort key that a Reorder event assigned to the message, or 0 if the message sorts by its own ID.
+	orderID MessageID
 }
 
 // OrderKey returns the key that sorts pending messages from oldest to newest. It is the message's
@@ -54,22 +56,24 @@ type LinkOverride struct {
 // NodeState is the complete visible state of one node.
 type NodeState struct {
 	raft.Visible
-	Up            bool
-	Foreign       bool // Foreign is true if the node runs another implementation.
-	Log           Log
-	StateMachine  []raft.Pair
-	Responses     []raft.CachedResponse // Responses is the response cache (§8), sorted by request ID.
-	Paused        PauseState
-	Overrides     string         // Overrides describes the node's per-node settings, or is "" if it has none.
-	LinkOverrides []LinkOverride // LinkOverrides describes the outgoing links that have their own settings, sorted by receiver. Clones share it.
-	ElectionDue   int64          // The deadlines are in virtual ms. Zero means that the timer is stopped.
+	Up           bool
+	Foreign      bool // Foreign is true if the node runs another implementation.
+	Log          Log
+	StateMachine []raft.Pair
+	Responses    []raft.CachedResponse // Responses is the response cache (§8), sorted by request ID.
+	Paused       PauseState
+	Overrides    string // Overrides describes the node's per-node settings, or is "" if it has none.
+	// LinkOverrides describes the outgoing links that have their own settings, sorted by receiver. Clones share it.
+	LinkOverrides []LinkOverride
+	ElectionDue   int64 // The deadlines are in virtual ms. Zero means that the timer is stopped.
 	HeartbeatDue  int64
 	DiskDue       int64
 	Outbox        Queue[Packet] // Outbox holds the messages that the node has not sent yet, in order.
 	Inbox         Queue[Packet] // Inbox holds the messages in flight to the node, in delivery order.
 
 	sharedPairs bool // sharedPairs is true if a clone shares StateMachine, which must then be copied before a write.
-	logCuts     int  // logCuts counts the truncations and snapshots, which are the changes that remove entries from Log.
+	// logCuts counts the truncations and snapshots, which are the changes that remove entries from Log.
+	logCuts int
 }
 
 // State is the complete visible state of a run after an event. [NewState] returns the state before
@@ -101,17 +105,19 @@ func NewState(n int) *State {
 // Clone returns an independent copy that shares logs and state machines until they are modified. It
 // is safe to call concurrently on a state that is itself an unmodified clone.
 func (s *State) Clone() *State {
+	// The flag is written only if it changes, so that concurrent calls on a clone do not race.
 	for i := range s.Nodes {
 		if n := &s.Nodes[i]; !n.sharedPairs {
 			n.sharedPairs = true
 		}
 	}
+
 	c := *s
 	c.Nodes = append([]NodeState(nil), s.Nodes...)
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
 		n.Log = n.Log.clone()
-		n.Responses = n.Responses[:len(n.Responses):len(n.Responses)]
+		n.Responses = slices.Clip(n.Responses)
 		n.Outbox, n.Inbox = n.Outbox.Clone(), n.Inbox.Clone()
 	}
 	c.Client = s.Client.Clone()
@@ -128,22 +134,28 @@ func (s *State) apply(e *Event, log []raft.Entry) {
 	if e.Seq != s.Seq+1 {
 		panic(fmt.Sprintf("trace: event %d applied to the state after event %d", e.Seq, s.Seq))
 	}
-	s.Seq, s.Time = e.Seq, e.Time
+
+	s.Seq = e.Seq
+	s.Time = e.Time
 	for _, l := range e.Links {
 		s.Links[l.From][l.To] = l.State
 	}
 	if e.Kind == Clock || e.Kind == Start {
-		if v, ok := e.Value(Timers); ok {
-			s.Running = v == 1
+		if running, changed := e.Value(Timers); changed {
+			s.Running = running == 1
 		}
 	}
 	if e.Kind == AddNode {
-		s.Nodes = append(s.Nodes[:len(s.Nodes):len(s.Nodes)], NodeState{Visible: raft.Visible{ID: e.Node}})
+		s.Nodes = append(slices.Clip(s.Nodes), NodeState{Visible: raft.Visible{ID: e.Node}})
 	}
+
 	s.updateQueues(e)
-	if e.Node != raft.None && int(e.Node) < len(s.Nodes) {
+	isAtNode := e.Node != raft.None && int(e.Node) < len(s.Nodes) // The IDs of clients follow those of all nodes.
+	if isAtNode {
 		s.Nodes[e.Node].apply(e, log)
 	}
+
+	// Long queues make events slower to apply, so they add to the weight. See [Journal.Weight].
 	s.queued += len(e.NewMessages)
 	s.weight += e.Weight() + s.queued/pendingPerWeight
 }
@@ -163,8 +175,11 @@ func (s *State) sharedLog(later *State, e *Event) []raft.Entry {
 // the earlier state prev.
 func (s *State) countCopies(prev *State) (count int) {
 	for i := range s.Nodes {
-		n, old := &s.Nodes[i], &prev.Nodes[min(i, len(prev.Nodes)-1)]
-		count += unsharedLen(n.Log.Entries, old.Log.Entries) + unsharedLen(n.StateMachine, old.StateMachine) + unsharedLen(n.Responses, old.Responses)
+		n := &s.Nodes[i]
+		old := &prev.Nodes[min(i, len(prev.Nodes)-1)] // The node may have been added since prev.
+		count += unsharedLen(n.Log.Entries, old.Log.Entries)
+		count += unsharedLen(n.StateMachine, old.StateMachine)
+		count += unsharedLen(n.Responses, old.Responses)
 	}
 	return count
 }
@@ -181,52 +196,87 @@ func unsharedLen[T any](s, prev []T) int {
 // of the event's node.
 func (s *State) updateQueues(e *Event) {
 	switch e.Kind {
-	case Send, Handle, Lose, Drop:
+	case Send:
 		p := s.removePacket(e)
-		if e.Kind == Send {
-			p.Due = changedValue(e, Due)
-			s.inbox(p.To).Push(p)
-		} else {
-			s.queued--
-		}
+		p.Due = changedValue(e, Due)
+		s.inbox(p.To).Push(p)
+
+	case Handle, Lose, Drop:
+		s.removePacket(e)
+		s.queued--
+
 	case Delay:
 		p := s.packetOf(e)
 		if due, timed := e.Value(Due); timed {
-			p.Due, p.Hold = int64(due), NotHeld
+			p.Due = int64(due)
+			p.Hold = NotHeld
 		} else {
 			p.Hold = HeldManually
 		}
+
 	case Release:
 		p := s.packetOf(e)
-		p.Hold, p.Due = NotHeld, changedValue(e, Due)
+		p.Due = changedValue(e, Due)
+		p.Hold = NotHeld
+
 	case HoldAtLink:
 		s.packetOf(e).Hold = HeldOnLink
+
 	case Reorder:
 		p := s.removePacket(e)
 		q, i := s.locateMessage(e.Node, MessageID(changedValue(e, After)))
 		p.orderID = q.At(i).OrderKey()
 		q.Insert(i+1, p)
+
 	case ClientRequest:
 		for _, m := range e.NewMessages {
 			s.inbox(m.To).Push(Packet{Message: m, Due: changedValue(e, Due)})
 		}
+
 	case Duplicate:
 		q, i := s.locateMessage(e.Node, e.Message)
 		for _, m := range e.NewMessages {
 			q.Push(Packet{Message: m, Due: changedValue(e, Due), Hold: q.At(i).Hold})
 		}
+
 	case Start, Section, Timeout, Heartbeat, Crash, Restart, Wipe, Network, Edit, Clock,
-		StepDown, Abandon, Pause, Resume, Configure, ConfigureLink, ConfigureNetwork, AddNode, Compact, Transfer, Flush, MembershipRequest,
-		Tick, LossReport, Fault: // These events do not affect pending messages.
+		StepDown, Abandon, Pause, Resume, Configure, ConfigureLink, ConfigureNetwork, AddNode,
+		Compact, Transfer, Flush, MembershipRequest, Tick, LossReport, Fault:
+		// These events do not affect pending messages.
+
 	default:
 		panic(fmt.Sprintf("trace: event %d has unknown kind %d", e.Seq, e.Kind))
 	}
 }
 
+// apply updates n with an event that occurred at n. If log is not nil, it holds the node's entries after the event,
+// and n shares it instead of appending the event's entries.
 func (n *NodeState) apply(e *Event, log []raft.Entry) {
 	if e.Kind == Start || e.Kind == AddNode || e.Kind == Configure {
 		n.Overrides = e.Text
 	}
+
+	// The changes come first, because they can truncate the log and empty the state machine.
+	n.applyChanges(e)
+	if log != nil {
+		n.Log.Entries = log
+	} else {
+		n.Log.append(e.Entries)
+	}
+	if len(e.Writes) > 0 {
+		n.applyWrites(e.Writes)
+	}
+
+	// Requests and duplicates are not the node's output. [State.updateQueues] has already queued them.
+	if e.Kind != ClientRequest && e.Kind != Duplicate {
+		for _, m := range e.NewMessages {
+			n.Outbox.Push(Packet{Message: m})
+		}
+	}
+}
+
+// applyChanges sets each field of n that e changes, in order. It panics if a field is unknown, so every [Field] needs a case.
+func (n *NodeState) applyChanges(e *Event) {
 	for _, c := range e.Changes {
 		switch c.Field {
 		case Role:
@@ -249,6 +299,7 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.LastApplied = raft.Index(c.Value)
 		case ContactUntil:
 			n.ContactUntil = int64(c.Value)
+
 		case Granted:
 			n.Granted = raft.NodeSet(c.Value)
 		case Rejected:
@@ -259,6 +310,7 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.Progress[c.Peer].NextIndex = raft.Index(c.Value)
 		case MatchIndex:
 			n.Progress[c.Peer].MatchIndex = raft.Index(c.Value)
+
 		case LogTruncatedTo:
 			n.Log.truncateAfter(raft.Index(c.Value))
 			n.logCuts++
@@ -277,10 +329,13 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.Log.SnapshotConfiguration.Old = raft.NodeSet(c.Value)
 		case SnapshotLearners:
 			n.Log.SnapshotConfiguration.Learners = raft.NodeSet(c.Value)
+
 		case StateMachineEmptied:
-			n.StateMachine, n.sharedPairs = nil, false
+			n.StateMachine = nil
+			n.sharedPairs = false
 		case ResponsesEmptied:
 			n.Responses = nil
+
 		case Paused:
 			n.Paused = PauseState(c.Value)
 		case Up:
@@ -289,6 +344,7 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.ElectionDue = int64(c.Value)
 		case HeartbeatDue:
 			n.HeartbeatDue = int64(c.Value)
+
 		case Voters:
 			n.Configuration.Voters = raft.NodeSet(c.Value)
 		case OldVoters:
@@ -301,6 +357,7 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.TransferTarget = raft.NodeID(c.Value)
 		case LeaseUntil:
 			n.LeaseUntil = int64(c.Value)
+
 		case UnflushedWrites:
 			n.Disk.Writes = uint8(c.Value)
 		case DiskTerm:
@@ -311,32 +368,21 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.DiskDue = int64(c.Value)
 		case DiskLastIndex:
 			n.Disk.LastIndex = raft.Index(c.Value)
+
 		case LinkTo:
-			n.setLinkOverride(LinkOverride{raft.NodeID(c.Value), e.Text})
-		case Timers, LatencyMin, LatencyMax, LossRate, DuplicationRate, Reordering, ElectionTimeoutMin, ElectionTimeoutMax, HeartbeatInterval, Due, After:
+			n.setLinkOverride(LinkOverride{To: raft.NodeID(c.Value), Text: e.Text})
+		case Timers, LatencyMin, LatencyMax, LossRate, DuplicationRate, Reordering,
+			ElectionTimeoutMin, ElectionTimeoutMax, HeartbeatInterval, Due, After:
 			// These fields belong to the cluster or to a message, not to a node.
 		default:
 			panic(fmt.Sprintf("trace: event %d changes unknown field %d", e.Seq, c.Field))
-		}
-	}
-	if log != nil {
-		n.Log.Entries = log
-	} else {
-		n.Log.append(e.Entries)
-	}
-	if len(e.Writes) > 0 {
-		n.applyWrites(e.Writes)
-	}
-	if e.Kind != ClientRequest && e.Kind != Duplicate {
-		for _, m := range e.NewMessages {
-			n.Outbox.Push(Packet{Message: m})
 		}
 	}
 }
 
 // setLinkOverride replaces the override of the link to o.To, or removes it if o.Text is empty.
 func (n *NodeState) setLinkOverride(o LinkOverride) {
-	var overrides []LinkOverride
+	var overrides []LinkOverride // Clones share the old slice.
 	for _, other := range n.LinkOverrides {
 		if other.To != o.To {
 			overrides = append(overrides, other)
@@ -355,40 +401,56 @@ func (n *NodeState) applyWrites(writes []Write) {
 		w := &writes[i]
 		if w.Request != 0 {
 			n.updateResponseCache(w)
-			continue
-		}
-		if n.sharedPairs {
-			n.StateMachine, n.sharedPairs = slices.Clone(n.StateMachine), false
-		}
-		at, found := slices.BinarySearchFunc(n.StateMachine, w.Key, func(p raft.Pair, key string) int { return strings.Compare(p.Key, key) })
-		switch {
-		case w.Deleted && found:
-			n.StateMachine = slices.Delete(n.StateMachine, at, at+1)
-		case w.Deleted:
-		case found:
-			n.StateMachine[at].Value = w.Value
-		default:
-			n.StateMachine = slices.Insert(n.StateMachine, at, raft.Pair{Key: w.Key, Value: w.Value})
+		} else {
+			n.updateKey(w)
 		}
 	}
 }
 
-// updateResponseCache inserts or evicts the cached response that w describes.
+// updateKey sets or deletes the key that w names in the node's state machine, which is sorted by key.
+func (n *NodeState) updateKey(w *Write) {
+	if n.sharedPairs {
+		n.StateMachine = slices.Clone(n.StateMachine)
+		n.sharedPairs = false
+	}
+
+	at, found := slices.BinarySearchFunc(n.StateMachine, w.Key, func(p raft.Pair, key string) int {
+		return strings.Compare(p.Key, key)
+	})
+	switch {
+	case w.Deleted:
+		if found {
+			n.StateMachine = slices.Delete(n.StateMachine, at, at+1)
+		}
+	case found:
+		n.StateMachine[at].Value = w.Value
+	default:
+		n.StateMachine = slices.Insert(n.StateMachine, at, raft.Pair{Key: w.Key, Value: w.Value})
+	}
+}
+
+// updateResponseCache inserts or evicts the cached response that w describes. An evicted response must be in the cache.
 func (n *NodeState) updateResponseCache(w *Write) {
 	response := raft.CachedResponse{Serial: w.Request, Result: w.Value}
-	if last := len(n.Responses); last == 0 || n.Responses[last-1].Serial < w.Request {
+	sortsLast := len(n.Responses) == 0 || n.Responses[len(n.Responses)-1].Serial < w.Request
+	if sortsLast {
 		n.Responses = append(n.Responses, response)
 		return
 	}
-	at, found := slices.BinarySearchFunc(n.Responses, w.Request, func(a raft.CachedResponse, s raft.RequestID) int { return cmp.Compare(a.Serial, s) })
-	before, after := n.Responses[:at:at], n.Responses[at:]
+
+	at, found := slices.BinarySearchFunc(n.Responses, w.Request, func(r raft.CachedResponse, id raft.RequestID) int {
+		return cmp.Compare(r.Serial, id)
+	})
+
+	// Clones share the existing elements, so the slices are clipped to make each append copy them.
+	before, after := slices.Clip(n.Responses[:at]), n.Responses[at:]
 	if found {
 		after = after[1:]
 	}
 	if !w.Deleted {
 		before = append(before, response)
 	}
-	n.Responses = append(before[:len(before):len(before)], after...)
+	n.Responses = append(slices.Clip(before), after...)
 }
 
 func changedValue(e *Event, f Field) int64 {
@@ -432,6 +494,7 @@ func (s *State) locateMessage(at raft.NodeID, id MessageID) (*Queue[Packet], int
 	return nil, -1
 }
 
+// indexOf returns the position of the message id in q, or -1 if it is not there.
 func indexOf(q *Queue[Packet], id MessageID) int {
 	packets := q.All()
 	for i := range packets {
@@ -454,6 +517,7 @@ func (s *State) removePacket(e *Event) Packet {
 	return q.Take(i)
 }
 
+// mustLocateMessage returns the queue and the index of the message that e affects. It panics if the message is not pending.
 func (s *State) mustLocateMessage(e *Event) (*Queue[Packet], int) {
 	if e.Kind == Send { // Check the outbox first, because it is usually much shorter than the inbox.
 		out := &s.Nodes[e.Node].Outbox
@@ -461,6 +525,7 @@ func (s *State) mustLocateMessage(e *Event) (*Queue[Packet], int) {
 			return out, i
 		}
 	}
+
 	q, i := s.locateMessage(e.Node, e.Message)
 	if q == nil {
 		panic(fmt.Sprintf("trace: event %d refers to message m%d, which is not pending", s.Seq, e.Message))

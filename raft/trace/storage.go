@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"slices"
 	"sort"
 
 	"raftplay/raft"
@@ -69,7 +70,9 @@ type eventExtra struct {
 // add appends an event. It copies the contents of the event's slices, except for Entries, Debug and Problems,
 // which it shares.
 func (r *eventStorage) add(e *Event) {
-	p := r.pageFor(e.Seq - r.released)
+	// A new page notes where the lists end, so it must be created before they grow.
+	page := r.pageFor(e.Seq - r.released)
+
 	if len(e.Changes) > 0 {
 		r.changes.add(e.Changes, changesPerChunk)
 	}
@@ -85,13 +88,29 @@ func (r *eventStorage) add(e *Event) {
 	if len(e.Entries) > 0 {
 		r.entries.add([][]raft.Entry{e.Entries}, entriesPerChunk)
 	}
+
 	hasExtra := e.Text != "" || len(e.Links)+len(e.Debug)+len(e.Problems) > 0
 	if hasExtra {
-		r.extras = append(r.extras, eventExtra{e.Seq, append([]Link(nil), e.Links...), e.Text, e.Debug, e.Problems})
+		r.extras = append(r.extras, eventExtra{
+			seq:      e.Seq,
+			links:    append([]Link(nil), e.Links...),
+			text:     e.Text,
+			debug:    e.Debug,
+			problems: e.Problems,
+		})
 	}
-	p.headers = append(p.headers, eventHeader{
-		time: e.Time, message: e.Message, cause: uint32(e.Cause), action: uint32(e.Action), move: uint32(e.Move),
-		kind: e.Kind, node: e.Node, unrecorded: e.Unrecorded, hasExtra: hasExtra, listOffsets: r.listLengths(),
+
+	page.headers = append(page.headers, eventHeader{
+		time:        e.Time,
+		message:     e.Message,
+		cause:       uint32(e.Cause),
+		action:      uint32(e.Action),
+		move:        uint32(e.Move),
+		kind:        e.Kind,
+		node:        e.Node,
+		unrecorded:  e.Unrecorded,
+		hasExtra:    hasExtra,
+		listOffsets: r.listLengths(),
 	})
 }
 
@@ -109,8 +128,14 @@ func (r *eventStorage) addNotes(notes Notes) {
 func (r *eventStorage) pageFor(n int) *eventPage {
 	if (n-1)%eventsPerPage == 0 {
 		p := &eventPage{
-			start:      r.listLengths(),
-			chunkHints: listOffsets{r.changes.lastChunk(), r.notes.lastChunk(), r.created.lastChunk(), r.writes.lastChunk(), r.entries.lastChunk()},
+			start: r.listLengths(),
+			chunkHints: listOffsets{
+				changes: r.changes.lastChunk(),
+				notes:   r.notes.lastChunk(),
+				created: r.created.lastChunk(),
+				writes:  r.writes.lastChunk(),
+				entries: r.entries.lastChunk(),
+			},
 		}
 		if n > 1 { // The first page grows on demand, so that a short journal stays small.
 			p.headers = make([]eventHeader, 0, eventsPerPage)
@@ -128,23 +153,39 @@ func (r *eventStorage) listLengths() listOffsets {
 // share memory with the storage.
 func (r *eventStorage) readEvent(e *Event) {
 	index := e.Seq - 1 - r.released
-	p, i := r.pages[index/eventsPerPage], index%eventsPerPage
-	from, to, hints := &p.start, &p.headers[i], &p.chunkHints
-	if i > 0 {
-		from = &p.headers[i-1].listOffsets
+	page := r.pages[index/eventsPerPage]
+	slot := index % eventsPerPage
+	header := &page.headers[slot]
+
+	e.Time = header.time
+	e.Kind = header.kind
+	e.Node = header.node
+	e.Message = header.message
+	e.Cause = int(header.cause)
+	e.Action = int(header.action)
+	e.Move = int(header.move)
+	e.Unrecorded = header.unrecorded
+
+	// In each shared list, the event's elements start where those of the previous event end.
+	start, end := &page.start, &header.listOffsets
+	if slot > 0 {
+		start = &page.headers[slot-1].listOffsets
 	}
-	e.Time, e.Kind, e.Node, e.Message = to.time, to.kind, to.node, to.message
-	e.Cause, e.Action, e.Move, e.Unrecorded = int(to.cause), int(to.action), int(to.move), to.unrecorded
-	e.Changes = r.changes.slice(from.changes, to.changes, hints.changes)
-	e.Notes = Notes{r.notes.slice(from.notes, to.notes, hints.notes), r.texts}
-	e.NewMessages = r.created.slice(from.created, to.created, hints.created)
-	e.Writes = r.writes.slice(from.writes, to.writes, hints.writes)
-	if to.entries > from.entries {
-		e.Entries = r.entries.slice(from.entries, to.entries, hints.entries)[0]
+	hints := &page.chunkHints
+	e.Changes = r.changes.slice(start.changes, end.changes, hints.changes)
+	e.Notes = Notes{words: r.notes.slice(start.notes, end.notes, hints.notes), texts: r.texts}
+	e.NewMessages = r.created.slice(start.created, end.created, hints.created)
+	e.Writes = r.writes.slice(start.writes, end.writes, hints.writes)
+	if end.entries > start.entries { // One element holds all of an event's entries.
+		e.Entries = r.entries.slice(start.entries, end.entries, hints.entries)[0]
 	}
-	if to.hasExtra {
+
+	if header.hasExtra {
 		extra := &r.extras[r.countExtras(e.Seq)-1]
-		e.Links, e.Text, e.Debug, e.Problems = extra.links, extra.text, extra.debug, extra.problems
+		e.Links = extra.links
+		e.Text = extra.text
+		e.Debug = extra.debug
+		e.Problems = extra.problems
 	}
 }
 
@@ -162,17 +203,28 @@ func (r *eventStorage) message(id MessageID) Message {
 
 // prefix returns a storage of the first n events. Appending to the result does not affect r.
 func (r *eventStorage) prefix(n int) eventStorage {
-	p := eventStorage{pages: append([]*eventPage(nil), r.pages[:(n+eventsPerPage-1)/eventsPerPage]...)}
 	if n == 0 {
-		return p
+		return eventStorage{}
 	}
-	last := &p.pages[len(p.pages)-1]
-	rest := n - (len(p.pages)-1)*eventsPerPage
-	*last = &eventPage{(*last).headers[:rest:rest], (*last).start, (*last).chunkHints} // Copy the last page, because the branch appends different events to it.
-	end := &(*last).headers[rest-1]
-	p.changes, p.notes, p.created = r.changes.prefix(end.changes), r.notes.prefix(end.notes), r.created.prefix(end.created)
-	p.writes, p.entries = r.writes.prefix(end.writes), r.entries.prefix(end.entries)
-	numExtras := r.countExtras(n)
-	p.extras, p.texts = r.extras[:numExtras:numExtras], r.texts[:len(r.texts):len(r.texts)]
-	return p
+
+	numPages := (n + eventsPerPage - 1) / eventsPerPage
+	pages := slices.Clone(r.pages[:numPages])
+
+	// Copy the last page, because the branch appends different events to it.
+	lastPage := *pages[numPages-1]
+	lastLen := n - (numPages-1)*eventsPerPage
+	lastPage.headers = slices.Clip(lastPage.headers[:lastLen])
+	pages[numPages-1] = &lastPage
+
+	end := &lastPage.headers[lastLen-1].listOffsets
+	return eventStorage{
+		pages:   pages,
+		changes: r.changes.prefix(end.changes),
+		notes:   r.notes.prefix(end.notes),
+		texts:   slices.Clip(r.texts),
+		created: r.created.prefix(end.created),
+		writes:  r.writes.prefix(end.writes),
+		entries: r.entries.prefix(end.entries),
+		extras:  slices.Clip(r.extras[:r.countExtras(n)]),
+	}
 }

@@ -10,10 +10,12 @@ import (
 // Table is the trace table of one scenario section. It has a row for each recorded event at a node,
 // in the format of the raftengine library's test documentation.
 type Table struct {
-	Title   string // Title is the section's title, or "" for events before the first section.
-	First   int    // First is the sequence number of the section's first event.
-	Nodes   int    // Nodes is the number of nodes at the end of the run. Each has its own columns, which are empty until the node is added.
-	Omitted bool   // Omitted is true if the section's first event is unrecorded. The table then has no rows and is not printed.
+	Title string // Title is the section's title, or "" for events before the first section.
+	First int    // First is the sequence number of the section's first event.
+	// Nodes is the number of nodes at the end of the run. Each has its own columns, which are empty until the node is added.
+	Nodes int
+	// Omitted is true if the section's first event is unrecorded. The table then has no rows and is not printed.
+	Omitted bool
 	Rows    []Row
 }
 
@@ -31,7 +33,8 @@ type Row struct {
 func Sections(j *Journal) (tables []Table) {
 	for e := range j.Events(0) {
 		if e.Kind == Section || len(tables) == 0 {
-			tables = append(tables, Table{Title: e.Text, First: e.Seq, Nodes: j.TotalNodes(), Omitted: e.Kind == Section && e.Unrecorded})
+			isOmitted := e.Kind == Section && e.Unrecorded
+			tables = append(tables, Table{Title: e.Text, First: e.Seq, Nodes: j.TotalNodes(), Omitted: isOmitted})
 		}
 	}
 	return tables
@@ -50,6 +53,7 @@ func Tables(j *Journal) []Table {
 	for seq := 1; seq <= j.Len(); seq++ {
 		w.addEvent(j.Event(seq))
 	}
+
 	if len(w.tables) > 1 && len(w.tables[0].Rows) == 0 && w.tables[0].Title == "" {
 		return w.tables[1:] // Only the startup events precede the first section.
 	}
@@ -68,14 +72,16 @@ func RolesAt(j *Journal, seq int) Row {
 
 // tableWriter builds trace tables from a journal, one event at a time.
 type tableWriter struct {
-	journal       *Journal
-	state         *State
-	recordedLinks *State // recordedLinks tracks the link states as the table shows them. It omits changes from events that are hidden from the table.
+	journal *Journal
+	state   *State
+	// recordedLinks tracks the link states as the table shows them. It omits changes from events that are hidden from the table.
+	recordedLinks *State
 	sections      []Table
 	minority      []bool   // minority is true for each node that the table shows as partitioned from the majority.
 	roles         []string // roles holds each node's role label.
 	tables        []Table
-	previous      []nodeSummary // previous holds the nodes' values at the last row, or is nil at the start of a section.
+	// previous holds the nodes' values at the last row, or is nil at the start of a section.
+	previous []nodeSummary
 }
 
 // nodeSummary holds the values whose changes appear in the Delta column.
@@ -85,25 +91,28 @@ type nodeSummary struct {
 	unknown, inferred raft.StateParts
 }
 
+// addEvent applies the next event to the writer's state, and adds its rows unless it is unrecorded.
 func (w *tableWriter) addEvent(e *Event) {
 	if e.Kind == Section || len(w.tables) == 0 {
 		w.beginTable()
-		w.previous = nil
+		w.previous = nil // The first row of a table shows no deltas.
 	}
 	if e.Kind == AddNode {
 		w.addNodeColumns()
 	}
+
 	isNode := e.Node != raft.None && int(e.Node) < len(w.roles) // Clients have no column.
-	before := ""
+	oldRole := ""
 	if isNode {
-		before = w.roles[e.Node]
+		oldRole = w.roles[e.Node]
 	}
 	w.state.Apply(e)
 	for i := range w.roles {
-		if e.Kind != Crash || e.Node != raft.NodeID(i) { // A CRASH row shows the role before the crash.
+		if !isCrashOf(e, raft.NodeID(i)) { // A CRASH row shows the role before the crash.
 			w.roles[i] = tableRole(&w.state.Nodes[i])
 		}
 	}
+
 	if e.Unrecorded {
 		return
 	}
@@ -113,10 +122,12 @@ func (w *tableWriter) addEvent(e *Event) {
 	if at, op := w.formatOp(e); op != "" {
 		w.addRow(e, at, op)
 	}
-	if isNode && needsRoleRow(e, before, w.roles[e.Node]) {
+	if isNode && needsRoleRow(e, oldRole, w.roles[e.Node]) {
 		w.addRow(e, e.Node, "NEW ROLE")
 	}
 }
+
+func isCrashOf(e *Event, id raft.NodeID) bool { return e.Kind == Crash && e.Node == id }
 
 // needsRoleRow reports whether e gets a NEW ROLE row, given its node's roles before and after it.
 func needsRoleRow(e *Event, before, after string) bool {
@@ -127,25 +138,29 @@ func needsRoleRow(e *Event, before, after string) bool {
 	case StepDown:
 		return manual && after != before
 	case Timeout:
-		return manual && (after != before || after == "CNDI") // A candidate that starts another election also gets a row.
+		// A candidate that starts another election also gets a row.
+		return manual && (after != before || after == "CNDI")
 	}
 	return false
 }
 
 // beginTable starts the next table and preallocates its rows.
 func (w *tableWriter) beginTable() {
-	next := len(w.tables) + 1
+	index := len(w.tables)
 	end := w.journal.Len() + 1
-	if next < len(w.sections) {
-		end = w.sections[next].First
+	if index+1 < len(w.sections) {
+		end = w.sections[index+1].First
 	}
-	w.tables = append(w.tables, w.sections[next-1])
-	w.tables[next-1].Rows = make([]Row, 0, end-w.tables[next-1].First)
+
+	table := w.sections[index]
+	table.Rows = make([]Row, 0, end-table.First)
+	w.tables = append(w.tables, table)
 }
 
 // addNodeColumns starts filling in the columns of a new node.
 func (w *tableWriter) addNodeColumns() {
-	w.minority, w.roles = append(w.minority, false), append(w.roles, "")
+	w.minority = append(w.minority, false)
+	w.roles = append(w.roles, "")
 	w.recordedLinks.Nodes = append(w.recordedLinks.Nodes, NodeState{})
 	if w.previous != nil {
 		w.previous = append(w.previous, nodeSummary{})
@@ -156,22 +171,26 @@ func (w *tableWriter) addNodeColumns() {
 // NETJOIN row for each node that it reconnects. All separated nodes are marked as partitioned from
 // the first new row on, while a reconnected node stays marked until its own row.
 func (w *tableWriter) addNetworkRows(e *Event) {
+	// The table ignores unrecorded link changes, but judges majorities by the nodes' actual configurations.
 	for _, l := range e.Links {
 		w.recordedLinks.Links[l.From][l.To] = l.State
 	}
 	for i := range w.recordedLinks.Nodes {
 		w.recordedLinks.Nodes[i].Configuration = w.state.Nodes[i].Configuration
 	}
-	split, now := w.minority, w.recordedLinks.findMinorityNodes()
-	w.minority = make([]bool, len(now))
-	for i := range now {
-		w.minority[i] = now[i] || split[i]
+
+	wasMinority := w.minority
+	isMinority := w.recordedLinks.findMinorityNodes()
+	w.minority = make([]bool, len(isMinority))
+	for i := range isMinority {
+		w.minority[i] = isMinority[i] || wasMinority[i]
 	}
-	for i := range now {
+
+	for i := range isMinority {
 		switch {
-		case now[i] && !split[i]:
+		case isMinority[i] && !wasMinority[i]:
 			w.addRow(e, raft.NodeID(i), "NETSPLIT")
-		case !now[i] && split[i]:
+		case !isMinority[i] && wasMinority[i]:
 			w.minority[i] = false
 			w.addRow(e, raft.NodeID(i), "NETJOIN")
 		}
@@ -182,15 +201,17 @@ func (w *tableWriter) addNetworkRows(e *Event) {
 // text is "" if the event has no row.
 func (w *tableWriter) formatOp(e *Event) (raft.NodeID, string) {
 	switch e.Kind {
-	case Send, Handle:
+	case Send:
+		m := w.journal.Message(e.Message)
+		isCut := !m.To.IsClient() && w.recordedLinks.Links[m.From][m.To] != Open
+		if isCut {
+			return e.Node, "" // A message sent over a cut link has no row.
+		}
+		return e.Node, m.Render(m.Form().Row.Sent)
+	case Handle:
 		m := w.journal.Message(e.Message)
 		row := m.Form().Row
-		switch {
-		case e.Kind == Send && !m.To.IsClient() && w.recordedLinks.Links[m.From][m.To] != Open:
-			return e.Node, "" // A message sent over a cut link has no row.
-		case e.Kind == Send:
-			return e.Node, m.Render(row.Sent)
-		case row.AtSender:
+		if row.AtSender {
 			return m.From, m.Render(row.Handled)
 		}
 		return e.Node, m.Render(row.Handled)
@@ -199,40 +220,51 @@ func (w *tableWriter) formatOp(e *Event) (raft.NodeID, string) {
 	}
 }
 
+// addRow adds a row for e to the current table, with the operation op in the column of the node at.
 func (w *tableWriter) addRow(e *Event, at raft.NodeID, op string) {
-	t := &w.tables[len(w.tables)-1]
-	if t.Omitted {
+	table := &w.tables[len(w.tables)-1]
+	if table.Omitted {
 		return
 	}
-	row := Row{Event: e.Seq, Node: at, Op: op, Roles: make([]string, t.Nodes), Deltas: make([]string, t.Nodes)}
-	now := make([]nodeSummary, len(w.state.Nodes))
-	for i := 1; i < len(now); i++ {
-		n := &w.state.Nodes[i]
-		now[i] = nodeSummary{term: n.CurrentTerm, commit: n.CommitIndex, unknown: n.Unknown, inferred: n.Inferred}
-		if len(n.Log.Entries) > 0 { // Entries covered by a snapshot are not shown.
-			now[i].lastTerm, now[i].last = n.Log.LastTerm(), n.Log.LastIndex()
-		}
-		row.Roles[i-1] = w.roles[i]
+
+	row := Row{Event: e.Seq, Node: at, Op: op, Roles: make([]string, table.Nodes), Deltas: make([]string, table.Nodes)}
+	isFirstRow := w.previous == nil
+	summaries := make([]nodeSummary, len(w.state.Nodes))
+	for id := raft.NodeID(1); int(id) < len(summaries); id++ {
+		summaries[id] = summarizeNode(&w.state.Nodes[id])
 		delta := ""
-		if w.previous != nil {
-			delta = formatDelta(w.previous[i], now[i])
+		if !isFirstRow {
+			delta = formatDelta(w.previous[id], summaries[id])
 		}
+
 		// In raftengine's format, "n=2" marks a partitioned node in every row, except the first row
 		// of a section and the row of the node's own crash. "n=1" marks a node in the row in which
 		// it rejoins.
-		crashes := e.Kind == Crash && e.Node == raft.NodeID(i)
 		switch {
-		case op == "NETJOIN" && at == raft.NodeID(i):
+		case op == "NETJOIN" && at == id:
 			delta = strings.TrimSpace(delta + " n=1")
-		case w.minority[i] && w.previous != nil && !crashes:
+		case w.minority[id] && !isFirstRow && !isCrashOf(e, id):
 			delta = strings.TrimSpace(delta + " n=2")
 		}
-		row.Deltas[i-1] = delta
+
+		column := id - 1
+		row.Roles[column] = w.roles[id]
+		row.Deltas[column] = delta
 	}
-	w.previous = now
-	t.Rows = append(t.Rows, row)
+
+	w.previous = summaries
+	table.Rows = append(table.Rows, row)
 }
 
+func summarizeNode(n *NodeState) nodeSummary {
+	s := nodeSummary{term: n.CurrentTerm, commit: n.CommitIndex, unknown: n.Unknown, inferred: n.Inferred}
+	if len(n.Log.Entries) > 0 { // Entries covered by a snapshot are not shown.
+		s.lastTerm, s.last = n.Log.LastTerm(), n.Log.LastIndex()
+	}
+	return s
+}
+
+// formatDelta lists the values of after that differ from before, such as "t-1 li-2". It marks unknown and inferred values.
 func formatDelta(before, after nodeSummary) string {
 	var parts []string
 	add := func(changed bool, part raft.StateParts, name string, value uint64) {
@@ -241,6 +273,7 @@ func formatDelta(before, after nodeSummary) string {
 			parts = append(parts, name+v.Format(part, strconv.FormatUint(value, 10)))
 		}
 	}
+
 	add(before.term != after.term, raft.TermPart, "t-", uint64(after.term))
 	add(before.lastTerm != after.lastTerm, raft.LogPart, "lt-", uint64(after.lastTerm))
 	add(before.last != after.last, raft.LogPart, "li-", uint64(after.last))
@@ -255,28 +288,44 @@ func tableRole(n *NodeState) string { return n.Format(raft.RolePart, raft.RoleKi
 // half of a joint configuration. A node that has no configuration yet uses those of the nodes that
 // it can reach. If two disjoint groups each have a quorum, the smaller group is the minority.
 func (s *State) findMinorityNodes() []bool {
-	reached, hasQuorum := make([]raft.NodeSet, len(s.Nodes)), make([]bool, len(s.Nodes))
+	reached := make([]raft.NodeSet, len(s.Nodes))
 	for i := 1; i < len(s.Nodes); i++ {
 		reached[i] = s.ReachableNodes(raft.NodeID(i))
-		c := s.Nodes[i].Configuration
-		hasQuorum[i] = raft.Configuration{Voters: c.Voters}.IsQuorum(reached[i]) || raft.Configuration{Voters: c.Old}.IsQuorum(reached[i])
 	}
+	withQuorum := s.findNodesWithQuorum(reached)
+
+	isMinority := make([]bool, len(s.Nodes))
 	for i := 1; i < len(s.Nodes); i++ {
-		for k := 1; k < len(s.Nodes) && s.Nodes[i].Configuration.Voters == 0; k++ {
-			hasQuorum[i] = hasQuorum[i] || hasQuorum[k] && reached[i].Has(raft.NodeID(k))
-		}
-	}
-	out := make([]bool, len(s.Nodes))
-	for i := 1; i < len(s.Nodes); i++ {
-		out[i] = !hasQuorum[i]
-		for k, other := range reached {
-			isLargerGroup := other&reached[i] == 0 && other.Len() > reached[i].Len()
-			if isLargerGroup && hasQuorum[k] {
-				out[i] = true
+		isMinority[i] = !withQuorum.Has(raft.NodeID(i))
+		for other, otherGroup := range reached {
+			isDisjoint := otherGroup&reached[i] == 0
+			isLarger := otherGroup.Len() > reached[i].Len()
+			if isDisjoint && isLarger && withQuorum.Has(raft.NodeID(other)) {
+				isMinority[i] = true
 			}
 		}
 	}
-	return out
+	return isMinority
+}
+
+// findNodesWithQuorum returns the nodes that reach a majority of their voters or of their old voters. reached holds the
+// nodes that each node can reach, indexed by ID.
+func (s *State) findNodesWithQuorum(reached []raft.NodeSet) (withQuorum raft.NodeSet) {
+	for id := raft.NodeID(1); int(id) < len(s.Nodes); id++ {
+		newHalf := raft.Configuration{Voters: s.Nodes[id].Configuration.Voters}
+		oldHalf := raft.Configuration{Voters: s.Nodes[id].Configuration.Old}
+		if newHalf.IsQuorum(reached[id]) || oldHalf.IsQuorum(reached[id]) {
+			withQuorum = withQuorum.With(id)
+		}
+	}
+
+	// A node that has no configuration yet counts if it reaches a node that has a quorum.
+	for id := raft.NodeID(1); int(id) < len(s.Nodes); id++ {
+		if s.Nodes[id].Configuration.Voters == 0 && reached[id]&withQuorum != 0 {
+			withQuorum = withQuorum.With(id)
+		}
+	}
+	return withQuorum
 }
 
 // ReachableNodes returns the nodes connected to id, directly or indirectly, by links that are open in
@@ -285,11 +334,12 @@ func (s *State) ReachableNodes(id raft.NodeID) raft.NodeSet {
 	reached := raft.SetOf(id)
 	for grown := true; grown; {
 		grown = false
-		for a := reached.Next(raft.None); a != raft.None; a = reached.Next(a) {
-			for b := 1; b < len(s.Nodes); b++ {
-				id := raft.NodeID(b)
-				if !reached.Has(id) && s.Links[a][b] == Open && s.Links[b][a] == Open {
-					reached, grown = reached.With(id), true
+		for from := reached.Next(raft.None); from != raft.None; from = reached.Next(from) {
+			for to := raft.NodeID(1); int(to) < len(s.Nodes); to++ {
+				isConnected := s.Links[from][to] == Open && s.Links[to][from] == Open
+				if isConnected && !reached.Has(to) {
+					reached = reached.With(to)
+					grown = true
 				}
 			}
 		}
