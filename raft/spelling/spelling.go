@@ -11,13 +11,19 @@ import (
 // Suggest returns a hint to append to an error about a misspelled word, such as " (did you mean
 // preVote?)". It returns "" if none of names is similar to word.
 func Suggest(word string, names []string) string {
-	hint, minDistance := "", (len(word)+1)/3+1
+	hint := ""
+	maxDistance := (len(word) + 1) / 3 // About a third of the letters may be wrong.
 	for _, name := range names {
-		if len(word) > 2*len(name)+4 { // too long to be a misspelling, and expensive to compare
+		// Such a word cannot be a misspelling of name, and is expensive to compare.
+		isTooLong := len(word) > 2*len(name)+4
+		if isTooLong {
 			continue
 		}
-		if d := editDistance(strings.ToLower(word), strings.ToLower(name)); d < minDistance {
-			hint, minDistance = fmt.Sprintf(" (did you mean %s?)", name), d
+
+		distance := editDistance(strings.ToLower(word), strings.ToLower(name))
+		if distance <= maxDistance {
+			hint = fmt.Sprintf(" (did you mean %s?)", name)
+			maxDistance = distance - 1 // Only a closer name replaces this one.
 		}
 	}
 	return hint
@@ -35,21 +41,35 @@ func SuggestOrList[Name ~string](word Name, names []Name) string {
 // Nearest returns the three names that are most similar to word, best first. Names that contain word
 // come before all others.
 func Nearest(word string, names []string) []string {
-	word = strings.ToLower(word[:min(len(word), 64)])
+	const (
+		maxWordBytes = 64 // maxWordBytes bounds the cost of a comparison.
+		maxResults   = 3
+	)
+	word = strings.ToLower(word[:min(len(word), maxWordBytes)])
+
+	// A score is the percentage of bytes that differ, plus 100 if the name does not contain word.
 	scores := map[string]int{}
 	for _, name := range names {
 		lower := strings.ToLower(name)
-		if scores[name] = 100 * editDistance(word, lower) / max(len(word), len(lower)); !strings.Contains(lower, word) {
+		scores[name] = 100 * editDistance(word, lower) / max(len(word), len(lower))
+		if !strings.Contains(lower, word) {
 			scores[name] += 100
 		}
 	}
-	return slices.SortedStableFunc(slices.Values(names), func(a, b string) int { return cmp.Compare(scores[a], scores[b]) })[:min(len(names), 3)]
+
+	byScore := func(a, b string) int { return cmp.Compare(scores[a], scores[b]) }
+	ranked := slices.SortedStableFunc(slices.Values(names), byScore)
+	return ranked[:min(len(ranked), maxResults)]
 }
 
 // editDistance returns the number of insertions, deletions, substitutions and swaps of adjacent
 // bytes that turn a into b.
 func editDistance(a, b string) int {
-	older, previous, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
+	// row[j] is the distance from a[:i] to b[:j]. previous and older are the rows for i-1 and i-2.
+	row := make([]int, len(b)+1)
+	previous := make([]int, len(b)+1)
+	older := make([]int, len(b)+1)
+
 	for i := range len(a) + 1 {
 		older, previous, row = previous, row, older
 		for j := range row {
