@@ -37,15 +37,21 @@ func (a *advisor) electLeader() bool {
 	return a.timeOutWinner(preparation{}, a.cluster) || a.timeOutAfterContactExpires()
 }
 
-// waitForElection suggests letting the timers run, if some node then leads a quorum.
+// waitForElection suggests letting the timers run if some node then leads a quorum, and reports whether it did so.
 func (a *advisor) waitForElection() bool {
-	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elected}, Count: maxMovesPerTrial}
-	elected := func(after *sim.Cluster) bool {
-		return a.selectNodes(a.members, func(n *trace.NodeState) bool {
-			return after.Observe(n.ID).CurrentTerm > n.CurrentTerm && a.leadsQuorum(after, n.ID)
-		}) != 0
+	hasNewLeader := func(after *sim.Cluster) bool {
+		winners := a.selectNodes(a.members, func(n *trace.NodeState) bool { return a.hasWonNewTerm(after, n) })
+		return winners != 0
 	}
-	return a.offer("Press Play to advance time until a timer expires.", elected, wait, a.deliverAll())
+
+	untilElected := &sim.StopCondition{When: sim.Elected}
+	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: untilElected, Count: maxMovesPerTrial}
+	return a.offer("Press Play to advance time until a timer expires.", hasNewLeader, wait, a.deliverAll())
+}
+
+// hasWonNewTerm reports whether n leads a quorum after a trial, in a later term than its present one.
+func (a *advisor) hasWonNewTerm(after *sim.Cluster, n *trace.NodeState) bool {
+	return after.Observe(n.ID).CurrentTerm > n.CurrentTerm && a.leadsQuorum(after, n.ID)
 }
 
 // timeOutAfterContactExpires is like timeOutWinner, but first lets time pass until no node still
@@ -58,10 +64,14 @@ func (a *advisor) timeOutAfterContactExpires() bool {
 	if ms == 0 {
 		return false
 	}
-	wait := advanceTime(ms)
-	if !a.timeOutWinner(preparation{fmt.Sprintf("advance time by %d ms", ms), []sim.Action{wait}}, a.try(a.cluster, wait)) {
+
+	p := preparation{phrase: fmt.Sprintf("advance time by %d ms", ms), actions: []sim.Action{advanceTime(ms)}}
+	prepared := a.try(a.cluster, p.actions...)
+	hasHint := a.timeOutWinner(p, prepared)
+	if !hasHint {
 		return false
 	}
+
 	if waiting := a.selectWaiting(); waiting != 0 {
 		text, _ := a.describeWaiting(waiting)
 		a.hint.Stall = []string{text}
@@ -70,21 +80,27 @@ func (a *advisor) timeOutAfterContactExpires() bool {
 }
 
 // timeOutWinner suggests p followed by timing out a node that then wins the election. prepared is
-// the cluster after p, or nil if p failed.
+// the cluster after p, or nil if p failed. It reports whether it found such a node.
 func (a *advisor) timeOutWinner(p preparation, prepared *sim.Cluster) bool {
+	// Each member has its own trial, which a further timeout continues. A trial that has failed is nil.
 	trials := map[raft.NodeID]*sim.Cluster{}
 	for _, id := range a.members.IDs() {
 		trials[id] = prepared
 	}
+
 	for timeouts := 1; timeouts <= maxTimeouts; timeouts++ {
 		for _, n := range a.nodesByLog() {
-			if before := trials[n.ID]; before == nil || before.Observe(n.ID).Role == raft.Leader {
+			before := trials[n.ID]
+			if before == nil || before.Observe(n.ID).Role == raft.Leader {
 				continue // The page does not offer to time out a leader.
 			}
+
 			election := []sim.Action{{Do: sim.Timeout, Node: n.ID}, a.deliverAll()}
-			after := a.try(trials[n.ID], election...)
-			if trials[n.ID] = after; after != nil && after.Observe(n.ID).CurrentTerm > n.CurrentTerm && a.leadsQuorum(after, n.ID) {
-				a.setHint(a.describeTimeout(p, n, timeouts), slices.Concat(p.actions, slices.Repeat(election, timeouts)))
+			after := a.try(before, election...)
+			trials[n.ID] = after
+			if after != nil && a.hasWonNewTerm(after, n) {
+				actions := slices.Concat(p.actions, slices.Repeat(election, timeouts))
+				a.setHint(a.describeTimeout(p, n, timeouts), actions)
 				return true
 			}
 		}
@@ -96,18 +112,23 @@ func (a *advisor) timeOutWinner(p preparation, prepared *sim.Cluster) bool {
 // times.
 func (a *advisor) describeTimeout(p preparation, n *trace.NodeState, timeouts int) string {
 	instruction := fmt.Sprintf("click %s and choose Time out", n.ID)
-	switch stopped := a.members &^ a.running; {
+	stopped := a.members &^ a.running
+
+	// The instruction gets at most one remark, so the first case that applies wins.
+	switch {
 	case timeouts > 1:
 		return p.sentence(instruction) + " Its first election will fail, so deliver the messages and time it out again."
 	case len(p.actions) > 0:
+		return p.sentence(instruction)
 	case n.Role != raft.Follower:
-		return fmt.Sprintf("%s has no majority and no messages are in flight. %s", n.ID, p.sentence(instruction+" again"))
+		return fmt.Sprintf("%s has no majority and no messages are in flight. %s",
+			n.ID, p.sentence(instruction+" again"))
 	case stopped != 0:
-		instruction += " to hold an election without " + listNodes(stopped)
+		return p.sentence(instruction + " to hold an election without " + listNodes(stopped))
 	case a.leader != nil:
 		return fmt.Sprintf("%s cannot commit. %s", a.leader.ID, p.sentence(instruction+" to replace it"))
 	case n.CurrentTerm == 0:
-		instruction += ", or press Play"
+		return p.sentence(instruction + ", or press Play")
 	}
 	return p.sentence(instruction)
 }

@@ -54,11 +54,17 @@ type Fix struct {
 func Suggest(run *sim.Run, checker *invariant.Checker) Hint {
 	a := newAdvisor(run, run.Journal().Last(), run.Cluster().Yield)
 	a.checker = checker
-	if a.selectNodes(^raft.NodeSet(0), func(n *trace.NodeState) bool { return !n.Knows(^(raft.VotePart | raft.ProgressPart)) }) != 0 {
+
+	const neededParts = ^(raft.VotePart | raft.ProgressPart)
+	hidesState := func(n *trace.NodeState) bool { return !n.Knows(neededParts) }
+	if a.selectNodes(allNodes, hidesState) != 0 {
 		return Hint{}
 	}
+
+	// Each function reports whether it has set a.hint, and the first that does so wins.
 	electWhenIdle := func() bool { return len(a.deliverable) == 0 && a.electLeader() }
-	for _, suggest := range []func() bool{a.reportStall, a.reportWaitingVoters, a.deliverPending, a.useLeader, electWhenIdle} {
+	byPriority := []func() bool{a.reportStall, a.reportWaitingVoters, a.deliverPending, a.useLeader, electWhenIdle}
+	for _, suggest := range byPriority {
 		if suggest() {
 			break
 		}
@@ -72,8 +78,12 @@ func (a *advisor) setHint(text string, actions []sim.Action) {
 	if len(actions) == 0 {
 		return
 	}
-	if until := actions[0].Until; until != nil && until.When == sim.Elapsed && !a.state.Running {
-		a.hint.Fix = &Fix{fmt.Sprintf("Advance %d ms", until.Ms), actions[:1]}
+
+	// While the timers are stopped, the page offers a button that lets the time pass.
+	until := actions[0].Until
+	startsWithWait := until != nil && until.When == sim.Elapsed
+	if startsWithWait && !a.state.Running {
+		a.hint.Fix = &Fix{Label: fmt.Sprintf("Advance %d ms", until.Ms), Actions: actions[:1]}
 	}
 }
 
@@ -101,32 +111,56 @@ type advisor struct {
 // newAdvisor returns an advisor for a state of run. If the cluster is too large for trials, they all fail.
 func newAdvisor(run *sim.Run, state *trace.State, yield func()) *advisor {
 	a := &advisor{run: run, cluster: run.Cluster(), state: state, yield: yield}
-	pending := a.state.Client.Len()
+	a.isTooLarge = a.exceedsTrialLimits()
+
 	for _, n := range a.nodesByLog() {
-		pending += n.Inbox.Len() + n.Outbox.Len()
-		if pending > maxPending || len(n.Log.Entries) > maxLogEntries || a.cluster.HistoryBytes() > maxHistoryBytes {
-			a.isTooLarge = true
-		}
+		// Nodes can disagree about the membership. The most up-to-date log comes first, and decides.
 		if a.members == 0 {
 			a.members = n.Configuration.Members()
 		}
-		if !n.Up || n.Paused != trace.NotPaused {
+
+		isRunning := n.Up && n.Paused == trace.NotPaused
+		if !isRunning {
 			continue
 		}
 		a.running = a.running.With(n.ID)
-		if n.Role == raft.Leader && (a.leader == nil || n.CurrentTerm > a.leader.CurrentTerm) {
+		a.addDeliverable(n.Outbox.All())
+		a.addDeliverable(n.Inbox.All())
+
+		// There can be several leaders, because a deposed one may not have heard of the new term.
+		hasNewerTerm := a.leader == nil || n.CurrentTerm > a.leader.CurrentTerm
+		if n.Role == raft.Leader && hasNewerTerm {
 			a.leader = n
-		}
-		for _, queue := range [][]trace.Packet{n.Outbox.All(), n.Inbox.All()} {
-			for i := range queue[:min(len(queue), maxPending)] {
-				if queue[i].Hold == trace.NotHeld {
-					a.deliverable = append(a.deliverable, &queue[i])
-				}
-			}
 		}
 	}
 	return a
 }
+
+// exceedsTrialLimits reports whether the cluster is too expensive to copy. Even stopped nodes add to that cost.
+func (a *advisor) exceedsTrialLimits() bool {
+	pending := a.state.Client.Len()
+	for id := 1; id < len(a.state.Nodes); id++ {
+		n := &a.state.Nodes[id]
+		if len(n.Log.Entries) > maxLogEntries {
+			return true
+		}
+		pending += n.Inbox.Len() + n.Outbox.Len()
+	}
+	return pending > maxPending || a.cluster.HistoryBytes() > maxHistoryBytes
+}
+
+// addDeliverable adds the messages in queue that are not held to a.deliverable.
+func (a *advisor) addDeliverable(queue []trace.Packet) {
+	// Stop at maxPending to bound the work. A longer queue has already ruled out trials.
+	for i := range min(len(queue), maxPending) {
+		if queue[i].Hold == trace.NotHeld {
+			a.deliverable = append(a.deliverable, &queue[i])
+		}
+	}
+}
+
+// stateAt returns the state of the run after event seq. It replays events, so it is not cheap.
+func (a *advisor) stateAt(seq int) *trace.State { return a.run.Journal().StateAt(seq) }
 
 func (a *advisor) node(id raft.NodeID) *trace.NodeState { return &a.state.Nodes[id] }
 
@@ -154,6 +188,9 @@ func (a *advisor) nodesByLog() []*trace.NodeState {
 	return nodes
 }
 
+// allNodes contains every node ID, whether or not the node exists.
+const allNodes = ^raft.NodeSet(0)
+
 // selectNodes returns the members of set whose state satisfies matches.
 func (a *advisor) selectNodes(set raft.NodeSet, matches func(*trace.NodeState) bool) (selected raft.NodeSet) {
 	for id := 1; id < len(a.state.Nodes); id++ {
@@ -165,6 +202,8 @@ func (a *advisor) selectNodes(set raft.NodeSet, matches func(*trace.NodeState) b
 }
 
 func anyNode(*trace.NodeState) bool { return true }
+
+func isDown(n *trace.NodeState) bool { return !n.Up }
 
 // goal reports whether a trial had the intended effect on its copy of the cluster.
 type goal func(after *sim.Cluster) bool
@@ -184,7 +223,8 @@ func (a *advisor) deliverAll() sim.Action {
 
 // advanceTime returns the action that lets ms simulated milliseconds pass.
 func advanceTime(ms int64) sim.Action {
-	return sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}, Count: maxMovesPerTrial}
+	until := &sim.StopCondition{When: sim.Elapsed, Ms: ms}
+	return sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: until, Count: maxMovesPerTrial}
 }
 
 // try applies actions to a copy of the cluster from, and returns the copy. It returns nil if from is
@@ -193,9 +233,12 @@ func (a *advisor) try(from *sim.Cluster, actions ...sim.Action) *sim.Cluster {
 	if from == nil || a.isTooLarge || a.trialEvents >= maxTrialEvents {
 		return nil
 	}
+
 	c := from.Clone()
 	c.SetYield(a.yield)
+	// The copy and its events count against the budget even if an action fails.
 	defer func() { a.trialEvents += stall.CopyCost(from) + c.Seq() - from.Seq() }()
+
 	for _, action := range actions {
 		if err := c.Apply(action); err != nil && !errors.Is(err, sim.ErrNothingToDo) {
 			return nil

@@ -1,7 +1,6 @@
 package checklist
 
 import (
-	"cmp"
 	"slices"
 
 	"raftplay/raft"
@@ -33,16 +32,14 @@ func isMessage(m *raft.Message, kind raft.MessageType, from, to raft.NodeID) boo
 
 // trackMessages follows the messages that satisfy matches and that were created in event since or later, oldest first.
 func (a *advisor) trackMessages(since int, matches messageFilter) (all []delivery) {
+	// positions maps the ID of each tracked message, and of each of its copies, to its index in all.
 	positions := map[trace.MessageID]int{}
 	for seq := max(since, 1); seq <= a.state.Seq; seq++ {
 		e := a.event(seq)
-		switch i, isTracked := positions[e.Message]; {
-		case !isTracked:
-		case e.Kind == trace.Handle && all[i].handled == 0:
-			all[i].handled = seq
-		case e.Kind == trace.Lose || e.Kind == trace.Drop:
-			all[i].lost = seq
+		if i, isTracked := positions[e.Message]; isTracked {
+			all[i].update(e)
 		}
+
 		for _, m := range e.NewMessages {
 			if i, isCopy := positions[m.DuplicateOf]; isCopy {
 				positions[m.ID] = i
@@ -52,6 +49,7 @@ func (a *advisor) trackMessages(since int, matches messageFilter) (all []deliver
 			}
 		}
 	}
+
 	for _, p := range a.listPending() {
 		if i, isTracked := positions[p.ID]; isTracked {
 			all[i].pending = &p
@@ -60,12 +58,23 @@ func (a *advisor) trackMessages(since int, matches messageFilter) (all []deliver
 	return all
 }
 
+// update notes the event e, which affects the message or a copy, if e is the first handling or a loss.
+func (d *delivery) update(e *trace.Event) {
+	switch {
+	case e.Kind == trace.Handle && d.handled == 0:
+		d.handled = e.Seq
+	case e.Kind == trace.Lose || e.Kind == trace.Drop:
+		d.lost = e.Seq
+	}
+}
+
 // listPending returns the messages in all queues.
 func (a *advisor) listPending() []trace.Packet {
 	packets := slices.Clone(a.state.Client.All())
 	for i := range a.state.Nodes {
 		n := &a.state.Nodes[i]
-		packets = append(append(packets, n.Outbox.All()...), n.Inbox.All()...)
+		packets = append(packets, n.Outbox.All()...)
+		packets = append(packets, n.Inbox.All()...)
 	}
 	return packets
 }
@@ -83,12 +92,14 @@ func (a *advisor) describeDelivery(d delivery) []string {
 	if d.handled != 0 {
 		return nil
 	}
+
 	m := d.message
 	var obstacle []string
 	switch {
 	case m.To.IsClient():
+		// A client is always reachable.
 	case m.From.IsClient():
-		obstacle = a.describeLink(m.To, m.To)
+		obstacle = a.describeStopped(m.To)
 	default:
 		obstacle = a.describeLink(m.From, m.To)
 	}
@@ -104,7 +115,9 @@ func (a *advisor) describeFate(article string, d delivery) []string {
 	subject := article + " " + d.message.Type.String()
 	switch {
 	case d.handled != 0:
-		if e := a.event(d.handled); rankNote(findKeyNote(e)) > routineNote || hasNote(e, isDeviation) {
+		e := a.event(d.handled)
+		isNoteworthy := rankNote(findKeyNote(e)) > routineNote || hasNote(e, isDeviation)
+		if isNoteworthy {
 			return a.describeHandling(e)
 		}
 		return nil
@@ -114,37 +127,47 @@ func (a *advisor) describeFate(article string, d delivery) []string {
 	return []string{a.describeLoss(subject, d.message, a.event(d.lost))}
 }
 
+// describePending says where the message p is waiting. subject starts the sentence, such as "The RequestVote".
 func (a *advisor) describePending(subject string, p *trace.Packet) string {
-	isThis := func(other trace.Packet) bool { return other.ID == p.ID }
+	hasSameID := func(other trace.Packet) bool { return other.ID == p.ID }
+	isInOutbox := !p.From.IsClient() && slices.ContainsFunc(a.node(p.From).Outbox.All(), hasSameID)
+	isBetweenNodes := !p.From.IsClient() && !p.To.IsClient()
+
 	switch {
 	case p.Hold == trace.HeldOnLink:
 		return say("%s from %s to %s is held on a cut link.", subject, p.From, p.To)
 	case p.Hold == trace.HeldManually:
 		return say("%s from %s to %s is being held.", subject, p.From, p.To)
-	case !p.From.IsClient() && slices.ContainsFunc(a.node(p.From).Outbox.All(), isThis):
+	case isInOutbox:
 		return say("%s from %s to %s is still in the outbox.", subject, p.From, p.To)
-	case !p.From.IsClient() && !p.To.IsClient() && a.isSlow(a.cluster.MaxLatency(p.From, p.To)):
-		return say("%s from %s to %s is in flight on a link whose latency is up to %d ms.", subject, p.From, p.To, a.cluster.MaxLatency(p.From, p.To))
+	case isBetweenNodes && a.isSlow(a.cluster.MaxLatency(p.From, p.To)):
+		return say("%s from %s to %s is in flight on a link whose latency is up to %d ms.",
+			subject, p.From, p.To, a.cluster.MaxLatency(p.From, p.To))
 	case a.state.Running && p.Due > a.state.Time:
 		return say("%s from %s to %s is in flight and is due in %d ms.", subject, p.From, p.To, p.Due-a.state.Time)
 	}
 	return say("%s from %s to %s is in flight.", subject, p.From, p.To)
 }
 
-// describeLoss says why the event e discarded m.
+// describeLoss says why the event e discarded m. subject starts the sentence, such as "The RequestVote".
 func (a *advisor) describeLoss(subject string, m *raft.Message, e *trace.Event) string {
 	if e.Kind == trace.Drop || m.To.IsClient() { // A client drops the response to a request that it has abandoned.
 		return say("%s from %s to %s was dropped.", subject, m.From, m.To)
 	}
-	if e.Node == m.From {
+	if e.Node == m.From { // The message was still in the outbox.
 		return say("%s from %s to %s was lost because its sender crashed before sending it.", subject, m.From, m.To)
 	}
-	then, cause := a.run.Journal().StateAt(e.Seq), e
+
+	// The event gives no reason, so the reason is inferred from the state at that time and from the event's cause.
+	then := a.stateAt(e.Seq)
+	cause := e
 	if e.Cause != 0 { // A replay repeats a random loss without a cause.
 		cause = a.event(e.Cause)
 	}
 	isCut := !m.From.IsClient() && then.Links[m.From][m.To] == trace.Cut
-	isLostAtOnce := cause.Seq >= e.Seq-1 && cause.Action == e.Action && cause.Move == e.Move
+	isSameStep := cause.Action == e.Action && cause.Move == e.Move
+	isLostAtOnce := isSameStep && cause.Seq >= e.Seq-1 // A random loss directly follows the send.
+
 	switch {
 	case isCut || cause.Kind == trace.Network:
 		return say("%s from %s to %s was lost on a cut link.", subject, m.From, m.To)
@@ -159,11 +182,17 @@ func (a *advisor) describeLoss(subject string, m *raft.Message, e *trace.Event) 
 // describeHandling says what the receiver did with a message in the event e. It quotes the receiver's notes, which are
 // accurate for any combination of rules.
 func (a *advisor) describeHandling(e *trace.Event) (details []string) {
-	m, note := a.run.Journal().Message(e.Message), findKeyNote(e)
-	switch verdict, reason := splitVerdict(note); {
+	m := a.run.Journal().Message(e.Message)
+	note := findKeyNote(e)
+	verdict, reason := splitVerdict(note)
+
+	switch {
 	case note.Code == raft.NoteVoteLogBehind || note.Code == raft.NotePreVoteLogBehind:
-		details = append(details, say("%s rejected the request because its log was more up to date: it ended with entry %d from term %d, "+
-			"and the candidate’s with entry %d from term %d (§5.4.1).", e.Node, note.Args[2], note.Args[3], note.Args[0], note.Args[1]))
+		candidateIndex, candidateTerm := note.Args[0], note.Args[1]
+		voterIndex, voterTerm := note.Args[2], note.Args[3]
+		details = append(details, say("%s rejected the request because its log was more up to date: "+
+			"it ended with entry %d from term %d, and the candidate’s with entry %d from term %d (§5.4.1).",
+			e.Node, voterIndex, voterTerm, candidateIndex, candidateTerm))
 	case verdict == "rejected":
 		details = append(details, say("%s rejected the %s from %s: %s.", e.Node, m.Type, m.From, reason))
 	case verdict == "ignored":
@@ -171,6 +200,7 @@ func (a *advisor) describeHandling(e *trace.Event) (details []string) {
 	case note.Code != 0:
 		details = append(details, say("%s handled the %s from %s: it %s.", e.Node, m.Type, m.From, quoteNote(note)))
 	}
+
 	if deviation := findNote(e, isDeviation); deviation.Code != 0 {
 		details = append(details, say("%s departed from Raft because %s.", e.Node, quoteNote(deviation)))
 	}
@@ -183,7 +213,8 @@ type exchange struct{ requests, replies []delivery }
 // trackExchange follows the requests that were created in event since or later, and the replies that were created
 // after the first of them.
 func (a *advisor) trackExchange(since int, isRequest, isReply messageFilter) (x exchange) {
-	for _, d := range a.trackMessages(since, func(m *raft.Message) bool { return isRequest(m) || isReply(m) }) {
+	isInExchange := func(m *raft.Message) bool { return isRequest(m) || isReply(m) }
+	for _, d := range a.trackMessages(since, isInExchange) {
 		if isRequest(d.message) {
 			x.requests = append(x.requests, d)
 		} else if len(x.requests) > 0 {
@@ -218,48 +249,80 @@ func findLastSettled(all []delivery) delivery {
 const recentRequests = 8
 
 // describeExchange says how the latest attempt ended, and which message is still on its way.
-func (a *advisor) describeExchange(x exchange) (details []string) {
-	if d := x.findPending(); d.pending != nil && d.pending.Hold != trace.NotHeld {
-		return a.describeFate("The", d)
+func (a *advisor) describeExchange(x exchange) []string {
+	// A held message is the whole explanation.
+	next := x.findPending()
+	if next.pending != nil && next.pending.Hold != trace.NotHeld {
+		return a.describeFate("The", next)
 	}
+
 	request, reply := findLastSettled(x.requests), findLastSettled(x.replies)
-	isSuperseded := reply.handled != 0 && reply.created <= request.created
-	if isSuperseded {
+	isReplySuperseded := reply.handled != 0 && reply.created <= request.created
+	if isReplySuperseded {
 		reply = delivery{}
 	}
-	story := []delivery{request, reply}
-	for _, d := range slices.Backward(x.requests[max(len(x.requests)-recentRequests, 0):]) {
+
+	settled := []delivery{request, reply}
+	if mishandled, found := a.findMishandledRequest(x.requests); found {
+		settled = append(settled, mishandled)
+	}
+	slices.SortStableFunc(settled, func(x, y delivery) int { return x.created - y.created })
+	settled = slices.Compact(settled) // The mishandled request may also be the latest.
+
+	details := a.describeFates(append(settled, next))
+	return append(details, a.describeUnflushedReply(request, x.replies)...)
+}
+
+// findMishandledRequest returns the latest of the recent requests whose receiver departed from Raft in handling it.
+func (a *advisor) findMishandledRequest(requests []delivery) (request delivery, found bool) {
+	recent := requests[max(len(requests)-recentRequests, 0):]
+	for _, d := range slices.Backward(recent) {
 		if d.handled != 0 && hasNote(a.event(d.handled), isDeviation) {
-			story = append(story, d)
-			break
+			return d, true
 		}
 	}
-	slices.SortStableFunc(story, func(x, y delivery) int { return x.created - y.created })
-	articles := map[raft.MessageType]string{}
-	for _, d := range append(slices.Compact(story), x.findPending()) {
+	return delivery{}, false
+}
+
+// describeFates says what became of each message. It skips zero deliveries and messages that were handled routinely.
+func (a *advisor) describeFates(deliveries []delivery) (details []string) {
+	isMentioned := map[raft.MessageType]bool{}
+	for _, d := range deliveries {
 		if d.message == nil {
 			continue
 		}
-		if fate := a.describeFate(cmp.Or(articles[d.message.Type], "The"), d); fate != nil {
-			details, articles[d.message.Type] = append(details, fate...), "Another"
+
+		article := "The"
+		if isMentioned[d.message.Type] {
+			article = "Another"
+		}
+		if fate := a.describeFate(article, d); fate != nil {
+			details = append(details, fate...)
+			isMentioned[d.message.Type] = true
 		}
 	}
-	return append(details, a.describeUnflushedReply(request, x.replies)...)
+	return details
 }
 
 // describeUnflushedReply says that the receiver of request crashed while its reply was waiting for the disk, if it did.
 func (a *advisor) describeUnflushedReply(request delivery, replies []delivery) []string {
-	if request.handled == 0 || !hasNote(a.event(request.handled), withCode(raft.NoteAwaitingFlush)) {
+	awaitedFlush := request.handled != 0 && hasNote(a.event(request.handled), withCode(raft.NoteAwaitingFlush))
+	if !awaitedFlush {
 		return nil
 	}
-	if slices.ContainsFunc(replies, func(d delivery) bool { return d.created >= request.handled }) {
-		return nil
-	}
+
 	receiver := request.message.To
-	if a.findFirstEvent(request.handled, func(e *trace.Event) bool { return e.Node == receiver && isCrash(e) }) == nil {
+	hasReplied := slices.ContainsFunc(replies, func(d delivery) bool { return d.created >= request.handled })
+	if hasReplied || !a.hasCrashedSince(receiver, request.handled) {
 		return nil
 	}
 	return []string{say("%s crashed while its reply was waiting for its disk.", receiver)}
+}
+
+// hasCrashedSince reports whether the node id has crashed after event seq.
+func (a *advisor) hasCrashedSince(id raft.NodeID, seq int) bool {
+	crash := a.findFirstEvent(seq, func(e *trace.Event) bool { return e.Node == id && isCrash(e) })
+	return crash != nil
 }
 
 func isCrash(e *trace.Event) bool { return e.Kind == trace.Crash || e.Kind == trace.Fault }

@@ -44,6 +44,8 @@ const (
 	refusalNote
 )
 
+// rankNote says how well note, which may be the zero Note, explains the outcome of its event. Waits for the disk and
+// departures from Raft count as unrelated, because answers report them separately.
 func rankNote(note raft.Note) noteRank {
 	if note.Code == 0 || note.Code == raft.NoteAwaitingFlush || isDeviation(note) {
 		return unrelatedNote
@@ -51,8 +53,10 @@ func rankNote(note raft.Note) noteRank {
 	if verdict, _ := splitVerdict(note); verdict != "" {
 		return refusalNote
 	}
-	isSideEffect := withCode(raft.NoteDeposed, raft.NoteMembershipChanged, raft.NoteJoint, raft.NoteLearners)(note)
-	if note.Code == raft.NoteNextIndexLowered || note.Code.Kind().Flags&raft.Explains != 0 && !isSideEffect {
+
+	isSideEffect := withCode(raft.NoteDeposed, raft.NoteMembershipChanged, raft.NoteJoint, raft.NoteLearners)
+	explainsOutcome := note.Code.Kind().Flags&raft.Explains != 0 && !isSideEffect(note)
+	if explainsOutcome || note.Code == raft.NoteNextIndexLowered {
 		return explainingNote
 	}
 	return routineNote
@@ -74,7 +78,9 @@ func quoteNote(note raft.Note) string {
 	if note.Code == 0 {
 		return "gave no reason"
 	}
-	text, section := toPastTense(note.String()), note.Code.Kind().Section
+
+	text := toPastTense(note.String())
+	section := note.Code.Kind().Section
 	if section == "" {
 		return text
 	}

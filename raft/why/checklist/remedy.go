@@ -28,7 +28,12 @@ func (a *advisor) diagnose(t target, maxEvents int) stall.Diagnosis {
 	}
 	isSafe := func(actions []sim.Action) bool { return a.findHarm(actions) == harm{} }
 	return stall.Diagnose(a.cluster, stall.Options{
-		Goal: t.goal, Extra: t.inputs, IsSafe: isSafe, PrefersStability: !t.impliesStability, MaxEvents: maxEvents, Yield: a.yield,
+		Goal:             t.goal,
+		Extra:            t.inputs,
+		IsSafe:           isSafe,
+		PrefersStability: !t.impliesStability,
+		MaxEvents:        maxEvents,
+		Yield:            a.yield,
 	})
 }
 
@@ -36,17 +41,22 @@ func (a *advisor) diagnose(t target, maxEvents int) stall.Diagnosis {
 func (c *checklist) addRemedy(q Question, t target, d stall.Diagnosis) {
 	switch d.Outcome {
 	case stall.Unchecked:
+		// The trials were skipped or ran out of budget, so they show nothing.
 	case stall.Reached:
 		c.addWait(q, t, d)
 	case stall.Confirmed:
-		c.Cause, c.Remedy = c.describeCause(d), c.newRemedy(d)
+		c.Cause = c.describeCause(d)
+		c.Remedy = c.newRemedy(d)
 		if !slices.ContainsFunc(d.Changes, isTimingChange) { // Bad timing makes the order of the steps random.
 			c.Round = c.findRound(q)
 		}
 	case stall.Unexplained:
-		c.Round, c.Remedy = c.findRound(q), Hint{Text: noRemedy}
+		c.Round = c.findRound(q)
+		c.Remedy = Hint{Text: noRemedy}
 	}
-	if c.isUnstable && len(c.Cause) == 0 && len(c.describeSymptoms(history{})) == 0 {
+
+	// A node that is unaware of its removal also counts as a cause of instability.
+	if c.isUnstable && len(c.Cause) == 0 && len(c.describeUnawareNodes()) == 0 {
 		c.addReasons(say("The cause is unknown."))
 	}
 }
@@ -55,14 +65,25 @@ func (c *checklist) addRemedy(q Question, t target, d stall.Diagnosis) {
 func (c *checklist) addWait(q Question, t target, d stall.Diagnosis) {
 	if load := c.describeLoad(t, d); load != nil {
 		c.addReasons(load...)
-		c.Round, c.Remedy = c.findRound(q), c.unlessHarmful("stop sending commands", Hint{Text: "Stop sending commands, then press Play.", Actions: d.Wait})
+		c.Round = c.findRound(q)
+		remedy := Hint{Text: "Stop sending commands, then press Play.", Actions: d.Wait}
+		c.Remedy = c.unlessHarmful("stop sending commands", remedy)
 		return
 	}
-	isManual := q.Topic == Leader && c.electLeader() || c.finishByHand(t)
-	if isManual && c.findHarm(c.hint.Actions) == (harm{}) {
+
+	// A more specific hint is preferred, if it is safe. Both searches leave their result in c.hint.
+	hasHint := false
+	if q.Topic == Leader {
+		hasHint = c.electLeader()
+	}
+	if !hasHint {
+		hasHint = c.finishByHand(t)
+	}
+	if hasHint && c.findHarm(c.hint.Actions) == (harm{}) {
 		c.Remedy = c.hint
 		return
 	}
+
 	c.Remedy = c.unlessHarmful("press Play", Hint{Text: "Press Play.", Actions: d.Wait})
 }
 
@@ -70,17 +91,24 @@ func (c *checklist) addWait(q Question, t target, d stall.Diagnosis) {
 // much sooner. A copy gets no new requests, so it can recover where the run does not.
 func (a *advisor) describeLoad(t target, d stall.Diagnosis) []string {
 	if t.since == 0 {
-		return nil
+		return nil // Only an entry or a request has a time at which the wait began.
 	}
+
+	// Only the time under the present conditions is comparable with the copy's.
 	start := a.event(t.since)
-	if e := a.findLastEvent(func(e *trace.Event) bool { return slices.Contains(interferences, e.Kind) }); e != nil && e.Seq > start.Seq {
+	if e := a.findLastEvent(isInterference); e != nil && e.Seq > start.Seq {
 		start = e
 	}
+	const minSlowdown = 2
 	ms := a.state.Time - start.Time
-	if ms < 2*max(d.ReachedMs, a.cluster.Timers().ElectionMax) {
+	expectedMs := max(d.ReachedMs, a.cluster.Timers().ElectionMax)
+	if ms < minSlowdown*expectedMs {
 		return nil
 	}
-	requests := a.countEvents(start.Seq, func(e *trace.Event) bool { return e.Kind == trace.ClientRequest && e.Text == "" })
+
+	// The event of a retry has its reason as its text.
+	isNewRequest := func(e *trace.Event) bool { return e.Kind == trace.ClientRequest && e.Text == "" }
+	requests := a.countEvents(start.Seq, isNewRequest)
 	if requests < minRounds {
 		return nil
 	}
@@ -92,25 +120,30 @@ func isTimingChange(c stall.Change) bool { return c.Kind == stall.TimingChange }
 // describeCause states the rules and settings that the remedy in d corrects, unless it also ends a fault of another kind. The
 // checklist itself reports crashes, held messages and cut links, except for links that only make leaders unstable.
 func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
-	needsTiming, h := slices.ContainsFunc(d.Changes, isTimingChange), c.readHistory()
-	hasTimeouts := c.isUnstable || h.losses > 1 || h.leaderlessMs > 0
-	if needsTiming && !hasTimeouts {
-		return nil // Faster links also help a cluster whose timeouts do no harm, for example by clearing a backlog.
-	}
+	h := c.readHistory()
 	timing := ""
-	if needsTiming {
-		timing = c.cluster.DescribeTiming(c.running&c.members, c.leader == nil && h.losses < 2)
+	if slices.ContainsFunc(d.Changes, isTimingChange) {
+		hasHarmfulTimeouts := c.isUnstable || h.keepsLosingLeaders() || h.leaderlessMs > 0
+		if !hasHarmfulTimeouts {
+			// Faster links also help a cluster whose timeouts do no harm, for example by clearing a backlog.
+			return nil
+		}
+		electionsFail := c.leader == nil && !h.keepsLosingLeaders()
+		timing = c.cluster.DescribeTiming(c.running&c.members, electionsFail)
 	}
 	if timing != "" {
 		cause = append(cause, timing)
 	}
+
 	for _, change := range d.Changes {
 		if change.Kind == stall.InputChange {
 			continue // An input, such as a retry, corrects no fault.
 		}
-		if isReported := change.Fact == "" || change.Kind == stall.CutChange; isReported && !c.isUnstable {
+		isReportedByChecklist := change.Fact == "" || change.Kind == stall.CutChange
+		if isReportedByChecklist && !c.isUnstable {
 			return nil
 		}
+
 		repeatsTiming := isTimingChange(change) && timing != "" && !change.IsLocal
 		if change.Fact != "" && !repeatsTiming {
 			cause = append(cause, change.Fact)
@@ -127,25 +160,40 @@ func (a *advisor) finishByHand(t target) bool {
 	if a.offer("Deliver the messages.", t.holds, a.deliverAll()) {
 		return true
 	}
+
 	if a.leader == nil {
-		return a.electLeader() && a.offer(a.hint.Text, t.holds, a.hint.Actions...)
+		if !a.electLeader() {
+			return false
+		}
+		// The suggested election is of use only if it also reaches t.
+		return a.offer(a.hint.Text, t.holds, a.hint.Actions...)
 	}
-	return a.offer(fmt.Sprintf("Send a heartbeat from %s and deliver the messages.", a.leader.ID), t.holds,
-		sim.Action{Do: sim.Heartbeat, Node: a.leader.ID}, a.deliverAll())
+
+	text := fmt.Sprintf("Send a heartbeat from %s and deliver the messages.", a.leader.ID)
+	heartbeat := sim.Action{Do: sim.Heartbeat, Node: a.leader.ID}
+	return a.offer(text, t.holds, heartbeat, a.deliverAll())
 }
 
 // newRemedy returns the hint that carries out a confirmed diagnosis, or that warns of its harm.
 func (a *advisor) newRemedy(d stall.Diagnosis) Hint {
 	instruction := sentence.Capitalize(d.Instruction())
-	h := Hint{Text: instruction + ", then press Play.", Fix: &Fix{instruction, d.Repairs}, Actions: slices.Concat(d.Repairs, d.Wait)}
+	h := Hint{
+		Text:    instruction + ", then press Play.",
+		Fix:     &Fix{Label: instruction, Actions: d.Repairs},
+		Actions: slices.Concat(d.Repairs, d.Wait),
+	}
+
 	if steps := d.Steps(); len(steps) > 1 {
-		h.Text, h.Fix.Label = "Take these steps, then press Play.", fmt.Sprintf("Take these %d steps", len(steps))
+		h.Fix.Label = fmt.Sprintf("Take these %d steps", len(steps))
+		h.Text = "Take these steps, then press Play."
 		for i, step := range steps {
 			h.Text += fmt.Sprintf("\n(%d) %s.", i+1, sentence.Capitalize(step))
 		}
-	} else if h.Rule = d.Changes[0].Rule; h.Rule != "" {
+	} else if rule := d.Changes[0].Rule; rule != "" {
+		h.Rule = rule
 		h.Fix.Label = "Turn on the rule" // A rule's title is too long for a button on a phone.
 	}
+
 	if d.IsUnstable {
 		h.Text = "No remedy was found that also leaves a stable leader. " + h.Text
 	}
@@ -159,9 +207,12 @@ func (a *advisor) unlessHarmful(instruction string, remedy Hint) Hint {
 		return remedy
 	}
 	if h.repeated == "" {
-		return Hint{Text: fmt.Sprintf("No safe remedy was found. If you %s, the run violates %s.", instruction, h.violated)}
+		text := fmt.Sprintf("No safe remedy was found. If you %s, the run violates %s.", instruction, h.violated)
+		return Hint{Text: text}
 	}
-	warning := Hint{Text: fmt.Sprintf("No safe remedy was found. If you %s, “%s” is applied twice.", instruction, h.repeated)}
+
+	text := fmt.Sprintf("No safe remedy was found. If you %s, “%s” is applied twice.", instruction, h.repeated)
+	warning := Hint{Text: text}
 	if rule := raft.RuleExactlyOnce.Rule(); !rule.IsEnabled(a.cluster.Config().Rules) {
 		warning.Text += fmt.Sprintf(" A retry is safe if “%s” (%s) is on from the start (§8).", rule.Title, rule.Name)
 		warning.Rule = rule.Name
@@ -169,38 +220,68 @@ func (a *advisor) unlessHarmful(instruction string, remedy Hint) Hint {
 	return warning
 }
 
-// reportStall explains why the cluster gets no stable leader, unless a copy of it gets one without help.
+// reportStall explains why the cluster gets no stable leader, unless a copy of it gets one without help. It reports
+// whether it has set the hint.
 func (a *advisor) reportStall() bool {
 	c := checklist{advisor: a}
-	lacksPrerequisite, maxEvents := !c.requireElectionPrerequisites(), maxNoticeEvents
-	isForeign := a.cluster.Config().Implementation != nil
-	// While the user fires the timers, a stall that would only begin once they run is not worth a notice.
-	mayBeUnstable := !isForeign && (a.state.Running || len(a.describeSymptoms(a.readHistory())) > 0)
-	if !lacksPrerequisite && !mayBeUnstable {
-		return false
+	canElect := c.requireElectionPrerequisites()
+	if canElect {
+		return c.reportInstability()
 	}
-	if isForeign {
-		maxEvents = maxTrialEvents // Its steps are slow, and it retains them.
+
+	maxEvents := maxNoticeEvents
+	if a.cluster.Config().Implementation != nil {
+		maxEvents = maxTrialEvents // Another implementation's steps are slow, and it retains them.
 	}
 	d := a.diagnose(stableLeader, maxEvents)
+	if d.Outcome == stall.Reached {
+		return false
+	}
+
+	a.suggestRemedy(d)
+	summary := c.Reasons[len(c.Reasons)-1] // Each unmet prerequisite ends with a reason that sums it up.
+	a.hint.Stall = []string{c.Obstacle + ".", summary}
+	return true
+}
+
+// reportInstability is reportStall for a cluster in which an election could succeed. It does not examine other
+// implementations.
+func (c *checklist) reportInstability() bool {
+	if c.cluster.Config().Implementation != nil {
+		return false
+	}
+	// While the user fires the timers, a stall that would only begin once they run is not worth a notice.
+	isManual := !c.state.Running
+	if isManual && len(c.describeSymptoms(c.readHistory())) == 0 {
+		return false
+	}
+
+	d := c.diagnose(stableLeader, maxNoticeEvents)
+	if !d.MissesGoal() {
+		return false
+	}
 	// While the user fires the timers and delivers the messages, the timing does not matter.
-	blamesIdleTimers := !a.state.Running && (d.Outcome == stall.Unexplained || slices.ContainsFunc(d.Changes, isTimingChange))
-	switch {
-	case d.Outcome == stall.Reached:
+	mayBeTiming := d.Outcome == stall.Unexplained || slices.ContainsFunc(d.Changes, isTimingChange)
+	if isManual && mayBeTiming {
 		return false
-	case !lacksPrerequisite && (blamesIdleTimers || !d.MissesGoal()):
-		return false
-	case d.Outcome == stall.Confirmed:
+	}
+
+	c.suggestRemedy(d)
+	c.explainInstability()
+	c.hint.Stall = []string{c.Obstacle + "."}
+	if len(c.Reasons) > 0 {
+		c.hint.Stall = append(c.hint.Stall, c.Reasons[0])
+	}
+	causeAndRemedy := append(c.describeCause(d), c.hint.Text)
+	c.hint.Text = strings.Join(causeAndRemedy, " ")
+	return true
+}
+
+// suggestRemedy makes the remedy of d the hint, or says that there is none.
+func (a *advisor) suggestRemedy(d stall.Diagnosis) {
+	if d.Outcome == stall.Confirmed {
 		a.hint = a.newRemedy(d)
-	default:
+	} else {
 		a.hint.Text = noRemedy
 	}
-	if lacksPrerequisite {
-		a.hint.Stall = []string{c.Obstacle + ".", c.Reasons[len(c.Reasons)-1]}
-		return true
-	}
-	c.explainInstability()
-	a.hint.Stall = append([]string{c.Obstacle + "."}, c.Reasons[:min(len(c.Reasons), 1)]...)
-	a.hint.Text = strings.Join(append(c.describeCause(d), a.hint.Text), " ")
-	return true
 }

@@ -38,8 +38,9 @@ type Question struct {
 
 // Answer says which condition keeps something from happening, and why.
 type Answer struct {
-	Title string `json:"title"`          // Title is the question in words.
-	Fact  string `json:"fact,omitempty"` // Fact says that the thing has happened. If it is set, the fields below are empty.
+	Title string `json:"title"` // Title is the question in words.
+	// Fact says that the thing has happened. If it is set, the fields below are empty.
+	Fact string `json:"fact,omitempty"`
 	// Obstacle states the first condition that is not met, as a sentence without a final period.
 	Obstacle string `json:"obstacle,omitempty"`
 	// Cause holds sentences that name a rule, a setting or a link whose correction is the remedy. They are meant to precede Reasons.
@@ -68,25 +69,42 @@ func answerQuestion(run *sim.Run, seq int, q Question, yield func(), maxEvents i
 	if run.Config().Implementation != nil {
 		return Answer{}, ErrOtherImplementation
 	}
+
+	// Trials start from the end of a run. Fork also reports an invalid seq or a released history.
 	if seq != run.Journal().Len() || !run.HasHistory() {
 		var err error
 		if run, err = run.Fork(seq); err != nil {
 			return Answer{}, err
 		}
 	}
+
 	state := run.Journal().StateAt(seq)
-	exists := func(id raft.NodeID) bool { return id != raft.None && int(id) < len(state.Nodes) }
-	needsIndex := q.Topic == Entry || q.Topic == Commit || q.Topic == Apply
-	needsNode := needsIndex || q.Topic == Win || q.Topic == Vote
-	switch {
-	case needsNode && !exists(q.Node):
-		return Answer{}, fmt.Errorf("unknown node N-%d (expected N-1 to N-%d)", q.Node, len(state.Nodes)-1)
-	case q.Topic == Vote && !exists(q.Candidate):
-		return Answer{}, fmt.Errorf("unknown candidate N-%d (expected N-1 to N-%d)", q.Candidate, len(state.Nodes)-1)
-	case needsIndex && q.Index == 0:
-		return Answer{}, errors.New("invalid log index 0; indexes start at 1")
+	if err := q.validate(len(state.Nodes) - 1); err != nil {
+		return Answer{}, err
 	}
 	c := &checklist{advisor: newAdvisor(run, state, yield)}
+	return c.answer(q, maxEvents)
+}
+
+// validate checks the nodes and the index that the topic of q uses, for a cluster of nodeCount nodes.
+func (q Question) validate(nodeCount int) error {
+	exists := func(id raft.NodeID) bool { return id != raft.None && int(id) <= nodeCount }
+	needsIndex := q.Topic == Entry || q.Topic == Commit || q.Topic == Apply
+	needsNode := needsIndex || q.Topic == Win || q.Topic == Vote
+
+	switch {
+	case needsNode && !exists(q.Node):
+		return fmt.Errorf("unknown node N-%d (expected N-1 to N-%d)", q.Node, nodeCount)
+	case q.Topic == Vote && !exists(q.Candidate):
+		return fmt.Errorf("unknown candidate N-%d (expected N-1 to N-%d)", q.Candidate, nodeCount)
+	case needsIndex && q.Index == 0:
+		return errors.New("invalid log index 0; indexes start at 1")
+	}
+	return nil
+}
+
+// answer fills in the checklist for q, and then searches for a remedy with at most maxEvents events of trials.
+func (c *checklist) answer(q Question, maxEvents int) (Answer, error) {
 	var diagnosis stall.Diagnosis
 	switch q.Topic {
 	case Entry, Commit, Apply:
@@ -96,21 +114,26 @@ func answerQuestion(run *sim.Run, seq int, q Question, yield func(), maxEvents i
 	case Vote:
 		c.explainVote(q.Node, q.Candidate)
 	case Leader:
+		// Only a trial shows whether a leader lasts, so this topic needs its diagnosis first.
 		diagnosis = c.diagnose(stableLeader, maxEvents)
 		c.explainLeader(diagnosis)
 	case Request:
-		if !c.explainRequest(q.Request) {
-			return Answer{}, fmt.Errorf("request %s has not been sent by event %d", q.Request, seq)
+		wasSent := c.explainRequest(q.Request)
+		if !wasSent {
+			return Answer{}, fmt.Errorf("request %s has not been sent by event %d", q.Request, c.state.Seq)
 		}
 	default:
 		return Answer{}, fmt.Errorf("unknown topic %q: use entry, commit, apply, win, vote, leader or request", q.Topic)
 	}
+
+	// There is nothing to remedy if the thing has happened, or if the obstacle is final.
 	if c.Fact != "" {
 		return Answer{Title: c.Title, Fact: c.Fact}, nil
 	}
 	if c.isFinal {
 		return c.Answer, nil
 	}
+
 	target := c.findTarget(q)
 	if q.Topic != Leader {
 		diagnosis = c.diagnose(target, maxEvents)
@@ -133,16 +156,6 @@ type checklist struct {
 // sentence.
 var say = fmt.Sprintf
 
-// require adds a condition and returns met. The condition reads metText if it is met. Otherwise it reads unmetText
-// and has the reasons.
-func (c *checklist) require(met bool, metText, unmetText string, reasons ...string) bool {
-	if !met {
-		return c.fail(unmetText, reasons...)
-	}
-	c.pass(metText)
-	return true
-}
-
 // pass adds a condition that is met.
 func (c *checklist) pass(fact string) { c.Met = append(c.Met, fact) }
 
@@ -162,8 +175,13 @@ func (c *checklist) addReasons(reasons ...string) {
 	}
 }
 
+// requireRunning adds the condition that the node id is neither down nor paused, and reports whether it is met.
 func (c *checklist) requireRunning(id raft.NodeID) bool {
-	return c.require(c.running.Has(id), say("%s is running", id), strings.TrimSuffix(c.describeRole(id), "."))
+	if !c.running.Has(id) {
+		return c.fail(strings.TrimSuffix(c.describeRole(id), "."))
+	}
+	c.pass(say("%s is running", id))
+	return true
 }
 
 // tally is a node's count of the votes or acknowledgments that it needs.
@@ -175,45 +193,67 @@ type tally struct {
 	explain func(raft.NodeID) []string // explain says why a voter has not been counted.
 }
 
-// requireQuorum requires that t has counted a quorum. Raft tolerates the loss of a minority, so the reasons start with the
+// requireQuorum adds the condition that t has counted a quorum, which reads metText or unmetText, and reports whether
+// it is met. Raft tolerates the loss of a minority, so the reasons start with the
 // unreachable voters only if no quorum is possible without them.
 func (c *checklist) requireQuorum(metText, unmetText string, t tally) bool {
-	if c.require(t.config.IsQuorum(t.counted), metText, unmetText, t.summary...) {
+	if t.config.IsQuorum(t.counted) {
+		c.pass(metText)
 		return true
 	}
-	var unreachable raft.NodeSet
-	var others []string
-	for _, id := range c.selectNodes(t.config.AllVoters()&^t.counted, anyNode).IDs() {
-		switch reasons := t.explain(id); {
-		case len(reasons) == 0:
-		case slices.Equal(reasons, c.describeLinks(t.counter, id)):
-			unreachable = unreachable.With(id)
-		case len(others) == 0:
-			others = reasons
-		default:
-			others = append(others, reasons[0]) // The remaining sentences are usually like those about the first voter.
-		}
-	}
-	if t.config.IsQuorum(t.config.AllVoters() &^ unreachable) {
-		c.addReasons(others...)
+	c.fail(unmetText, t.summary...)
+
+	voters := t.config.AllVoters()
+	unreachable, otherReasons := c.explainUncounted(t)
+	if t.config.IsQuorum(voters &^ unreachable) {
+		c.addReasons(otherReasons...)
 	}
 	c.addReasons(c.describeUnreachable(t.counter, unreachable)...)
-	for _, id := range (t.counted & t.config.Learners &^ t.config.Old).IDs() {
+
+	// During joint consensus, a learner that is also an old voter still counts.
+	nonVoting := t.config.Learners &^ t.config.Old
+	for _, id := range (t.counted & nonVoting).IDs() {
 		c.addReasons(say("%s is a learner, so it does not count.", id))
 	}
-	c.addReasons(say("So far: %s (%s).", listNodes(t.counted&t.config.AllVoters()), describeQuorum(t.config)))
+
+	c.addReasons(say("So far: %s (%s).", listNodes(t.counted&voters), describeQuorum(t.config)))
 	return false
+}
+
+// explainUncounted examines the voters that t has not counted. It returns those whose only explanation is that they are
+// unreachable, and the reasons for the others.
+func (a *advisor) explainUncounted(t tally) (unreachable raft.NodeSet, otherReasons []string) {
+	uncounted := t.config.AllVoters() &^ t.counted
+	for _, id := range a.selectNodes(uncounted, anyNode).IDs() {
+		reasons := t.explain(id)
+		if len(reasons) == 0 {
+			continue
+		}
+
+		switch {
+		case slices.Equal(reasons, a.describeLinks(t.counter, id)):
+			unreachable = unreachable.With(id)
+		case len(otherReasons) == 0:
+			otherReasons = reasons
+		default:
+			// The remaining sentences are usually like those about the first voter.
+			otherReasons = append(otherReasons, reasons[0])
+		}
+	}
+	return unreachable, otherReasons
 }
 
 // describeQuorum returns a clause such as "a majority requires 2 of 3 nodes".
 func describeQuorum(config raft.Configuration) string {
 	count := func(voters raft.NodeSet) string { return fmt.Sprintf("%d of %d", voters.Len()/2+1, voters.Len()) }
 	if config.Old != 0 {
-		return fmt.Sprintf("joint consensus requires %s old voters and %s new voters", count(config.Old), count(config.Voters))
+		return fmt.Sprintf("joint consensus requires %s old voters and %s new voters",
+			count(config.Old), count(config.Voters))
 	}
 	return fmt.Sprintf("a majority requires %s nodes", count(config.Voters))
 }
 
+// describeRole says that the node id is down or paused, or else gives its role and term.
 func (a *advisor) describeRole(id raft.NodeID) string {
 	switch n := a.node(id); {
 	case !n.Up:
@@ -223,6 +263,14 @@ func (a *advisor) describeRole(id raft.NodeID) string {
 	default:
 		return say("%s is a %s in term %d.", id, n.Role, n.CurrentTerm)
 	}
+}
+
+// describeStopped says that the node id is down or paused, or returns nil if it is running.
+func (a *advisor) describeStopped(id raft.NodeID) []string {
+	if a.running.Has(id) {
+		return nil
+	}
+	return []string{a.describeRole(id)}
 }
 
 // describeLink returns the reason why a new message cannot travel between the given nodes, or nil if it can.
@@ -245,25 +293,40 @@ func (a *advisor) describeLinks(from, to raft.NodeID) []string {
 }
 
 // describeUnreachable is like describeLinks for several nodes. It returns at most one sentence, because a cluster may tolerate each fault alone.
-func (a *advisor) describeUnreachable(from raft.NodeID, nodes raft.NodeSet) (reasons []string) {
-	down := a.selectNodes(nodes, func(n *trace.NodeState) bool { return !n.Up })
-	if down.Len() > 1 {
-		reasons, nodes = append(reasons, say("%s are down.", listNodes(down))), nodes&^down
+func (a *advisor) describeUnreachable(from raft.NodeID, nodes raft.NodeSet) []string {
+	var reasons []string
+	remaining := a.selectNodes(nodes, anyNode)
+
+	// Several nodes with the same fault share one clause.
+	if down := a.selectNodes(remaining, isDown); down.Len() > 1 {
+		reasons = append(reasons, say("%s are down.", listNodes(down)))
+		remaining &^= down
 	}
-	cut := a.selectNodes(nodes&a.running, func(n *trace.NodeState) bool { return a.state.Links[from][n.ID] != trace.Open })
-	if cut.Len() > 1 {
-		reasons, nodes = append(reasons, say("The links from %s to %s are cut.", from, listNodes(cut))), nodes&^cut
+	isCutOff := func(n *trace.NodeState) bool { return a.state.Links[from][n.ID] != trace.Open }
+	if cut := a.selectNodes(remaining&a.running, isCutOff); cut.Len() > 1 {
+		reasons = append(reasons, say("The links from %s to %s are cut.", from, listNodes(cut)))
+		remaining &^= cut
 	}
-	for _, id := range slices.Concat(a.selectNodes(nodes&a.running, anyNode).IDs(), a.selectNodes(nodes&^a.running, anyNode).IDs()) {
+
+	running := remaining & a.running
+	stopped := remaining &^ a.running
+	for _, id := range slices.Concat(running.IDs(), stopped.IDs()) {
 		reasons = append(reasons, a.describeLinks(from, id)...)
 	}
+
 	if len(reasons) == 0 {
 		return nil
 	}
-	for i, reason := range reasons {
-		reasons[i] = sentence.ToClause(reason)
+	return []string{joinSentences(reasons)}
+}
+
+// joinSentences combines sentences into one, with "and" between them.
+func joinSentences(sentences []string) string {
+	clauses := make([]string, len(sentences))
+	for i, text := range sentences {
+		clauses[i] = sentence.ToClause(text)
 	}
-	return []string{sentence.Capitalize(strings.Join(reasons, ", and ")) + "."}
+	return sentence.Capitalize(strings.Join(clauses, ", and ")) + "."
 }
 
 // isSlow reports whether a latency of ms milliseconds is worth mentioning.
