@@ -53,26 +53,29 @@ func (s *search) copyCluster(c *sim.Cluster) *Trial {
 }
 
 // runTrial makes the changes on a copy, and runs it until the goal holds or the given number of election
-// timeouts has passed. With the seed 0, the copy continues exactly as the run would.
+// timeouts has passed. With sameSeed, the copy continues exactly as the run would.
 func (s *search) runTrial(changes []Change, timeouts int64, seed uint64) *Trial {
 	if !s.hasBudget() {
 		return &Trial{isCutShort: true}
 	}
 	t := s.copyCluster(s.start)
-	if seed != 0 {
+	if seed != sameSeed {
 		t.Cluster.Reseed(seed)
 	}
-	holds := s.Goal(t)
+
+	holds := s.Goal(t) // A goal starts to watch before any change is made.
 	for _, change := range sortChanges(changes) {
 		t.repair(change.actions(t.Cluster))
 		if change.then != nil {
 			t.repair(change.then(t.Cluster))
 		}
 	}
-	if start := (sim.Action{Do: sim.SetTimers, Running: true}); t.Cluster.Apply(start) == nil { // It fails if they are already running.
-		t.wait = append(t.wait, start)
+
+	startTimers := sim.Action{Do: sim.SetTimers, Running: true}
+	if err := t.Cluster.Apply(startTimers); err == nil { // It fails if they are already running.
+		t.wait = append(t.wait, startTimers)
 	}
-	t.unit = timeUnit(t.Cluster)
+	t.unit = timeUnit(t.Cluster) // The changes may have altered the election timeouts.
 	t.runUntil(holds, timeouts)
 	t.wait = append(t.wait, WaitAction(t.elapsedMs))
 	return t
@@ -101,14 +104,23 @@ func (t *Trial) apply(action sim.Action) {
 
 // runUntil lets time pass until holds returns true, for at most the given number of election timeouts.
 func (t *Trial) runUntil(holds func() bool, timeouts int64) {
-	start, limit := t.Cluster.Now(), min(timeouts*t.unit, sim.MaxElapsedMs)
-	for t.elapsedMs < limit && !t.isReached && !t.isCutShort {
-		wait := WaitAction(min(max(t.unit/checksPerTimeout, 1), limit-t.elapsedMs))
-		wait.Count = max(t.search.MaxEvents-t.search.events, 1)
+	start := t.Cluster.Now()
+	limitMs := min(timeouts*t.unit, sim.MaxElapsedMs)
+	checkIntervalMs := max(t.unit/checksPerTimeout, 1)
+
+	for t.elapsedMs < limitMs && !t.isReached && !t.isCutShort {
+		wait := WaitAction(min(checkIntervalMs, limitMs-t.elapsedMs))
+		eventsLeft := t.search.MaxEvents - t.search.events
+		wait.Count = max(eventsLeft, 1)
 		t.apply(wait)
 		t.elapsedMs = t.Cluster.Now() - start
-		t.isReached = !t.isCutShort && t.search.hasBudget() && holds()
-		t.isCutShort = t.isCutShort || !t.search.hasBudget()
+
+		if !t.isCutShort && t.search.hasBudget() {
+			t.isReached = holds()
+		}
+		if !t.search.hasBudget() { // Checking the goal can also spend the budget.
+			t.isCutShort = true
+		}
 	}
 }
 
@@ -132,8 +144,9 @@ func StableLeader(t *Trial) func() bool {
 			case n.Role != raft.Leader:
 				tenures[id] = tenure{}
 			case n.CurrentTerm != tenures[id].term:
-				tenures[id] = tenure{n.CurrentTerm, now}
+				tenures[id] = tenure{term: n.CurrentTerm, since: now}
 			case now-tenures[id].since < tenureTimeouts*t.unit:
+				// The node has not led for long enough yet.
 			case t.canCommit(id):
 				return true
 			default:
@@ -154,14 +167,19 @@ func (t *Trial) becomesStable() bool {
 // canCommit reports whether the leader commits a command that it receives now, or keeps working through the backlog
 // ahead of that command. It uses another copy, so that the trial remains what the user would see.
 func (t *Trial) canCommit(leader raft.NodeID) bool {
-	probe, before := t.search.copyCluster(t.Cluster), t.Cluster.Observe(leader)
-	term, backlogEnd := before.CurrentTerm, before.Log.LastIndex()
-	committed, advances := max(before.CommitIndex, before.LastApplied), 0
+	probe := t.search.copyCluster(t.Cluster)
+	before := t.Cluster.Observe(leader)
+	term := before.CurrentTerm
+	backlogEnd := before.Log.LastIndex()
+	committed := max(before.CommitIndex, before.LastApplied)
+
 	// While the timers are stopped, a request arrives immediately and cannot be lost.
 	probe.apply(sim.Action{Do: sim.SetTimers})
 	probe.apply(sim.Action{Do: sim.Request, Node: leader, Command: "set x 1"})
 	probe.apply(sim.Action{Do: sim.SetTimers, Running: true})
-	probe.runUntil(func() bool {
+
+	advances := 0
+	makesProgress := func() bool {
 		n := probe.Cluster.Observe(leader)
 		index := max(n.CommitIndex, n.LastApplied)
 		if n.CurrentTerm != term || index <= committed {
@@ -171,6 +189,7 @@ func (t *Trial) canCommit(leader raft.NodeID) bool {
 		advances++
 		// One advance within the backlog proves little, because the leader may have been trying for much longer than the probe.
 		return committed > backlogEnd || advances > 1
-	}, commitTimeouts)
+	}
+	probe.runUntil(makesProgress, commitTimeouts)
 	return probe.isReached
 }
