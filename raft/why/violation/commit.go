@@ -8,11 +8,13 @@ import (
 
 // commit describes how an entry came to count as committed.
 type commit struct {
-	entry    *entry
-	seq      int
-	leader   state        // leader is the state of the responsible leader at event seq, or its last state as leader.
-	explicit bool         // explicit is true if the leader advanced its commitIndex, and false if a majority merely stored the entry.
-	replicas raft.NodeSet // replicas holds the members that had stored or acknowledged the entry in the leader's term or later.
+	entry  *entry
+	seq    int
+	leader state // leader is the state of the responsible leader at event seq, or its last state as leader.
+	// explicit is true if the leader advanced its commitIndex, and false if a majority merely stored the entry.
+	explicit bool
+	// replicas holds the members that had stored or acknowledged the entry in the leader's term or later.
+	replicas raft.NodeSet
 }
 
 // commitBy returns the commit that a leader made when it entered the state s.
@@ -29,36 +31,53 @@ func (a *analysis) commitByReplication(x *entry, leader raft.NodeID, seq int) *c
 	return a.findReplicas(&commit{entry: x, seq: seq, leader: s})
 }
 
-// findReplicas fills in c.replicas and returns c.
+// findReplicas fills in c.replicas with the nodes that had stored or acknowledged the entry, and returns c.
 func (a *analysis) findReplicas(c *commit) *commit {
-	x := c.entry
-	for _, id := range (c.leader.config.AllVoters() | a.previous(c.leader).config.AllVoters()).IDs() {
-		// The two conditions need not hold together, because a manual edit can lower the term while the write is pending.
-		received, found := a.firstChange(id, x.origin, c.seq, func(_, s state) bool { return s.term >= c.leader.term && s.log.contains(x) })
-		if !found {
-			continue
-		}
-		if _, found := a.firstChange(id, received.seq, c.seq, func(_, s state) bool { return s.log.contains(x) && s.durable >= x.index }); found {
+	voters := c.leader.config.AllVoters() | a.previous(c.leader).config.AllVoters()
+	for _, id := range voters.IDs() {
+		if a.hasStored(id, c) {
 			c.replicas = c.replicas.With(id)
 		}
 	}
-	for m := range a.deliveriesBackward(c.leader.node, raft.AppendEntriesReply, x.origin, c.seq) {
-		acknowledgesEntry := m.OK && m.Term >= c.leader.term && m.MatchIndex >= x.index
-		if acknowledgesEntry && !c.replicas.Has(m.From) && a.stateAt(m.From, m.created).log.contains(x) {
-			c.replicas = c.replicas.With(m.From)
+
+	for reply := range a.deliveriesBackward(c.leader.node, raft.AppendEntriesReply, c.entry.origin, c.seq) {
+		acknowledgesEntry := reply.OK && reply.Term >= c.leader.term && reply.MatchIndex >= c.entry.index
+		if !acknowledgesEntry || c.replicas.Has(reply.From) {
+			continue
+		}
+		if sender := a.stateAt(reply.From, reply.created); sender.log.contains(c.entry) {
+			c.replicas = c.replicas.With(reply.From)
 		}
 	}
 	return c
 }
 
+// hasStored reports whether, by the time of c, a node had held the entry in the leader's term or later, and had it on disk.
+func (a *analysis) hasStored(id raft.NodeID, c *commit) bool {
+	// The two conditions need not hold together, because a manual edit can lower the term while the write is pending.
+	holdsInTerm := func(_, s state) bool { return s.term >= c.leader.term && s.log.contains(c.entry) }
+	holdsOnDisk := func(_, s state) bool { return s.log.contains(c.entry) && s.durable >= c.entry.index }
+
+	received, found := a.firstChange(id, c.entry.origin, c.seq, holdsInTerm)
+	if !found {
+		return false
+	}
+	_, found = a.firstChange(id, received.seq, c.seq, holdsOnDisk)
+	return found
+}
+
+// describeCommit describes the event in which the entry of c came to count as committed.
 func (a *analysis) describeCommit(c *commit) Statement {
 	if a.isIntervention(c.seq) && c.explicit {
 		return a.say(c.seq, "%s and then considers %s committed.", a.trigger(c.seq), c.entry.withContent())
 	}
 	if c.explicit {
-		return a.say(c.seq, "%s, the leader of term %d, commits %s.", c.leader.node, c.leader.term, c.entry.inTerm(c.leader.term))
+		term := c.leader.term
+		return a.say(c.seq, "%s, the leader of term %d, commits %s.", c.leader.node, term, c.entry.inTerm(term))
 	}
-	subject, holders := sentence.Capitalize(c.entry.withContent()), a.holders(c)
+
+	subject := sentence.Capitalize(c.entry.withContent())
+	holders := a.holders(c)
 	if !c.isMajority(holders) {
 		return a.say(c.seq, "%s counts as committed.", subject)
 	}
@@ -84,35 +103,51 @@ func (a *analysis) holders(c *commit) (nodes raft.NodeSet) {
 	return nodes
 }
 
-func (a *analysis) analyzeLeaderCompleteness(v invariant.Violation) diagnosis {
-	committedAt, committer := v.Related[0], v.Nodes[len(v.Nodes)-1]
-	s := a.stateAt(a.journal.Event(committedAt).Node, committedAt)
-	x := s.log.prefix(v.Entries[0].Index)
-	var c *commit
-	decidesCommit := s.role == raft.Leader || a.isIntervention(s.seq)
-	commitsThroughEntry := s.seq == committedAt && min(s.commit, s.log.index) == x.index
-	if decidesCommit && commitsThroughEntry && a.previous(s).commit < x.index {
-		c = a.commitBy(s)
-	} else {
-		c = a.commitByReplication(x, committer, committedAt)
+// findCommit returns the commit that a violation of Leader Completeness contradicts, and the state of the node at which
+// that commit occurred.
+func (a *analysis) findCommit(v invariant.Violation) (*commit, state) {
+	committedAt := v.Related[0]
+	holder := a.stateAt(a.journal.Event(committedAt).Node, committedAt)
+	committed := holder.log.prefix(v.Entries[0].Index)
+
+	decidesCommit := holder.role == raft.Leader || a.isIntervention(holder.seq)
+	commitsThroughEntry := holder.seq == committedAt && min(holder.commit, holder.log.index) == committed.index
+	if decidesCommit && commitsThroughEntry && a.previous(holder).commit < committed.index {
+		return a.commitBy(holder), holder
 	}
-	e := a.electionOf(v.Nodes[0], v.Related[1])
-	elected := a.say(e.seq, "%s becomes leader of term %d without %s. Its log %s.", e.node, e.term, x, describeAbsence(a.logWhenElected(e), x))
+	committer := v.Nodes[len(v.Nodes)-1]
+	return a.commitByReplication(committed, committer, committedAt), holder
+}
+
+// analyzeLeaderCompleteness analyzes the election of a leader that lacks a committed entry.
+func (a *analysis) analyzeLeaderCompleteness(v invariant.Violation) diagnosis {
+	commit, holder := a.findCommit(v)
+	missing := commit.entry
+	electedAt := v.Related[1]
+	election := a.electionOf(v.Nodes[0], electedAt)
+	winnerLog := a.logWhenElected(election)
+
 	// The explanation describes the new leader's log as it was at the election, so omit the entries that it appended afterward.
-	winner := e.state
-	if before := a.previous(winner); before.seq > 0 && before.log == a.logWhenElected(e) {
+	winner := election.state
+	if before := a.previous(winner); before.seq > 0 && before.log == winnerLog {
 		winner = before
 	}
-	events := []Statement{a.describeIncompleteLeader(e, x), a.describeCommit(c), a.describeCreation(x)}
-	if rival := a.logWhenElected(e); !x.contains(rival) {
-		events = append(events, a.describeCreation(rival))
+
+	committed := a.describeCommit(commit)
+	events := []Statement{a.describeIncompleteLeader(election, missing), committed, a.describeCreation(missing)}
+	if hasRivalEntry := !missing.contains(winnerLog); hasRivalEntry {
+		events = append(events, a.describeCreation(winnerLog))
 	}
-	if voter := (c.replicas & e.voters).Without(e.node).Next(raft.None); voter != raft.None {
-		events = append(events, a.describeVote(e, voter))
+	votingReplicas := (commit.replicas & election.voters).Without(election.node)
+	if voter := votingReplicas.Next(raft.None); voter != raft.None {
+		events = append(events, a.describeVote(election, voter))
 	}
+
+	elected := a.say(election.seq, "%s becomes leader of term %d without %s. Its log %s.",
+		election.node, election.term, missing, describeAbsence(winnerLog, missing))
 	return diagnosis{
-		evidence: []Statement{a.describeCommit(c), a.describeSuccess(x, v.Event), elected},
-		logs:     []LogExcerpt{excerpt(s, x.index), excerpt(winner, x.index)},
+		evidence: []Statement{committed, a.describeSuccess(missing, v.Event), elected},
+		logs:     []LogExcerpt{excerpt(holder, missing.index), excerpt(winner, missing.index)},
 		events:   events,
 	}
 }

@@ -30,13 +30,18 @@ type effect struct {
 	broken []raft.RuleID
 }
 
+// object adds an objection and returns e.
+func (e *effect) object(format string, args ...any) *effect {
+	e.objections = append(e.objections, fmt.Sprintf(format, args...))
+	return e
+}
+
 // objectIf adds an objection and returns e if the fact holds. Otherwise it returns nil.
 func (e *effect) objectIf(holds bool, format string, args ...any) *effect {
 	if !holds {
 		return nil
 	}
-	e.objections = append(e.objections, fmt.Sprintf(format, args...))
-	return e
+	return e.object(format, args...)
 }
 
 // breaks records that the effect breaks the rules. It does nothing if e is nil, so that it can follow objectIf.
@@ -56,11 +61,22 @@ type decision struct {
 	effects  []*effect // effects is in order of cause and consequence.
 }
 
+// newDecision collects the effects of the recorded event of at.
 func (a *analysis) newDecision(at divergence) *decision {
 	e := a.journal.Event(at.seq)
-	d := &decision{analysis: a, event: e, old: a.stateAt(e.Node, e.Seq-1), new: a.stateAt(e.Node, e.Seq), outgoing: listOutgoing(e, at.held)}
-	d.handled, _ = a.deliveryOf(e)
+	d := &decision{
+		analysis: a,
+		event:    e,
+		old:      a.stateAt(e.Node, e.Seq-1),
+		new:      a.stateAt(e.Node, e.Seq),
+		outgoing: listOutgoing(e, at.held),
+	}
+	d.handled, _ = a.deliveryOf(e) // The message is empty if the event handles none.
+
+	// Causes must precede their consequences, because a description names only the first few effects.
 	d.addTermChange()
+	d.addLostVote()
+	d.addCountedVote()
 	d.addElection()
 	d.addVote()
 	d.addVoteRequest()
@@ -116,19 +132,25 @@ func (d *decision) describeAll() Statement {
 // describes only those, together with the facts that speak against them.
 func (d *decision) describeChanged(at divergence, rule raft.RuleID) (what Statement, breaksRule bool) {
 	recorded := outcomeOf(d.event, at.held)
-	changed := slices.DeleteFunc(slices.Clone(d.effects), func(e *effect) bool { return recorded[e.aspect] == at.corrected[e.aspect] })
+	isUnchanged := func(e *effect) bool { return recorded[e.aspect] == at.corrected[e.aspect] }
+	changed := slices.DeleteFunc(slices.Clone(d.effects), isUnchanged)
 	if len(changed) == 0 { // The difference is in state that the journal does not show, such as a pending read.
 		changed = d.effects
 	}
 	if len(changed) == 0 {
 		return d.describeAll(), false
 	}
-	breaking := slices.DeleteFunc(slices.Clone(changed), func(e *effect) bool { return !slices.Contains(e.broken, rule) })
+
+	obeysRule := func(e *effect) bool { return !slices.Contains(e.broken, rule) }
+	breaking := slices.DeleteFunc(slices.Clone(changed), obeysRule)
 	if len(breaking) == 0 {
 		return d.describeEffects(changed, ""), false
 	}
-	if i := slices.IndexFunc(breaking, func(e *effect) bool { return len(e.objections) > 0 }); i >= 0 {
-		return d.describeEffects(breaking[i:i+1], ", although "+strings.Join(breaking[i].objections, ", and ")), true
+
+	for _, e := range breaking {
+		if len(e.objections) > 0 {
+			return d.describeEffects([]*effect{e}, ", although "+strings.Join(e.objections, ", and ")), true
+		}
 	}
 	return d.describeEffects(breaking, ""), true
 }
@@ -139,5 +161,6 @@ func (d *decision) describeEffects(effects []*effect, objections string) Stateme
 	if d.event.Kind == trace.Crash || d.event.Kind == trace.Restart {
 		occasion = " when it " + triggerPhrases[d.event.Kind]
 	}
-	return d.say(d.event.Seq, "%s %s%s%s.", d.event.Node, english.WordSeries(listTexts(effects, maxChangedEffects), "and"), occasion, objections)
+	phrases := english.WordSeries(listTexts(effects, maxChangedEffects), "and")
+	return d.say(d.event.Seq, "%s %s%s%s.", d.event.Node, phrases, occasion, objections)
 }

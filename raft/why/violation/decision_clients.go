@@ -9,25 +9,32 @@ import (
 
 // This file describes the effects of an event on the state machine, leases and clients.
 
+// addApplication adds the application of an uncommitted entry or of a repeated request.
 func (d *decision) addApplication() {
-	old, s := d.old, d.new
-	if s.applied <= old.applied || d.installsSnapshot() {
+	if d.new.applied <= d.old.applied || d.installsSnapshot() {
 		return
 	}
-	last := s.log.prefix(s.applied)
-	x, original := d.findRepeatedRequest(last, old.applied)
-	if x == nil || hasNote(d.event, raft.NoteDuplicateRequest) {
-		x, original = last, nil
+
+	// Name the entry that repeats a request, unless the node recognized the duplicate. Otherwise, name the last entry.
+	last := d.new.log.prefix(d.new.applied)
+	named, original := d.findRepeatedRequest(last, d.old.applied)
+	if named == nil || hasNote(d.event, raft.NoteDuplicateRequest) {
+		named = last
+		original = nil
 	}
-	isUncommitted := s.applied > s.commit
+	commit := d.new.commit
+	isUncommitted := d.new.applied > commit
 	if original == nil && !isUncommitted {
 		return // Applying committed entries goes without saying.
 	}
-	e := d.add(applyAspect, "applies %s", x.withContent())
-	e.objectIf(x.index > s.commit, "its commit index is %d", s.commit).breaks(raft.RuleAppliesCommittedOnly)
+
+	e := d.add(applyAspect, "applies %s", named.withContent())
+	e.objectIf(named.index > commit, "its commit index is %d", commit).breaks(raft.RuleAppliesCommittedOnly)
 	objectToRepetition(e, original)
-	if isUncommitted && x.index <= s.commit {
-		d.add(applyAspect, "applies %s", last.withContent()).objectIf(true, "its commit index is %d", s.commit).breaks(raft.RuleAppliesCommittedOnly)
+
+	if isUncommitted && named.index <= commit { // The first effect does not cover the uncommitted entries.
+		early := d.add(applyAspect, "applies %s", last.withContent())
+		early.object("its commit index is %d", commit).breaks(raft.RuleAppliesCommittedOnly)
 	}
 }
 
@@ -52,7 +59,7 @@ func (d *decision) findRepeatedRequest(log *entry, after raft.Index) (repeat, or
 // objectToRepetition adds an objection that names the entry original, unless it is nil.
 func objectToRepetition(e *effect, original *entry) {
 	if original != nil {
-		e.objectIf(true, "entry %d holds the same request", original.index).breaks(raft.RuleExactlyOnce)
+		e.object("entry %d holds the same request", original.index).breaks(raft.RuleExactlyOnce)
 	}
 }
 
@@ -69,8 +76,9 @@ func (d *decision) addLease(corrected uint64) {
 	}
 }
 
+// addResponses adds the results and read indexes that the node sends. If there are none, it adds the start of a read, if any.
 func (d *decision) addResponses() {
-	m, isAnswered := d.handled, false
+	isAnswered := false
 	for _, reply := range d.outgoing {
 		switch {
 		case reply.Type == raft.ReadIndexReply && reply.OK:
@@ -84,20 +92,31 @@ func (d *decision) addResponses() {
 		}
 		isAnswered = true
 	}
-	isRead := m.Type == raft.ReadIndex || m.Type == raft.ClientRequest && raft.IsRead(m.Text)
+	if !isAnswered {
+		d.addReadStart()
+	}
+}
+
+// addReadStart adds a read that a leader accepts without appending it to its log.
+func (d *decision) addReadStart() {
+	m := d.handled
+	isRead := m.Type == raft.ReadIndex || (m.Type == raft.ClientRequest && raft.IsRead(m.Text))
 	bypassesLog := d.new.role == raft.Leader && d.new.log == d.old.log
-	isWaiting := isAnswered || hasNote(d.event, raft.NoteReadDeferred) || hasNote(d.event, raft.NoteReadIndexDuplicate)
+	isWaiting := hasNote(d.event, raft.NoteReadDeferred) || hasNote(d.event, raft.NoteReadIndexDuplicate)
 	if isRead && bypassesLog && !isWaiting {
-		objectToUncommittedTerm(d.add(responseAspect, "starts a read at its commit index %d", d.new.commit), d.new).breaks(raft.RuleReadsAfterTermCommit)
+		e := d.add(responseAspect, "starts a read at its commit index %d", d.new.commit)
+		objectToUncommittedTerm(e, d.new).breaks(raft.RuleReadsAfterTermCommit)
 	}
 }
 
 // servesRead reports whether the event answers the request as a leader and without the log.
 func (d *decision) servesRead(request raft.RequestID) bool {
 	for note := range d.event.Notes.All() {
-		isServed := note.Code == raft.NoteReadConfirmed || note.Code == raft.NoteReadLease || note.Code == raft.NoteReadUnconfirmed
-		if isServed && note.Args[0] == uint64(request) {
-			return true
+		switch note.Code {
+		case raft.NoteReadConfirmed, raft.NoteReadLease, raft.NoteReadUnconfirmed:
+			if served := note.Args[0]; served == uint64(request) {
+				return true
+			}
 		}
 	}
 	return false
@@ -105,19 +124,27 @@ func (d *decision) servesRead(request raft.RequestID) bool {
 
 // objectToRead adds the facts that speak against a leader's answer to a read.
 func (d *decision) objectToRead(e *effect) {
-	s := d.new
-	objectToUncommittedTerm(e, s).breaks(raft.RuleReadsAfterTermCommit)
+	leader := d.new
+	objectToUncommittedTerm(e, leader).breaks(raft.RuleReadsAfterTermCommit)
 	if d.handled.Type != raft.ClientRequest && d.handled.Type != raft.ReadIndex {
 		return // The read has waited, so a heartbeat round may have confirmed it.
 	}
-	if d.visibleAt(s.node, d.event.Seq).LeaseUntil <= d.event.Time {
-		e.objectIf(!s.config.IsQuorum(raft.SetOf(s.node)), "no majority has confirmed that it is still the leader").breaks(raft.RuleConfirmsReads)
+
+	hasLease := d.visibleAt(leader.node, d.event.Seq).LeaseUntil > d.event.Time
+	if !hasLease {
+		isQuorumAlone := leader.config.IsQuorum(raft.SetOf(leader.node))
+		if !isQuorumAlone {
+			e.object("no majority has confirmed that it is still the leader").breaks(raft.RuleConfirmsReads)
+		}
 		return
 	}
-	for earlier := range d.eventsBackward(s.node, d.lastChange(s.node, d.event.Seq, becomesLeader).seq, d.event.Seq) {
+
+	electedAt := d.lastChange(leader.node, d.event.Seq, becomesLeader).seq
+	for earlier := range d.eventsBackward(leader.node, electedAt, d.event.Seq) {
 		if note, found := findNote(earlier, raft.NoteTransferStarted); found {
+			successor := raft.NodeID(note.Args[0])
 			e.text += " under its lease"
-			e.objectIf(true, "it has started to transfer leadership to %s", raft.NodeID(note.Args[0])).breaks(raft.RuleLeaseEndsWithTransfer)
+			e.object("it has started to transfer leadership to %s", successor).breaks(raft.RuleLeaseEndsWithTransfer)
 			return
 		}
 	}

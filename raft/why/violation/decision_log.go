@@ -30,6 +30,7 @@ func (d *decision) acceptsEntries() bool {
 	return found && d.handled.Type == raft.AppendEntries
 }
 
+// addAcceptance adds the acceptance of an AppendEntries, or the failure to reject a stale leader's message.
 func (d *decision) addAcceptance() {
 	m := d.handled
 	const staleTerm = "that message is from term %d and its own term is %d"
@@ -37,32 +38,45 @@ func (d *decision) addAcceptance() {
 	isStale := isFromLeader && m.Term < d.old.term
 	if !d.acceptsEntries() {
 		if isStale && !hasNote(d.event, raft.NoteAppendStaleTerm) {
-			d.add(acknowledgmentAspect, "treats %s from %s as current", m.TypeName(), m.From).objectIf(true, staleTerm, m.Term, d.old.term).
-				breaks(raft.RuleRejectsStaleLeaders)
+			e := d.add(acknowledgmentAspect, "treats %s from %s as current", m.TypeName(), m.From)
+			e.object(staleTerm, m.Term, d.old.term).breaks(raft.RuleRejectsStaleLeaders)
 		}
 		return
 	}
-	e, previous := d.add(acceptanceAspect, "accepts AppendEntries from %s", m.From), d.old.log.prefix(m.PrevLogIndex)
+
+	e := d.add(acceptanceAspect, "accepts AppendEntries from %s", m.From)
 	e.objectIf(isStale, staleTerm, m.Term, d.old.term).breaks(raft.RuleRejectsStaleLeaders)
+
+	// This is the consistency check of §5.3.
+	previous := d.old.log.prefix(m.PrevLogIndex)
 	if previous.index < m.PrevLogIndex || previous.Term != m.PrevLogTerm {
 		expected := &entry{Entry: raft.Entry{Term: m.PrevLogTerm}, index: m.PrevLogIndex}
-		e.objectIf(true, "that message must follow %s and its own log %s", expected, describeAbsence(d.old.log, expected)).breaks(raft.RuleChecksPrevLog)
+		e.object("that message must follow %s and its own log %s", expected, describeAbsence(d.old.log, expected)).
+			breaks(raft.RuleChecksPrevLog)
 	}
 }
 
+// addMatchIndexes adds each change of a follower's matchIndex, other than a reset to 0.
 func (d *decision) addMatchIndexes() {
 	m := d.handled
-	for _, c := range d.event.Changes {
-		if c.Field != trace.MatchIndex || c.Value == 0 {
+	for _, change := range d.event.Changes {
+		if change.Field != trace.MatchIndex || change.Value == 0 {
 			continue
 		}
-		e := d.add(matchAspect, "records that %s has replicated the log through index %d", c.Peer, c.Value)
-		if messageAspects[m.Type] == acknowledgmentAspect && m.From == c.Peer {
-			e.objectIf(m.Term < d.old.term, "the acknowledgment is from term %d and its own term is %d", m.Term, d.old.term).
+		e := d.add(matchAspect, "records that %s has replicated the log through index %d", change.Peer, change.Value)
+
+		isAcknowledged := messageAspects[m.Type] == acknowledgmentAspect && m.From == change.Peer
+		if isAcknowledged && m.Term < d.old.term {
+			e.object("the acknowledgment is from term %d and its own term is %d", m.Term, d.old.term).
 				breaks(raft.RuleCountsCurrentAcksOnly)
-			e.objectIf(uint64(m.MatchIndex) < c.Value, "the acknowledgment reaches only index %d", m.MatchIndex).breaks(raft.RuleMatchIndexFromRequest)
 		}
-		e.objectIf(becomesLeader(d.old, d.new), "%s has not acknowledged anything in term %d", c.Peer, d.new.term).breaks(raft.RuleKeepsProgress)
+		if isAcknowledged && uint64(m.MatchIndex) < change.Value {
+			e.object("the acknowledgment reaches only index %d", m.MatchIndex).breaks(raft.RuleMatchIndexFromRequest)
+		}
+		if becomesLeader(d.old, d.new) {
+			e.object("%s has not acknowledged anything in term %d", change.Peer, d.new.term).
+				breaks(raft.RuleKeepsProgress)
+		}
 	}
 }
 
@@ -72,42 +86,62 @@ func (d *decision) installsSnapshot() bool {
 	return changesLog || d.handled.Type == raft.InstallSnapshot && changesState
 }
 
+// addSnapshot adds the installation of a snapshot.
 func (d *decision) addSnapshot() {
-	if last := d.handled.LastLogIndex; d.installsSnapshot() {
-		e := d.add(applyAspect, "replaces its state machine with a snapshot through index %d", last)
-		e.objectIf(last <= d.old.commit, "its commit index is already %d", d.old.commit).breaks(raft.RuleIgnoresOldSnapshots)
+	if !d.installsSnapshot() {
+		return
+	}
+	last := d.handled.LastLogIndex
+	e := d.add(applyAspect, "replaces its state machine with a snapshot through index %d", last)
+	if last <= d.old.commit {
+		e.object("its commit index is already %d", d.old.commit).breaks(raft.RuleIgnoresOldSnapshots)
 	}
 }
 
+// addLostEntries adds the entries that the event removes from the node's log.
 func (d *decision) addLostEntries() {
-	old, m := d.old, d.handled
-	kept := commonPrefix(old.log, d.new.log)
-	if kept == old.log {
+	kept := commonPrefix(d.old.log, d.new.log)
+	if kept == d.old.log {
 		d.addRestoredEntries()
 		return
 	}
-	conflict, _ := d.findConflict(old.log)
+
 	verb := "loses"
 	if d.event.Kind == trace.Handle {
 		verb = "deletes"
 	}
-	e := d.add(logAspect, "%s %s", verb, describeRange(old.log, kept.index+1))
+	firstLost := kept.index + 1
+	e := d.add(logAspect, "%s %s", verb, describeRange(d.old.log, firstLost))
 	d.blameCrash(e, raft.RulePersistsLog)
+	d.objectToDeletion(e, firstLost)
+}
+
+// objectToDeletion adds the facts that speak against deleting the entries from index firstLost on.
+func (d *decision) objectToDeletion(e *effect, firstLost raft.Index) {
+	m := d.handled
 	switch {
 	case d.new.role == raft.Leader:
-		e.objectIf(true, "it is the leader of term %d", d.new.term).breaks(raft.RuleLeaderAppendOnly)
+		e.object("it is the leader of term %d", d.new.term).breaks(raft.RuleLeaderAppendOnly)
+
 	case d.installsSnapshot():
-		e.objectIf(kept.index >= m.LastLogIndex, "the snapshot from %s matches its log and ends at index %d", m.From, m.LastLogIndex).
-			breaks(raft.RuleSnapshotKeepsSuffix)
+		if firstLost > m.LastLogIndex {
+			e.object("the snapshot from %s matches its log and ends at index %d", m.From, m.LastLogIndex).
+				breaks(raft.RuleSnapshotKeepsSuffix)
+		}
+
 	case d.acceptsEntries():
-		e.objectIf(conflict == nil, "no entry in the AppendEntries from %s conflicts with its log", m.From).
-			breaks(raft.RuleKeepsMatchingEntries, raft.RuleTruncatesBeforeRejecting)
-		if conflict != nil {
-			e.objectIf(conflict.index > kept.index+1, "the first conflict with the AppendEntries from %s is at index %d", m.From, conflict.index).
+		// A follower may delete only a conflicting entry and those that follow it (§5.3).
+		conflict, _ := d.findConflict(d.old.log)
+		if conflict == nil {
+			e.object("no entry in the AppendEntries from %s conflicts with its log", m.From).
+				breaks(raft.RuleKeepsMatchingEntries, raft.RuleTruncatesBeforeRejecting)
+		} else if conflict.index > firstLost {
+			e.object("the first conflict with the AppendEntries from %s is at index %d", m.From, conflict.index).
 				breaks(raft.RuleKeepsMatchingEntries, raft.RuleTruncatesBeforeRejecting)
 		}
+
 	case m.Type == raft.AppendEntries:
-		e.objectIf(true, "it does not accept the AppendEntries from %s", m.From).breaks(raft.RuleTruncatesBeforeRejecting)
+		e.object("it does not accept the AppendEntries from %s", m.From).breaks(raft.RuleTruncatesBeforeRejecting)
 	}
 }
 
@@ -118,8 +152,10 @@ func (d *decision) addRestoredEntries() {
 	if !isTruncated || !d.acceptsEntries() {
 		return
 	}
-	e := d.add(logAspect, "deletes %s before it stores an identical copy", describeRange(d.old.log, raft.Index(truncation.Args[0])))
-	e.objectIf(true, "no entry in the AppendEntries from %s conflicts with its log", d.handled.From).
+
+	firstDeleted := raft.Index(truncation.Args[0])
+	e := d.add(logAspect, "deletes %s before it stores an identical copy", describeRange(d.old.log, firstDeleted))
+	e.object("no entry in the AppendEntries from %s conflicts with its log", d.handled.From).
 		breaks(raft.RuleKeepsMatchingEntries, raft.RuleTruncatesBeforeRejecting)
 }
 
@@ -129,36 +165,46 @@ func (d *decision) addKeptEntries() {
 	if !d.acceptsEntries() {
 		return
 	}
-	m, log := d.handled, d.new.log
-	if x, sent := d.findConflict(log); x != nil {
-		d.add(logAspect, "keeps %s", x.withContent()).objectIf(true, "%s sent an entry from term %d for that index", m.From, sent).
-			breaks(raft.RuleTruncatesConflicts)
+
+	leader := d.handled.From
+	if conflict, sentTerm := d.findConflict(d.new.log); conflict != nil {
+		e := d.add(logAspect, "keeps %s", conflict.withContent())
+		e.object("%s sent an entry from term %d for that index", leader, sentTerm).breaks(raft.RuleTruncatesConflicts)
 		return
 	}
-	if x, _ := d.findConflict(d.old.log); x != nil && log.index > lastCovered(m.Message) {
-		e := d.add(logAspect, "keeps %s", describeRange(log, lastCovered(m.Message)+1))
-		e.objectIf(true, "the earlier %s conflicts with the log of %s", x, m.From).breaks(raft.RuleTruncatesTail)
+
+	replaced, _ := d.findConflict(d.old.log)
+	lastSent := lastCovered(d.handled.Message)
+	if replaced != nil && d.new.log.index > lastSent {
+		e := d.add(logAspect, "keeps %s", describeRange(d.new.log, lastSent+1))
+		e.object("the earlier %s conflicts with the log of %s", replaced, leader).breaks(raft.RuleTruncatesTail)
 	}
 }
 
+// addStoredEntries adds the start of a membership change, and the entries that are new in the node's log.
 func (d *decision) addStoredEntries() {
-	old, s := d.old, d.new
 	if joining, _ := d.event.Value(trace.Joining); joining != 0 {
-		d.objectToMembershipChange(d.add(otherMessagesAspect, "starts to add %s as a voter", list(raft.NodeSet(joining))))
+		e := d.add(otherMessagesAspect, "starts to add %s as a voter", list(raft.NodeSet(joining)))
+		d.objectToMembershipChange(e)
 	}
-	kept := commonPrefix(old.log, s.log)
-	if kept == s.log || d.installsSnapshot() {
+
+	log := d.new.log
+	kept := commonPrefix(d.old.log, log)
+	if kept == log || d.installsSnapshot() {
 		return
 	}
-	first := s.log.prefix(kept.index + 1)
-	isNewChange := first.Kind == raft.ConfigurationEntry && old.leads(s.term)
+
+	first := log.prefix(kept.index + 1)
+	isNewChange := first.Kind == raft.ConfigurationEntry && d.old.leads(d.new.term)
 	if isNewChange && d.event.Kind != trace.Edit {
-		d.objectToMembershipChange(d.add(logAspect, "appends %s", first.withContent()))
+		e := d.add(logAspect, "appends %s", first.withContent())
+		d.objectToMembershipChange(e)
 		return
 	}
-	e := d.add(logAspect, "stores %s", describeRange(s.log, first.index))
+
+	e := d.add(logAspect, "stores %s", describeRange(log, first.index))
 	if d.handled.Type == raft.ClientRequest {
-		_, original := d.findRepeatedRequest(s.log, kept.index)
+		_, original := d.findRepeatedRequest(log, kept.index)
 		objectToRepetition(e, original)
 	}
 }
@@ -169,8 +215,10 @@ func (d *decision) objectToMembershipChange(e *effect) {
 	if d.handled.Type != raft.ClientRequest { // An acknowledgment or a flush may have committed entries first.
 		old.commit = min(d.new.commit, old.log.index)
 	}
-	if previous := old.log.lastConfig; previous != nil {
-		e.objectIf(previous.index > old.commit, "it has not yet committed the previous change, in entry %d", previous.index).breaks(raft.RuleOneChangeAtATime)
+
+	if previous := old.log.lastConfig; previous != nil && previous.index > old.commit {
+		e.object("it has not yet committed the previous change, in entry %d", previous.index).
+			breaks(raft.RuleOneChangeAtATime)
 	}
 	if d.handled.Type == raft.ClientRequest {
 		joining := d.visibleAt(old.node, d.event.Seq-1).Joining
@@ -182,77 +230,110 @@ func (d *decision) objectToMembershipChange(e *effect) {
 // objectToUncommittedTerm adds an objection if the leader in state s has not committed an entry from its term. Its result
 // is that of objectIf.
 func objectToUncommittedTerm(e *effect, s state) *effect {
-	return e.objectIf(s.log.prefix(s.commit).Term != s.term, "it has not yet committed an entry from its own term %d", s.term)
+	committedTerm := s.log.prefix(s.commit).Term
+	return e.objectIf(committedTerm != s.term, "it has not yet committed an entry from its own term %d", s.term)
 }
 
+// addCommit adds an advance of the commit index to an entry of the node's log.
 func (d *decision) addCommit() {
-	old, s, m := d.old, d.new, d.handled
-	if s.commit <= old.commit || s.commit > s.log.index {
+	if d.new.commit <= d.old.commit || d.new.commit > d.new.log.index {
 		return
 	}
-	x := s.log.prefix(s.commit)
-	isLeader := s.role == raft.Leader || old.leads(s.term)
-	if !isLeader || d.event.Kind == trace.Edit {
-		e, checked := d.add(commitAspect, "considers %s committed", x.withContent()), lastCovered(m.Message)
-		e.objectIf(m.Type == raft.AppendEntries && checked < x.index, "the AppendEntries from %s checks its log only through index %d", m.From, checked).
+
+	last := d.new.log.prefix(d.new.commit)
+	isLeader := d.new.role == raft.Leader || d.old.leads(d.new.term)
+	if isLeader && d.event.Kind != trace.Edit {
+		d.addLeaderCommit(last)
+		return
+	}
+
+	e := d.add(commitAspect, "considers %s committed", last.withContent())
+	checked := lastCovered(d.handled.Message)
+	if d.handled.Type == raft.AppendEntries && checked < last.index {
+		e.object("the AppendEntries from %s checks its log only through index %d", d.handled.From, checked).
 			breaks(raft.RuleClampsCommit)
-		return
 	}
-	config := s.config
-	for c := x.lastConfig; c != nil && c.index > old.commit; c = c.parent.lastConfig {
+}
+
+// addLeaderCommit adds a leader's decision to commit its log through the entry last.
+func (d *decision) addLeaderCommit(last *entry) {
+	// A joint configuration must commit before the entries that follow it. If the new commit covers any, judge the earliest.
+	committed := last
+	config := d.new.config
+	for c := last.lastConfig; c != nil && c.index > d.old.commit; c = c.parent.lastConfig {
 		if joint := raft.ConfigurationOf(c.Entry); joint.Old != 0 {
-			x, config = c, joint // A joint configuration must commit before the entries that follow it.
+			committed = c
+			config = joint
 		}
 	}
-	var replicas raft.NodeSet
-	for id := raft.NodeID(1); id <= raft.MaxNodes; id++ {
-		// After Log Matching is violated, a node can have the entry without the entries before it.
-		if stored := d.stateAt(id, d.event.Seq).log.prefix(x.index); stored.index == x.index && stored.Entry == x.Entry {
-			replicas = replicas.With(id)
-		}
-	}
-	e := d.add(commitAspect, "commits %s", x.withContent())
-	if last := s.log.prefix(s.commit); last.Term != s.term {
+
+	e := d.add(commitAspect, "commits %s", committed.withContent())
+	if last.Term != d.new.term { // §5.4.2
 		e.text += " by counting replicas"
-		e.objectIf(true, "its own term is %d", s.term).breaks(raft.RuleCommitsOwnTermOnly)
+		e.object("its own term is %d", d.new.term).breaks(raft.RuleCommitsOwnTermOnly)
 	}
+
+	replicas := d.nodesWithEntry(committed)
 	objectToMinority(e, "that entry is only on "+list(replicas), replicas, config).
 		breaks(raft.RuleCommitNeedsMajority, raft.RuleNeedsBothMajorities, raft.RuleMatchIndexFromRequest)
-	e.objectIf(config.IsQuorum(replicas) && hasNote(d.event, raft.NoteCommittedWithoutQuorum), "no majority has acknowledged that entry").
-		breaks(raft.RuleCommitNeedsMajority)
+	if config.IsQuorum(replicas) && hasNote(d.event, raft.NoteCommittedWithoutQuorum) {
+		e.object("no majority has acknowledged that entry").breaks(raft.RuleCommitNeedsMajority)
+	}
 }
 
+// nodesWithEntry returns the nodes whose logs have x after the event. It compares only that entry, because after Log
+// Matching is violated, a node can have an entry without the entries before it.
+func (d *decision) nodesWithEntry(x *entry) (nodes raft.NodeSet) {
+	for id := raft.NodeID(1); id <= raft.MaxNodes; id++ {
+		stored := d.stateAt(id, d.event.Seq).log.prefix(x.index)
+		if stored.index == x.index && stored.Entry == x.Entry {
+			nodes = nodes.With(id)
+		}
+	}
+	return nodes
+}
+
+// addConfiguration adds the use of a configuration other than the latest one in the node's log (§6).
 func (d *decision) addConfiguration() {
-	old, s := d.old, d.new
-	latest := s.log.lastConfig
-	if latest == nil || s.config == raft.ConfigurationOf(latest.Entry) {
+	latest := d.new.log.lastConfig
+	if latest == nil || d.new.config == raft.ConfigurationOf(latest.Entry) {
 		return
 	}
+
 	verb := "keeps"
-	if s.config != old.config {
+	if d.new.config != d.old.config {
 		verb = "switches to"
 	}
-	d.add(configurationAspect, "%s the configuration {%s}", verb, s.config).objectIf(true, "its log has %s", latest.withContent()).
-		breaks(raft.RuleAppliesConfigOnAppend)
+	e := d.add(configurationAspect, "%s the configuration {%s}", verb, d.new.config)
+	e.object("its log has %s", latest.withContent()).breaks(raft.RuleAppliesConfigOnAppend)
 }
 
+// addAcknowledgments adds each successful reply to an AppendEntries or an InstallSnapshot.
 func (d *decision) addAcknowledgments() {
-	for _, m := range d.outgoing {
-		index := m.MatchIndex
-		if m.Type == raft.InstallSnapshotReply {
-			index = m.LastLogIndex
-		}
-		if messageAspects[m.Type] != acknowledgmentAspect || !m.OK {
+	for _, reply := range d.outgoing {
+		if messageAspects[reply.Type] != acknowledgmentAspect || !reply.OK {
 			continue
 		}
-		e := d.add(acknowledgmentAspect, "acknowledges the log of %s through index %d", m.To, index)
-		if m.isHeld {
-			e.text = fmt.Sprintf("decides to acknowledge the log of %s through index %d after its next flush", m.To, index)
+
+		index := reply.MatchIndex
+		if reply.Type == raft.InstallSnapshotReply {
+			index = reply.LastLogIndex
 		}
+		e := d.add(acknowledgmentAspect, "acknowledges the log of %s through index %d", reply.To, index)
+		if reply.isHeld {
+			e.text = fmt.Sprintf("decides to acknowledge the log of %s through index %d after its next flush",
+				reply.To, index)
+		}
+
 		checked := lastCovered(d.handled.Message)
-		e.objectIf(d.handled.Type == raft.AppendEntries && checked < index, "the AppendEntries checks its log only through index %d", checked).
-			breaks(raft.RuleReportsMatchedOnly)
+		if d.handled.Type == raft.AppendEntries && checked < index {
+			e.object("the AppendEntries checks its log only through index %d", checked).
+				breaks(raft.RuleReportsMatchedOnly)
+		}
 		isUnflushed := d.new.durable < min(index, d.new.log.index)
-		e.objectIf(isUnflushed && !m.isHeld, "entry %d is not yet on its disk", d.new.durable+1).breaks(raft.RuleAcksAfterFlush, raft.RuleAcksInOrder)
+		if isUnflushed && !reply.isHeld {
+			e.object("entry %d is not yet on its disk", d.new.durable+1).
+				breaks(raft.RuleAcksAfterFlush, raft.RuleAcksInOrder)
+		}
 	}
 }

@@ -9,22 +9,28 @@ import (
 
 // election describes how a node became leader.
 type election struct {
-	state                          // state is the winner's state after the election.
-	voters  raft.NodeSet           // voters holds the members whose votes for this term the winner had, including its own.
-	votedAt [raft.MaxNodes + 1]int // votedAt holds the event in which each voter voted. For the winner, it is the start of the term.
+	state // state is the winner's state after the election.
+	// voters holds the members whose votes for this term the winner had, including its own.
+	voters raft.NodeSet
+	// votedAt holds the event in which each voter voted. For the winner, it is the start of the term.
+	votedAt [raft.MaxNodes + 1]int
 }
 
 // electionOf returns the node's latest election at or before event seq.
 func (a *analysis) electionOf(id raft.NodeID, seq int) *election {
 	won := a.lastChange(id, seq, becomesLeader)
 	start := a.lastChange(id, won.seq, func(old, s state) bool { return old.term != s.term })
+
 	e := &election{state: won, voters: raft.SetOf(id)}
 	e.votedAt[id] = start.seq
 	for m := range a.deliveriesBackward(id, raft.RequestVoteReply, start.seq, won.seq) {
 		if m.OK && m.Term == won.term {
-			e.voters, e.votedAt[m.From] = e.voters.With(m.From), a.voteEventOf(m)
+			e.voters = e.voters.With(m.From)
+			e.votedAt[m.From] = a.voteEventOf(m)
 		}
 	}
+
+	// Votes from outside the configuration do not count.
 	config := won.config
 	if old := a.previous(won).config; old.IsQuorum(e.voters) {
 		config = old // The new leader may have changed its configuration in the same event.
@@ -37,7 +43,8 @@ func (a *analysis) electionOf(id raft.NodeID, seq int) *election {
 // With a slow disk, that event precedes the creation of the reply.
 func (a *analysis) voteEventOf(reply delivery) int {
 	for m := range a.deliveriesBackward(reply.From, raft.RequestVote, 1, reply.created) {
-		if m.handled == reply.created || m.From == reply.To && m.Term == reply.Term {
+		matchesReply := m.From == reply.To && m.Term == reply.Term
+		if m.handled == reply.created || matchesReply {
 			return m.handled
 		}
 	}
@@ -93,17 +100,21 @@ func (a *analysis) listSharedVoterEvents(first, second *election) (events []int)
 	return events
 }
 
+// analyzeElectionSafety analyzes the election of two leaders in one term.
 func (a *analysis) analyzeElectionSafety(v invariant.Violation) diagnosis {
 	first, second := a.findRivalElections(v)
 	again := a.describeElection(second)
 	again.Text = strings.Replace(again.Text, " becomes ", " also becomes ", 1)
+
 	events := []Statement{a.describeElection(second), a.describeElection(first)}
-	if voter := (first.voters & second.voters).Next(raft.None); voter != raft.None {
+	sharedVoters := first.voters & second.voters
+	if voter := sharedVoters.Next(raft.None); voter != raft.None {
 		events = append(events, a.describeVote(first, voter), a.describeVote(second, voter))
 	}
 	return diagnosis{evidence: []Statement{a.describeElection(first), again}, events: events}
 }
 
+// analyzeTermDecrease analyzes a node whose term went backward.
 func (a *analysis) analyzeTermDecrease(v invariant.Violation) diagnosis {
 	s := a.stateAt(v.Nodes[0], v.Event)
 	old := a.previous(s)

@@ -38,13 +38,14 @@ type delivery struct {
 // All searches draw on a budget that is proportional to the length of the prefix. A search finds
 // nothing after the budget is spent, which bounds the cost of a hostile run.
 type history struct {
-	journal      *trace.Journal
-	yield        func()
-	current      *trace.State
-	logs         logTree
-	states       [raft.MaxNodes + 1][]state // states lists each node's successive states.
-	events       [raft.Client + 1][]int32   // events lists each node's events other than sends. All clients share the last list.
-	created      []int32                    // created holds the event that created each message, indexed by message ID.
+	journal *trace.Journal
+	yield   func()
+	current *trace.State
+	logs    logTree
+	states  [raft.MaxNodes + 1][]state // states lists each node's successive states.
+	// events lists each node's events other than sends. All clients share the last list.
+	events       [raft.Client + 1][]int32
+	created      []int32 // created holds the event that created each message, indexed by message ID.
 	budget       int
 	hidden       raft.StateParts // hidden holds the parts of the state that some node has not reported at some time.
 	hiddenFields bool            // hiddenFields is true if some message is not fully described.
@@ -81,21 +82,29 @@ func (h *history) readThrough(seq int) {
 		h.yield()
 		e := h.journal.Event(h.current.Seq + 1)
 		h.current.Apply(e)
-		for _, m := range e.NewMessages {
-			origin := int32(e.Seq)
-			if m.DuplicateOf != 0 {
-				origin = h.created[m.DuplicateOf]
-			}
-			h.created = append(h.created, origin)
-			h.hiddenFields = h.hiddenFields || !isFullyDescribed(m.Message)
-		}
+		h.recordNewMessages(e)
 		if e.Node == raft.None || e.Kind == trace.Send {
 			continue
 		}
-		list := &h.events[min(e.Node, raft.Client)]
-		*list = append(*list, int32(e.Seq))
+
+		owner := min(e.Node, raft.Client) // All clients share one list.
+		h.events[owner] = append(h.events[owner], int32(e.Seq))
 		if !e.Node.IsClient() {
 			h.recordState(e)
+		}
+	}
+}
+
+// recordNewMessages records the origin of each message that e creates. A duplicate has the origin of its original.
+func (h *history) recordNewMessages(e *trace.Event) {
+	for _, m := range e.NewMessages {
+		origin := int32(e.Seq)
+		if m.DuplicateOf != 0 {
+			origin = h.created[m.DuplicateOf]
+		}
+		h.created = append(h.created, origin)
+		if !isFullyDescribed(m.Message) {
+			h.hiddenFields = true
 		}
 	}
 }
@@ -110,17 +119,45 @@ func (h *history) isComplete() bool {
 	return !h.hiddenFields && h.hidden&^(raft.LeaderPart|raft.ProgressPart) == 0
 }
 
-// recordState records the state of the event's node, if the event changed it. If the node did not
-// report a value itself, the state keeps the previous value or gets a neutral one, so that no
-// statement is based on a guess.
+// recordState records the state of the event's node, if the event changed it.
 func (h *history) recordState(e *trace.Event) {
-	n, states := &h.current.Nodes[e.Node], &h.states[e.Node]
-	old := (*states)[len(*states)-1]
-	s := state{seq: old.seq, node: e.Node, role: n.Role, vote: n.VotedFor, term: n.CurrentTerm, config: n.Configuration,
-		commit: n.CommitIndex, applied: n.LastApplied, log: old.log}
-	if h.hidden |= n.Unknown | n.Inferred; h.hidden&raft.LogPart == 0 {
-		s.durable, s.log = n.Log.LastIndex(), h.logs.update(old.log, &n.Log, e)
+	node := &h.current.Nodes[e.Node]
+	states := h.states[e.Node]
+	old := states[len(states)-1]
+	next := reportedState(node, old)
+
+	// Once any node has hidden its log, the history stops tracking logs.
+	h.hidden |= node.Unknown | node.Inferred
+	if h.hidden&raft.LogPart == 0 {
+		next.durable = node.Log.LastIndex()
+		next.log = h.logs.update(old.log, &node.Log, e)
 	}
+	if node.Disk.Writes > 0 {
+		next.durable = min(next.durable, node.Disk.LastIndex)
+	}
+
+	if next != old {
+		next.seq = e.Seq
+		h.states[e.Node] = append(states, next)
+	}
+}
+
+// reportedState returns the state of n, with the event number and the log of its previous state, old, and no durable
+// index. If the node did not report a value itself, the state keeps the previous value or gets a neutral one, so that no
+// statement is based on a guess.
+func reportedState(n *trace.NodeState, old state) state {
+	s := state{
+		seq:     old.seq,
+		node:    old.node,
+		role:    n.Role,
+		vote:    n.VotedFor,
+		term:    n.CurrentTerm,
+		config:  n.Configuration,
+		commit:  n.CommitIndex,
+		applied: n.LastApplied,
+		log:     old.log,
+	}
+
 	if !n.Knows(raft.TermPart) {
 		s.term = old.term
 	}
@@ -136,14 +173,7 @@ func (h *history) recordState(e *trace.Event) {
 	if !n.Knows(raft.ConfigurationPart) {
 		s.config = old.config
 	}
-	if n.Disk.Writes > 0 {
-		s.durable = min(s.durable, n.Disk.LastIndex)
-	}
-	if s == old {
-		return
-	}
-	s.seq = e.Seq
-	*states = append(*states, s)
+	return s
 }
 
 func becomesLeader(old, s state) bool { return s.role == raft.Leader && !old.leads(s.term) }
@@ -177,7 +207,8 @@ func (h *history) visibleAt(id raft.NodeID, seq int) trace.NodeState {
 // the events from first through last.
 func (h *history) firstChange(id raft.NodeID, first, last int, match func(old, s state) bool) (state, bool) {
 	states := h.states[id]
-	for i := h.stateIndex(id, first-1) + 1; i < len(states) && states[i].seq <= last && h.spend(1); i++ {
+	start := h.stateIndex(id, first-1) + 1
+	for i := start; i < len(states) && states[i].seq <= last && h.spend(1); i++ {
 		if match(states[i-1], states[i]) {
 			return states[i], true
 		}
@@ -201,10 +232,10 @@ func (h *history) lastChange(id raft.NodeID, last int, match func(old, s state) 
 // yields the events of all clients.
 func (h *history) eventsBackward(id raft.NodeID, first, last int) iter.Seq[*trace.Event] {
 	return func(yield func(*trace.Event) bool) {
-		list := h.events[min(id, raft.Client)]
-		i := sort.Search(len(list), func(i int) bool { return int(list[i]) > last }) - 1
-		for ; i >= 0 && int(list[i]) >= first; i-- {
-			if !h.spend(1) || !yield(h.journal.Event(int(list[i]))) {
+		seqs := h.events[min(id, raft.Client)]
+		end := sort.Search(len(seqs), func(i int) bool { return int(seqs[i]) > last })
+		for i := end - 1; i >= 0 && int(seqs[i]) >= first; i-- {
+			if !h.spend(1) || !yield(h.journal.Event(int(seqs[i]))) {
 				return
 			}
 		}
@@ -216,21 +247,29 @@ func (h *history) eventsBackward(id raft.NodeID, first, last int) iter.Seq[*trac
 func (h *history) findErasingCrash(seq, last int) int {
 	id := h.journal.Event(seq).Node
 	place := uint64(h.visibleAt(id, seq).Disk.Writes) // The write's 1-based position among the unflushed writes.
-	for _, e := range slices.Backward(slices.Collect(h.eventsBackward(id, seq+1, last))) {
+	laterEvents := slices.Collect(h.eventsBackward(id, seq+1, last))
+	slices.Reverse(laterEvents)
+
+	for _, e := range laterEvents {
 		if place == 0 {
-			break
+			return 0
 		}
 		if flushed, found := findNote(e, raft.NoteFlushed); found {
-			place = min(place-1, flushed.Args[0])
+			stillPending := flushed.Args[0]
+			place = min(place-1, stillPending)
 		}
 		if e.Kind != trace.Crash {
 			continue
 		}
-		lost, _ := findNote(e, raft.NoteWritesLost)
-		if kept := uint64(h.visibleAt(id, e.Seq-1).Disk.Writes) - lost.Args[0]; place > kept {
+
+		// The first crash decides, because it either keeps or erases each unflushed write.
+		loss, _ := findNote(e, raft.NoteWritesLost)
+		lostWrites := loss.Args[0] // 0 if there is no such note
+		keptWrites := uint64(h.visibleAt(id, e.Seq-1).Disk.Writes) - lostWrites
+		if place > keptWrites {
 			return e.Seq
 		}
-		break
+		return 0
 	}
 	return 0
 }
@@ -260,7 +299,8 @@ func (h *history) deliveryOf(e *trace.Event) (delivery, bool) {
 	if e.Kind != trace.Handle {
 		return delivery{Message: &raft.Message{}}, false
 	}
-	return delivery{h.journal.Message(e.Message).Message, int(h.created[e.Message]), e.Seq}, true
+	message := h.journal.Message(e.Message).Message
+	return delivery{Message: message, created: int(h.created[e.Message]), handled: e.Seq}, true
 }
 
 // kindAt returns the kind of event seq. The initial state, at 0, counts as a start.

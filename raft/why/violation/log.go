@@ -5,44 +5,61 @@ import (
 	"raftplay/raft/invariant"
 )
 
+// analyzeLeaderAppendOnly analyzes a leader that removed entries from its own log.
 func (a *analysis) analyzeLeaderAppendOnly(v invariant.Violation) diagnosis {
-	s := a.stateAt(v.Nodes[0], v.Event)
-	old := a.previous(s)
-	x := old.log.prefix(commonPrefix(old.log, s.log).index + 1)
-	stored, lost := a.describeStorage(s.node, x, old.seq), describeRange(old.log, x.index)
+	leader := a.stateAt(v.Nodes[0], v.Event)
+	old := a.previous(leader)
+	firstLost := old.log.prefix(commonPrefix(old.log, leader.log).index + 1)
+
+	stored := a.describeStorage(leader.node, firstLost, old.seq)
+	removed := a.say(leader.seq, "%s, the leader of term %d, removes %s from its log.",
+		leader.node, leader.term, describeRange(old.log, firstLost.index))
+	termStart := a.electionOf(leader.node, leader.seq).votedAt[leader.node]
 	return diagnosis{
-		evidence: []Statement{stored, a.say(s.seq, "%s, the leader of term %d, removes %s from its log.", s.node, s.term, lost)},
-		logs:     []LogExcerpt{excerpt(old, x.index), excerpt(s, x.index)},
-		events:   []Statement{a.describeCreation(x), stored, a.describe(a.electionOf(s.node, s.seq).votedAt[s.node])},
+		evidence: []Statement{stored, removed},
+		logs:     []LogExcerpt{excerpt(old, firstLost.index), excerpt(leader, firstLost.index)},
+		events:   []Statement{a.describeCreation(firstLost), stored, a.describe(termStart)},
 	}
 }
 
+// analyzeLogMatching analyzes two logs that have the same term at some index, but differ at or before that index.
 func (a *analysis) analyzeLogMatching(v invariant.Violation) diagnosis {
-	s, other, at := a.stateAt(v.Nodes[0], v.Event), a.stateAt(v.Nodes[1], v.Event), v.Entries[0].Index
-	x, y := s.log.prefix(at), other.log.prefix(at)
-	if x == y || x.index != y.index {
+	own := a.stateAt(v.Nodes[0], v.Event)
+	other := a.stateAt(v.Nodes[1], v.Event)
+	index := v.Entries[0].Index
+	ownLog, otherLog := own.log.prefix(index), other.log.prefix(index)
+	if ownLog == otherLog || ownLog.index != otherLog.index {
 		return diagnosis{}
 	}
-	differ := commonPrefix(x, y).index + 1
-	xFirst, yFirst := x.prefix(differ), y.prefix(differ)
+
+	forkIndex := commonPrefix(ownLog, otherLog).index + 1
+	ownFork, otherFork := ownLog.prefix(forkIndex), otherLog.prefix(forkIndex)
+	agreement := a.say(v.Event, "%s and %s both have an entry of term %d at index %d.",
+		own.node, other.node, ownLog.Term, index)
+	difference := a.say(v.Event, "Their logs differ at index %d, where %s has %s and %s has %s.",
+		forkIndex, own.node, ownFork.withContent(), other.node, otherFork.withContent())
+
 	return diagnosis{
-		evidence: []Statement{
-			a.say(v.Event, "%s and %s both have an entry of term %d at index %d.", s.node, other.node, x.Term, at),
-			a.say(v.Event, "Their logs differ at index %d, where %s has %s and %s has %s.", differ, s.node, xFirst.withContent(), other.node, yFirst.withContent()),
+		evidence: []Statement{agreement, difference},
+		logs:     []LogExcerpt{excerpt(other, index), excerpt(own, index)},
+		events: []Statement{
+			a.describeCreation(ownFork), a.describeCreation(otherFork),
+			a.describeCreation(otherLog), a.describeCreation(ownLog),
 		},
-		logs:   []LogExcerpt{excerpt(other, at), excerpt(s, at)},
-		events: []Statement{a.describeCreation(xFirst), a.describeCreation(yFirst), a.describeCreation(y), a.describeCreation(x)},
 	}
 }
 
 // isLeaderCreated reports whether the leader of x's term created the log that ends with x.
 func (h *history) isLeaderCreated(x *entry) bool {
-	if m, _ := h.handledAt(x.origin); h.isIntervention(x.origin) || m.Type == raft.AppendEntries || m.Type == raft.InstallSnapshot {
+	m, _ := h.handledAt(x.origin)
+	isReplicated := m.Type == raft.AppendEntries || m.Type == raft.InstallSnapshot
+	if h.isIntervention(x.origin) || isReplicated {
 		return false
 	}
 	return h.stateAt(x.creator, x.origin).leads(x.Term) || h.stateAt(x.creator, x.origin-1).leads(x.Term)
 }
 
+// analyzeConfigurationAgreement describes the creation of each configuration entry that v cites.
 func (a *analysis) analyzeConfigurationAgreement(v invariant.Violation) (found diagnosis) {
 	for _, id := range v.Entries {
 		if x := a.stateAt(v.Nodes[0], v.Event).log.prefix(id.Index); x.Kind == raft.ConfigurationEntry {

@@ -37,10 +37,15 @@ func newLogTree() logTree {
 func (t logTree) update(log *entry, visible *trace.Log, e *trace.Event) *entry {
 	added := e.Entries
 	if _, changed := e.Value(trace.SnapshotIndex); changed {
-		if covered := t.snapshotLog(visible, e); !log.contains(covered) || log.index < visible.LastIndex()-raft.Index(len(added)) {
-			log, added = covered, visible.Entries
+		// Rebuild the log from the new snapshot if the old log lacks any entry that precedes the added ones.
+		covered := t.snapshotLog(visible, e)
+		lastKept := visible.LastIndex() - raft.Index(len(added))
+		if !log.contains(covered) || log.index < lastKept {
+			log = covered
+			added = visible.Entries
 		}
 	}
+
 	log = log.prefix(visible.LastIndex() - raft.Index(len(added)))
 	for _, next := range added {
 		log = t.extend(log, next, e)
@@ -67,7 +72,18 @@ func (t logTree) extend(parent *entry, next raft.Entry, e *trace.Event) *entry {
 	if known := t.byDigest[trace.TruncateDigest(digest)]; known != nil && known.parent == parent {
 		return known
 	}
-	x := &entry{Entry: next, index: parent.index + 1, parent: parent, jump: parent, lastConfig: parent.lastConfig, digest: digest, origin: e.Seq, creator: e.Node}
+
+	x := &entry{
+		Entry:      next,
+		index:      parent.index + 1,
+		parent:     parent,
+		jump:       parent,
+		lastConfig: parent.lastConfig,
+		digest:     digest,
+		origin:     e.Seq,
+		creator:    e.Node,
+	}
+	// As in a skew-binary list, two consecutive jumps of equal length merge into one.
 	if parent.index-parent.jump.index == parent.jump.index-parent.jump.jump.index {
 		x.jump = parent.jump.jump
 	}
@@ -138,9 +154,11 @@ const excerptLength = 4
 // excerpt returns the entries that lead up to index i in the log of s.
 func excerpt(s state, i raft.Index) LogExcerpt {
 	out := LogExcerpt{Node: s.node, Event: s.seq, Index: i, Entries: []LogEntry{}}
-	for at := max(i, excerptLength) - excerptLength + 1; at <= min(i, s.log.index); at++ {
+	first := max(i, excerptLength) - excerptLength + 1 // at least 1
+	last := min(i, s.log.index)
+	for at := first; at <= last; at++ {
 		x := s.log.prefix(at)
-		out.Entries = append(out.Entries, LogEntry{at, x.Term, x.content()})
+		out.Entries = append(out.Entries, LogEntry{Index: at, Term: x.Term, Text: x.content()})
 	}
 	return out
 }

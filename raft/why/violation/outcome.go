@@ -65,11 +65,11 @@ type outgoing struct {
 func listOutgoing(e *trace.Event, held []raft.Message) (messages []outgoing) {
 	for _, m := range e.NewMessages {
 		if m.DuplicateOf == 0 {
-			messages = append(messages, outgoing{m.Message, false})
+			messages = append(messages, outgoing{Message: m.Message})
 		}
 	}
 	for i := range held {
-		messages = append(messages, outgoing{&held[i], true})
+		messages = append(messages, outgoing{Message: &held[i], isHeld: true})
 	}
 	return messages
 }
@@ -82,29 +82,38 @@ func outcomeOf(e *trace.Event, held []raft.Message) (o outcome) {
 		}
 	}
 	o[leaseAspect], _ = e.Value(trace.LeaseUntil)
+
 	for i := range e.Entries {
 		o[logAspect] = e.Entries[i].DigestAfter(o[logAspect])
 	}
 	for _, w := range e.Writes {
-		if w.Request == 0 {
+		if isCachedResponse := w.Request != 0; !isCachedResponse {
 			o[applyAspect] = raft.MixString(raft.MixString(o[applyAspect], w.Key), w.Value)
 		}
 	}
 	for _, m := range listOutgoing(e, held) {
-		a, found := messageAspects[m.Type]
-		if !found {
-			a = otherMessagesAspect
-		}
-		header := *m.Message
-		header.Data = nil // A snapshot only repeats earlier decisions, along with cached responses.
-		if o[a] = raft.Mix(o[a], header.Digest()); m.isHeld {
-			o[a] = raft.MixString(o[a], "held")
-		}
-		if m.Type == raft.AppendEntriesReply && m.OK {
-			o[acceptanceAspect] = 1
-		}
+		o.addMessage(m)
 	}
 	return o
+}
+
+// addMessage mixes m into the hash of the aspect to which its type belongs.
+func (o *outcome) addMessage(m outgoing) {
+	affected, found := messageAspects[m.Type]
+	if !found {
+		affected = otherMessagesAspect
+	}
+
+	header := *m.Message
+	header.Data = nil // A snapshot only repeats earlier decisions, along with cached responses.
+	o[affected] = raft.Mix(o[affected], header.Digest())
+	if m.isHeld {
+		o[affected] = raft.MixString(o[affected], "held")
+	}
+
+	if m.Type == raft.AppendEntriesReply && m.OK {
+		o[acceptanceAspect] = 1 // This aspect is a flag instead of a hash.
+	}
 }
 
 // findNote returns the first note of e that has the given code.

@@ -37,11 +37,12 @@ func (a *analysis) listSuspects(v invariant.Violation) []*suspect {
 	settings, drifting := a.findNodeSettings(v.Event)
 	isStale := v.Invariant == invariant.Linearizability
 	usesLeases := isStale && slices.ContainsFunc(settings, func(r raft.Rules) bool { return r.LeaseReads })
+
 	suspects := a.suspectRules(settings, isStale, usesLeases)
 	if usesLeases {
 		for _, id := range drifting.IDs() {
-			text := fmt.Sprintf("run the clock of %s at the normal speed", id)
-			suspects = append(suspects, &suspect{Change: Change{Kind: ClockDrift, Text: text}, rank: intervention, node: id})
+			change := Change{Kind: ClockDrift, Text: fmt.Sprintf("run the clock of %s at the normal speed", id)}
+			suspects = append(suspects, &suspect{Change: change, rank: intervention, node: id})
 		}
 	}
 	suspects = append(suspects, a.suspectActions(v, usesLeases)...)
@@ -53,22 +54,32 @@ func (a *analysis) listSuspects(v invariant.Violation) []*suspect {
 func (a *analysis) findNodeSettings(seq int) (settings []raft.Rules, drifting raft.NodeSet) {
 	config := &a.run.Config
 	settings = []raft.Rules{config.Rules}
-	for id, n := range config.Overrides {
-		if n != (sim.NodeConfig{}) {
-			settings = append(settings, n.Rules)
-			if n.ClockPerMille != normalClock {
-				drifting = drifting.With(raft.NodeID(id))
-			}
+	for id, node := range config.Overrides {
+		if node == (sim.NodeConfig{}) { // The node starts without overrides.
+			continue
+		}
+		settings = append(settings, node.Rules)
+		if node.ClockPerMille != normalClock {
+			drifting = drifting.With(raft.NodeID(id))
 		}
 	}
-	for _, action := range a.run.Actions[:a.journal.Event(seq).Action] {
-		if o := action.Overrides; action.Do == sim.Override && o != nil && a.spend(len(settings)) {
-			if changed, err := config.WithRules(o.Rules); err == nil && !slices.Contains(settings, changed.Rules) {
-				settings = append(settings, changed.Rules)
-			}
-			if o.ClockSpeed != nil && o.ClockSpeed.Thousandths() != normalClock {
-				drifting = drifting.With(action.Node)
-			}
+
+	actionCount := a.journal.Event(seq).Action
+	for _, action := range a.run.Actions[:actionCount] {
+		if action.Do != sim.Override || action.Overrides == nil {
+			continue
+		}
+		hasBudget := a.spend(len(settings)) // This pays for the search of settings below.
+		if !hasBudget {
+			continue
+		}
+
+		changed, err := config.WithRules(action.Overrides.Rules)
+		if err == nil && !slices.Contains(settings, changed.Rules) {
+			settings = append(settings, changed.Rules)
+		}
+		if speed := action.Overrides.ClockSpeed; speed != nil && speed.Thousandths() != normalClock {
+			drifting = drifting.With(action.Node)
 		}
 	}
 	return settings, drifting
@@ -77,44 +88,66 @@ func (a *analysis) findNodeSettings(seq int) (settings []raft.Rules, drifting ra
 // suspectRules returns a suspect for each rule that could prevent the violation and is set incorrectly in any of settings.
 // isStale reports whether the violation is one of linearizability.
 func (a *analysis) suspectRules(settings []raft.Rules, isStale, usesLeases bool) (suspects []*suspect) {
-	config := &a.run.Config
-	mayRepeatRequests := isStale && !config.Rules.Sessions
+	mayRepeatRequests := isStale && !a.run.Config.Rules.Sessions
 	for _, rule := range raft.RuleList {
-		s, enable := &suspect{rule: rule}, rule.Kind != raft.Dialect
+		canDeviate := rule.CorrectAction != ""
+		var ruleRank rank
 		switch {
-		case rule.CorrectAction != "" && rule.Kind == raft.Liveness:
-			s.rank = scheduling
-		case rule.CorrectAction != "" || rule.Kind == raft.Safety:
-			s.rank = unsafeRule
-		case rule.ID == raft.RuleExactlyOnce && mayRepeatRequests, rule.ID == raft.RuleLeaderStickiness && usesLeases:
-			s.rank = missingRule
+		case canDeviate && rule.Kind == raft.Liveness:
+			ruleRank = scheduling
+		case canDeviate || rule.Kind == raft.Safety:
+			ruleRank = unsafeRule
+		case rule.ID == raft.RuleExactlyOnce && mayRepeatRequests,
+			rule.ID == raft.RuleLeaderStickiness && usesLeases:
+			ruleRank = missingRule
 		default:
 			continue
 		}
-		if slices.ContainsFunc(settings, func(r raft.Rules) bool { return rule.IsEnabled(r) != enable }) {
-			s.Change = Change{Kind: RuleSetting, Text: fmt.Sprintf("turn “%s” %s", rule.Title, onOff(enable)), Rule: &RuleChange{Name: rule.Name,
-				Enable: enable, Section: rule.Section, Description: rule.Description, Overridden: rule.IsEnabled(config.Rules) == enable}}
-			suspects = append(suspects, s)
+
+		shouldBeOn := rule.Kind != raft.Dialect // A dialect rule departs from Raft when it is on.
+		isIncorrect := func(r raft.Rules) bool { return rule.IsEnabled(r) != shouldBeOn }
+		if slices.ContainsFunc(settings, isIncorrect) {
+			suspects = append(suspects, &suspect{Change: a.correctRule(rule, shouldBeOn), rank: ruleRank, rule: rule})
 		}
 	}
 	return suspects
+}
+
+// correctRule returns the change that turns rule on or off, as enable says. Some node must have the other setting.
+func (a *analysis) correctRule(rule raft.Rule, enable bool) Change {
+	return Change{
+		Kind: RuleSetting,
+		Text: fmt.Sprintf("turn “%s” %s", rule.Title, onOff(enable)),
+		Rule: &RuleChange{
+			Name:        rule.Name,
+			Enable:      enable,
+			Section:     rule.Section,
+			Description: rule.Description,
+			Overridden:  rule.IsEnabled(a.run.Config.Rules) == enable,
+		},
+	}
 }
 
 // suspectActions returns the suspects among the actions up to v. Those that the evidence cites come first, and
 // then the latest.
 func (a *analysis) suspectActions(v invariant.Violation, usesLeases bool) []*suspect {
 	var cited, others []*suspect
-	for seq := v.Event; seq > a.journal.Nodes(); seq-- {
+	startEvents := a.journal.Nodes() // A run begins with one event for each node, which no action causes.
+	for seq := v.Event; seq > startEvents; seq-- {
 		a.yield()
 		e := a.journal.Event(seq)
-		if e.Action == a.journal.Event(seq-1).Action {
+		beginsAction := e.Action != a.journal.Event(seq-1).Action
+		if !beginsAction {
 			continue
 		}
-		switch s := a.suspectAction(e, usesLeases); {
-		case s == nil:
-		case slices.Contains(v.Related, seq):
+
+		s := a.suspectAction(e, usesLeases)
+		if s == nil {
+			continue
+		}
+		if slices.Contains(v.Related, seq) {
 			cited = append(cited, s)
-		default:
+		} else {
 			others = append(others, s)
 		}
 	}
@@ -126,16 +159,21 @@ const normalClock = 1000
 
 // suspectAction returns the suspect for the action whose first event is e, or nil if Raft tolerates the action.
 func (a *analysis) suspectAction(e *trace.Event, usesLeases bool) *suspect {
-	s, action := &suspect{Change: Change{Kind: a.interventionAt(e.Seq), Event: e.Seq}, rank: intervention, action: e.Action}, a.run.Actions[e.Action-1]
+	action := a.run.Actions[e.Action-1] // Actions are numbered from 1.
+	s := &suspect{Change: Change{Kind: a.interventionAt(e.Seq), Event: e.Seq}, rank: intervention, action: e.Action}
+
 	switch {
 	case s.Kind == ForcedConfiguration:
 		s.Text = fmt.Sprintf("leave out the forced configuration at event %d", e.Seq)
 	case s.Kind != "":
 		s.Text = fmt.Sprintf("leave out the %s of %s at event %d", e.Kind, e.Node, e.Seq)
 	case usesLeases && action.Do == sim.Pause && action.FreezeClock:
-		s.Kind, s.Text = PausedClock, fmt.Sprintf("keep the clock of %s running during the pause at event %d", e.Node, e.Seq)
+		s.Kind = PausedClock
+		s.Text = fmt.Sprintf("keep the clock of %s running during the pause at event %d", e.Node, e.Seq)
 	case usesLeases && a.isEarlyTimeout(action.Do, e):
-		s.Kind, s.rank, s.Text = EarlyTimeout, scheduling, fmt.Sprintf("leave out the timeout of %s at event %d", e.Node, e.Seq)
+		s.Kind = EarlyTimeout
+		s.rank = scheduling
+		s.Text = fmt.Sprintf("leave out the timeout of %s at event %d", e.Node, e.Seq)
 	default:
 		return nil
 	}
@@ -191,11 +229,17 @@ func (set changeSet) adjust(id raft.NodeID, n *sim.NodeConfig) {
 // rewrite corrects the n-th action, and returns false if it must be left out.
 func (set changeSet) rewrite(n int, a *sim.Action) bool {
 	for _, s := range set {
-		switch {
-		case s.action == n:
+		if s.action == n {
+			// A suspect pause stays, with its clock running. Any other suspect action is left out.
 			a.FreezeClock = false
 			return s.Kind == PausedClock
-		case a.Overrides == nil:
+		}
+		if a.Overrides == nil {
+			continue
+		}
+
+		// Copy the overrides before changing them, because the recorded action shares them.
+		switch {
 		case s.Rule != nil:
 			a.Overrides = new(*a.Overrides)
 			a.Overrides.Rules = maps.Clone(a.Overrides.Rules)
