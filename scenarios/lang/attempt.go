@@ -16,12 +16,14 @@ import (
 // taken, and whether the goal is reached. It processes each event of the run once and ignores
 // events after the solving one.
 type Attempt struct {
-	task             *Task
-	stars            [3]int  // see [Challenge.Stars]; zero for a task step
-	setupEvents      int     // number of events before the start of the task, which are its setup
-	eventsSeen       int     // number of events processed, including the setup
-	actionsSeen      int     // number of actions processed, including the setup
-	conditionChanges [][]int // for each goal condition, the events at which it changed between true and false; nil before the first Update
+	task        *Task
+	stars       [3]int // see [Challenge.Stars]; zero for a task step
+	setupEvents int    // number of events before the start of the task, which are its setup
+	eventsSeen  int    // number of events processed, including the setup
+	actionsSeen int    // number of actions processed, including the setup
+	// conditionChanges lists, for each goal condition, the events at which it changed between true and false. It is nil
+	// before the first Update.
+	conditionChanges [][]int
 	actions          []UserAction
 	solvedAt         int
 	deadEndAt        int
@@ -37,25 +39,28 @@ type Evaluation struct {
 	// Conditions lists, for each goal condition, the events at which the condition changed between
 	// true and false. The first event makes it true, the second false, and so on. Only the most
 	// recent changes are included.
-	Conditions       [][]int      `json:"conditions"`
-	UserActions      []UserAction `json:"userActions"`                // the user's actions, truncated to the first 200
-	ActionCount      int          `json:"actionCount"`                // total number of user actions
-	SolvedAt         int          `json:"solvedAt,omitempty"`         // event that reached the goal, or 0
-	DeadEndAt        int          `json:"deadEndAt,omitempty"`        // event from which the goal is proven to be unreachable, or 0
-	Stars            int          `json:"stars,omitempty"`            // stars earned, 0 to 3
-	DisallowedAt     int          `json:"disallowedAt,omitempty"`     // event of the first disallowed action, or 0 if none; such an action fails the attempt
-	DisallowedReason string       `json:"disallowedReason,omitempty"` // explains why the action at DisallowedAt is not allowed
+	Conditions  [][]int      `json:"conditions"`
+	UserActions []UserAction `json:"userActions"`        // the user's actions, truncated to the first 200
+	ActionCount int          `json:"actionCount"`        // total number of user actions
+	SolvedAt    int          `json:"solvedAt,omitempty"` // event that reached the goal, or 0
+	// DeadEndAt is the event from which the goal is proven to be unreachable, or 0.
+	DeadEndAt int `json:"deadEndAt,omitempty"`
+	Stars     int `json:"stars,omitempty"` // stars earned, 0 to 3
+	// DisallowedAt is the event of the first disallowed action, or 0 if there is none. Such an action fails the attempt.
+	DisallowedAt     int    `json:"disallowedAt,omitempty"`
+	DisallowedReason string `json:"disallowedReason,omitempty"` // explains why that action is not allowed
 }
 
 // String summarizes the evaluation in one sentence.
-func (j *Evaluation) String() string {
+func (e *Evaluation) String() string {
+	moves := english.Plural(e.ActionCount, "move", "")
 	switch {
-	case j.SolvedAt > 0:
-		return fmt.Sprintf("the challenge is solved at event %d, with %s: %d of 3 stars", j.SolvedAt, english.Plural(j.ActionCount, "move", ""), j.Stars)
-	case j.DisallowedAt > 0:
-		return fmt.Sprintf("the challenge is not solved: %s (event %d)", j.DisallowedReason, j.DisallowedAt)
+	case e.SolvedAt > 0:
+		return fmt.Sprintf("the challenge is solved at event %d, with %s: %d of 3 stars", e.SolvedAt, moves, e.Stars)
+	case e.DisallowedAt > 0:
+		return fmt.Sprintf("the challenge is not solved: %s (event %d)", e.DisallowedReason, e.DisallowedAt)
 	}
-	return fmt.Sprintf("the challenge is not solved after %s", english.Plural(j.ActionCount, "move", ""))
+	return fmt.Sprintf("the challenge is not solved after %s", moves)
 }
 
 // UserAction is an action that counts toward the score of a challenge.
@@ -103,30 +108,41 @@ func (a *Attempt) metConditions() (met []bool) {
 // Fork returns a copy of the attempt rewound to the end of run, which must be a fork of the tracked
 // run. It returns nil if run ends inside the setup.
 func (a *Attempt) Fork(run *sim.Run) *Attempt {
-	at := run.Journal().Len()
-	if at < a.setupEvents {
+	end := run.Journal().Len()
+	if end < a.setupEvents {
 		return nil
 	}
-	f := &Attempt{task: a.task, stars: a.stars, setupEvents: a.setupEvents, eventsSeen: min(a.eventsSeen, at), actionsSeen: run.Journal().Event(at).Action}
+	fork := &Attempt{
+		task:        a.task,
+		stars:       a.stars,
+		setupEvents: a.setupEvents,
+		eventsSeen:  min(a.eventsSeen, end),
+		actionsSeen: run.Journal().Event(end).Action,
+	}
+
 	for _, flips := range a.conditionChanges {
-		n, _ := slices.BinarySearch(flips, at+1)
-		f.conditionChanges = append(f.conditionChanges, slices.Clone(flips[:n]))
+		keptFlips, _ := slices.BinarySearch(flips, end+1)
+		fork.conditionChanges = append(fork.conditionChanges, slices.Clone(flips[:keptFlips]))
 	}
-	n, _ := slices.BinarySearchFunc(a.actions, at+1, func(act UserAction, seq int) int { return act.Event - seq })
-	f.actions = slices.Clone(a.actions[:n])
-	if n > 0 && f.actions[n-1].MistakeAt > at {
-		f.clearLastMistake()
+
+	byEvent := func(action UserAction, seq int) int { return action.Event - seq }
+	keptActions, _ := slices.BinarySearchFunc(a.actions, end+1, byEvent)
+	fork.actions = slices.Clone(a.actions[:keptActions])
+	if keptActions > 0 && fork.actions[keptActions-1].MistakeAt > end { // The fork cuts the last action short.
+		fork.clearLastMistake()
 	}
-	if a.solvedAt <= at {
-		f.solvedAt = a.solvedAt
+
+	if a.solvedAt <= end {
+		fork.solvedAt = a.solvedAt
 	}
-	if a.deadEndAt <= at {
-		f.deadEndAt = a.deadEndAt
+	if a.deadEndAt <= end {
+		fork.deadEndAt = a.deadEndAt
 	}
-	if a.firstDisallowed <= n {
-		f.firstDisallowed, f.disallowedReason = a.firstDisallowed, a.disallowedReason
+	if a.firstDisallowed <= keptActions {
+		fork.firstDisallowed = a.firstDisallowed
+		fork.disallowedReason = a.disallowedReason
 	}
-	return f
+	return fork
 }
 
 // clearLastMistake removes the mistake, if any, from the user's latest action.
@@ -140,7 +156,8 @@ func (a *Attempt) clearLastMistake() {
 // lists all invariant violations of the run so far. Update calls [sim.Cluster.Yield] frequently.
 func (a *Attempt) Update(run *sim.Run, violations []invariant.Violation) {
 	j := run.Journal()
-	if a.solvedAt > 0 || a.conditionChanges != nil && a.eventsSeen == j.Len() {
+	isUpToDate := a.conditionChanges != nil && a.eventsSeen == j.Len()
+	if a.solvedAt > 0 || isUpToDate {
 		return
 	}
 	a.updateFrom(j.StateAt(a.eventsSeen), run, violations)
@@ -151,12 +168,15 @@ func (a *Attempt) updateFrom(state *trace.State, run *sim.Run, violations []inva
 	j := run.Journal()
 	m := &evalContext{state: state, journal: j, responses: a.responses, yieldFunc: run.Cluster().Yield}
 	m.violations = violationsUntil(violations, a.eventsSeen)
+
+	// Establish what holds before the new events, because only changes are recorded.
 	if a.conditionChanges == nil {
 		a.conditionChanges = make([][]int, len(a.task.Conditions))
 		a.evaluateConditions(m, nil)
 	}
 	heldMistakes := make([]bool, len(a.task.Mistakes))
 	a.detectMistakes(m, nil, heldMistakes)
+
 	for e := range j.Events(a.eventsSeen) {
 		m.state.Apply(e)
 		if m.responses != nil {
@@ -165,8 +185,11 @@ func (a *Attempt) updateFrom(state *trace.State, run *sim.Run, violations []inva
 		for ; a.actionsSeen < e.Action; a.actionsSeen++ {
 			a.recordAction(run, a.actionsSeen+1, e.Seq)
 		}
-		a.eventsSeen, m.violations = e.Seq, violationsUntil(violations, e.Seq)
-		if a.evaluateConditions(m, e) && a.firstDisallowed == 0 {
+		a.eventsSeen = e.Seq
+		m.violations = violationsUntil(violations, e.Seq)
+
+		meetsGoal := a.evaluateConditions(m, e)
+		if meetsGoal && a.firstDisallowed == 0 {
 			a.solvedAt = e.Seq
 			a.clearLastMistake()
 			break
@@ -184,28 +207,34 @@ func violationsUntil(violations []invariant.Violation, event int) []invariant.Vi
 // evaluateConditions records which goal conditions hold after event e, or at the end of the setup
 // if e is nil. It reports whether all of them hold.
 func (a *Attempt) evaluateConditions(m *evalContext, e *trace.Event) bool {
-	all := true
-	for i := range a.conditionChanges {
-		p, flips := &a.task.Conditions[i], &a.conditionChanges[i]
-		held := len(*flips)%2 == 1
-		holds := allSatisfied(p.expect, m, e)
-		switch p.when {
+	allMet := true
+	for i, flips := range a.conditionChanges {
+		condition := &a.task.Conditions[i]
+		wasMet := len(flips)%2 == 1 // A condition starts as false.
+		isUnbroken := wasMet || e == nil
+		holdsNow := allSatisfied(condition.expect, m, e)
+
+		isMet := holdsNow
+		switch condition.when {
 		case once:
-			holds = holds || held
+			isMet = holdsNow || wasMet
 		case always:
-			holds = holds && (held || e == nil)
+			isMet = holdsNow && isUnbroken
 		case never:
-			holds = !holds && (held || e == nil)
+			isMet = !holdsNow && isUnbroken
 		}
-		if holds != held {
-			*flips = append(*flips, m.state.Seq)
+
+		if isMet != wasMet {
+			a.conditionChanges[i] = append(flips, m.state.Seq)
 		}
-		if !holds && (p.when == always || p.when == never) {
-			a.MarkDeadEnd(m.state.Seq)
+		if !isMet {
+			allMet = false
+			if condition.when == always || condition.when == never { // These cannot become true again.
+				a.MarkDeadEnd(m.state.Seq)
+			}
 		}
-		all = all && holds
 	}
-	return all
+	return allMet
 }
 
 // allSatisfied reports whether every expectation is met in m, which holds the state after event e.
@@ -229,14 +258,19 @@ func allSatisfied(expect []Expectation, m *evalContext, e *trace.Event) bool {
 // same scheduling policy does not add to the count.
 func (a *Attempt) recordAction(run *sim.Run, n, event int) {
 	action := run.Action(n)
-	if action.Do == sim.BeginSection || len(a.actions) > 0 && resumesSamePolicy(run.Action(n-1), action) {
+	if action.Do == sim.BeginSection {
 		return
 	}
+	if len(a.actions) > 0 && resumesSamePolicy(run.Action(n-1), action) {
+		return
+	}
+
 	a.actions = append(a.actions, UserAction{Event: event, Do: action.Do})
 	if a.firstDisallowed > 0 {
 		return
 	}
-	if a.disallowedReason = a.task.disallowedReason(action, a.actions); a.disallowedReason != "" {
+	a.disallowedReason = a.task.disallowedReason(action, a.actions)
+	if a.disallowedReason != "" {
 		a.firstDisallowed = len(a.actions)
 	}
 }
@@ -262,6 +296,7 @@ func (t *Task) disallowedReason(a sim.Action, acts []UserAction) string {
 	if a.Timers != nil { // Permission to change the network does not extend to the nodes.
 		return "changing the timer settings is not allowed here"
 	}
+
 	used := 0
 	for _, act := range acts {
 		if act.Do == a.Do {
@@ -269,7 +304,7 @@ func (t *Task) disallowedReason(a sim.Action, acts []UserAction) string {
 		}
 	}
 	switch limit := t.Allowed[i].MaxUses; {
-	case limit == 0 || used <= limit:
+	case limit == 0 || used <= limit: // A limit of 0 allows any number of uses.
 		return ""
 	case limit == 1:
 		return name + " is allowed only once here"
@@ -289,20 +324,28 @@ func (a *Attempt) Evaluation() *Evaluation {
 		DeadEndAt:        a.deadEndAt,
 		DisallowedReason: a.disallowedReason,
 	}
+
 	for i, flips := range a.conditionChanges {
-		dropped := max(0, len(flips)-maxEvaluationItems+1) / 2 * 2 // drop an even number of changes, so that the first remaining one is still false to true
+		// Drop an even number of changes, so that the first remaining one is still from false to true.
+		excess := max(0, len(flips)-maxEvaluationItems)
+		dropped := excess + excess%2
 		result.Conditions[i] = append([]int{}, flips[dropped:]...)
 	}
 	if a.firstDisallowed > 0 {
 		result.DisallowedAt = a.actions[a.firstDisallowed-1].Event
 	}
 	if a.solvedAt > 0 {
-		for i, limit := range a.stars {
-			if len(a.actions) <= limit {
-				result.Stars = len(a.stars) - i
-				break
-			}
-		}
+		result.Stars = a.countStars()
 	}
 	return result
+}
+
+// countStars returns the stars that a solved attempt has earned with its number of actions.
+func (a *Attempt) countStars() int {
+	for i, limit := range a.stars { // The limit for the most stars comes first.
+		if len(a.actions) <= limit {
+			return len(a.stars) - i
+		}
+	}
+	return 0
 }

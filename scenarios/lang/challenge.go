@@ -33,7 +33,7 @@ func (s *Scenario) teachesBeforeChallenge() bool {
 	if len(titled) > 1 && !slices.Contains(s.Tags, "challenge") {
 		return true
 	}
-	return slices.ContainsFunc(s.stepsOfAllRuns(), func(step Step) bool { return step.Question != nil || step.Task != nil })
+	return slices.ContainsFunc(s.stepsOfAllRuns(), Step.isExercise)
 }
 
 // HasUnpublishedSolution reports whether the scenario has a challenge whose solution is neither in
@@ -48,7 +48,8 @@ type GoalCondition struct {
 	SuccessMessage string // optional text to show once the condition is met
 
 	expect []Expectation
-	when   quantifier // when the condition must hold; once, always and never cover the events after the start of the task
+	// when says when the condition must hold. Once, always and never cover the events after the start of the task.
+	when quantifier
 }
 
 // AllowedAction is a kind of action that the user may take in a task.
@@ -71,7 +72,8 @@ const (
 // been parsed, so that the challenge can name nodes that those steps add to the cluster.
 func (s *scenarioReader) parseChallenge(v yaml.Value) *Challenge {
 	c := &Challenge{}
-	s.parseTask(v, "challenge", &c.Task, []string{"difficulty", "goal", "conditions", "allowed", "stars", "successMessage", "solution"},
+	required := []string{"difficulty", "goal", "conditions", "allowed", "stars", "successMessage", "solution"}
+	s.parseTask(v, "challenge", &c.Task, required,
 		keySpec{"difficulty", func(v yaml.Value) { c.Difficulty = int(s.parseUint(v, 1, maxDifficulty)) }},
 		keySpec{"stars", func(v yaml.Value) { c.Stars = s.parseStars(v) }},
 		keySpec{"successMessage", func(v yaml.Value) { c.SuccessMessage = s.parseParagraph(v) }},
@@ -85,61 +87,75 @@ func (s *scenarioReader) parseChallenge(v yaml.Value) *Challenge {
 // extraKeys holds the keys that only a challenge or only a task step has.
 func (s *scenarioReader) parseTask(v yaml.Value, what string, t *Task, required []string, extraKeys ...keySpec) {
 	t.at = v.At
+	errorsBefore := len(s.errs)
 	var conditions yaml.Value
-	before := len(s.errs)
-	s.parseMapping(v, what, append([]keySpec{
+	probeConditions := func(v yaml.Value) { s.forEachItem(v, func(item yaml.Value) { s.parseGoalCondition(item) }) }
+	readHint := func(v yaml.Value) { t.Hints = append(t.Hints, s.parseParagraph(v)) }
+	keys := []keySpec{
 		{"goal", func(v yaml.Value) { t.Goal = s.parseParagraph(v) }},
-		{"conditions", deferParse(&conditions, func(v yaml.Value) { s.forEachItem(v, func(v yaml.Value) { s.parseGoalCondition(v) }) })},
+		{"conditions", deferParse(&conditions, probeConditions)},
 		{"allowed", func(v yaml.Value) { t.Allowed = s.parseAllowed(v) }},
 		{"solution", func(v yaml.Value) { t.Solution = s.parseAttempt(v, "a solution") }},
-		{"hints", func(v yaml.Value) {
-			s.forEachItem(v, func(v yaml.Value) { t.Hints = append(t.Hints, s.parseParagraph(v)) })
-		}},
-	}, extraKeys...)...)
+		{"hints", func(v yaml.Value) { s.forEachItem(v, readHint) }},
+	}
+	s.parseMapping(v, what, append(keys, extraKeys...)...)
 	if v.Kind != yaml.Mapping {
 		return
 	}
+
+	s.requireKeys(v, what, required)
+	if len(s.errs) == errorsBefore && len(t.Hints) > maxHints {
+		s.addError(v.FindField("hints").At, "the %s has %d hints (maximum %d)", what, len(t.Hints), maxHints)
+	}
+
+	// Parse the conditions last, so that they can name nodes that the solution adds to the cluster.
+	if hasConditions := conditions.At != (yaml.Position{}); hasConditions {
+		s.forEachItem(conditions, func(v yaml.Value) { t.Conditions = append(t.Conditions, s.parseGoalCondition(v)) })
+	}
+	isValidCount := len(t.Conditions) > 0 && len(t.Conditions) <= maxConditions
+	if len(s.errs) == errorsBefore && !isValidCount {
+		s.addError(conditions.At, "the goal has %d conditions (expected 1 to %d)", len(t.Conditions), maxConditions)
+	}
+}
+
+// requireKeys reports each required key that the mapping v lacks. The argument what names the mapping.
+func (s *scenarioReader) requireKeys(v yaml.Value, what string, required []string) {
 	markRequired(v, required...)
 	for _, name := range required {
 		if v.FindField(name) == nil {
 			s.addError(v.At, "the %s has no %q (required: %s)", what, name, strings.Join(required, ", "))
 		}
 	}
-	if len(s.errs) == before && len(t.Hints) > maxHints {
-		s.addError(v.FindField("hints").At, "the %s has %d hints (maximum %d)", what, len(t.Hints), maxHints)
-	}
-	if conditions.At != (yaml.Position{}) { // parse the conditions last, so that they can name nodes that the solution adds to the cluster
-		s.forEachItem(conditions, func(v yaml.Value) { t.Conditions = append(t.Conditions, s.parseGoalCondition(v)) })
-	}
-	if len(s.errs) == before && (len(t.Conditions) == 0 || len(t.Conditions) > maxConditions) {
-		s.addError(conditions.At, "the goal has %d conditions (expected 1 to %d)", len(t.Conditions), maxConditions)
-	}
 }
 
 // parseGoalCondition parses one item of a task's "conditions".
 func (s *scenarioReader) parseGoalCondition(v yaml.Value) GoalCondition {
-	var p GoalCondition
-	before := len(s.errs)
+	var condition GoalCondition
+	errorsBefore := len(s.errs)
 	s.parseMapping(v, "a goal condition",
-		keySpec{"description", func(v yaml.Value) { p.Description = s.parseParagraph(v) }},
-		keySpec{"expect", func(v yaml.Value) { p.expect = s.parseGoalExpectations(v) }},
-		keySpec{"when", func(v yaml.Value) { p.when = quantifiers[s.parseKeyword(v, "now", "once", "always", "never")] }},
-		keySpec{"successMessage", func(v yaml.Value) { p.SuccessMessage = s.parseParagraph(v) }})
+		keySpec{"description", func(v yaml.Value) { condition.Description = s.parseParagraph(v) }},
+		keySpec{"expect", func(v yaml.Value) { condition.expect = s.parseGoalExpectations(v) }},
+		keySpec{"when", func(v yaml.Value) {
+			condition.when = quantifiers[s.parseKeyword(v, "now", "once", "always", "never")]
+		}},
+		keySpec{"successMessage", func(v yaml.Value) { condition.SuccessMessage = s.parseParagraph(v) }})
+
 	markRequired(v, "description", "expect")
-	switch {
-	case len(s.errs) > before:
-	case p.Description == "" || p.expect == nil:
-		s.addError(v.At, "a goal condition needs \"description\" and \"expect\"")
+	isComplete := condition.Description != "" && condition.expect != nil
+	if len(s.errs) == errorsBefore && !isComplete {
+		s.addError(v.At, `a goal condition needs "description" and "expect"`)
 	}
-	for _, e := range p.expect {
-		switch at := (yaml.Position{Line: e.Line, Column: e.Column}); {
+
+	allowsEvents := condition.when == once || condition.when == never
+	for _, e := range condition.expect {
+		switch at := e.position(); {
 		case e.negated:
-			s.addError(at, "%s: a goal condition cannot use \"none\" here; name the event and add \"when: never\"", e.Text)
-		case e.happens != nil && p.when != once && p.when != never:
-			s.addError(at, "%s: this is an event, not a state; add \"when: once\" or \"when: never\"", e.Text)
+			s.addError(at, `%s: a goal condition cannot use "none" here; name the event and add "when: never"`, e.Text)
+		case e.happens != nil && !allowsEvents:
+			s.addError(at, `%s: this is an event, not a state; add "when: once" or "when: never"`, e.Text)
 		}
 	}
-	return p
+	return condition
 }
 
 // quantifiers maps the keywords of a goal condition's "when" key to their meaning.
@@ -152,11 +168,13 @@ func (s *scenarioReader) parseGoalExpectations(v yaml.Value) []Expectation {
 	add := func(v yaml.Value, text string, c predicate) {
 		out = append(out, Expectation{Line: v.At.Line, Column: v.At.Column, Text: text, predicate: c})
 	}
-	before := len(s.errs)
-	s.parseConditions(v, "expect in a goal", add, append(s.eventKeys(add),
+	keys := append(s.eventKeys(add),
 		keySpec{"responses", func(v yaml.Value) { s.parseResponses(v, add) }},
-		keySpec{"violations", func(v yaml.Value) { s.parseViolations(v, add) }})...)
-	if len(out) == 0 && len(s.errs) == before {
+		keySpec{"violations", func(v yaml.Value) { s.parseViolations(v, add) }})
+
+	errorsBefore := len(s.errs)
+	s.parseConditions(v, "expect in a goal", add, keys...)
+	if len(out) == 0 && len(s.errs) == errorsBefore {
 		s.addError(v.At, "expect is empty: add an expectation, such as {leaders: N-1}")
 	}
 	return out
@@ -166,12 +184,13 @@ func (s *scenarioReader) parseGoalExpectations(v yaml.Value) []Expectation {
 func (s *scenarioReader) parseAllowed(v yaml.Value) []AllowedAction {
 	var out []AllowedAction
 	keys := make([]keySpec, len(stepSpecs))
-	for i, f := range stepSpecs {
-		keys[i] = keySpec{f.name, func(v yaml.Value) {
-			if slices.ContainsFunc(out, func(l AllowedAction) bool { return l.Do == f.action.Do }) {
-				s.addError(v.At, "%s is the same kind of action as an earlier entry: list only one of them", f.name)
+	for i, spec := range stepSpecs {
+		hasSameVerb := func(allowed AllowedAction) bool { return allowed.Do == spec.action.Do }
+		keys[i] = keySpec{spec.name, func(v yaml.Value) {
+			if slices.ContainsFunc(out, hasSameVerb) {
+				s.addError(v.At, "%s is the same kind of action as an earlier entry: list only one of them", spec.name)
 			}
-			out = append(out, AllowedAction{f.action.Do, s.parseUsageLimit(v)})
+			out = append(out, AllowedAction{Do: spec.action.Do, MaxUses: s.parseUsageLimit(v)})
 		}}
 	}
 	s.parseMapping(v, "allowed", keys...)
@@ -199,8 +218,12 @@ func (s *scenarioReader) parseStars(v yaml.Value) (stars [3]int) {
 	if len(s.errs) > before {
 		return stars
 	}
-	if copy(stars[:], all); len(all) != len(stars) || stars[0] >= stars[1] || stars[1] >= stars[2] {
-		s.addError(v.At, "stars must be three increasing numbers, such as [3, 5, 8]: the maximum moves for three, two and one star")
+
+	copy(stars[:], all)
+	isIncreasing := stars[0] < stars[1] && stars[1] < stars[2]
+	if len(all) != len(stars) || !isIncreasing {
+		s.addError(v.At,
+			"stars must be three increasing numbers, such as [3, 5, 8]: the maximum moves for three, two and one star")
 	}
 	return stars
 }
@@ -242,16 +265,17 @@ type SearchGoal struct {
 func (c *Challenge) SearchGoal() *SearchGoal {
 	var descriptions []string
 	var expectations []Expectation
-	for _, p := range c.Conditions {
-		descriptions = append(descriptions, p.Description)
-		for _, e := range p.expect {
-			dependsOnHistory := p.when != now || e.happens != nil || e.responses != nil
+	for _, condition := range c.Conditions {
+		descriptions = append(descriptions, condition.Description)
+		for _, e := range condition.expect {
+			dependsOnHistory := condition.when != now || e.happens != nil || e.responses != nil
 			if dependsOnHistory || e.modelCheckError != "" {
 				return nil
 			}
 			expectations = append(expectations, e)
 		}
 	}
+
 	if broken := c.invariantsToViolate(); len(broken) > 0 {
 		if len(expectations) > 1 || len(broken) > 1 {
 			return nil

@@ -26,6 +26,7 @@ func (s *Scenario) verifyChallenge(bound func(*sim.Run) (goOn func() bool)) []st
 	if s.Challenge == nil || !s.IsLastRun() {
 		return nil
 	}
+
 	solution := s.trySolution(s.Challenge.Solution, bound)
 	if solution.failed != nil {
 		return solution.failed
@@ -33,10 +34,11 @@ func (s *Scenario) verifyChallenge(bound func(*sim.Run) (goOn func() bool)) []st
 	if at, problem := solution.findProblem(); problem != "" {
 		return []string{s.formatError(at, "%s", problem)}
 	}
-	if n := len(solution.actions); n != s.Challenge.Stars[0] {
-		return []string{s.formatError(s.Challenge.at, "the solution takes %s, but the three-star limit is %d: the two must be equal",
-			english.Plural(n, "move", ""), s.Challenge.Stars[0])}
+	if moves := len(solution.actions); moves != s.Challenge.Stars[0] {
+		const format = "the solution takes %s, but the three-star limit is %d: the two must be equal"
+		return []string{s.formatError(s.Challenge.at, format, english.Plural(moves, "move", ""), s.Challenge.Stars[0])}
 	}
+
 	if s.Challenge.WrongSolution == nil {
 		return nil
 	}
@@ -63,14 +65,15 @@ func newSolutionCheck(a *Attempt, p *Player) *solutionCheck {
 
 // recordStep evaluates the step that p has just played.
 func (c *solutionCheck) recordStep(step *Step, p *Player) {
-	switch {
-	case step.Expect != nil || c.isFinished():
-	case c.solvedAt > 0:
-		c.extraStep = step
-	default:
-		c.last = step.position()
-		c.Update(p.run, p.Violations())
+	if step.Expect != nil || c.isFinished() {
+		return
 	}
+	if c.solvedAt > 0 {
+		c.extraStep = step
+		return
+	}
+	c.last = step.position()
+	c.Update(p.run, p.Violations())
 }
 
 // isFinished reports whether further steps cannot change the result.
@@ -85,13 +88,17 @@ func (c *solutionCheck) findProblem() (at yaml.Position, text string) {
 		return c.last, "the solution uses a disallowed action: " + c.disallowedReason
 	case c.solvedAt == 0:
 		unmet := c.task.Conditions[slices.Index(c.metConditions(), false)]
-		return c.task.at, "the solution does not reach the goal: condition “" + unmet.Description + "” does not hold at the end"
+		text = "the solution does not reach the goal: condition “" + unmet.Description + "” does not hold at the end"
+		return c.task.at, text
 	case c.extraStep != nil:
 		return c.extraStep.position(), "the goal is reached before this step of the solution: remove the step"
 	}
-	if i := slices.IndexFunc(c.actions, func(a UserAction) bool { return a.Mistake > 0 }); i >= 0 {
-		mistake := c.task.Mistakes[c.actions[i].Mistake-1]
-		return mistake.at, formatMessage("move %d of the solution triggers this mistake: narrow its expectations, or add until", i+1)
+
+	for i, action := range c.actions {
+		if action.Mistake > 0 {
+			const format = "move %d of the solution triggers this mistake: narrow its expectations, or add until"
+			return c.task.Mistakes[action.Mistake-1].at, formatMessage(format, i+1)
+		}
 	}
 	return at, ""
 }
@@ -132,6 +139,7 @@ func (s *Scenario) trySolution(steps []Step, bound func(*sim.Run) (goOn func() b
 		return solutionResult{failed: []string{err.Error()}}
 	}
 	if len(p.failures()) > 0 {
+		// Playing the scenario reports these failures. An empty list that is not nil fails without repeating them.
 		return solutionResult{failed: []string{}}
 	}
 	return p.tryRemainingSteps(s.Challenge.NewAttempt(p.run))
@@ -141,11 +149,14 @@ func (s *Scenario) trySolution(steps []Step, bound func(*sim.Run) (goOn func() b
 func (p *Player) tryRemainingSteps(a *Attempt) solutionResult {
 	p.solution = newSolutionCheck(a, p)
 	for !p.Done() && !p.solution.isFinished() {
-		if next := p.nextStep(); p.solution.solvedAt > 0 && next.Expect == nil { // The step may be impossible, which would hide the better message.
+		if next := p.nextStep(); p.solution.solvedAt > 0 && next.Expect == nil {
+			// Do not play the extra step. It may be impossible, which would hide the better message.
 			p.solution.extraStep = next
-		} else if err := p.stepIfAllowed(); err != nil {
+			break
+		}
+		if err := p.stepIfAllowed(); err != nil {
 			return solutionResult{failed: []string{err.Error()}}
 		}
 	}
-	return solutionResult{p.solution, p.Failures()}
+	return solutionResult{solutionCheck: p.solution, failed: p.Failures()}
 }

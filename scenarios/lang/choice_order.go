@@ -23,6 +23,8 @@ func shuffleChoices(prompt string, choices []Choice) {
 	if hasNaturalOrder(choices) {
 		return
 	}
+
+	// The first byte of the key puts a choice such as "Both" after all others.
 	sortKey := func(c Choice) []byte {
 		if refersToOthers.MatchString(c.Text) {
 			return []byte{1}
@@ -38,7 +40,9 @@ func hasNaturalOrder(choices []Choice) bool {
 	var forms []string
 	for _, c := range choices {
 		if !refersToOthers.MatchString(c.Text) {
-			forms = append(forms, yesOrNo.ReplaceAllString(numberInChoice.ReplaceAllString(c.Text, "0"), "yes"))
+			// Erase the differences between numbers, and between Yes and No.
+			form := numberInChoice.ReplaceAllString(c.Text, "0")
+			forms = append(forms, yesOrNo.ReplaceAllString(form, "yes"))
 		}
 	}
 	return len(slices.Compact(forms)) == 1

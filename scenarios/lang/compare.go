@@ -13,23 +13,27 @@ const maxDifferences = 10
 // are equal apart from padding.
 func CompareTables(want, got string) []string {
 	var out []string
-	a, b := splitTables(want), splitTables(got)
-	differ := 0
-	for i := range max(len(a), len(b)) {
-		wantRows, gotRows := tableAt(a, i), tableAt(b, i)
-		for k := range max(len(wantRows), len(gotRows)) {
-			w, c := rowAt(wantRows, k), rowAt(gotRows, k)
-			if w == c {
+	wantTables, gotTables := splitTables(want), splitTables(got)
+	differences := 0
+	for table := range max(len(wantTables), len(gotTables)) {
+		wantRows, gotRows := tableAt(wantTables, table), tableAt(gotTables, table)
+		for row := range max(len(wantRows), len(gotRows)) {
+			wantRow, gotRow := rowAt(wantRows, row), rowAt(gotRows, row)
+			if wantRow == gotRow {
 				continue
 			}
-			if differ++; differ <= maxDifferences {
-				out = append(out, fmt.Sprintf("table %d, line %d (want %d lines, got %d):", i+1, k+1, len(wantRows), len(gotRows)),
-					"  want "+w, "  got  "+c)
+
+			differences++
+			if differences <= maxDifferences {
+				heading := fmt.Sprintf("table %d, line %d (want %d lines, got %d):",
+					table+1, row+1, len(wantRows), len(gotRows))
+				out = append(out, heading, "  want "+wantRow, "  got  "+gotRow)
 			}
 		}
 	}
-	if differ > maxDifferences {
-		out = append(out, fmt.Sprintf("and %d more lines differ", differ-maxDifferences))
+
+	if differences > maxDifferences {
+		out = append(out, fmt.Sprintf("and %d more lines differ", differences-maxDifferences))
 	}
 	return out
 }

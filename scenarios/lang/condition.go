@@ -28,9 +28,39 @@ type Condition struct {
 // for the other keys that depend on history (such as always and never) and for state that the model
 // checker does not model (such as timers).
 func ParseCondition(text string, nodes int) (Condition, error) {
-	s := scenarioReader{yamlReader: &yamlReader{file: "goal", maxSize: MaxSize}, nodes: nodes, clientCount: raft.MaxClients}
-	var expectations []Expectation
+	reader := &yamlReader{file: "goal", maxSize: MaxSize}
+	s := scenarioReader{yamlReader: reader, nodes: nodes, clientCount: raft.MaxClients}
+	root := s.parseYAML([]byte(text)).Root
+	if len(s.errs) > 0 {
+		return Condition{}, s.errs
+	}
+
+	expectations := s.parseSearchExpectations(root)
+	if len(s.errs) > 0 {
+		suggestJoin(s.errs, nodes)
+		return Condition{}, s.errs
+	}
+	if len(expectations) == 0 {
+		return Condition{}, errors.New("the goal is empty: give a condition, such as {roles: {N-3: leader}}")
+	}
+
 	var descriptions []string
+	for _, e := range expectations {
+		descriptions = append(descriptions, e.Text)
+	}
+	condition := newCondition(strings.Join(descriptions, "; "), expectations)
+
+	patterns := condition.EventCondition
+	if len(patterns.Events) > invariant.MaxEventPatterns || len(patterns.Responses) > invariant.MaxResponsePatterns {
+		return Condition{}, fmt.Errorf("the goal can name at most %d events and %d lists of responses: remove some",
+			invariant.MaxEventPatterns, invariant.MaxResponsePatterns)
+	}
+	return condition, nil
+}
+
+// parseSearchExpectations parses the expectations of a goal, and reports those that the model checker cannot search for.
+func (s *scenarioReader) parseSearchExpectations(v yaml.Value) []Expectation {
+	var expectations []Expectation
 	add := func(v yaml.Value, text string, c predicate) {
 		if c.modelCheckError != "" {
 			s.addError(v.At, "%s: the model checker cannot search for this, because %s", text, c.modelCheckError)
@@ -38,31 +68,23 @@ func ParseCondition(text string, nodes int) (Condition, error) {
 		if c.responses != nil && len(c.responses.Matches) > invariant.MaxResponses {
 			s.addError(v.At, "the list has too many responses (maximum %d)", invariant.MaxResponses)
 		}
-		text = strings.Replace(text, inThisSection, "", 1)
-		expectations, descriptions = append(expectations, Expectation{Text: text, predicate: c}), append(descriptions, text)
+		text = strings.Replace(text, inThisSection, "", 1) // A search has no sections.
+		expectations = append(expectations, Expectation{Text: text, predicate: c})
 	}
-	v := s.parseYAML([]byte(text)).Root
-	if len(s.errs) > 0 {
-		return Condition{}, s.errs
-	}
-	s.parseConditions(v, "a goal", add, append(s.eventKeys(add), keySpec{"responses", func(v yaml.Value) { s.parseResponses(v, add) }})...)
-	for i := range s.errs {
-		if strings.HasPrefix(s.errs[i].Text, `unknown node "N-`) {
-			s.errs[i].Text += fmt.Sprintf("; to add a node during the search, allow a client request such as \"join N-%d\"", nodes+1)
+
+	keys := append(s.eventKeys(add), keySpec{"responses", func(v yaml.Value) { s.parseResponses(v, add) }})
+	s.parseConditions(v, "a goal", add, keys...)
+	return expectations
+}
+
+// suggestJoin extends each error about an unknown node with the way to grow a cluster of the given size.
+func suggestJoin(errs ErrorList, nodes int) {
+	hint := fmt.Sprintf(`; to add a node during the search, allow a client request such as "join N-%d"`, nodes+1)
+	for i := range errs {
+		if strings.HasPrefix(errs[i].Text, `unknown node "N-`) {
+			errs[i].Text += hint
 		}
 	}
-	if len(s.errs) > 0 {
-		return Condition{}, s.errs
-	}
-	if len(expectations) == 0 {
-		return Condition{}, errors.New("the goal is empty: give a condition, such as {roles: {N-3: leader}}")
-	}
-	c := newCondition(strings.Join(descriptions, "; "), expectations)
-	if len(c.EventCondition.Events) > invariant.MaxEventPatterns || len(c.EventCondition.Responses) > invariant.MaxResponsePatterns {
-		return Condition{}, fmt.Errorf("the goal can name at most %d events and %d lists of responses: remove some",
-			invariant.MaxEventPatterns, invariant.MaxResponsePatterns)
-	}
-	return c, nil
 }
 
 // nodeName matches the name of a node. The text of an expectation names every node that the
@@ -74,13 +96,16 @@ func newCondition(text string, expectations []Expectation) Condition {
 	c := Condition{Text: text, IndependentOf: invariant.AllAspects}
 	var onState []predicate
 	for _, e := range expectations {
-		if c.IndependentOf &^= e.reads; nodeName.MatchString(e.Text) {
+		c.IndependentOf &^= e.reads
+		if nodeName.MatchString(e.Text) {
 			c.IndependentOf &^= invariant.NodeNames
 		}
 		c.Requires = c.Requires.And(e.requires)
+
 		switch {
 		case e.effect != nil:
-			c.EventCondition.Events = append(c.EventCondition.Events, invariant.EventPattern{Matches: e.effect, Forbidden: e.negated})
+			pattern := invariant.EventPattern{Matches: e.effect, Forbidden: e.negated}
+			c.EventCondition.Events = append(c.EventCondition.Events, pattern)
 		case e.responses != nil:
 			c.EventCondition.Responses = append(c.EventCondition.Responses, *e.responses)
 		default:

@@ -18,8 +18,8 @@ type decimalScale struct {
 }
 
 var (
-	percentScale    = decimalScale{"a percentage", 1, 0, 1000}
-	clockSpeedScale = decimalScale{"a speed factor", 3, 100, 10_000}
+	percentScale    = decimalScale{noun: "a percentage", digits: 1, low: 0, high: 1000}
+	clockSpeedScale = decimalScale{noun: "a speed factor", digits: 3, low: 100, high: 10_000}
 )
 
 var decimalPattern = regexp.MustCompile(`^[0-9]+(\.[0-9]+)?$`)
@@ -39,7 +39,9 @@ func (s decimalScale) parse(text string) (int64, bool) {
 	if !decimalPattern.MatchString(text) || len(fraction) > s.digits {
 		return 0, false
 	}
-	n, err := strconv.ParseUint(whole+fraction+strings.Repeat("0", s.digits-len(fraction)), 10, 63)
+
+	padding := strings.Repeat("0", s.digits-len(fraction))
+	n, err := strconv.ParseUint(whole+fraction+padding, 10, 63)
 	return int64(n), err == nil && s.low <= n && n <= s.high
 }
 

@@ -13,33 +13,55 @@ import (
 // explainError returns err, which step caused, with the whereabouts of the message that the step
 // could not find, if that is known.
 func (p *Player) explainError(step *Step, err error) error {
+	if where := p.locateStepMessage(step); where != "" {
+		return fmt.Errorf("%w; %s", err, where)
+	}
+	return err
+}
+
+// locateStepMessage describes the whereabouts of the message that a failed step needs. It returns "" if they are unknown
+// or do not explain the failure.
+func (p *Player) locateStepMessage(step *Step) string {
 	selectors := []*messageSelector{step.after, step.message}
 	if step.Question != nil {
 		selectors = append(selectors, step.Question.message)
 	}
 	for _, selector := range selectors {
 		if selector != nil && p.isMissing(selector) {
-			if where := p.locateMessage(*selector); where != "" {
-				return fmt.Errorf("%w; %s", err, where)
-			}
-			return err
+			return p.locateMessage(*selector)
 		}
 	}
-	state := p.run.Journal().Last()
-	if sender := nodeState(state, step.action.Node); step.action.Do == sim.Send && sender.Up && sender.Outbox.Len() == 0 {
+
+	sender := nodeState(p.run.Journal().Last(), step.action.Node)
+	hasNothingToSend := step.action.Do == sim.Send && sender.Up && sender.Outbox.Len() == 0
+	if hasNothingToSend {
 		if where := p.locateMessage(messageSelector{scope: inOutbox, from: step.action.Node}); where != "" {
-			return fmt.Errorf("%w; %s", err, where)
+			return where
 		}
 	}
-	if step.message != nil && !step.message.all {
-		if ids, missing := step.message.findMessages(state); missing == nil && step.action.Do != sim.Reorder {
-			all := pendingMessages(state)
-			if m := all[slices.IndexFunc(all, func(m pendingMessage) bool { return m.ID == ids[0] })]; m.outbox && state.Nodes[m.From].Paused == trace.NotPaused {
-				return fmt.Errorf("%w; %s", err, p.describeLocation(m))
-			}
-		}
+
+	selectsOneMessage := step.message != nil && !step.message.all
+	if selectsOneMessage && step.action.Do != sim.Reorder {
+		return p.locateUnsentMessage(step.message)
 	}
-	return err
+	return ""
+}
+
+// locateUnsentMessage describes the selected message, which must be pending, if it is in the outbox of a node that is
+// not paused. Otherwise it returns "".
+func (p *Player) locateUnsentMessage(selector *messageSelector) string {
+	state := p.run.Journal().Last()
+	ids, err := selector.findMessages(state)
+	if err != nil {
+		return ""
+	}
+
+	pending := pendingMessages(state)
+	i := slices.IndexFunc(pending, func(m pendingMessage) bool { return m.ID == ids[0] })
+	if m := pending[i]; m.outbox && state.Nodes[m.From].Paused == trace.NotPaused {
+		return p.describeLocation(m)
+	}
+	return ""
 }
 
 // isMissing reports whether selector selects no pending message.
@@ -54,32 +76,38 @@ func (p *Player) isMissing(selector *messageSelector) bool {
 // matched. It returns "" if no message ever matched.
 func (p *Player) locateMessage(selector messageSelector) string {
 	j := p.run.Journal()
-	anywhere := selector
-	switch selector.scope {
-	case headOfInbox:
-		anywhere = messageSelector{to: selector.node}
-	case inInbox, inOutbox:
-		anywhere.scope = inAnyQueue
-	}
-	matches := func(m trace.Message) bool {
-		if selector.id != 0 {
-			return m.ID == selector.id
-		}
-		return anywhere.matches(pendingMessage{Packet: trace.Packet{Message: m}})
-	}
 	for _, m := range pendingMessages(j.Last()) {
-		if matches(m.Message) && (selector.scope == headOfInbox || !selector.matches(m)) {
+		// The scope headOfInbox finds nothing only if all messages to its node are held or unsent.
+		isOutOfReach := selector.scope == headOfInbox || !selector.matches(m)
+		if isOutOfReach && selector.matchesInAnyQueue(m.Message) {
 			return p.describeLocation(m)
 		}
 	}
+
 	for seq := j.Len(); seq > 0; seq-- {
 		e := j.Event(seq)
 		removesMessage := e.Kind == trace.Handle || e.Kind == trace.Drop || e.Kind == trace.Lose
-		if removesMessage && matches(j.Message(e.Message)) {
+		if removesMessage && selector.matchesInAnyQueue(j.Message(e.Message)) {
 			return p.describeFate(e)
 		}
 	}
 	return ""
+}
+
+// matchesInAnyQueue reports whether the selector would match m if m were deliverable and in the right queue.
+func (p *messageSelector) matchesInAnyQueue(m trace.Message) bool {
+	if p.id != 0 {
+		return m.ID == p.id
+	}
+
+	anywhere := *p
+	switch p.scope {
+	case headOfInbox:
+		anywhere = messageSelector{to: p.node}
+	case inInbox, inOutbox:
+		anywhere.scope = inAnyQueue
+	}
+	return anywhere.matches(pendingMessage{Packet: trace.Packet{Message: m}})
 }
 
 // describeLocation says where the pending message m is, and which step moves it on.
@@ -89,28 +117,37 @@ func (p *Player) describeLocation(m pendingMessage) string {
 	case m.outbox:
 		return fmt.Sprintf("%s is in %s's outbox; use `send: %[2]s` first", name, m.From)
 	case m.Hold == trace.HeldOnLink:
-		return fmt.Sprintf("%s is held on a cut link; use `reconnect: {from: %s, to: %s, mode: deliver}` first", name, m.From, m.To)
+		return fmt.Sprintf("%s is held on a cut link; use `reconnect: {from: %s, to: %s, mode: deliver}` first",
+			name, m.From, m.To)
 	case m.Hold == trace.HeldManually:
 		return fmt.Sprintf("%s is held in %s's inbox; use `release: m%d` or `deliver: m%[3]d`", name, m.To, m.ID)
 	case !p.run.Config().ManualSend:
-		return fmt.Sprintf("%s is already in %s's inbox, because sendMode is immediate; use `deliver: m%d`", name, m.To, m.ID)
+		return fmt.Sprintf("%s is already in %s's inbox, because sendMode is immediate; use `deliver: m%d`",
+			name, m.To, m.ID)
 	}
 	return fmt.Sprintf("%s is already in %s's inbox; use `deliver: m%d`", name, m.To, m.ID)
+}
+
+// fatePhrases says what each kind of event that removes a message does to it.
+var fatePhrases = map[trace.Kind]string{
+	trace.Handle: "delivered by",
+	trace.Drop:   "dropped by",
+	trace.Lose:   "lost during",
 }
 
 // describeFate says which step caused event e, which delivered, dropped or lost a message.
 func (p *Player) describeFate(e *trace.Event) string {
 	j := p.run.Journal()
 	m := j.Message(e.Message)
-	fate := map[trace.Kind]string{trace.Handle: "delivered by", trace.Drop: "dropped by", trace.Lose: "lost during"}[e.Kind]
 	source := fmt.Sprintf("event %d", e.Seq)
 	if step := p.actionSteps[e.Action]; step != nil {
 		source = fmt.Sprintf("the step at line %d (%.100s)", step.Line, step.Text)
 	}
-	text := fmt.Sprintf("%s was %s %s", describeMessage(m), fate, source)
+	text := fmt.Sprintf("%s was %s %s", describeMessage(m), fatePhrases[e.Kind], source)
 	if e.Kind != trace.Lose {
 		return text
 	}
+
 	switch state := j.StateAt(e.Seq); {
 	case e.Node == m.From:
 		return text + fmt.Sprintf(", because %s crashed before sending it", m.From)
@@ -139,10 +176,14 @@ type effectProbe struct {
 // effect. The player then skips the cluster's fingerprint, whose cost grows with the number of
 // pending messages.
 func (s *Step) alwaysHasEffect() bool {
-	return s.message != nil ||
-		slices.Contains([]sim.Verb{sim.RunPolicy, sim.BeginSection, sim.Send, sim.Request, sim.Retry, sim.Abandon, sim.Override}, s.action.Do)
+	switch s.action.Do {
+	case sim.RunPolicy, sim.BeginSection, sim.Send, sim.Request, sim.Retry, sim.Abandon, sim.Override:
+		return true
+	}
+	return s.message != nil
 }
 
+// probeEffect captures the cluster before step, so that [Player.warnIfNoEffect] can tell whether the step changed it.
 func (p *Player) probeEffect(step *Step) effectProbe {
 	j := p.run.Journal()
 	probe := effectProbe{events: j.Len()}
@@ -155,47 +196,64 @@ func (p *Player) probeEffect(step *Step) effectProbe {
 // warnIfNoEffect records a warning if step, which has just been played, changed nothing. A repeated
 // step gets a warning only if none of its repetitions has an effect.
 func (p *Player) warnIfNoEffect(step *Step, before effectProbe) {
-	at, j := yaml.Position{Line: step.Line, Column: step.Column}, p.run.Journal()
-	last := j.Event(j.Len())
-	effective := j.Len() > before.events
-	if j.Len() == before.events+1 && !step.alwaysHasEffect() {
-		changes := slices.ContainsFunc(last.Changes, func(c trace.Change) bool { return c.Field != trace.Timers })
-		changes = changes && last.Kind != trace.ConfigureNetwork // That event lists all settings, even unchanged ones.
-		effective = changes || len(last.Links) > 0 || p.run.Cluster().Fingerprint() != before.fingerprint
-	}
-	switch {
-	case effective:
-		if len(p.loops) > 0 {
+	at := step.position()
+	if p.hadEffect(step, before) {
+		if len(p.loops) > 0 { // Withdraw the warning of an earlier repetition.
 			p.effective[at] = true
-			p.warnings = slices.DeleteFunc(p.warnings, func(w ParseError) bool { return yaml.Position{Line: w.Line, Column: w.Column} == at })
+			p.warnings = slices.DeleteFunc(p.warnings, func(w ParseError) bool { return w.position() == at })
 		}
-	case !step.allowNoEffect && !p.effective[at] && p.canWarn(at):
-		p.addWarning(at, "%s%s has no effect: %s", step.Text, step.listItem, p.explainNoEffect(step, j.Len() > before.events))
+		return
 	}
+
+	if !step.allowNoEffect && !p.effective[at] && p.canWarn(at) {
+		hasEvent := p.run.Journal().Len() > before.events
+		p.addWarning(at, "%s%s has no effect: %s", step.Text, step.listItem, p.explainNoEffect(step, hasEvent))
+	}
+}
+
+// hadEffect reports whether step, which has just been played, changed the cluster.
+func (p *Player) hadEffect(step *Step, before effectProbe) bool {
+	j := p.run.Journal()
+	newEvents := j.Len() - before.events
+	if newEvents != 1 || step.alwaysHasEffect() {
+		return newEvents > 0
+	}
+
+	// A single event may record no more than the action itself.
+	event := j.Event(j.Len())
+	listsChanges := slices.ContainsFunc(event.Changes, func(c trace.Change) bool { return c.Field != trace.Timers })
+	if listsChanges && event.Kind != trace.ConfigureNetwork { // That event lists all settings, even unchanged ones.
+		return true
+	}
+	return len(event.Links) > 0 || p.run.Cluster().Fingerprint() != before.fingerprint
 }
 
 // explainNoEffect says why step changed nothing. hasEvent is true if the step recorded an event.
 func (p *Player) explainNoEffect(step *Step, hasEvent bool) string {
 	j := p.run.Journal()
-	switch {
-	case hasEvent:
+	if hasEvent {
 		e := j.Event(j.Len())
-		for n := range e.Notes.All() {
-			if e.Kind != trace.Edit && e.Kind != trace.Wipe { // the notes of these events only restate the action
-				return formatNote(e, n)
+		for note := range e.Notes.All() {
+			if e.Kind != trace.Edit && e.Kind != trace.Wipe { // The notes of these events only restate the action.
+				return formatNote(e, note)
 			}
 		}
 		return "the cluster is in the same state as before"
-	case step.message != nil:
+	}
+	if step.message != nil {
 		return p.explainError(step, errors.New("no pending message matches")).Error()
 	}
+
+	// If a policy can make a move without its condition, then the condition is what stopped it.
 	if step.action.Until != nil {
-		unconditional := step.action
-		unconditional.Until, unconditional.Count = nil, 1
-		if p.run.Cluster().Clone().Apply(unconditional) == nil {
-			return "its \"until\" condition already holds"
+		oneMove := step.action
+		oneMove.Until = nil
+		oneMove.Count = 1
+		if err := p.run.Cluster().Clone().Apply(oneMove); err == nil {
+			return `its "until" condition already holds`
 		}
 	}
+
 	for _, m := range pendingMessages(j.Last()) {
 		if m.Hold != trace.NotHeld {
 			return "no message is deliverable; " + p.describeLocation(m)
@@ -213,23 +271,28 @@ func (p *Player) warnAboutTiming(step *Step, start int64) {
 		p.timingAt = step.position()
 		return
 	}
-	if p.timingAt.Line == 0 || p.timingChecks >= maxTimingChecks {
+
+	isChecked := p.timingAt.Line == 0
+	if isChecked || p.timingChecks >= maxTimingChecks {
 		return
 	}
 	c := p.run.Cluster()
 	if c.Now() <= start || !p.run.Journal().Last().Running {
 		return
 	}
+
 	if text := c.CheckTiming(); text != "" && !slices.Contains(p.scenario.Tags, "timers") {
 		p.addWarning(p.timingAt, `%s If the scenario shows this on purpose, add the tag "timers".`, text)
 		p.timingChecks = maxTimingChecks // Later settings probably have the same problem.
 	}
-	p.timingAt, p.timingChecks = yaml.Position{}, p.timingChecks+1
+	p.timingAt = yaml.Position{}
+	p.timingChecks++
 }
 
 // canWarn reports whether [Player.addWarning] would record a warning at the given position.
 func (p *Player) canWarn(at yaml.Position) bool {
-	return len(p.warnings) < maxErrors && !slices.ContainsFunc(p.warnings, func(w ParseError) bool { return yaml.Position{Line: w.Line, Column: w.Column} == at })
+	isSamePosition := func(w ParseError) bool { return w.position() == at }
+	return len(p.warnings) < maxErrors && !slices.ContainsFunc(p.warnings, isSamePosition)
 }
 
 func (p *Player) addWarning(at yaml.Position, format string, args ...any) {

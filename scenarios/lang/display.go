@@ -20,13 +20,16 @@ type Display struct {
 var hideItems = []string{"terms", "roles", "timers", "commits"}
 
 // showItems lists what the key "show" can add.
-var showItems = []string{"commitIndex", "timers", "progress", "disk", "winners", "sessions", "snapshot", "quorums", "logComparison", "clientHistory"}
+var showItems = []string{
+	"commitIndex", "timers", "progress", "disk", "winners",
+	"sessions", "snapshot", "quorums", "logComparison", "clientHistory",
+}
 
 // displayKeys returns the keys "hide" and "show", which store their values in d.
 func (s *scenarioReader) displayKeys(d *Display) (hide, show keySpec) {
 	key := func(name string, list *[]string, names []string) keySpec {
 		return keySpec{name, func(v yaml.Value) {
-			*list = []string{}
+			*list = []string{} // An empty list replaces the scenario's list, but nil would inherit it.
 			s.forEachItem(v, func(item yaml.Value) {
 				if word := s.parseKeyword(item, names...); !slices.Contains(*list, word) {
 					*list = append(*list, word)
@@ -51,27 +54,34 @@ type Highlight struct {
 
 const maxHighlights = 50
 
+// parseHighlights parses the value of a "highlight" key.
 func (s *scenarioReader) parseHighlights(v yaml.Value) (out []Highlight) {
-	s.forEachItem(v, func(item yaml.Value) {
-		h, errorCount := Highlight{at: item.At}, len(s.errs)
-		if item.Kind != yaml.Mapping {
-			h.Node = s.parseNode(item)
-		} else {
-			s.parseMapping(item, "a highlight",
-				keySpec{"node", func(v yaml.Value) { h.Node = s.parseNode(v) }},
-				keySpec{"index", func(v yaml.Value) { h.Index = raft.Index(s.parseUint(v, 1, maxCount)) }},
-				keySpec{"from", func(v yaml.Value) { h.From = s.parseEndpoint(v) }},
-				keySpec{"to", func(v yaml.Value) { h.To = s.parseEndpoint(v) }})
-		}
-		if !isProbe(item) && len(s.errs) == errorCount && !h.hasOneTarget() {
-			s.addError(item.At, "a highlight is a node (N-2), a log entry ({node: N-2, index: 3}) or messages ({from: N-1, to: N-3})")
-		}
-		out = append(out, h)
-	})
+	s.forEachItem(v, func(item yaml.Value) { out = append(out, s.parseHighlight(item)) })
 	if len(out) > maxHighlights {
 		s.addError(v.At, "the section has %d highlights (maximum %d)", len(out), maxHighlights)
 	}
 	return out
+}
+
+// parseHighlight parses one highlight, which is either a node or a mapping.
+func (s *scenarioReader) parseHighlight(v yaml.Value) Highlight {
+	h := Highlight{at: v.At}
+	errorsBefore := len(s.errs)
+	if v.Kind != yaml.Mapping {
+		h.Node = s.parseNode(v)
+	} else {
+		s.parseMapping(v, "a highlight",
+			keySpec{"node", func(v yaml.Value) { h.Node = s.parseNode(v) }},
+			keySpec{"index", func(v yaml.Value) { h.Index = raft.Index(s.parseUint(v, 1, maxCount)) }},
+			keySpec{"from", func(v yaml.Value) { h.From = s.parseEndpoint(v) }},
+			keySpec{"to", func(v yaml.Value) { h.To = s.parseEndpoint(v) }})
+	}
+
+	if !isProbe(v) && len(s.errs) == errorsBefore && !h.hasOneTarget() {
+		s.addError(v.At,
+			"a highlight is a node (N-2), a log entry ({node: N-2, index: 3}) or messages ({from: N-1, to: N-3})")
+	}
+	return h
 }
 
 // hasOneTarget reports whether h names either messages, or a node or one of its entries.
@@ -103,13 +113,20 @@ func (h Highlight) describeAbsence(state *trace.State) string {
 // checkHighlights is called after each step of the section with the given index. It records a
 // failure for each highlight that marks nothing at the section's first question or task. If the section
 // has neither, each highlight must mark something after at least one of its steps.
+// isStart is true if the step began the section, and isStop if it was a question or a task.
 func (p *Player) checkHighlights(section int, isStart, isStop bool) {
-	state := p.run.Journal().Last()
-	if isStart || isStop && !p.hasStopped {
-		p.unmatched, p.hasStopped = slices.Clone(p.scenario.Sections[section].Highlights), isStop
+	// At the first stop, a match after an earlier step does not count.
+	isFirstStop := isStop && !p.hasStopped
+	if isStart || isFirstStop {
+		p.unmatched = slices.Clone(p.scenario.Sections[section].Highlights)
+		p.hasStopped = isStop
 	}
+
+	state := p.run.Journal().Last()
 	p.unmatched = slices.DeleteFunc(p.unmatched, func(h Highlight) bool { return h.describeAbsence(state) == "" })
-	if isStop || p.Done() || p.sections[p.next] != section {
+
+	endsSection := p.Done() || p.sections[p.next] != section
+	if isStop || endsSection {
 		for _, h := range p.unmatched {
 			p.addFailure(h.at, "nothing to highlight after event %d: %s", state.Seq, h.describeAbsence(state))
 		}

@@ -33,44 +33,11 @@ func Encode(s *Scenario, actions []sim.Action) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	w := &scenarioEncoder{run: run, isLongRun: len(actions) > maxReadableActions}
 	w.writeHeader(s)
-	var prelude []sim.Action
-	for len(actions) > 0 && actions[0].Do != sim.BeginSection {
-		prelude, actions = append(prelude, actions[0]), actions[1:]
-	}
-	if len(prelude) > 0 || len(actions) == 0 {
-		w.writeSteps("", prelude)
-	}
-	if len(actions) > 0 {
-		w.writeLine("sections:")
-	}
-	sections := s.titledSections()
-	indent, hasSteps := "", true // indentation of the last section, and whether its "steps" key was written
-	for len(actions) > 0 {
-		n := 1
-		for n < len(actions) && actions[n].Do != sim.BeginSection {
-			n++
-		}
-		w.writeLine("  - title: %s", yaml.QuoteIfNeeded(actions[0].Title))
-		if actions[0].Unrecorded {
-			w.writeLine("    table: false")
-		}
-		w.applyAction(actions[0])
-		if len(sections) > 0 {
-			w.writeOptionalLine("    ", "stage", string(sections[0].Stage))
-			w.writeDisplay("    ", sections[0].Display)
-			w.writeText("    ", "text", sections[0].Text)
-			w.writeList("    ", "uses", sections[0].Uses)
-			w.writeList("    ", "tests", sections[0].Tests)
-			sections = sections[1:]
-		}
-		if indent, hasSteps = "    ", n > 1; hasSteps {
-			w.writeSteps(indent, actions[1:n])
-		}
-		actions = actions[n:]
-	}
-	w.writeViolations(indent, hasSteps)
+	w.writeBody(s.titledSections(), actions)
+
 	if w.err == nil && w.stepCount > MaxSteps {
 		w.err = fmt.Errorf("the run needs %d steps (a scenario may have at most %d)", w.stepCount, MaxSteps)
 	}
@@ -80,6 +47,65 @@ func Encode(s *Scenario, actions []sim.Action) ([]byte, error) {
 	return w.b.Bytes(), w.err
 }
 
+// sectionIndent is the indentation of a section's keys.
+const sectionIndent = "    "
+
+// writeBody writes the actions as top-level steps and sections, followed by the run's violations. The sections take
+// their texts from sections, in order, for as long as those last.
+func (w *scenarioEncoder) writeBody(sections []Section, actions []sim.Action) {
+	steps, rest := cutAtSection(actions)
+	if len(rest) == 0 {
+		w.writeSteps("", steps)
+		w.writeViolations("", true)
+		return
+	}
+	if len(steps) > 0 {
+		w.writeSteps("", steps)
+	}
+
+	w.writeLine("sections:")
+	for i := 0; len(rest) > 0; i++ {
+		w.beginSection(rest[0])
+		if i < len(sections) {
+			w.writeSectionTexts(&sections[i])
+		}
+		steps, rest = cutAtSection(rest[1:])
+		if len(steps) > 0 {
+			w.writeSteps(sectionIndent, steps)
+		}
+	}
+	w.writeViolations(sectionIndent, len(steps) > 0)
+}
+
+// cutAtSection splits actions before the first one that begins a section. If none does, rest is empty.
+func cutAtSection(actions []sim.Action) (before, rest []sim.Action) {
+	for i := range actions {
+		if actions[i].Do == sim.BeginSection {
+			return actions[:i], actions[i:]
+		}
+	}
+	return actions, nil
+}
+
+// beginSection writes and applies a [sim.BeginSection] action.
+func (w *scenarioEncoder) beginSection(a sim.Action) {
+	w.writeLine("  - title: %s", yaml.QuoteIfNeeded(a.Title))
+	if a.Unrecorded {
+		w.writeLine("%stable: false", sectionIndent)
+	}
+	w.applyAction(a)
+}
+
+// writeSectionTexts writes the keys of a section that are only for the reader.
+func (w *scenarioEncoder) writeSectionTexts(section *Section) {
+	w.writeOptionalLine(sectionIndent, "stage", string(section.Stage))
+	w.writeDisplay(sectionIndent, section.Display)
+	w.writeText(sectionIndent, "text", section.Text)
+	w.writeList(sectionIndent, "uses", section.Uses)
+	w.writeList(sectionIndent, "tests", section.Tests)
+}
+
+// titledSections returns the run's sections from the first titled one on.
 func (s *Scenario) titledSections() []Section {
 	own := s.OwnSections()
 	for i := range own {
@@ -115,6 +141,7 @@ func (w *scenarioEncoder) writeOptionalLine(indent, key, value string) {
 	}
 }
 
+// writeHeader writes the top-level keys that precede the steps.
 func (w *scenarioEncoder) writeHeader(s *Scenario) {
 	title := cmp.Or(s.Title, DefaultTitle)
 	w.writeLine("title: %s", yaml.QuoteIfNeeded(title))
@@ -126,6 +153,7 @@ func (w *scenarioEncoder) writeHeader(s *Scenario) {
 	w.writeOptionalLine("", "takeaway", s.Takeaway)
 	w.writeList("", "tags", s.Tags)
 	w.writeDisplay("", s.Display)
+
 	version, err := sim.VersionByName(s.BehaviorVersion)
 	if err != nil {
 		version = sim.LatestVersion()
@@ -133,35 +161,55 @@ func (w *scenarioEncoder) writeHeader(s *Scenario) {
 	if version.Version != sim.LatestVersion().Version {
 		w.writeLine("behaviorVersion: %s", yaml.QuoteIfNeeded(version.Version))
 	}
-	c, defaults := s.Config, version.Defaults
-	w.writeLine("nodes: %d", c.Nodes)
-	if c.Implementation != nil {
-		w.writeLine("implementation: %s", yaml.QuoteIfNeeded(c.Implementation.Name()))
+
+	w.writeLine("nodes: %d", s.Config.Nodes)
+	if implementation := s.Config.Implementation; implementation != nil {
+		w.writeLine("implementation: %s", yaml.QuoteIfNeeded(implementation.Name()))
 	}
-	p, err := version.Profile(s.Profile)
+	w.writeRules(s.Config.Rules, s.Profile, version)
+	w.writeSettings(s.Config, version.Defaults)
+}
+
+// writeRules writes the named profile, unless it is the version's default, and the rules and parameters that differ
+// from it. An unknown name stands for the default.
+func (w *scenarioEncoder) writeRules(rules raft.Rules, profileName string, version sim.BehaviorVersion) {
+	defaultProfile := version.Profiles[0]
+	profile, err := version.Profile(profileName)
 	if err != nil {
-		p = version.Profiles[0]
+		profile = defaultProfile
 	}
-	if p.Name != version.Profiles[0].Name {
-		w.writeLine("profile: %s", p.Name)
+	if profile.Name != defaultProfile.Name {
+		w.writeLine("profile: %s", profile.Name)
 	}
-	var rules []string
-	for _, d := range raft.RuleList {
-		if d.IsEnabled(c.Rules) != d.IsEnabled(p.Rules) {
-			rules = append(rules, fmt.Sprintf("%s: %t", d.Name, d.IsEnabled(c.Rules)))
+
+	var changes []string
+	for _, rule := range raft.RuleList {
+		if isOn := rule.IsEnabled(rules); isOn != rule.IsEnabled(profile.Rules) {
+			changes = append(changes, fmt.Sprintf("%s: %t", rule.Name, isOn))
 		}
 	}
-	for _, size := range raft.Params {
-		if n := size.Get(c.Rules); n != size.Get(p.Rules) {
-			rules = append(rules, fmt.Sprintf("%s: %d", size.Name, n))
+	for _, param := range raft.Params {
+		if value := param.Get(rules); value != param.Get(profile.Rules) {
+			changes = append(changes, fmt.Sprintf("%s: %d", param.Name, value))
 		}
 	}
-	if len(rules) > 0 {
-		w.writeLine("rules: {%s}", strings.Join(rules, ", "))
+	if len(changes) > 0 {
+		w.writeLine("rules: {%s}", strings.Join(changes, ", "))
 	}
+}
+
+func formatTimerMode(isRunning bool) string {
+	if isRunning {
+		return "running"
+	}
+	return "manual"
+}
+
+// writeSettings writes the simulator's settings in c that differ from defaults.
+func (w *scenarioEncoder) writeSettings(c, defaults sim.Config) {
 	if c.Timers != defaults.Timers {
-		mode := map[bool]string{true: "running", false: "manual"}[c.Timers.Running]
-		w.writeLine("timers: {mode: %s, electionTimeout: %d-%d, heartbeatInterval: %d}", mode, c.Timers.ElectionMin, c.Timers.ElectionMax, c.Timers.Heartbeat)
+		w.writeLine("timers: {mode: %s, electionTimeout: %d-%d, heartbeatInterval: %d}",
+			formatTimerMode(c.Timers.Running), c.Timers.ElectionMin, c.Timers.ElectionMax, c.Timers.Heartbeat)
 	}
 	if c.Network != defaults.Network {
 		w.writeLine("network: {%s}", strings.Join(formatNetwork(c.Network.Settings()), ", "))
@@ -171,7 +219,11 @@ func (w *scenarioEncoder) writeHeader(s *Scenario) {
 		w.writeLine("clients: {count: %d, timeout: %d}", c.Clients.Count, c.Clients.Timeout)
 	}
 	if c.Disk != defaults.Disk {
-		w.writeLine("disk: {mode: %s, latency: %d-%d}", map[bool]string{true: "buffered", false: "instant"}[c.Disk.Buffered], c.Disk.LatencyMin, c.Disk.LatencyMax)
+		mode := "instant"
+		if c.Disk.Buffered {
+			mode = "buffered"
+		}
+		w.writeLine("disk: {mode: %s, latency: %d-%d}", mode, c.Disk.LatencyMin, c.Disk.LatencyMax)
 	}
 	if c.ManualSend {
 		w.writeLine("sendMode: manual")
@@ -254,38 +306,51 @@ func formatFlowList(items []string) string {
 	return "[" + strings.Join(parts, ", ") + "]"
 }
 
+// writeSteps applies the actions to the encoder's run, and writes them as the value of a "steps" key.
 func (w *scenarioEncoder) writeSteps(indent string, actions []sim.Action) {
 	if len(actions) == 0 {
 		w.writeLine("%ssteps: []", indent)
 		return
 	}
 	w.writeLine("%ssteps:", indent)
-	var waits []runSegment // consecutive actions that run a scheduling policy, buffered so that they can be merged into one step
-	write := func() {
-		for len(waits) > 0 {
-			all, n := mergePrefix(waits)
-			text, err := formatStep(all.stepAction(), nil)
-			w.fail(err)
-			w.writeStep(indent, text, all.before, all.after)
-			waits = waits[n:]
-		}
-	}
+
+	// Consecutive waits are buffered, so that they can be merged into one step.
+	var waits []runSegment
 	for _, a := range actions {
 		if isMergeable(a) {
 			waits = append(waits, w.applyAction(a))
 			continue
 		}
-		write()
-		text, err := w.formatAction(a)
-		w.fail(err)
-		done := w.applyAction(a)
-		if a.Do == sim.RunPolicy { // the move count is known only after the policy has run
-			text, err = formatStep(done.stepAction(), nil)
-			w.fail(err)
-		}
-		w.writeStep(indent, text, done.before, done.after)
+		w.writeWaits(indent, waits)
+		waits = nil
+		w.writeAction(indent, a)
 	}
-	write()
+	w.writeWaits(indent, waits)
+}
+
+// writeWaits writes consecutive waits, which have already been applied, and merges them where it can.
+func (w *scenarioEncoder) writeWaits(indent string, waits []runSegment) {
+	for len(waits) > 0 {
+		merged, count := mergePrefix(waits)
+		text, err := formatStep(merged.stepAction(), nil)
+		w.fail(err)
+		w.writeStep(indent, text, merged.before, merged.after)
+		waits = waits[count:]
+	}
+}
+
+// writeAction applies a to the encoder's run and writes it as one step.
+func (w *scenarioEncoder) writeAction(indent string, a sim.Action) {
+	// Format the action first, while its messages are still pending.
+	text, err := w.formatAction(a)
+	w.fail(err)
+
+	segment := w.applyAction(a)
+	if a.Do == sim.RunPolicy { // The move count is known only after the policy has run.
+		text, err = formatStep(segment.stepAction(), nil)
+		w.fail(err)
+	}
+	w.writeStep(indent, text, segment.before, segment.after)
 }
 
 // writeViolations appends an expect step that lists the run's invariant violations, if there are
@@ -324,13 +389,15 @@ func (w *scenarioEncoder) fail(err error) {
 // applyAction applies action a to the encoder's run and returns a record of its effect.
 func (w *scenarioEncoder) applyAction(a sim.Action) runSegment {
 	j := w.run.Journal()
-	done, from := runSegment{action: a, before: summarizeProgress(j.Last())}, j.Len()
+	from := j.Len()
+	done := runSegment{action: a, before: summarizeProgress(j.Last())}
 	if w.err == nil && from > MaxEvents {
 		w.err = fmt.Errorf("the run continues after %d events (a scenario may have at most %d)", from, MaxEvents)
 	}
 	if w.err != nil {
 		return done
 	}
+
 	if err := w.run.Apply(a); err != nil {
 		w.err = fmt.Errorf("action %q failed: %w", a.Do, err)
 		return done
@@ -368,12 +435,13 @@ type progressSummary struct {
 	committed   raft.Index                   // highest commit index of any node
 }
 
-func summarizeProgress(s *trace.State) (g progressSummary) {
+// summarizeProgress returns the leaders and the highest commit index in s.
+func summarizeProgress(s *trace.State) (summary progressSummary) {
 	for _, id := range currentLeaders(s).IDs() {
-		g.leaderTerms[id] = s.Nodes[id].CurrentTerm
+		summary.leaderTerms[id] = s.Nodes[id].CurrentTerm
 	}
 	for i := range s.Nodes {
-		g.committed = max(g.committed, s.Nodes[i].CommitIndex)
+		summary.committed = max(summary.committed, s.Nodes[i].CommitIndex)
 	}
-	return g
+	return summary
 }

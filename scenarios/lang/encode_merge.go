@@ -26,12 +26,18 @@ type runSegment struct {
 // recordTimesAndMoves sets the segment's start time, end time and move count from the journal
 // events after event number from.
 func (s *runSegment) recordTimesAndMoves(j *trace.Journal, from int) {
-	last, earlier := j.Event(j.Len()), j.Len()
-	for earlier > from && j.Event(earlier).Move == last.Move {
-		earlier--
+	last := j.Event(j.Len())
+	beforeLastMove := j.Len()
+	for beforeLastMove > from && j.Event(beforeLastMove).Move == last.Move {
+		beforeLastMove--
 	}
-	s.startTime, s.endTime, s.moves = j.Event(from).Time, last.Time, last.Move
-	s.hasWait, s.endsOnTimeAdvance, s.endsWithClockEvent = s.action.Until != nil, j.Event(earlier).Time < last.Time, last.Kind == trace.Clock
+
+	s.startTime = j.Event(from).Time
+	s.endTime = last.Time
+	s.moves = last.Move
+	s.hasWait = s.action.Until != nil
+	s.endsOnTimeAdvance = j.Event(beforeLastMove).Time < last.Time
+	s.endsWithClockEvent = last.Kind == trace.Clock
 }
 
 // stepAction returns the segment's action with the move count that its YAML step needs. The count
@@ -62,16 +68,26 @@ func isMergeable(a sim.Action) bool {
 // if there is none, for example when s ends with an event that only advances the clock.
 func (s runSegment) merge(next runSegment) (all runSegment, ok bool) {
 	a, b := s.action, next.action
-	all = runSegment{before: s.before, after: next.after, startTime: s.startTime, endTime: next.endTime, moves: s.moves + next.moves,
-		hasWait: s.hasWait || next.hasWait, endsOnTimeAdvance: next.endsOnTimeAdvance, endsWithClockEvent: next.endsWithClockEvent}
 	if !isMergeable(a) || !isMergeable(b) || s.endsWithClockEvent {
 		return s, false
+	}
+
+	all = runSegment{
+		before:             s.before,
+		after:              next.after,
+		startTime:          s.startTime,
+		endTime:            next.endTime,
+		moves:              s.moves + next.moves,
+		hasWait:            s.hasWait || next.hasWait,
+		endsOnTimeAdvance:  next.endsOnTimeAdvance,
+		endsWithClockEvent: next.endsWithClockEvent,
 	}
 	hasSameOptions := a.Policy == b.Policy && a.Nodes == b.Nodes && a.Unrecorded == b.Unrecorded
 	fitsInOneStep := all.moves < MaxMoves && all.endTime-all.startTime <= maxWaitMs
 	if !hasSameOptions || !fitsInOneStep {
 		return s, false
 	}
+
 	all.action = sim.Action{Do: sim.RunPolicy, Policy: a.Policy, Nodes: a.Nodes, Unrecorded: a.Unrecorded}
 	if all.hasWait {
 		all.action.Until = &sim.StopCondition{When: sim.Elapsed, Ms: all.endTime - all.startTime}
@@ -92,6 +108,8 @@ func mergePrefix(segments []runSegment) (longest runSegment, n int) {
 			break
 		}
 		all = joined
+
+		// A count of moves can stop anywhere, but a wait stops only at a move that advances the clock.
 		if all.endsOnTimeAdvance || !all.hasWait {
 			longest, n = all, i+1
 		}

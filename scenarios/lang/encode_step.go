@@ -29,7 +29,7 @@ func formatStep(a sim.Action, s *trace.State) (string, error) {
 	case sim.Isolate, sim.Rejoin, sim.Partition, sim.Heal, sim.CutLink, sim.ReconnectLink:
 		keys = formatPartitionKeys(a)
 	case sim.SetTimers:
-		keys.add("mode", map[bool]string{true: "running", false: "manual"}[a.Running])
+		keys.add("mode", formatTimerMode(a.Running))
 	case sim.SetNetwork:
 		keys = formatNetworkKeys(a)
 	case sim.ForceConfiguration:
@@ -39,6 +39,7 @@ func formatStep(a sim.Action, s *trace.State) (string, error) {
 	default:
 		return "", fmt.Errorf("action %q cannot be written as a step", a.Do)
 	}
+
 	if a.Unrecorded {
 		keys.add("recorded", "false")
 	}
@@ -77,7 +78,8 @@ func formatNetworkKeys(a sim.Action) (keys stepKeys) {
 		keys = append(keys, formatNetwork(a.Network)...)
 	}
 	if t := a.Timers; t != nil {
-		durations := formatOverride(&sim.NodeSettings{ElectionTimeout: t.ElectionTimeout, HeartbeatInterval: t.HeartbeatInterval})
+		settings := sim.NodeSettings{ElectionTimeout: t.ElectionTimeout, HeartbeatInterval: t.HeartbeatInterval}
+		durations := formatOverride(&settings)
 		keys.add("timers", "{"+strings.Join(durations, ", ")+"}")
 	}
 	return keys
@@ -86,6 +88,8 @@ func formatNetworkKeys(a sim.Action) (keys stepKeys) {
 // formatNodeKeys returns the keys for an action on one node. Some actions have no key but the node.
 func formatNodeKeys(a sim.Action) (keys stepKeys) {
 	keys.add("node", a.Node.String())
+
+	// A key is omitted if it has its default value. The meaning of a.Count depends on the verb.
 	switch a.Do {
 	case sim.Send:
 		if a.Count > 0 {
@@ -162,6 +166,8 @@ func formatPartitionKeys(a sim.Action) (keys stepKeys) {
 		keys.add("from", a.Node.String())
 		keys.add("to", a.To.String())
 	}
+
+	// Without a mode, a step discards the messages on its links.
 	if !a.Keep {
 		return keys
 	}
@@ -181,10 +187,12 @@ func formatPolicyStep(a sim.Action) (name string, keys stepKeys) {
 		keys.add("ms", strconv.FormatInt(a.Until.Ms, 10))
 		return "wait", keys
 	}
+
 	name = stepName(a)
 	if name == "wait" { // The wait step accepts only a duration, so use the more general timed step.
 		name = "timed"
 	}
+
 	if a.Nodes != 0 {
 		keys.add("nodes", "["+formatNodeSet(a.Nodes)+"]")
 	}
@@ -212,14 +220,10 @@ func selectorKeys(id trace.MessageID, s *trace.State) []string {
 	if i < 0 {
 		return []string{fmt.Sprintf("message: m%d", id)}
 	}
+
 	m := all[i]
-	p := messageSelector{scope: inAnyQueue, kind: m.Type, from: m.From, to: m.To}
-	nth := 0
-	for _, older := range all[:i+1] {
-		if p.matches(older) {
-			nth++
-		}
-	}
+	selector := messageSelector{scope: inAnyQueue, kind: m.Type, from: m.From, to: m.To}
+	nth := selector.countMatches(all[:i+1])
 	keys := []string{"type: " + m.Type.String(), "from: " + m.From.String(), "to: " + m.To.String()}
 	if nth > 1 {
 		keys = append(keys, fmt.Sprintf("nth: %d", nth))
@@ -252,15 +256,19 @@ func shortestStepForm(name string, keys []string) string {
 		return name
 	}
 	if len(keys) == 1 {
-		for _, f := range stepSpecs {
-			if rest, only := strings.CutPrefix(keys[0], f.shorthand+": "); f.name == name && f.shorthand != "" && only {
-				return name + ": " + rest
+		for _, spec := range stepSpecs {
+			if spec.name != name || spec.shorthand == "" {
+				continue
+			}
+			if value, ok := strings.CutPrefix(keys[0], spec.shorthand+": "); ok {
+				return name + ": " + value
 			}
 		}
 	}
 	return name + ": {" + strings.Join(keys, ", ") + "}"
 }
 
+// formatEditKeys returns the "key: value" pairs for the changes that an edit or a restart makes to a node and its queues.
 func formatEditKeys(a sim.Action) []string {
 	var keys []string
 	if e := a.Edit; e != nil {
@@ -286,6 +294,7 @@ func formatEditKeys(a sim.Action) []string {
 	return keys
 }
 
+// formatUntil formats the value of an "until" key, which is a bare keyword if the condition has no arguments.
 func formatUntil(u sim.StopCondition) string {
 	var keys []string
 	name := string(u.When)
@@ -304,6 +313,7 @@ func formatUntil(u sim.StopCondition) string {
 	default:
 		return name
 	}
+
 	if u.Node != raft.None {
 		keys = append(keys, "node: "+u.Node.String())
 	}

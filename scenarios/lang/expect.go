@@ -23,20 +23,23 @@ type Expectation struct {
 	wholeSection bool // if true, check the events since the start of the section, and not only those of the last step
 }
 
+func (e *Expectation) position() yaml.Position { return yaml.Position{Line: e.Line, Column: e.Column} }
+
 // predicate is the executable part of an expectation. It tests either a cluster state, with the
 // holds function, or an event, with the happens function.
 type predicate struct {
 	holds          func(*evalContext) bool
 	happens        func(*evalContext, *trace.Event) bool // set for event predicates, in which case holds is nil
 	describeActual func(*evalContext) string             // describes the actual state for a failure message
-	negated        bool                                  // if true, the expectation is met only if the event does not happen
+	negated        bool                                  // if true, the event must not happen
 
 	extraCost int // the number of checks that one evaluation needs if the predicate has variables
 
 	// The following fields describe the predicate to the model checker, which has no journal.
 	effect    func(invariant.Effect) bool // equivalent to happens, if that needs only the event's effect
 	responses *invariant.ResponsePattern  // set if the predicate tests past client responses instead of the state
-	reads     invariant.Aspects           // the aspects on which the predicate depends, apart from the nodes that its text names
+	// reads holds the aspects on which the predicate depends, apart from the nodes that its text names.
+	reads invariant.Aspects
 	// modelCheckError explains why the model checker cannot evaluate this predicate. It is empty if
 	// the model checker can.
 	modelCheckError string
@@ -91,7 +94,7 @@ func (s *scenarioReader) parseExpect(v yaml.Value, what string) []Expectation {
 	add := func(v yaml.Value, text string, c predicate) {
 		e := Expectation{Line: v.At.Line, Column: v.At.Column, Text: text, predicate: c}
 		if c.happens != nil {
-			e.when = once
+			e.when = once // An event may occur anywhere in the time window.
 		}
 		out = append(out, e)
 	}
@@ -101,15 +104,19 @@ func (s *scenarioReader) parseExpect(v yaml.Value, what string) []Expectation {
 		keySpec{"stopped", func(v yaml.Value) { s.parseStopped(v, add) }},
 		keySpec{"rejected", func(v yaml.Value) { s.parseRejected(v, add) }},
 	)
-	section := false
-	s.parseConditions(v, what, add, append(keys, s.temporalKeys(&out, &section)...)...)
-	looksBack := false
+	wholeSection := false
+	keys = append(keys, s.temporalKeys(&out, &wholeSection)...)
+	s.parseConditions(v, what, add, keys...)
+
+	// The key "during" also applies to the expectations that precede it.
 	for i := range out {
-		out[i].wholeSection = section
-		looksBack = looksBack || out[i].when != now
+		out[i].wholeSection = wholeSection
 	}
+
+	looksBack := slices.ContainsFunc(out, func(e Expectation) bool { return e.when != now })
 	if f := v.FindField("during"); f != nil && !looksBack && len(s.errs) == 0 {
-		s.addError(f.At, "\"during\" has no effect here: it applies only to always, never, elected, notes, deviations and restarted timers")
+		s.addError(f.At,
+			"\"during\" has no effect here: it applies only to always, never, elected, notes, deviations and restarted timers")
 	}
 	if len(out) == 0 && len(s.errs) == 0 {
 		s.addError(v.At, "%s is empty: add an expectation, such as {leaders: N-1}", what)
@@ -120,52 +127,21 @@ func (s *scenarioReader) parseExpect(v yaml.Value, what string) []Expectation {
 
 // stateKeys returns the expectation keys that test a single state.
 func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
-	// perNode defines an expectation key that takes either one value for all nodes or a mapping
-	// from node to value.
-	perNode := func(k nodeKey) keySpec {
-		return keySpec{k.name, func(v yaml.Value) {
-			if v.Kind == yaml.Mapping {
-				s.parseNodeTests(k, v, add)
-			} else {
-				s.parseNodeTest(k, v).addForNodes(everyNodeKeyword, v, s.withRequirements(add, k.name, invariant.EveryNode))
-			}
-		}}
-	}
+	perNode := func(k nodeKey) keySpec { return s.perNodeKey(k, add) }
 	number := func(name, label string, get func(*trace.NodeState) uint64) keySpec {
-		format := func(n *trace.NodeState) string { return strconv.FormatUint(get(n), 10) }
-		k := nodeKey{name: name, format: format, comparisons: numberComparisons(label, get)}
-		k.parse = func(v yaml.Value) nodePredicate {
-			want := s.parseQuantity(v, 0, 1_000_000)
-			return nodePredicate{fmt.Sprintf("has %s %s", label, want), func(n *trace.NodeState) bool { return want.contains(get(n)) }, format}
-		}
-		return perNode(k)
+		return perNode(s.numberKey(name, label, get))
 	}
-	// node completes a key whose value is a node or "none".
-	node := func(k nodeKey, label, noneText string) keySpec {
-		k.format = func(n *trace.NodeState) string { return k.nodeValue(n).String() }
-		k.comparisons = equalityComparisons(label, func(n, other *trace.NodeState) bool { return k.nodeValue(n) == k.nodeValue(other) })
-		k.parse = func(v yaml.Value) nodePredicate {
-			want, text := s.parseNodeOrNone(v), noneText
-			if want != raft.None {
-				text = fmt.Sprintf(k.valueText, want)
-			}
-			return nodePredicate{text, func(n *trace.NodeState) bool { return k.nodeValue(n) == want }, k.format}
-		}
-		return perNode(k)
-	}
+
 	return []keySpec{
 		{"leaders", func(v yaml.Value) { s.parseLeaders(v, add) }},
 		perNode(nodeKey{name: "roles", parse: s.parseRole}),
 		number("term", "currentTerm", func(n *trace.NodeState) uint64 { return uint64(n.CurrentTerm) }),
-		node(nodeKey{name: "vote", valueText: "has votedFor %s",
-			nodeValue: func(n *trace.NodeState) raft.NodeID { return n.VotedFor }}, "votedFor", "has votedFor none"),
-		node(nodeKey{name: "leaderId", reads: invariant.KnownLeader, valueText: "recognizes %s as leader",
-			nodeValue: func(n *trace.NodeState) raft.NodeID { return n.Leader }}, "leader", "knows of no leader"),
+		perNode(s.completeNodeIDKey(voteKey, "votedFor", "has votedFor none")),
+		perNode(s.completeNodeIDKey(leaderIDKey, "leader", "knows of no leader")),
 		number("commit", "commitIndex", func(n *trace.NodeState) uint64 { return uint64(n.CommitIndex) }),
 		number("applied", "lastApplied", func(n *trace.NodeState) uint64 { return uint64(n.LastApplied) }),
 		perNode(nodeKey{name: "log", parse: s.parseLog, format: formatLog, comparisons: logComparisons}),
-		perNode(nodeKey{name: "members", parse: s.parseMembers, format: formatMembers,
-			comparisons: equalityComparisons("configuration", func(n, other *trace.NodeState) bool { return n.Configuration == other.Configuration })}),
+		perNode(nodeKey{name: "members", parse: s.parseMembers, format: formatMembers, comparisons: memberComparisons}),
 		perNode(nodeKey{name: "learners", parse: s.parseLearners}),
 		number("pendingWrites", "pendingWrites", func(n *trace.NodeState) uint64 { return uint64(n.Disk.Writes) }),
 		s.progressKey("nextIndex", add, func(p raft.Progress) raft.Index { return p.NextIndex }),
@@ -175,6 +151,66 @@ func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 		{"electionTimer", func(v yaml.Value) { s.parseTimers(v, electionTimer, add) }},
 		{"heartbeatTimer", func(v yaml.Value) { s.parseTimers(v, heartbeatTimer, add) }},
 	}
+}
+
+// perNodeKey defines an expectation key that takes either one value for all nodes or a mapping from node to value.
+func (s *scenarioReader) perNodeKey(k nodeKey, add addExpectationFunc) keySpec {
+	return keySpec{k.name, func(v yaml.Value) {
+		if v.Kind == yaml.Mapping {
+			s.parseNodeTests(k, v, add)
+			return
+		}
+		test := s.parseNodeTest(k, v)
+		test.addForNodes(everyNodeKeyword, v, s.withRequirements(add, k.name, invariant.EveryNode))
+	}}
+}
+
+// numberKey describes the key for the number that get returns. label names that number in an expectation's text.
+func (s *scenarioReader) numberKey(name, label string, get func(*trace.NodeState) uint64) nodeKey {
+	format := func(n *trace.NodeState) string { return strconv.FormatUint(get(n), 10) }
+	parse := func(v yaml.Value) nodePredicate {
+		want := s.parseQuantity(v, 0, maxCount)
+		return nodePredicate{
+			text:           fmt.Sprintf("has %s %s", label, want),
+			holds:          func(n *trace.NodeState) bool { return want.contains(get(n)) },
+			describeActual: format,
+		}
+	}
+	return nodeKey{name: name, parse: parse, format: format, comparisons: numberComparisons(label, get)}
+}
+
+// These keys have a node as their value. See [scenarioReader.completeNodeIDKey].
+var (
+	voteKey = nodeKey{
+		name:      "vote",
+		valueText: "has votedFor %s",
+		nodeValue: func(n *trace.NodeState) raft.NodeID { return n.VotedFor },
+	}
+	leaderIDKey = nodeKey{
+		name:      "leaderId",
+		reads:     invariant.KnownLeader,
+		valueText: "recognizes %s as leader",
+		nodeValue: func(n *trace.NodeState) raft.NodeID { return n.Leader },
+	}
+)
+
+// completeNodeIDKey completes a key whose value is a node or "none". label names the value in the text of a comparison,
+// and noneText is the text of the expectation "none".
+func (s *scenarioReader) completeNodeIDKey(k nodeKey, label, noneText string) nodeKey {
+	k.format = func(n *trace.NodeState) string { return k.nodeValue(n).String() }
+	isEqual := func(n, other *trace.NodeState) bool { return k.nodeValue(n) == k.nodeValue(other) }
+	k.comparisons = equalityComparisons(label, isEqual)
+
+	k.parse = func(v yaml.Value) nodePredicate {
+		want := s.parseNodeOrNone(v)
+		text := noneText
+		if want != raft.None {
+			text = fmt.Sprintf(k.valueText, want)
+		}
+		holds := func(n *trace.NodeState) bool { return k.nodeValue(n) == want }
+		return nodePredicate{text: text, holds: holds, describeActual: k.format}
+	}
+	return k
 }
 
 // addExpectationFunc receives a parsed expectation: its YAML value, its readable text and its
@@ -191,8 +227,14 @@ type nodePredicate struct {
 // expectedParts maps each per-node expectation to the part of the state that another implementation
 // may leave unreported.
 var expectedParts = map[string]raft.StateParts{
-	"roles": raft.RolePart, "term": raft.TermPart, "vote": raft.VotePart, "leaderId": raft.LeaderPart, "commit": raft.CommitPart,
-	"log": raft.LogPart, "members": raft.ConfigurationPart, "learners": raft.ConfigurationPart,
+	"roles":    raft.RolePart,
+	"term":     raft.TermPart,
+	"vote":     raft.VotePart,
+	"leaderId": raft.LeaderPart,
+	"commit":   raft.CommitPart,
+	"log":      raft.LogPart,
+	"members":  raft.ConfigurationPart,
+	"learners": raft.ConfigurationPart,
 }
 
 const notReported = "not reported by the implementation"
@@ -200,14 +242,16 @@ const notReported = "not reported by the implementation"
 // requiring returns a predicate that also requires the node to have reported the given parts of its
 // state, so that no expectation is met by an unknown or inferred value.
 func (a nodePredicate) requiring(parts raft.StateParts) nodePredicate {
-	return nodePredicate{a.text,
-		func(n *trace.NodeState) bool { return n.Knows(parts) && a.holds(n) },
-		func(n *trace.NodeState) string {
+	return nodePredicate{
+		text:  a.text,
+		holds: func(n *trace.NodeState) bool { return n.Knows(parts) && a.holds(n) },
+		describeActual: func(n *trace.NodeState) string {
 			if !n.Knows(parts) {
 				return notReported
 			}
 			return a.describeActual(n)
-		}}
+		},
+	}
 }
 
 // nodeTest is an expectation about one node that may also depend on other nodes.
@@ -222,20 +266,21 @@ type nodeTest struct {
 // parseNodeTests parses the value of key k as a mapping from nodes, variables, "all" or "some" to
 // values.
 func (s *scenarioReader) parseNodeTests(k nodeKey, v yaml.Value, add addExpectationFunc) {
-	s.parseByNodeRef(v, k.name, func(node nodeRef, v yaml.Value) {
-		a := s.parseNodeTest(k, v)
-		s.withRequirements(add, k.name, s.subjectNamed(node.name))(v, node.name+" "+a.text, predicate{
-			holds:          func(m *evalContext) bool { return a.holds(m, node.state(m)) },
-			describeActual: func(m *evalContext) string { return node.name + ": " + a.describeActual(m, node.state(m)) },
-			reads:          a.reads,
-		})
-	},
-		keySpec{"all", func(v yaml.Value) {
-			s.parseNodeTest(k, v).addForNodes(everyNodeKeyword, v, s.withRequirements(add, k.name, invariant.EveryNode))
-		}},
-		keySpec{anyNodeKeyword, func(v yaml.Value) {
-			s.parseNodeTest(k, v).addForNodes(anyNodeKeyword, v, s.withRequirements(add, k.name, invariant.Subject{}))
-		}})
+	readOne := func(node nodeRef, v yaml.Value) {
+		test := s.parseNodeTest(k, v)
+		holds := func(m *evalContext) bool { return test.holds(m, node.state(m)) }
+		describe := func(m *evalContext) string { return node.name + ": " + test.describeActual(m, node.state(m)) }
+		addForNode := s.withRequirements(add, k.name, s.subjectNamed(node.name))
+		addForNode(v, node.name+" "+test.text, predicate{holds: holds, describeActual: describe, reads: test.reads})
+	}
+	readAll := func(v yaml.Value) {
+		s.parseNodeTest(k, v).addForNodes(everyNodeKeyword, v, s.withRequirements(add, k.name, invariant.EveryNode))
+	}
+	readSome := func(v yaml.Value) {
+		s.parseNodeTest(k, v).addForNodes(anyNodeKeyword, v, s.withRequirements(add, k.name, invariant.Subject{}))
+	}
+
+	s.parseByNodeRef(v, k.name, readOne, keySpec{"all", readAll}, keySpec{anyNodeKeyword, readSome})
 }
 
 // nodeState returns the state of node id. A node that has not joined yet is reported as down and
@@ -250,78 +295,107 @@ func nodeState(s *trace.State, id raft.NodeID) *trace.NodeState {
 // addForNodes adds the expectation that every node or some node passes the test, as word says. A
 // comparison skips the node that it compares with.
 func (a nodeTest) addForNodes(word string, v yaml.Value, add addExpectationFunc) {
+	// One node that passes decides "some", and one node that fails decides "every".
 	isSome := word == anyNodeKeyword
-	// decisive returns the first example for "some" or the first counterexample for "every", or nil.
-	decisive := func(m *evalContext) *trace.NodeState {
-		for id := 1; id < len(m.state.Nodes); id++ {
-			if n := &m.state.Nodes[id]; (a.comparedWith == nil || int(a.comparedWith.resolve(m)) != id) && a.holds(m, n) == isSome {
-				return n
-			}
+	holds := func(m *evalContext) bool {
+		if isSome {
+			return a.findNode(m, true) != nil
 		}
-		return nil
+		return a.findNode(m, false) == nil
 	}
+	describe := func(m *evalContext) string {
+		if decisive := a.findNode(m, isSome); decisive != nil {
+			return decisive.ID.String() + ": " + a.describeActual(m, decisive)
+		}
+		if isSome {
+			return "true for no node"
+		}
+		return "true for every node"
+	}
+
 	subject := word + " node "
 	if a.comparedWith != nil {
 		subject = word + " other node "
 	}
-	add(v, subject+a.text, predicate{
-		holds: func(m *evalContext) bool { return (decisive(m) != nil) == isSome },
-		describeActual: func(m *evalContext) string {
-			if n := decisive(m); n != nil {
-				return n.ID.String() + ": " + a.describeActual(m, n)
-			} else if isSome {
-				return "true for no node"
-			}
-			return "true for every node"
-		},
-		reads: a.reads,
-	})
+	add(v, subject+a.text, predicate{holds: holds, describeActual: describe, reads: a.reads})
+}
+
+// findNode returns the first node for which the test has the given result, or nil. A comparison skips the node that it
+// compares with.
+func (a *nodeTest) findNode(m *evalContext, result bool) *trace.NodeState {
+	for id := 1; id < len(m.state.Nodes); id++ {
+		if a.comparedWith != nil && int(a.comparedWith.resolve(m)) == id {
+			continue
+		}
+		if n := &m.state.Nodes[id]; a.holds(m, n) == result {
+			return n
+		}
+	}
+	return nil
 }
 
 // parseLeaders parses the "leaders" expectation, which is either a set of nodes or a number of
 // leaders.
 func (s *scenarioReader) parseLeaders(v yaml.Value, add addExpectationFunc) {
-	got := func(m *evalContext) string { return "leaders: " + formatNodeSet(currentLeaders(m.state)) }
 	switch {
 	case isKeyword(v, "one"):
 		add(v, "exactly one node is leader", predicate{
 			holds:          func(m *evalContext) bool { return currentLeaders(m.state).Len() == 1 },
-			describeActual: got,
+			describeActual: describeLeaders,
 			requires:       invariant.Requirements{Leader: true},
 		})
 		return
 	case isKeyword(v, anyNodeKeyword):
 		add(v, "at least one node is leader", predicate{
 			holds:          func(m *evalContext) bool { return currentLeaders(m.state) != 0 },
-			describeActual: got,
+			describeActual: describeLeaders,
 			requires:       invariant.Requirements{Leader: true},
 		})
 		return
 	}
+
 	reportSchema(v, patternSchema(quantityPattern))
 	// Require a space, as in "at most 1", because a bare number names a node.
-	if many, ok := quantityFromText(v.Text, 0, raft.MaxNodes); ok && strings.Contains(v.Text, " ") {
-		add(v, many.String()+" nodes are leaders", predicate{
-			holds:          func(m *evalContext) bool { return many.contains(uint64(currentLeaders(m.state).Len())) },
-			describeActual: got,
-			requires:       invariant.Requirements{Leader: many.min > 0, MinLeaders: int(many.min)},
+	if count, ok := quantityFromText(v.Text, 0, raft.MaxNodes); ok && strings.Contains(v.Text, " ") {
+		add(v, count.String()+" nodes are leaders", predicate{
+			holds:          func(m *evalContext) bool { return count.contains(uint64(currentLeaders(m.state).Len())) },
+			describeActual: describeLeaders,
+			requires:       invariant.Requirements{Leader: count.min > 0, MinLeaders: int(count.min)},
 		})
 		return
 	}
+
+	s.parseLeaderSet(v, add)
+}
+
+// parseLeaderSet parses a "leaders" expectation that names all leaders, or "none".
+func (s *scenarioReader) parseLeaderSet(v yaml.Value, add addExpectationFunc) {
 	want := s.parseNodeSetOrNone(v)
-	text := "there is no leader"
-	if want != 0 {
-		text = formatNodeSet(want) + map[bool]string{true: " is the only leader", false: " are the only leaders"}[want.Len() == 1]
+	var text string
+	switch want.Len() {
+	case 0:
+		text = "there is no leader"
+	case 1:
+		text = formatNodeSet(want) + " is the only leader"
+	default:
+		text = formatNodeSet(want) + " are the only leaders"
 	}
+
 	requires := invariant.Requirements{Leader: want != 0, Winners: want}
 	for _, id := range want.IDs() {
-		requires.Facts = append(requires.Facts, invariant.NodeFact{Subject: s.subjectNamed(id.String()), Role: raft.Leader.String()})
+		fact := invariant.NodeFact{Subject: s.subjectNamed(id.String()), Role: raft.Leader.String()}
+		requires.Facts = append(requires.Facts, fact)
 	}
+
 	add(v, text, predicate{
 		holds:          func(m *evalContext) bool { return currentLeaders(m.state) == want },
-		describeActual: got,
+		describeActual: describeLeaders,
 		requires:       requires,
 	})
+}
+
+func describeLeaders(m *evalContext) string {
+	return "leaders: " + formatNodeSet(currentLeaders(m.state))
 }
 
 // anyNodeKeyword is the keyword that matches any node in an expectation.
@@ -369,9 +443,13 @@ const (
 	learnerKeyword = "learner"
 )
 
+// parseRole parses a node's expected role. A pre-candidate also counts as a candidate, and a learner as a follower.
 func (s *scenarioReader) parseRole(v yaml.Value) nodePredicate {
-	want := s.parseKeyword(v, raft.Follower.String(), raft.PreCandidate.String(), raft.Candidate.String(), raft.Leader.String(), learnerKeyword, downKeyword)
-	return nodePredicate{"is " + want, func(n *trace.NodeState) bool {
+	want := s.parseKeyword(v,
+		raft.Follower.String(), raft.PreCandidate.String(), raft.Candidate.String(), raft.Leader.String(),
+		learnerKeyword, downKeyword)
+
+	holds := func(n *trace.NodeState) bool {
 		got := roleName(n)
 		switch got {
 		case raft.PreCandidate.String():
@@ -380,7 +458,8 @@ func (s *scenarioReader) parseRole(v yaml.Value) nodePredicate {
 			return want == got || want == raft.Follower.String()
 		}
 		return want == got
-	}, roleName}
+	}
+	return nodePredicate{text: "is " + want, holds: holds, describeActual: roleName}
 }
 
 // roleName returns the node's role as a "roles" expectation spells it.
@@ -404,9 +483,11 @@ func (s *scenarioReader) parseMembers(v yaml.Value) nodePredicate {
 	} else {
 		want.Voters = s.parseNodeSetOrNone(v)
 	}
-	return nodePredicate{"has members " + want.String(), func(n *trace.NodeState) bool {
+
+	holds := func(n *trace.NodeState) bool {
 		return n.Configuration.Voters == want.Voters && n.Configuration.Old == want.Old
-	}, formatMembers}
+	}
+	return nodePredicate{text: "has members " + want.String(), holds: holds, describeActual: formatMembers}
 }
 
 func formatMembers(n *trace.NodeState) string { return n.Configuration.String() }
@@ -414,30 +495,39 @@ func formatMembers(n *trace.NodeState) string { return n.Configuration.String() 
 // parseLearners parses the learners that a node's configuration is expected to list.
 func (s *scenarioReader) parseLearners(v yaml.Value) nodePredicate {
 	want := s.parseNodeSetOrNone(v)
-	return nodePredicate{"has learners " + want.String(), func(n *trace.NodeState) bool { return n.Configuration.Learners == want },
-		func(n *trace.NodeState) string { return n.Configuration.Learners.String() }}
+	return nodePredicate{
+		text:           "has learners " + want.String(),
+		holds:          func(n *trace.NodeState) bool { return n.Configuration.Learners == want },
+		describeActual: func(n *trace.NodeState) string { return n.Configuration.Learners.String() },
+	}
 }
 
 // progressKey defines a key for a leader's per-follower index, such as nextIndex: {N-1: {N-2: 4}}.
 func (s *scenarioReader) progressKey(name string, add addExpectationFunc, get func(raft.Progress) raft.Index) keySpec {
-	return keySpec{name, func(v yaml.Value) {
-		s.parseByNodeRef(v, name, func(leader nodeRef, v yaml.Value) {
-			s.parseByNodeRef(v, name, func(peer nodeRef, v yaml.Value) {
-				want := s.parseQuantity(v, 0, 1_000_000)
-				index := func(m *evalContext) uint64 { return uint64(get(leader.state(m).Progress[peer.resolve(m)])) }
-				s.variables.mention(leader) // One leader can have several followers in the mapping.
-				add(v, fmt.Sprintf("%s has %s %s for %s", leader.name, name, want, peer.name), predicate{
-					holds: func(m *evalContext) bool { return leader.state(m).Knows(raft.ProgressPart) && want.contains(index(m)) },
-					describeActual: func(m *evalContext) string {
-						if !leader.state(m).Knows(raft.ProgressPart) {
-							return notReported
-						}
-						return strconv.FormatUint(index(m), 10)
-					},
-				})
-			})
+	readLeader := func(leader nodeRef, followers yaml.Value) {
+		s.parseByNodeRef(followers, name, func(peer nodeRef, index yaml.Value) {
+			want := s.parseQuantity(index, 0, maxCount)
+			s.variables.mention(leader) // One leader can have several followers in the mapping.
+			text := fmt.Sprintf("%s has %s %s for %s", leader.name, name, want, peer.name)
+			add(index, text, progressPredicate(leader, peer, get, want))
 		})
-	}}
+	}
+	return keySpec{name, func(v yaml.Value) { s.parseByNodeRef(v, name, readLeader) }}
+}
+
+// progressPredicate holds if the leader reports its progress for peer, and the index that get selects is within want.
+func progressPredicate(leader, peer nodeRef, get func(raft.Progress) raft.Index, want quantity) predicate {
+	isReported := func(m *evalContext) bool { return leader.state(m).Knows(raft.ProgressPart) }
+	index := func(m *evalContext) uint64 { return uint64(get(leader.state(m).Progress[peer.resolve(m)])) }
+	return predicate{
+		holds: func(m *evalContext) bool { return isReported(m) && want.contains(index(m)) },
+		describeActual: func(m *evalContext) string {
+			if !isReported(m) {
+				return notReported
+			}
+			return strconv.FormatUint(index(m), 10)
+		},
+	}
 }
 
 // parseByNode parses a YAML mapping whose keys are node names, and calls read for each node. The
@@ -453,13 +543,17 @@ func (s *scenarioReader) parseByNode(v yaml.Value, what string, read func(raft.N
 		return
 	}
 	if isProbe(v) {
-		reportSchema(v, s.nodeMappingSchema(what, func(v yaml.Value) { read(1, v) }, others))
+		readAnyNode := func(v yaml.Value) { read(1, v) } // The schema is the same for every node.
+		reportSchema(v, s.nodeMappingSchema(what, readAnyNode, others))
 		return
 	}
+
 	for _, f := range v.Fields {
-		if i := slices.IndexFunc(others, func(k keySpec) bool { return k.name == f.Key }); i >= 0 {
-			others[i].read(f.Value)
-		} else if id := s.parseNode(yaml.Value{At: f.At, Kind: yaml.Scalar, Text: f.Key}); id != raft.None {
+		if readOther := findKeyParser(others, f.Key); readOther != nil {
+			readOther(f.Value)
+			continue
+		}
+		if id := s.parseNode(scalarAt(f.At, f.Key)); id != raft.None {
 			read(id, f.Value)
 		}
 	}

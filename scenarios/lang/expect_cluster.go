@@ -21,29 +21,39 @@ func formatListOrNone(list []string) string {
 // parsePendingMessageCount parses the "pending" expectation, which gives the number of pending
 // messages, in total or per node.
 func (s *scenarioReader) parsePendingMessageCount(v yaml.Value, add addExpectationFunc) {
-	addCount := func(v yaml.Value, at string, count func(*trace.State) int) {
-		want := s.parseQuantity(v, 0, 1_000_000)
-		add(v, fmt.Sprintf("pending messages%s: %s", at, want), predicate{
+	addCount := func(v yaml.Value, where string, count func(*trace.State) int) {
+		want := s.parseQuantity(v, 0, maxCount)
+		describe := func(m *evalContext) string {
+			return fmt.Sprintf("%d; %s", count(m.state), describePending(m.state))
+		}
+		add(v, fmt.Sprintf("pending messages%s: %s", where, want), predicate{
 			holds:          func(m *evalContext) bool { return want.contains(uint64(count(m.state))) },
-			describeActual: func(m *evalContext) string { return fmt.Sprintf("%d; %s", count(m.state), describePending(m.state)) },
+			describeActual: describe,
 			reads:          invariant.PendingMessages,
 		})
 	}
 	if v.Kind != yaml.Mapping {
-		addCount(v, "", func(s *trace.State) int {
-			all := s.Client.Len()
-			for i := range s.Nodes {
-				all += s.Nodes[i].Inbox.Len() + s.Nodes[i].Outbox.Len()
-			}
-			return all
-		})
+		addCount(v, "", countAllPending)
 		return
 	}
-	s.parseByNode(v, "pending", func(id raft.NodeID, v yaml.Value) {
-		addCount(v, " at "+id.String(), func(s *trace.State) int { n := nodeState(s, id); return n.Inbox.Len() + n.Outbox.Len() })
-	}, keySpec{raft.Client.String(), func(v yaml.Value) {
-		addCount(v, " for the client", func(s *trace.State) int { return s.Client.Len() })
-	}})
+
+	readNode := func(id raft.NodeID, v yaml.Value) {
+		addCount(v, " at "+id.String(), func(state *trace.State) int { return countPendingAt(nodeState(state, id)) })
+	}
+	readClient := func(v yaml.Value) {
+		addCount(v, " for the client", func(state *trace.State) int { return state.Client.Len() })
+	}
+	s.parseByNode(v, "pending", readNode, keySpec{raft.Client.String(), readClient})
+}
+
+func countPendingAt(n *trace.NodeState) int { return n.Inbox.Len() + n.Outbox.Len() }
+
+func countAllPending(s *trace.State) int {
+	count := s.Client.Len()
+	for i := range s.Nodes {
+		count += countPendingAt(&s.Nodes[i])
+	}
+	return count
 }
 
 // parseStopped parses the "stopped" expectation, which lists the nodes that have shut down because
@@ -70,6 +80,7 @@ func (s *scenarioReader) parseViolations(v yaml.Value, add addExpectationFunc) {
 	add(v, "invariants violated so far: "+formatInvariants(want), violationsInclude(want))
 }
 
+// parseInvariants parses a list of the names of invariants, or "none".
 func (s *scenarioReader) parseInvariants(v yaml.Value) []invariant.Invariant {
 	var out []invariant.Invariant
 	if isKeyword(v, raft.None.String()) {
@@ -103,12 +114,15 @@ func violationsInclude(want []invariant.Invariant) predicate {
 		invariants:      want,
 		holds: func(m *evalContext) bool {
 			got := violated(m)
-			for _, i := range want {
-				if !slices.Contains(got, i) {
+			if len(want) == 0 {
+				return len(got) == 0
+			}
+			for _, wanted := range want {
+				if !slices.Contains(got, wanted) {
 					return false
 				}
 			}
-			return len(want) > 0 || len(got) == 0
+			return true
 		},
 		describeActual: func(m *evalContext) string { return formatInvariants(violated(m)) },
 	}

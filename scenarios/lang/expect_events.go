@@ -1,7 +1,6 @@
 package lang
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -15,9 +14,15 @@ import (
 )
 
 // effectPredicate returns the predicate that an event has a matching effect.
-func effectPredicate(reads invariant.Aspects, matches func(invariant.Effect) bool, describeActual func(*evalContext) string) predicate {
-	return predicate{effect: matches, reads: reads, describeActual: describeActual,
-		happens: func(_ *evalContext, e *trace.Event) bool { return matches(invariant.EffectOf(e)) }}
+func effectPredicate(
+	reads invariant.Aspects, matches func(invariant.Effect) bool, describeActual func(*evalContext) string,
+) predicate {
+	return predicate{
+		happens:        func(_ *evalContext, e *trace.Event) bool { return matches(invariant.EffectOf(e)) },
+		describeActual: describeActual,
+		effect:         matches,
+		reads:          reads,
+	}
 }
 
 // hasNote returns a test for a matching note of the given node, or of any node if node is
@@ -38,14 +43,16 @@ func hasNote(node raft.NodeID, matches func(raft.Note) bool) func(invariant.Effe
 // parseElected parses the "elected" expectation, which names the nodes that become leader.
 func (s *scenarioReader) parseElected(v yaml.Value, add addExpectationFunc) {
 	electionOf := func(matches func(raft.NodeID) bool) predicate {
-		return effectPredicate(0, func(e invariant.Effect) bool { return e.Elected && matches(e.Node) },
-			func(m *evalContext) string { return "leaders: " + formatNodeSet(currentLeaders(m.state)) })
+		isElection := func(e invariant.Effect) bool { return e.Elected && matches(e.Node) }
+		return effectPredicate(0, isElection, describeLeaders)
 	}
+
 	anyElection := electionOf(func(raft.NodeID) bool { return true })
 	if isKeyword(v, anyNodeKeyword) {
 		add(v, "a leader is elected", anyElection)
 		return
 	}
+
 	want := s.parseNodeSetOrNone(v)
 	if want == 0 {
 		anyElection.negated = true
@@ -73,54 +80,69 @@ func (s *scenarioReader) parseNotes(v yaml.Value, add addExpectationFunc) {
 // parseNotePattern parses the code of a note, optionally followed by the numbers that its first
 // arguments must equal, as in "vote-counted 3". It returns a test for the note and the note's text
 // with an ellipsis for each other argument, or nil and "" if text does not start with a code.
-func (s *scenarioReader) parseNotePattern(at yaml.Position, text string) (matches func(raft.Note) bool, description string) {
+func (s *scenarioReader) parseNotePattern(at yaml.Position, text string) (func(raft.Note) bool, string) {
 	code, numbers, _ := strings.Cut(text, " ")
-	i := slices.IndexFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return k.Name == code })
-	if i < 0 || strings.Trim(numbers, "0123456789 ") != "" {
+	kindIndex := slices.IndexFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return k.Name == code })
+	hasOnlyNumbers := strings.Trim(numbers, "0123456789 ") == ""
+	if kindIndex < 0 || !hasOnlyNumbers {
 		return nil, ""
 	}
-	kind := &raft.NoteKinds[i]
-	description = kind.Text
+
+	kind := &raft.NoteKinds[kindIndex]
+	description := kind.Text
 	var args []uint64
 	for i, number := range strings.Fields(numbers) {
 		placeholder := fmt.Sprintf("{%d}", i)
-		n, err := strconv.ParseUint(number, 10, 64)
-		if err != nil || !strings.Contains(kind.Text, placeholder) || kind.Code == raft.NoteFreeText {
-			s.addError(at, "%s does not fit the note %s, whose text is “%s”: remove the number", number, code, kind.Text)
+		takesNumber := strings.Contains(kind.Text, placeholder) && kind.Code != raft.NoteFreeText
+		arg, err := strconv.ParseUint(number, 10, 64)
+		if err != nil || !takesNumber {
+			s.addError(at, "%s does not fit the note %s, whose text is “%s”: remove the number",
+				number, code, kind.Text)
 			break
 		}
-		args, description = append(args, n), strings.ReplaceAll(description, placeholder, number)
+		args = append(args, arg)
+		description = strings.ReplaceAll(description, placeholder, number)
 	}
-	matches = func(n raft.Note) bool { return n.Code == kind.Code && slices.Equal(n.Args[:len(args)], args) }
+
+	matches := func(n raft.Note) bool { return n.Code == kind.Code && slices.Equal(n.Args[:len(args)], args) }
 	return matches, notePlaceholder.ReplaceAllString(description, "…")
 }
 
+// parseNote parses one note that the given node must report, or any node if that is [raft.None].
 func (s *scenarioReader) parseNote(v yaml.Value, node raft.NodeID, add addExpectationFunc) {
 	if !s.requireScalar(v, "the code of a note") || reportSchema(v, refTo("note")) {
 		return
 	}
 	text := s.parseLine(v)
-	subject := map[bool]string{true: "a node", false: node.String()}[node == raft.None]
 	matches, description := s.parseNotePattern(v.At, text)
 	if matches == nil {
 		s.failUnknownCode(v.At, "note", text, NoteNames())
 		return
 	}
-	from := func(e *trace.Event) bool { return node == raft.None || e.Node == node }
-	matchingNote := func(e *trace.Event) string {
-		if from(e) {
-			for n := range e.Notes.All() {
-				if matches(n) {
-					return formatNote(e, n)
+
+	// Inside "never", a matching note is the failure, so quote it if the latest event has one.
+	describe := func(m *evalContext) string {
+		if e := m.journal.Event(m.state.Seq); occursAt(e, node) {
+			for note := range e.Notes.All() {
+				if matches(note) {
+					return formatNote(e, note)
 				}
 			}
 		}
-		return ""
+		return recentNotes(m, node)
 	}
-	p := effectPredicate(invariant.Notes, hasNote(node, matches), func(m *evalContext) string {
-		return cmp.Or(matchingNote(m.journal.Event(m.state.Seq)), recentNotes(m, from))
-	})
-	add(v, subject+" reports “"+description+"”", p)
+	reportsNote := effectPredicate(invariant.Notes, hasNote(node, matches), describe)
+	add(v, describeNodeOrAny(node)+" reports “"+description+"”", reportsNote)
+}
+
+// occursAt reports whether e is an event of the given node. [raft.None] stands for any node.
+func occursAt(e *trace.Event, node raft.NodeID) bool { return node == raft.None || e.Node == node }
+
+func describeNodeOrAny(node raft.NodeID) string {
+	if node == raft.None {
+		return "a node"
+	}
+	return node.String()
 }
 
 // noteSchema returns the schema of a note's code, which may be followed by numbers.
@@ -162,18 +184,21 @@ func (s *scenarioReader) parseDeviations(v yaml.Value, add addExpectationFunc) {
 	parseRules(raft.None, v)
 }
 
+// parseDeviation parses a rule from which the given node must deviate, or "none". [raft.None] stands for any node.
 func (s *scenarioReader) parseDeviation(v yaml.Value, node raft.NodeID, add addExpectationFunc) {
-	happens := func(matches func(raft.Note) bool) predicate {
-		return effectPredicate(invariant.Notes, hasNote(node, matches), func(m *evalContext) string {
-			return recentNotes(m, func(e *trace.Event) bool { return node == raft.None || e.Node == node })
-		})
-	}
+	describe := func(m *evalContext) string { return recentNotes(m, node) }
 	if isKeyword(v, raft.None.String()) {
-		noDeviation := happens(func(n raft.Note) bool { return n.Code.Kind().Flags&raft.Deviates != 0 })
+		isDeviation := func(n raft.Note) bool { return n.Code.Kind().Flags&raft.Deviates != 0 }
+		noDeviation := effectPredicate(invariant.Notes, hasNote(node, isDeviation), describe)
 		noDeviation.negated = true
-		add(v, map[bool]string{true: "no node deviates", false: node.String() + " does not deviate"}[node == raft.None]+" from Raft", noDeviation)
+		text := "no node deviates from Raft"
+		if node != raft.None {
+			text = node.String() + " does not deviate from Raft"
+		}
+		add(v, text, noDeviation)
 		return
 	}
+
 	if !s.requireScalar(v, "the name of a rule") || reportSchema(v, enumSchema(deviationRules()...)) {
 		return
 	}
@@ -184,8 +209,9 @@ func (s *scenarioReader) parseDeviation(v yaml.Value, node raft.NodeID, add addE
 	case rule.CorrectAction == "":
 		s.addError(v.At, "%s cannot cause a deviation, because Raft allows both settings", rule.Name)
 	default:
-		subject := map[bool]string{true: "a node", false: node.String()}[node == raft.None]
-		add(v, subject+" deviates from Raft because of "+rule.Name, happens(func(n raft.Note) bool { return n.Code == rule.DeviationNote() }))
+		isDeviation := func(n raft.Note) bool { return n.Code == rule.DeviationNote() }
+		text := describeNodeOrAny(node) + " deviates from Raft because of " + rule.Name
+		add(v, text, effectPredicate(invariant.Notes, hasNote(node, isDeviation), describe))
 	}
 }
 
@@ -195,21 +221,27 @@ var notePlaceholder = regexp.MustCompile(`\{[nrs]?\d\}(/t\{\d\})?`)
 
 func formatNote(e *trace.Event, n raft.Note) string { return fmt.Sprintf("%s: “%s”", e.Node, n) }
 
-// recentNotes describes the latest notes of the events that match from, for a failure message.
-func recentNotes(m *evalContext, from func(*trace.Event) bool) string {
-	const events, maxNotes = 1000, 3
-	var last []string
-	for seq := m.state.Seq; seq > max(m.since, m.state.Seq-events) && len(last) < maxNotes; seq-- {
-		if e := m.journal.Event(seq); from(e) {
-			for n := range e.Notes.All() {
-				if text := formatNote(e, n); !slices.Contains(last, text) {
-					last = append(last, text)
-				}
+// recentNotes describes the latest distinct notes of a node, for a failure message. [raft.None] stands for any node.
+func recentNotes(m *evalContext, node raft.NodeID) string {
+	const maxEvents = 1000
+	const enoughNotes = 3
+
+	var texts []string
+	since := max(m.since, m.state.Seq-maxEvents)
+	for seq := m.state.Seq; seq > since && len(texts) < enoughNotes; seq-- {
+		e := m.journal.Event(seq)
+		if !occursAt(e, node) {
+			continue
+		}
+		for note := range e.Notes.All() {
+			if text := formatNote(e, note); !slices.Contains(texts, text) {
+				texts = append(texts, text)
 			}
 		}
 	}
-	if len(last) == 0 {
+
+	if len(texts) == 0 {
 		return "no notes"
 	}
-	return strings.Join(last, "; ")
+	return strings.Join(texts, "; ")
 }

@@ -22,6 +22,8 @@ func (p *Player) PlayThrough(section, step int) error {
 	if !hasSection || step < 0 || step >= len(parts[section].Steps) {
 		return fmt.Errorf("there is no step %d in section %d", step, section)
 	}
+
+	// Count back from the section's end, because its own steps follow its setup and the step that begins it.
 	end, _ := slices.BinarySearch(p.sections, section+1)
 	last := end - len(parts[section].Steps) + step
 	for p.next <= last {
@@ -36,38 +38,23 @@ func (p *Player) PlayThrough(section, step int) error {
 // terms, logs, commit indexes and violations.
 func (p *Player) CurrentExpectations() yaml.Value {
 	state := p.run.Journal().Last()
-	leaderList := yaml.NewList()
-	for _, id := range currentLeaders(state).IDs() {
-		leaderList.Items = append(leaderList.Items, yaml.NewScalar(id.String()))
-	}
-	switch len(leaderList.Items) {
-	case 0:
-		leaderList = yaml.NewScalar("none")
-	case 1:
-		leaderList = leaderList.Items[0]
-	}
-	short := !slices.ContainsFunc(state.Nodes[1:], func(n trace.NodeState) bool { return n.Log.LastIndex() > maxDetailedLog })
+	hasLongLog := func(n trace.NodeState) bool { return n.Log.LastIndex() > maxDetailedLog }
+	withContent := !slices.ContainsFunc(state.Nodes[1:], hasLongLog)
+
+	termOf := func(n *trace.NodeState) yaml.Value { return numberValue(uint64(n.CurrentTerm)) }
+	logOf := func(n *trace.NodeState) yaml.Value { return logValue(&n.Log, withContent) }
+	commitOf := func(n *trace.NodeState) yaml.Value { return numberValue(uint64(n.CommitIndex)) }
 	expectations := yaml.NewMapping(
-		yaml.NewField("leaders", leaderList),
-		yaml.NewField("term", perNodeValue(state, func(n *trace.NodeState) yaml.Value { return numberValue(uint64(n.CurrentTerm)) })),
-		yaml.NewField("log", perNodeValue(state, func(n *trace.NodeState) yaml.Value {
-			log := yaml.NewList()
-			if n.Log.SnapshotIndex > 0 {
-				log.Items = append(log.Items, yaml.NewScalar(formatSnapshot(&n.Log)))
-			}
-			for _, entry := range n.Log.Entries {
-				if short {
-					log.Items = append(log.Items, yaml.NewScalar(formatEntry(entry)))
-				} else {
-					log.Items = append(log.Items, numberValue(uint64(entry.Term)))
-				}
-			}
-			return log
-		})),
-		yaml.NewField("commit", perNodeValue(state, func(n *trace.NodeState) yaml.Value { return numberValue(uint64(n.CommitIndex)) })))
+		yaml.NewField("leaders", leadersValue(state)),
+		yaml.NewField("term", perNodeValue(state, termOf)),
+		yaml.NewField("log", perNodeValue(state, logOf)),
+		yaml.NewField("commit", perNodeValue(state, commitOf)))
+
+	// An expectation about a value that some node does not report would fail.
 	expectations.Fields = slices.DeleteFunc(expectations.Fields, func(f yaml.Field) bool {
 		return slices.ContainsFunc(state.Nodes, func(n trace.NodeState) bool { return !n.Knows(expectedParts[f.Key]) })
 	})
+
 	violations := yaml.NewList()
 	for _, v := range p.Violations() {
 		violations.Items = append(violations.Items, yaml.NewScalar(v.Invariant.String()))
@@ -78,19 +65,52 @@ func (p *Player) CurrentExpectations() yaml.Value {
 	return expectations
 }
 
+// leadersValue returns the shortest value of a "leaders" expectation that names the leaders in state.
+func leadersValue(state *trace.State) yaml.Value {
+	var leaders []yaml.Value
+	for _, id := range currentLeaders(state).IDs() {
+		leaders = append(leaders, yaml.NewScalar(id.String()))
+	}
+
+	switch len(leaders) {
+	case 0:
+		return yaml.NewScalar("none")
+	case 1:
+		return leaders[0]
+	}
+	return yaml.NewList(leaders...)
+}
+
+// logValue returns the value of a "log" expectation for log. Unless withContent is true, an entry is only its term.
+func logValue(log *trace.Log, withContent bool) yaml.Value {
+	var items []yaml.Value
+	if log.SnapshotIndex > 0 {
+		items = append(items, yaml.NewScalar(formatSnapshot(log)))
+	}
+	for _, entry := range log.Entries {
+		if withContent {
+			items = append(items, yaml.NewScalar(formatEntry(entry)))
+		} else {
+			items = append(items, numberValue(uint64(entry.Term)))
+		}
+	}
+	return yaml.NewList(items...)
+}
+
 func numberValue(n uint64) yaml.Value { return yaml.NewScalar(strconv.FormatUint(n, 10)) }
 
 // perNodeValue returns a mapping from each node to its value, or a single value if all nodes agree.
-func perNodeValue(state *trace.State, of func(*trace.NodeState) yaml.Value) yaml.Value {
-	var each yaml.Value
-	same := true
-	for i := range state.Nodes[1:] {
-		n := &state.Nodes[i+1]
-		each.Fields = append(each.Fields, yaml.NewField(raft.NodeID(i+1).String(), of(n)))
-		same = same && each.Fields[i].Value.Equal(each.Fields[0].Value)
+func perNodeValue(state *trace.State, valueOf func(*trace.NodeState) yaml.Value) yaml.Value {
+	var fields []yaml.Field
+	for id := raft.NodeID(1); int(id) < len(state.Nodes); id++ {
+		fields = append(fields, yaml.NewField(id.String(), valueOf(&state.Nodes[id])))
 	}
-	if same {
-		return each.Fields[0].Value
+
+	first := fields[0].Value
+	for _, f := range fields {
+		if !f.Value.Equal(first) {
+			return yaml.NewMapping(fields...)
+		}
 	}
-	return yaml.NewMapping(each.Fields...)
+	return first
 }

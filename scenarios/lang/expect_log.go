@@ -19,6 +19,10 @@ type expectedEntry struct {
 	content string // the entry without its term, or "" to match any content
 }
 
+func (want expectedEntry) matches(e raft.Entry) bool {
+	return want.term.contains(uint64(e.Term)) && (want.content == "" || want.content == entryContent(e))
+}
+
 // parseLog parses an expected log. Each entry is a term, optionally followed by a command or
 // "no-op". A snapshot comes first, as "snapshot 5" or, with its last term, "snapshot 5/t2".
 func (s *scenarioReader) parseLog(v yaml.Value) nodePredicate {
@@ -28,42 +32,60 @@ func (s *scenarioReader) parseLog(v yaml.Value) nodePredicate {
 	s.forEachItem(v, func(item yaml.Value) {
 		text := s.parseLine(item)
 		shown = append(shown, text)
-		if covered, ok := strings.CutPrefix(text, snapshotPrefix); ok {
-			index, term, hasTerm := strings.Cut(covered, "/t")
-			isWellFormed := isNumber(index) && (!hasTerm || isNumber(term))
-			if !isWellFormed || len(shown) > 1 {
-				s.addError(item.At, "invalid snapshot %q (expected \"snapshot 5\" or \"snapshot 5/t2\" as the first item)", text)
-			}
-			snapshot = text
+		covered, isSnapshot := strings.CutPrefix(text, snapshotPrefix)
+		if !isSnapshot {
+			want = append(want, s.parseLogEntry(item.At, text))
 			return
 		}
-		entry, ok := parseExpectedEntry(text)
-		entry.content = s.replaceConfigurationSelectors(item.At, entry.content)
-		if !ok {
-			s.addError(item.At, "invalid log entry %q (expected a term and optional content, such as \"1\", \"1 no-op\" or \"2 add x 1\")", text)
-		} else if content, ok := parseInternalEntry(entry.content); ok {
-			entry.content = content
-		} else if entry.content != "" {
-			if err := raft.CheckCommand(entry.content); err != nil {
-				s.addError(item.At, "%s", err)
-			}
+
+		index, term, hasTerm := strings.Cut(covered, "/t")
+		isWellFormed := isNumber(index) && (!hasTerm || isNumber(term))
+		if !isWellFormed || len(shown) > 1 {
+			s.addError(item.At, `invalid snapshot %q (expected "snapshot 5" or "snapshot 5/t2" as the first item)`,
+				text)
 		}
-		want = append(want, entry)
+		snapshot = text
 	})
+
 	text := "has the log [" + strings.Join(shown, ", ") + "]"
 	if len(shown) == 0 {
 		text = "has an empty log"
 	}
-	return nodePredicate{text, func(n *trace.NodeState) bool {
-		covered := ""
-		if n.Log.SnapshotIndex > 0 {
-			covered = formatSnapshot(&n.Log)
+	holds := func(n *trace.NodeState) bool {
+		return matchesSnapshot(&n.Log, snapshot) && slices.EqualFunc(want, n.Log.Entries, expectedEntry.matches)
+	}
+	return nodePredicate{text: text, holds: holds, describeActual: formatLog}
+}
+
+// parseLogEntry parses and validates the text of one entry in a "log" expectation.
+func (s *scenarioReader) parseLogEntry(at yaml.Position, text string) expectedEntry {
+	entry, isValid := parseExpectedEntry(text)
+	entry.content = s.replaceConfigurationSelectors(at, entry.content)
+	if !isValid {
+		s.addError(at,
+			`invalid log entry %q (expected a term and optional content, such as "1", "1 no-op" or "2 add x 1")`,
+			text)
+		return entry
+	}
+
+	if canonical, isInternal := parseInternalEntry(entry.content); isInternal {
+		entry.content = canonical
+	} else if entry.content != "" {
+		if err := raft.CheckCommand(entry.content); err != nil {
+			s.addError(at, "%s", err)
 		}
-		matchesSnapshot := snapshot == covered || snapshot != "" && strings.HasPrefix(covered, snapshot+"/")
-		return matchesSnapshot && slices.EqualFunc(want, n.Log.Entries, func(w expectedEntry, e raft.Entry) bool {
-			return w.term.contains(uint64(e.Term)) && (w.content == "" || w.content == entryContent(e))
-		})
-	}, formatLog}
+	}
+	return entry
+}
+
+// matchesSnapshot reports whether log has the snapshot want, such as "snapshot 5/t2" or, for any term, "snapshot 5".
+// An empty want requires that there is no snapshot.
+func matchesSnapshot(log *trace.Log, want string) bool {
+	if log.SnapshotIndex == 0 {
+		return want == ""
+	}
+	got := formatSnapshot(log)
+	return got == want || strings.HasPrefix(got, want+"/")
 }
 
 // formatLog formats a node's log in the syntax of a "log" expectation. It omits entries from the middle
@@ -87,7 +109,7 @@ func formatLog(n *trace.NodeState) string {
 func parseExpectedEntry(text string) (entry expectedEntry, ok bool) {
 	words := 1 // number of words in the term
 	if strings.HasPrefix(text, "at ") {
-		words = 3
+		words = 3 // as in "at least 2"
 	}
 	parts := strings.SplitN(text, " ", words+1)
 	if len(parts) > words {
@@ -114,11 +136,13 @@ func isNumber(text string) bool {
 // as a no-op or a configuration.
 func parseInternalEntry(text string) (content string, ok bool) {
 	for _, k := range raft.EntryKinds {
+		// The spaces make the label match only as a whole word, even at the end of the text.
 		rest, ok := strings.CutPrefix(text+" ", k.Label+" ")
 		if !ok {
 			continue
 		}
-		if k.Form == raft.NamedForm || k.Form == raft.TermOnlyForm && rest == "" {
+		isBareLabel := k.Form == raft.TermOnlyForm && rest == ""
+		if k.Form == raft.NamedForm || isBareLabel {
 			return strings.TrimSpace(k.Label + " " + rest), true
 		}
 	}
@@ -139,8 +163,14 @@ func entryContent(e raft.Entry) string {
 
 // parseStateMachine parses the "stateMachine" expectation, such as {N-1: {x: 1}}.
 func (s *scenarioReader) parseStateMachine(v yaml.Value, add addExpectationFunc) {
-	s.parseNodeTests(nodeKey{name: "stateMachine", parse: s.parseStateMachineContent, format: formatStateMachine,
-		comparisons: equalityComparisons("state", func(n, other *trace.NodeState) bool { return slices.Equal(n.StateMachine, other.StateMachine) })}, v, add)
+	isEqual := func(n, other *trace.NodeState) bool { return slices.Equal(n.StateMachine, other.StateMachine) }
+	key := nodeKey{
+		name:        "stateMachine",
+		parse:       s.parseStateMachineContent,
+		format:      formatStateMachine,
+		comparisons: equalityComparisons("state", isEqual),
+	}
+	s.parseNodeTests(key, v, add)
 }
 
 func formatStateMachine(n *trace.NodeState) string { return formatPairs(n.StateMachine) }
@@ -157,13 +187,15 @@ func (s *scenarioReader) parseStateMachineContent(v yaml.Value) nodePredicate {
 		want = append(want, raft.Pair{Key: p.Key, Value: s.parseLine(p.Value)})
 	}
 	slices.SortFunc(want, func(a, b raft.Pair) int { return cmp.Compare(a.Key, b.Key) })
-	return nodePredicate{"has state " + formatPairs(want),
-		func(n *trace.NodeState) bool {
-			return slices.EqualFunc(want, n.StateMachine, func(w, got raft.Pair) bool {
-				return w.Key == got.Key && (w.Value == got.Value || inRange(w.Value, got.Value))
-			})
-		},
-		formatStateMachine}
+
+	matches := func(expected, got raft.Pair) bool {
+		return expected.Key == got.Key && (expected.Value == got.Value || inRange(expected.Value, got.Value))
+	}
+	return nodePredicate{
+		text:           "has state " + formatPairs(want),
+		holds:          func(n *trace.NodeState) bool { return slices.EqualFunc(want, n.StateMachine, matches) },
+		describeActual: formatStateMachine,
+	}
 }
 
 // inRange reports whether the number in value lies within expected, which is a number or a range

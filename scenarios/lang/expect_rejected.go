@@ -12,32 +12,39 @@ import (
 // parseRejected parses the "rejected" expectation: steps that the cluster must refuse, each with an
 // optional code, as in {heartbeat: N-2, reason: not-leader}.
 func (s *scenarioReader) parseRejected(v yaml.Value, add addExpectationFunc) {
-	s.forEachItem(v, func(item yaml.Value) {
-		if reportSchema(item, refTo("rejected-step")) {
-			return
+	s.forEachItem(v, func(item yaml.Value) { s.parseRejectedStep(item, add) })
+}
+
+// parseRejectedStep parses one item of "rejected". A step with a list of nodes adds an expectation for each node.
+func (s *scenarioReader) parseRejectedStep(item yaml.Value, add addExpectationFunc) {
+	if reportSchema(item, refTo("rejected-step")) {
+		return
+	}
+
+	// Without its reason, the item is an ordinary step. Remove the key from a copy, because the item may be parsed again.
+	var reason sim.RejectionCode
+	if f := item.FindField("reason"); f != nil {
+		reason = s.parseRejectionCode(f.Value)
+		item.Fields = slices.Clone(item.Fields)
+		item.RemoveField("reason")
+	}
+
+	s.steps++
+	step, ok := s.parseStep(item)
+	if !ok {
+		return
+	}
+	if step.Expect != nil || step.Question != nil || step.repeat != nil {
+		s.addError(item.At, "\"rejected\" needs an action, not an expect, question, repeat or task step")
+	}
+
+	for _, part := range step.split() {
+		text := "“" + part.Text + "”" + part.listItem + " is rejected"
+		if reason != "" {
+			text += " with reason " + string(reason)
 		}
-		var reason sim.RejectionCode
-		if f := item.FindField("reason"); f != nil {
-			reason = s.parseRejectionCode(f.Value)
-			item.Fields = slices.Clone(item.Fields)
-			item.RemoveField("reason")
-		}
-		s.steps++
-		step, ok := s.parseStep(item)
-		if !ok {
-			return
-		}
-		if step.Expect != nil || step.Question != nil || step.repeat != nil {
-			s.addError(item.At, "\"rejected\" needs an action, not an expect, question, repeat or task step")
-		}
-		for _, part := range step.split() {
-			text := "“" + part.Text + "”" + part.listItem + " is rejected"
-			if reason != "" {
-				text += " with reason " + string(reason)
-			}
-			add(item, text, rejectionPredicate(part, reason))
-		}
-	})
+		add(item, text, rejectionPredicate(part, reason))
+	}
 }
 
 // rejectionPredicate holds if the cluster refuses step for the given reason, or for any reason if that is "".
@@ -89,6 +96,7 @@ func (s Step) dryRun(m *evalContext) (err error, changed bool) {
 	if err != nil {
 		return err, false
 	}
+
 	c := m.cluster.Clone()
 	before := c.Fingerprint()
 	for _, a := range actions {

@@ -17,7 +17,8 @@ func (s *scenarioReader) parseResponses(v yaml.Value, add addExpectationFunc) {
 		s.parseResponseList(v, raft.None, add)
 		return
 	}
-	if isProbe(v) {
+
+	if isProbe(v) { // The JSON Schema lists every possible client as a key.
 		var clients []keySpec
 		for _, name := range clientNames() {
 			clients = append(clients, keySpec{name, func(v yaml.Value) { s.parseResponseList(v, raft.None, add) }})
@@ -25,7 +26,7 @@ func (s *scenarioReader) parseResponses(v yaml.Value, add addExpectationFunc) {
 		s.parseMapping(v, "responses", clients...)
 	}
 	for _, f := range v.Fields {
-		if id := s.parseClient(yaml.Value{At: f.At, Kind: yaml.Scalar, Text: f.Key}); id != raft.None {
+		if id := s.parseClient(scalarAt(f.At, f.Key)); id != raft.None {
 			s.parseResponseList(f.Value, id, add)
 		}
 	}
@@ -42,28 +43,16 @@ func (s *scenarioReader) parseResponseList(v yaml.Value, to raft.NodeID, add add
 			if item.Kind == yaml.Scalar && reportSchema(item, refTo("response")) {
 				return
 			}
-			text := s.parseLine(item)
-			if strings.HasPrefix(text, raft.Redirect.String()+" ") {
-				text = s.replaceNodeSelectors(item.At, text)
-			} else if result, ok := strings.CutPrefix(text, raft.Result.String()+" "); ok {
-				text = raft.Result.String() + " " + s.replaceConfigurationSelectors(item.At, result)
-			}
-			response := withoutOutcome(text)
-			status, rest, _ := strings.Cut(response, " ")
-			if !isValidResponse(response) {
-				s.addError(item.At, `invalid response %q (expected "result x = 1", "redirect N-2", "retry", or "rejected" followed by a code; `+
-					`all but a result may end with "(not applied)" or "(outcome unknown)")`, text)
-			}
-			if status == raft.Rejected.String() && rest != "" {
-				text = status + " " + s.parseResponseCode(item.At, rest) + text[len(response):]
-			}
+			text, status := s.parseResponse(item)
 			if status != raft.Result.String() {
 				reads = invariant.KnownLeader // A node that knows the leader redirects the client instead.
 			}
 			want = append(want, text)
-			pattern.Matches = append(pattern.Matches, func(m *raft.Message) bool { return matchesResponse(formatResponse(m), text) })
+			matches := func(m *raft.Message) bool { return matchesResponse(formatResponse(m), text) }
+			pattern.Matches = append(pattern.Matches, matches)
 		})
 	}
+
 	recipient := "the client"
 	if to > raft.Client {
 		recipient = to.String()
@@ -79,6 +68,30 @@ func (s *scenarioReader) parseResponseList(v yaml.Value, to raft.NodeID, add add
 	})
 }
 
+// parseResponse parses one expected response. It returns the text with its node selectors resolved, and the first
+// word, which is the status.
+func (s *scenarioReader) parseResponse(v yaml.Value) (text, status string) {
+	text = s.parseLine(v)
+	if strings.HasPrefix(text, raft.Redirect.String()+" ") {
+		text = s.replaceNodeSelectors(v.At, text)
+	} else if result, ok := strings.CutPrefix(text, raft.Result.String()+" "); ok {
+		text = raft.Result.String() + " " + s.replaceConfigurationSelectors(v.At, result)
+	}
+
+	response := withoutOutcome(text)
+	if !isValidResponse(response) {
+		s.addError(v.At, `invalid response %q (expected "result x = 1", "redirect N-2", "retry", `+
+			`or "rejected" followed by a code; `+
+			`all but a result may end with "(not applied)" or "(outcome unknown)")`, text)
+	}
+
+	status, argument, _ := strings.Cut(response, " ")
+	if status == raft.Rejected.String() && argument != "" {
+		s.validateResponseCode(v.At, argument)
+	}
+	return text, status
+}
+
 // isValidResponse reports whether response is a status followed by the argument that the status needs.
 func isValidResponse(response string) bool {
 	switch status, rest, _ := strings.Cut(response, " "); status {
@@ -91,12 +104,11 @@ func isValidResponse(response string) bool {
 	return response == raft.Retry.String()
 }
 
-// parseResponseCode parses the text after "rejected" in a response.
-func (s *scenarioReader) parseResponseCode(at yaml.Position, text string) string {
+// validateResponseCode checks the text after "rejected" in a response.
+func (s *scenarioReader) validateResponseCode(at yaml.Position, text string) {
 	if !slices.Contains(responseCodes(), text) {
 		s.failUnknownCode(at, "reason", text, responseCodes())
 	}
-	return text
 }
 
 func responseCodes() (codes []string) {
@@ -139,6 +151,12 @@ func withoutOutcome(response string) string {
 // responses, and the following elements list those of each client.
 type responseLog [1 + raft.MaxClients][]string
 
+// allClientsSlot is the index in a [responseLog] of the list of all responses.
+const allClientsSlot = 0
+
+// clientSlot returns the index in a [responseLog] of the responses to one client.
+func clientSlot(client raft.NodeID) int { return int(1 + client - raft.Client) }
+
 // responsesTo returns the responses that client has received so far in the current section, or
 // those of all clients if client is raft.None.
 func (m *evalContext) responsesTo(client raft.NodeID) []string {
@@ -152,10 +170,11 @@ func (m *evalContext) responsesTo(client raft.NodeID) []string {
 			m.responses.recordResponse(m.journal, m.journal.Event(seq))
 		}
 	}
+
 	if client == raft.None {
-		return m.responses[0]
+		return m.responses[allClientsSlot]
 	}
-	return m.responses[1+client-raft.Client]
+	return m.responses[clientSlot(client)]
 }
 
 // recordResponse adds the client response that event e delivers, if any. An event that starts a
@@ -171,8 +190,9 @@ func (a *responseLog) recordResponse(j *trace.Journal, e *trace.Event) {
 	if m.Status == raft.Result && m.Text == raft.Registered {
 		return // session registration is not a response to a user's command
 	}
+
 	text := formatResponse(m.Message)
-	for _, i := range []raft.NodeID{0, 1 + e.Node - raft.Client} {
+	for _, i := range []int{allClientsSlot, clientSlot(e.Node)} {
 		a[i] = append(a[i], text)
 	}
 }

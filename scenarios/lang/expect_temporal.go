@@ -29,20 +29,23 @@ func (q quantifier) prefix() string {
 // describeWithWindow returns the expectation's text followed by its time window, such as "N-1 is
 // leader for 2 s". The window lasted ms milliseconds.
 func (e *Expectation) describeWithWindow(ms int64) string {
-	span, all := "the last step", "throughout "
+	span := "the last step"
+	preposition := "throughout "
 	switch {
 	case e.wholeSection && ms > 0:
 		span = "this section (" + formatDuration(ms) + ")"
 	case e.wholeSection:
 		span = "this section"
 	case ms > 0:
-		span, all = formatDuration(ms), "for "
+		span = formatDuration(ms)
+		preposition = "for "
 	}
+
 	switch e.when {
 	case once:
 		return e.Text + " in " + span
 	case always:
-		return e.Text + " " + all + span
+		return e.Text + " " + preposition + span
 	case never:
 		return "never in " + span + ": " + e.Text
 	}
@@ -60,30 +63,35 @@ func formatDuration(ms int64) string {
 // first two append expectations to out. The "during" parser sets *section to true if the time
 // window is the whole section.
 func (s *scenarioReader) temporalKeys(out *[]Expectation, section *bool) []keySpec {
-	inside := func(name string, w quantifier) keySpec {
-		return keySpec{name, func(v yaml.Value) {
-			add := func(v yaml.Value, text string, c predicate) {
-				if c.happens != nil && w == always {
-					s.addError(v.At, "%s: this is an event, but \"always\" accepts only states", text)
-				} else if c.negated {
-					s.addError(v.At, "\"none\" inside \"never\" is a double negative: remove one of them")
-				}
-				*out = append(*out, Expectation{Line: v.At.Line, Column: v.At.Column, Text: text, predicate: c, when: w})
-			}
-			var keys []keySpec
-			if w == never {
-				keys = s.eventKeys(add)
-			}
-			before := len(*out)
-			s.parseConditions(v, name, add, keys...)
-			if len(*out) == before && v.Kind == yaml.Mapping && len(v.Fields) == 0 {
-				s.addError(v.At, "%s is empty: add an expectation, such as {leaders: N-1}", name)
-			}
-		}}
+	return []keySpec{
+		{"always", func(v yaml.Value) { *out = append(*out, s.parseTemporal(v, "always", always)...) }},
+		{"never", func(v yaml.Value) { *out = append(*out, s.parseTemporal(v, "never", never)...) }},
+		{"during", func(v yaml.Value) { *section = s.parseKeyword(v, "step", "section") == "section" }},
 	}
-	return []keySpec{inside("always", always), inside("never", never), {"during", func(v yaml.Value) {
-		*section = s.parseKeyword(v, "step", "section") == "section"
-	}}}
+}
+
+// parseTemporal parses the expectations under the named key, "always" or "never", and gives them the quantifier when.
+func (s *scenarioReader) parseTemporal(v yaml.Value, name string, when quantifier) []Expectation {
+	var out []Expectation
+	add := func(v yaml.Value, text string, c predicate) {
+		if c.happens != nil && when == always {
+			s.addError(v.At, `%s: this is an event, but "always" accepts only states`, text)
+		} else if c.negated {
+			s.addError(v.At, `"none" inside "never" is a double negative: remove one of them`)
+		}
+		out = append(out, Expectation{Line: v.At.Line, Column: v.At.Column, Text: text, predicate: c, when: when})
+	}
+
+	var eventKeys []keySpec
+	if when == never {
+		eventKeys = s.eventKeys(add)
+	}
+	s.parseConditions(v, name, add, eventKeys...)
+
+	if len(out) == 0 && v.Kind == yaml.Mapping && len(v.Fields) == 0 {
+		s.addError(v.At, "%s is empty: add an expectation, such as {leaders: N-1}", name)
+	}
+	return out
 }
 
 // eventKeys returns the expectation keys that test for an event.
@@ -103,7 +111,8 @@ const maxLookBackEvents = 10 * MaxEvents
 // chargeLookBack counts the given number of examined events against maxLookBackEvents, and returns
 // an error if the limit is exceeded.
 func (p *Player) chargeLookBack(events int) error {
-	if p.lookBackEvents = min(p.lookBackEvents+events, maxLookBackEvents+1); p.lookBackEvents > maxLookBackEvents {
+	p.lookBackEvents = min(p.lookBackEvents+events, maxLookBackEvents+1)
+	if p.lookBackEvents > maxLookBackEvents {
 		return errors.New("the expectations look back at too many events: use fewer of them, or \"during: step\" instead of \"during: section\"")
 	}
 	return nil
@@ -116,31 +125,23 @@ func (p *Player) evaluateTemporal(results []Result, m *evalContext) error {
 	if len(open) == 0 {
 		return nil
 	}
-	if open[0].wholeSection {
+	if open[0].wholeSection { // All expectations of a step share one window.
 		m.since = p.sectionStart
 	}
-	begin := *m
-	begin.state = m.journal.StateAt(m.since)
-	passed := m.state.Time - begin.state.Time
+
+	past := *m
+	past.state = m.journal.StateAt(m.since)
+	windowMs := m.state.Time - past.state.Time
 	for _, r := range open {
-		r.Text = r.describeWithWindow(passed)
-		r.Held = r.when != once || r.negated
+		r.Text = r.describeWithWindow(windowMs)
+		// This verdict stands unless the replay overturns it.
+		awaitsEvent := r.when == once && !r.negated
+		r.Held = !awaitsEvent
 	}
-	at := &begin
-	open = slices.DeleteFunc(open, func(r *Result) bool { return r.updateAfterEvent(at, nil) })
-	for e := range m.journal.Events(m.since) {
-		if len(open) == 0 {
-			break
-		}
-		cost := len(open)
-		for _, r := range open {
-			cost += r.extraCost / raft.MaxNodes
-		}
-		if err := p.chargeLookBack(cost); err != nil {
-			return err
-		}
-		at.state.Apply(e)
-		open = slices.DeleteFunc(open, func(r *Result) bool { return r.updateAfterEvent(at, e) })
+
+	open, err := p.replayWindow(open, &past)
+	if err != nil {
+		return err
 	}
 	for _, r := range open {
 		if !r.Held {
@@ -150,20 +151,48 @@ func (p *Player) evaluateTemporal(results []Result, m *evalContext) error {
 	return nil
 }
 
+// replayWindow advances m from the start of its time window, and updates the open results in each state. It returns
+// those that no state or event has made final.
+func (p *Player) replayWindow(open []*Result, m *evalContext) ([]*Result, error) {
+	open = slices.DeleteFunc(open, func(r *Result) bool { return r.updateAfterEvent(m, nil) })
+	for e := range m.journal.Events(m.since) {
+		if len(open) == 0 {
+			break
+		}
+
+		cost := len(open)
+		for _, r := range open {
+			cost += r.extraCost / raft.MaxNodes // An ordinary expectation checks each node at most once.
+		}
+		if err := p.chargeLookBack(cost); err != nil {
+			return nil, err
+		}
+
+		m.state.Apply(e)
+		open = slices.DeleteFunc(open, func(r *Result) bool { return r.updateAfterEvent(m, e) })
+	}
+	return open, nil
+}
+
 // updateAfterEvent evaluates the expectation after event e, or at the start of its time window if e
 // is nil. It reports whether the result is now final.
 func (r *Result) updateAfterEvent(m *evalContext, e *trace.Event) bool {
 	m.yield()
-	switch {
-	case r.happens != nil && (e == nil || !r.happens(m, e)):
-		return false
-	case r.happens != nil && r.when == once && !r.negated:
-		r.Held = true
-		return true
-	case r.happens == nil && r.holds(m) == (r.when == always):
+	if r.happens != nil {
+		if e == nil || !r.happens(m, e) {
+			return false
+		}
+		if r.when == once && !r.negated {
+			r.Held = true
+			return true
+		}
+	} else if mustHold := r.when == always; r.holds(m) == mustHold {
 		return false
 	}
-	r.Held, r.Event = false, m.state.Seq
+
+	// A forbidden event has happened, or the state contradicts "always" or "never".
+	r.Held = false
+	r.Event = m.state.Seq
 	r.Got = fmt.Sprintf("%s, at %d ms", r.describeFailure(m), m.state.Time)
 	return true
 }

@@ -41,7 +41,8 @@ type variableScope struct {
 // mention records that the expectation being parsed uses ref.
 func (scope *variableScope) mention(ref nodeRef) {
 	if ref.id == raft.None {
-		scope.used[ref.variable], scope.needed = true, max(scope.needed, ref.variable+1)
+		scope.used[ref.variable] = true
+		scope.needed = max(scope.needed, ref.variable+1)
 	}
 }
 
@@ -71,9 +72,12 @@ func (s *scenarioReader) parseNodeRef(v yaml.Value) (ref nodeRef, ok bool) {
 		id := s.parseNode(v)
 		return refToNode(id), id != raft.None
 	}
+
 	i := slices.Index(s.variables.names, v.Text)
 	if i < 0 {
-		s.addError(v.At, "unknown variable %s: declare it with \"some: %[1]s\" or \"every: %[1]s\" in the same condition", v.Text)
+		s.addError(v.At,
+			"unknown variable %s: declare it with \"some: %[1]s\" or \"every: %[1]s\" in the same condition",
+			v.Text)
 		return nodeRef{}, false
 	}
 	ref = nodeRef{name: v.Text, variable: i}
@@ -85,18 +89,23 @@ func (s *scenarioReader) parseNodeRef(v yaml.Value) (ref nodeRef, ok bool) {
 func (s *scenarioReader) parseByNodeRef(v yaml.Value, what string, read func(nodeRef, yaml.Value), others ...keySpec) {
 	if isProbe(v) && v.Kind == yaml.Mapping {
 		out := s.mappingSchema(what, others)
-		out["patternProperties"] = schema{nodePattern + "|" + variablePattern: s.schemaOf(func(v yaml.Value) { read(refToNode(1), v) })}
+		valueSchema := s.schemaOf(func(v yaml.Value) { read(refToNode(1), v) }) // It is the same for every node.
+		out["patternProperties"] = schema{nodePattern + "|" + variablePattern: valueSchema}
 		reportSchema(v, out)
 		return
 	}
+
+	// parseByNode knows no variables, so pass it each one as a further key.
 	for _, f := range v.Fields {
-		if variableName.MatchString(f.Key) {
-			others = append(slices.Clip(others), keySpec{f.Key, func(v yaml.Value) {
-				if ref, ok := s.parseNodeRef(yaml.Value{At: f.At, Kind: yaml.Scalar, Text: f.Key}); ok {
-					read(ref, v)
-				}
-			}})
+		if !variableName.MatchString(f.Key) {
+			continue
 		}
+		readVariable := func(v yaml.Value) {
+			if ref, ok := s.parseNodeRef(scalarAt(f.At, f.Key)); ok {
+				read(ref, v)
+			}
+		}
+		others = append(slices.Clip(others), keySpec{f.Key, readVariable})
 	}
 	s.parseByNode(v, what, func(id raft.NodeID, v yaml.Value) { read(refToNode(id), v) }, others...)
 }
@@ -104,8 +113,40 @@ func (s *scenarioReader) parseByNodeRef(v yaml.Value, what string, read func(nod
 // parseConditions parses a mapping of state expectations, which may also contain the keys in
 // others. All expectations that use variables reach add as a single one.
 func (s *scenarioReader) parseConditions(v yaml.Value, what string, add addExpectationFunc, others ...keySpec) {
-	outer, errsBefore := s.variables, len(s.errs)
+	errorsBefore := len(s.errs)
+	outer := s.variables
 	defer func() { s.variables = outer }()
+	s.openScope(v)
+
+	// Hold back each expectation that uses variables, grouped by the last variable that it needs.
+	var body [maxVariables][]predicate
+	var texts []string
+	addOrHold := func(v yaml.Value, text string, c predicate) {
+		if last := s.variables.needed - 1; last >= 0 {
+			body[last] = append(body[last], c)
+			texts = append(texts, text)
+		} else {
+			add(v, text, c)
+		}
+		s.variables.needed = 0
+	}
+	keys := append(s.stateKeys(addOrHold),
+		keySpec{anyNodeKeyword, parseForSchemaOnly(s.declareVariables)},
+		keySpec{everyNodeKeyword, parseForSchemaOnly(s.declareVariables)})
+	s.parseMapping(v, what, append(keys, others...)...)
+	if len(s.variables.names) == 0 || len(s.errs) > errorsBefore {
+		return
+	}
+
+	s.reportUnusedVariables(v.At)
+	combined := s.variables.quantify(body)
+	combined.extraCost = s.chargeBindings(v.At, len(texts))
+	add(v, s.variables.describe()+", "+strings.Join(texts, " and "), combined)
+}
+
+// openScope replaces the current variables with those that the mapping v declares. The "some" variables come first,
+// whatever the order of the keys.
+func (s *scenarioReader) openScope(v yaml.Value) {
 	s.scopeCount++
 	s.variables = variableScope{id: s.scopeCount}
 	if f := v.FindField(anyNodeKeyword); f != nil {
@@ -115,43 +156,43 @@ func (s *scenarioReader) parseConditions(v yaml.Value, what string, add addExpec
 	if f := v.FindField(everyNodeKeyword); f != nil {
 		s.declareVariables(f.Value)
 	}
-	var body [maxVariables][]predicate
-	var texts []string
-	keys := s.stateKeys(func(v yaml.Value, text string, c predicate) {
-		if last := s.variables.needed - 1; last >= 0 {
-			body[last], texts = append(body[last], c), append(texts, text)
-		} else {
-			add(v, text, c)
-		}
-		s.variables.needed = 0
-	})
-	keys = append(keys, keySpec{anyNodeKeyword, parseForSchemaOnly(s.declareVariables)}, keySpec{everyNodeKeyword, parseForSchemaOnly(s.declareVariables)})
-	s.parseMapping(v, what, append(keys, others...)...)
-	scope := s.variables
-	if len(scope.names) == 0 || len(s.errs) > errsBefore {
-		return
-	}
-	c := scope.quantify(body)
-	c.extraCost = len(texts)
-	for i, name := range scope.names {
-		c.extraCost *= max(1, s.nodes-i)
-		if !scope.used[i] {
-			s.addError(v.At, "the variable %s is not used: remove it, or add an expectation such as roles: {%[1]s: leader}", name)
+}
+
+// reportUnusedVariables adds an error for each variable of the current scope that no expectation uses.
+func (s *scenarioReader) reportUnusedVariables(at yaml.Position) {
+	for i, name := range s.variables.names {
+		if !s.variables.used[i] {
+			s.addError(at,
+				"the variable %s is not used: remove it, or add an expectation such as roles: {%[1]s: leader}",
+				name)
 		}
 	}
-	if c.extraCost > maxQuantifiedCost {
-		s.addError(v.At, "the variables need %d checks in a cluster of %d nodes (maximum %d): use fewer variables or expectations",
-			c.extraCost, s.nodes, maxQuantifiedCost)
+}
+
+// chargeBindings returns the number of checks that it takes to evaluate the given number of expectations for every
+// binding of the current variables. It counts them against the scenario's limits.
+func (s *scenarioReader) chargeBindings(at yaml.Position, expectations int) int {
+	checks := expectations
+	for i := range s.variables.names {
+		checks *= max(1, s.nodes-i) // Different variables stand for different nodes.
 	}
-	s.expectations += c.extraCost / raft.MaxNodes // An ordinary expectation checks each node at most once.
-	add(v, scope.describe()+", "+strings.Join(texts, " and "), c)
+
+	if checks > maxQuantifiedCost {
+		s.addError(at,
+			"the variables need %d checks in a cluster of %d nodes (maximum %d): use fewer variables or expectations",
+			checks, s.nodes, maxQuantifiedCost)
+	}
+	s.expectations += checks / raft.MaxNodes // An ordinary expectation checks each node at most once.
+	return checks
 }
 
 // declareVariables adds the variables in v to the current scope.
 func (s *scenarioReader) declareVariables(v yaml.Value) {
 	s.forEachItem(v, func(item yaml.Value) {
+		if !s.requireScalar(item, "a variable, such as A") || reportSchema(item, patternSchema(variablePattern)) {
+			return
+		}
 		switch {
-		case !s.requireScalar(item, "a variable, such as A") || reportSchema(item, patternSchema(variablePattern)):
 		case !variableName.MatchString(item.Text):
 			s.addError(item.At, "invalid variable %q (expected a capital letter, such as A)", item.Text)
 		case slices.Contains(s.variables.names, item.Text):
@@ -183,47 +224,61 @@ func (scope variableScope) describe() string {
 // quantify returns the predicate that binds the variables and requires every predicate in body. The
 // predicates in body[i] are checked as soon as variable i is bound.
 func (scope variableScope) quantify(body [maxVariables][]predicate) predicate {
-	// holds binds the variables from index i on to nodes that are not in bound. If the result does
-	// not depend on all bindings, m is left with the one that decided it.
-	var holds func(m *evalContext, i int, bound raft.NodeSet) bool
-	holds = func(m *evalContext, i int, bound raft.NodeSet) bool {
-		if i == len(scope.names) {
-			return true
-		}
-		m.yield()
-		isSome := i < scope.someCount
-		for id := raft.NodeID(1); int(id) < len(m.state.Nodes); id++ {
-			m.bindings[i] = id
-			clear(m.bindings[i+1:])
-			if !bound.Has(id) && (allHold(body[i], m) && holds(m, i+1, bound.With(id))) == isSome {
-				return isSome
-			}
-		}
-		return !isSome
+	holds := func(m *evalContext) bool { return scope.bindFrom(0, raft.NodeSet(0), &body, m) }
+	combined := predicate{
+		holds:          holds,
+		describeActual: func(m *evalContext) string { return scope.describeResult(holds(m), m) },
 	}
-	c := predicate{
-		holds: func(m *evalContext) bool { return holds(m, 0, 0) },
-		describeActual: func(m *evalContext) string {
-			met := holds(m, 0, 0)
-			switch {
-			case met && scope.someCount == 0:
-				return "true for every node"
-			case met:
-				return "true if " + describeBindings(scope.names[:scope.someCount], m)
-			case scope.someCount > 0:
-				return "no choice of " + strings.Join(scope.names[:scope.someCount], " and ") + " fits"
-			}
-			return "false if " + describeBindings(scope.names, m)
-		},
+	for _, part := range slices.Concat(body[:]...) {
+		combined.reads |= part.reads
 	}
-	for _, b := range slices.Concat(body[:]...) {
-		c.reads |= b.reads
-	}
+
 	// The first variable always has a node, but a later "every" variable may have none left.
-	c.requires = requirementsOfAll(slices.Concat(body[:max(1, scope.someCount)]...))
-	return c
+	alwaysBound := max(1, scope.someCount)
+	combined.requires = requirementsOfAll(slices.Concat(body[:alwaysBound]...))
+	return combined
 }
 
+// bindFrom binds the variables from index i on to nodes that are not taken, and reports whether their predicates in body
+// hold as the quantifiers require. If the result does not depend on all bindings, m is left with the one that decided it.
+func (scope *variableScope) bindFrom(i int, taken raft.NodeSet, body *[maxVariables][]predicate, m *evalContext) bool {
+	if i == len(scope.names) {
+		return true
+	}
+	m.yield()
+
+	isSome := i < scope.someCount
+	for id := raft.NodeID(1); int(id) < len(m.state.Nodes); id++ {
+		m.bindings[i] = id
+		clear(m.bindings[i+1:])
+		if taken.Has(id) {
+			continue
+		}
+
+		// One example decides "some", and one counterexample decides "every".
+		holds := allHold(body[i], m) && scope.bindFrom(i+1, taken.With(id), body, m)
+		if holds == isSome {
+			return holds
+		}
+	}
+	return !isSome
+}
+
+// describeResult explains the result isMet of [variableScope.bindFrom] with the bindings that it left in m.
+func (scope *variableScope) describeResult(isMet bool, m *evalContext) string {
+	someNames := scope.names[:scope.someCount]
+	switch {
+	case isMet && len(someNames) == 0:
+		return "true for every node"
+	case isMet:
+		return "true if " + describeBindings(someNames, m)
+	case len(someNames) > 0:
+		return "no choice of " + strings.Join(someNames, " and ") + " fits"
+	}
+	return "false if " + describeBindings(scope.names, m)
+}
+
+// describeBindings names the node of each bound variable, as in "A is N-1 and B is N-3".
 func describeBindings(names []string, m *evalContext) string {
 	var parts []string
 	for i, name := range names {

@@ -21,9 +21,10 @@ type keySpec struct {
 // unknown keys. The what argument names the mapping in error messages and in the JSON
 // Schema.
 func (r *yamlReader) parseMapping(v yaml.Value, what string, keys ...keySpec) {
+	hasTooManyKeysToList := what == "rules"
 	if v.Kind != yaml.Mapping {
 		hint := "valid keys: " + joinKeyNames(keys)
-		if what == "rules" {
+		if hasTooManyKeysToList {
 			hint = "for example, {preVote: true}"
 		}
 		r.addError(v.At, "%s must be a mapping, not %s (%s)", what, v.Kind, hint)
@@ -33,20 +34,36 @@ func (r *yamlReader) parseMapping(v yaml.Value, what string, keys ...keySpec) {
 		reportSchema(v, r.mappingSchema(what, keys))
 		return
 	}
+
 	for _, f := range v.Fields {
 		if r.hasMaxErrors() {
 			return
 		}
-		if i := slices.IndexFunc(keys, func(k keySpec) bool { return k.name == f.Key }); i >= 0 {
-			keys[i].read(f.Value)
-			continue
-		}
-		if what == "rules" { // There are too many to list.
+		switch read := findKeyParser(keys, f.Key); {
+		case read != nil:
+			read(f.Value)
+		case hasTooManyKeysToList:
 			r.addError(f.At, "%s", raft.UnknownRuleError(f.Key, keyNames(keys)))
-			continue
+		default:
+			suggestion := spelling.Suggest(f.Key, keyNames(keys))
+			r.addError(f.At, "%s has no key %q%s; valid keys: %s", what, f.Key, suggestion, joinKeyNames(keys))
 		}
-		r.addError(f.At, "%s has no key %q%s; valid keys: %s", what, f.Key, spelling.Suggest(f.Key, keyNames(keys)), joinKeyNames(keys))
 	}
+}
+
+// findKeyParser returns the parse function of the named key, or nil if there is no such key.
+func findKeyParser(keys []keySpec, name string) func(yaml.Value) {
+	for _, k := range keys {
+		if k.name == name {
+			return k.read
+		}
+	}
+	return nil
+}
+
+// scalarAt wraps a key or a part of a value, so that a parse function can read it and report errors at its position.
+func scalarAt(at yaml.Position, text string) yaml.Value {
+	return yaml.Value{At: at, Kind: yaml.Scalar, Text: text}
 }
 
 func joinKeyNames(keys []keySpec) string { return strings.Join(keyNames(keys), ", ") }
@@ -76,7 +93,8 @@ func (r *yamlReader) requireScalar(v yaml.Value, expected string) bool {
 // parseLine parses a single line of text and trims the white space around it.
 func (r *yamlReader) parseLine(v yaml.Value) string {
 	text := strings.TrimSpace(r.parseText(v, maxTitleBytes))
-	if strings.ContainsFunc(text, func(c rune) bool { return c < ' ' || c == 0x7f }) {
+	isASCIIControl := func(c rune) bool { return c < ' ' || c == 0x7f }
+	if strings.ContainsFunc(text, isASCIIControl) {
 		r.addError(v.At, "the text must be on one line")
 	}
 	return text
@@ -114,18 +132,36 @@ func (r *yamlReader) parseRange(v yaml.Value, low uint64) (from, to int64) {
 	if !r.requireScalar(v, expected) || reportSchema(v, numberSchema(low, maxDurationMs, rangePattern)) {
 		return int64(low), int64(low)
 	}
-	first, second, two := strings.Cut(v.Text, "-")
-	a, err1 := strconv.ParseUint(strings.TrimSpace(first), 10, 64)
-	b, err2 := a, err1
-	if two {
-		b, err2 = strconv.ParseUint(strings.TrimSpace(second), 10, 64)
+
+	startText, endText, isRange := strings.Cut(v.Text, "-")
+	if !isRange {
+		endText = startText
 	}
-	isInOrder := low <= a && a <= b && b <= maxDurationMs
-	if err1 != nil || err2 != nil || !isInOrder {
+	start, startErr := strconv.ParseUint(strings.TrimSpace(startText), 10, 64)
+	end, endErr := strconv.ParseUint(strings.TrimSpace(endText), 10, 64)
+
+	isInOrder := low <= start && start <= end && end <= maxDurationMs
+	if startErr != nil || endErr != nil || !isInOrder {
 		r.addError(v.At, "expected %s, got %q", expected, v.Text)
 		return int64(low), int64(low)
 	}
-	return int64(a), int64(b)
+	return int64(start), int64(end)
+}
+
+// parseRangePair is like [yamlReader.parseRange], but returns the range in the form of an optional setting.
+func (r *yamlReader) parseRangePair(v yaml.Value, low uint64) *[2]int64 {
+	from, to := r.parseRange(v, low)
+	return &[2]int64{from, to}
+}
+
+// parseInterval parses a positive number of milliseconds.
+func (r *yamlReader) parseInterval(v yaml.Value) int64 {
+	return int64(r.parseUint(v, 1, maxDurationMs))
+}
+
+// parseMarkdown parses a text for the reader that may have several blocks of Markdown.
+func (r *yamlReader) parseMarkdown(v yaml.Value) string {
+	return r.parseText(r.recordText(v, blockMarkdown), maxMarkdownBytes)
 }
 
 // parseBool parses true or false.
@@ -196,15 +232,21 @@ func (r *yamlReader) parseLines(v yaml.Value) []string {
 // selector.
 func (s *scenarioReader) parseNode(v yaml.Value) raft.NodeID {
 	expected := fmt.Sprintf("N-1 to N-%d", s.nodes)
-	if !s.requireScalar(v, "a node ("+expected+")") || isProbe(v) && reportSchema(v, s.nodeSchema()) {
+	if !s.requireScalar(v, "a node ("+expected+")") {
 		return raft.None
 	}
+	if isProbe(v) {
+		reportSchema(v, s.nodeSchema())
+		return raft.None
+	}
+
 	if slices.Contains(nodeSelectors, v.Text) {
 		return s.parseNodeSelector(v)
 	}
 	id, ok := raft.ParseNodeID(v.Text)
 	if !ok || int(id) > s.nodes {
-		s.addError(v.At, "unknown node %q (expected %s)%s", v.Text, expected, spelling.Suggest(v.Text, []string{leaderSelector, followerSelector, downSelector}))
+		suggestion := spelling.Suggest(v.Text, []string{leaderSelector, followerSelector, downSelector})
+		s.addError(v.At, "unknown node %q (expected %s)%s", v.Text, expected, suggestion)
 		return raft.None
 	}
 	return id
@@ -260,5 +302,6 @@ func MessageNames() []string {
 
 // failUnknownCode reports text that is not one of the codes of the given kind, such as "note".
 func (r *yamlReader) failUnknownCode(at yaml.Position, kind, text string, codes []string) {
-	r.addError(at, "unknown %s %q%s: use one of the codes %s", kind, text, spelling.Suggest(text, codes), strings.Join(codes, ", "))
+	suggestion := spelling.Suggest(text, codes)
+	r.addError(at, "unknown %s %q%s: use one of the codes %s", kind, text, suggestion, strings.Join(codes, ", "))
 }

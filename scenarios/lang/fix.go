@@ -17,8 +17,9 @@ type Fix struct {
 	Show       []string
 	Highlights []Highlight
 
-	at     yaml.Position
-	expect lateParser[[]Expectation] // holds at the end of the replay, but not at the end of the section in the original run
+	at yaml.Position
+	// expect holds at the end of the replay, but not at the end of the section in the original run.
+	expect lateParser[[]Expectation]
 }
 
 // fixRules identifies a fix's "rules" mapping in error messages and in the schema. Unlike the top-level
@@ -35,17 +36,20 @@ func (s *scenarioReader) parseFix(v yaml.Value) *Fix {
 	}
 	var display Display
 	_, show := s.displayKeys(&display)
-	before := len(s.errs)
+
+	errorsBefore := len(s.errs)
 	s.parseMapping(v, "fix",
 		keySpec{"rules", func(v yaml.Value) { s.parseMapping(v, fixRules, rules...) }},
-		keySpec{"text", func(v yaml.Value) { f.Text = s.parseText(s.recordText(v, blockMarkdown), maxMarkdownBytes) }},
+		keySpec{"text", func(v yaml.Value) { f.Text = s.parseMarkdown(v) }},
 		keySpec{"expect", func(v yaml.Value) { f.expect = s.parseRunCondition(v, "expect") }},
 		show,
+		// An empty list must not be nil, which stands for the section's list.
 		keySpec{"highlight", func(v yaml.Value) { f.Highlights = append([]Highlight{}, s.parseHighlights(v)...) }})
 	f.Show = display.Show
+
 	markRequired(v, "rules", "text", "expect")
 	isComplete := len(f.Rules) > 0 && f.Text != "" && f.expect != nil
-	if len(s.errs) == before && !isComplete {
+	if len(s.errs) == errorsBefore && !isComplete {
 		s.addError(v.At, `a fix needs "rules", "text" and "expect"`)
 	}
 	return f
@@ -56,7 +60,8 @@ func (s *scenarioReader) validateFixes(scenario *Scenario) {
 	first := scenario.fixSection()
 	for _, section := range scenario.Sections[first+1:] {
 		if section.Fix != nil {
-			s.addError(section.Fix.at, "a scenario can have only one fix: remove this one, or move its section to another scenario")
+			s.addError(section.Fix.at,
+				"a scenario can have only one fix: remove this one, or move its section to another scenario")
 		}
 	}
 }
@@ -79,12 +84,18 @@ func (s *Scenario) VerifyFix(bound func(*sim.Run) (goOn func() bool)) []string {
 	fail := func(format string, args ...any) []string {
 		return []string{s.formatError(fix.at, format, args...)}
 	}
-	if _, holds, text, err := s.playWithRules(section, nil, bound); err != nil {
+
+	_, holds, text, err := s.playWithRules(section, nil, bound)
+	if err != nil {
 		return fail("the fix cannot be checked: %s", err)
-	} else if holds {
-		return fail("the expectations of the fix also hold without it (%s): expect something that the failure prevents", text)
 	}
-	switch p, holds, text, err := s.playWithRules(section, fix.Rules, bound); {
+	if holds {
+		return fail("the expectations of the fix also hold without it (%s): expect something that the failure prevents",
+			text)
+	}
+
+	p, holds, text, err := s.playWithRules(section, fix.Rules, bound)
+	switch {
 	case err != nil:
 		return fail("the steps cannot be replayed with the fix: %s", err)
 	case len(p.Violations()) > 0:
@@ -97,14 +108,21 @@ func (s *Scenario) VerifyFix(bound func(*sim.Run) (goOn func() bool)) []string {
 
 // playWithRules plays the steps up to the end of a section with the given rules changed, and evaluates the
 // expectations of the section's fix over the whole run. It ignores the steps' own expectations, which describe the failure.
-func (s *Scenario) playWithRules(section int, rules map[string]bool, bound func(*sim.Run) (goOn func() bool)) (p *Player, holds bool, text string, err error) {
+// The results holds and text are those of [Player.evaluateCondition].
+func (s *Scenario) playWithRules(
+	section int, rules map[string]bool, bound func(*sim.Run) (goOn func() bool),
+) (p *Player, holds bool, text string, err error) {
 	changed := *s
 	changed.Sections = s.Sections[:section+1]
-	if changed.Config, err = s.Config.WithRules(rules); err == nil {
-		p, err = changed.playSetup(nil, bound)
+	changed.Config, err = s.Config.WithRules(rules)
+	if err != nil {
+		return nil, false, "", err
 	}
-	if err == nil {
-		holds, text, err = p.evaluateCondition(s.Sections[section].Fix.expect, p.run, selectNodes(p.run), 0)
+
+	p, err = changed.playSetup(nil, bound)
+	if err != nil {
+		return p, false, "", err
 	}
+	holds, text, err = p.evaluateCondition(s.Sections[section].Fix.expect, p.run, selectNodes(p.run), 0)
 	return p, holds, text, err
 }

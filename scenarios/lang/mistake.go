@@ -30,12 +30,15 @@ func (s *scenarioReader) parseMistakes(v yaml.Value, conditions int) (out []Mist
 	return out
 }
 
+// parseMistake parses one mistake of a task with the given number of goal conditions.
 func (s *scenarioReader) parseMistake(v yaml.Value, conditions int) Mistake {
 	// The scenario continues from the solution, so later steps cannot name a node that only a mistake adds.
-	defer func(nodes int) { s.nodes = nodes }(s.nodes)
+	nodesBefore := s.nodes
+	defer func() { s.nodes = nodesBefore }()
+
 	m := Mistake{at: v.At}
 	var expect yaml.Value
-	before := len(s.errs)
+	errorsBefore := len(s.errs)
 	parseExpect := func(v yaml.Value) { m.expect = s.parseGoalExpectations(v) }
 	s.parseMapping(v, "a mistake",
 		keySpec{"expect", deferParse(&expect, parseExpect)},
@@ -43,25 +46,33 @@ func (s *scenarioReader) parseMistake(v yaml.Value, conditions int) Mistake {
 		keySpec{"steps", func(v yaml.Value) { m.Steps = s.parseAttempt(v, "a mistake") }},
 		keySpec{"until", func(v yaml.Value) { m.until = int(s.parseUint(v, 1, maxConditions)) }})
 	markRequired(v, "expect", "text", "steps")
-	if expect.At != (yaml.Position{}) { // parse it last, so that it can name nodes that the steps add
+
+	// Parse the expectations last, so that they can name nodes that the steps add.
+	if hasExpect := expect.At != (yaml.Position{}); hasExpect {
 		parseExpect(expect)
 	}
-	if len(s.errs) > before {
-		return m
+	if len(s.errs) == errorsBefore {
+		s.validateMistake(v, &m, conditions)
 	}
+	return m
+}
+
+// validateMistake checks m, which was parsed from v for a task with the given number of goal conditions.
+func (s *scenarioReader) validateMistake(v yaml.Value, m *Mistake, conditions int) {
 	if m.expect == nil || m.Text == "" || len(m.Steps) == 0 {
 		s.addError(v.At, `a mistake needs "expect", "text" and "steps"`)
 	}
 	if m.until > conditions {
-		s.addError(v.FindField("until").At, "the task has no condition %d: use a number from 1 to %d", m.until, conditions)
+		s.addError(v.FindField("until").At, "the task has no condition %d: use a number from 1 to %d",
+			m.until, conditions)
 	}
 	for _, e := range m.expect {
 		if e.negated {
-			s.addError(yaml.Position{Line: e.Line, Column: e.Column}, `%s: a mistake cannot use "none" here; name the event that happens instead`, e.Text)
+			s.addError(e.position(), `%s: a mistake cannot use "none" here; name the event that happens instead`,
+				e.Text)
 		}
 	}
 	s.rejectRepeats(m.Steps, "a mistake")
-	return m
 }
 
 // detectMistakes attributes the mistakes that event e triggers to the user's latest action. m holds the state after e.
@@ -70,13 +81,20 @@ func (a *Attempt) detectMistakes(m *evalContext, e *trace.Event, held []bool) {
 	for i, mistake := range a.task.Mistakes {
 		holds := allSatisfied(mistake.expect, m, e)
 		isTriggered := holds && !held[i] && e != nil
-		held[i] = holds && allSatisfied(mistake.expect, m, nil) // An event does not last, so it can trigger the mistake again.
+		// An event does not last, so it can trigger the mistake again.
+		held[i] = holds && allSatisfied(mistake.expect, m, nil)
+
 		isDisabled := mistake.until > 0 && len(a.conditionChanges[mistake.until-1]) > 0
 		if !isTriggered || isDisabled || len(a.actions) == 0 {
 			continue
 		}
-		if action := &a.actions[len(a.actions)-1]; action.Mistake == 0 || i+1 < action.Mistake {
-			action.Mistake, action.MistakeAt = i+1, e.Seq
+
+		// If an action triggers several mistakes, the first in the task's list is shown.
+		number := i + 1
+		action := &a.actions[len(a.actions)-1]
+		if action.Mistake == 0 || number < action.Mistake {
+			action.Mistake = number
+			action.MistakeAt = e.Seq
 		}
 	}
 }
@@ -89,21 +107,29 @@ func (s *Scenario) verifyMistakes(bound func(*sim.Run) (goOn func() bool)) (fail
 		if step.Task == nil {
 			continue
 		}
-		for j, mistake := range step.Task.Mistakes {
+		for mistake := range step.Task.Mistakes {
 			p, err := s.playUntilStep(i, bound)
 			if err != nil || len(p.failures()) > 0 {
 				return failures // Playing the scenario reports why it does not reach the task.
 			}
-			p.replaceRemainingSteps(mistake.Steps)
-			result := p.tryRemainingSteps(step.Task.NewAttempt(p.run))
-			if result.failed != nil {
-				failures = append(failures, result.failed...)
-			} else if at, problem := result.checkTriggers(j); problem != "" {
-				failures = append(failures, s.formatError(at, "%s", problem))
-			}
+			failures = append(failures, p.tryMistake(step.Task, mistake)...)
 		}
 	}
 	return failures
+}
+
+// tryMistake plays the steps of the task's mistake with the given index, and returns error messages if they do not
+// trigger it. The task must be the player's next step.
+func (p *Player) tryMistake(task *Task, index int) []string {
+	p.replaceRemainingSteps(task.Mistakes[index].Steps)
+	result := p.tryRemainingSteps(task.NewAttempt(p.run))
+	if result.failed != nil {
+		return result.failed
+	}
+	if at, problem := result.checkTriggers(index); problem != "" {
+		return []string{p.scenario.formatError(at, "%s", problem)}
+	}
+	return nil
 }
 
 // playUntilStep returns a player that will next play the step with the given index in [Scenario.Steps].
@@ -128,19 +154,22 @@ func (p *Player) replaceRemainingSteps(steps []Step) {
 // checkTriggers explains why the recorded steps do not end with the feedback of the task's mistake with the given index.
 // The text is "" if they do.
 func (c *solutionCheck) checkTriggers(index int) (at yaml.Position, text string) {
+	// An action numbers its mistake from 1, and has 0 if it triggered none.
+	want := index + 1
 	shown := 0
 	if len(c.actions) > 0 {
 		shown = c.actions[len(c.actions)-1].Mistake
 	}
+
 	at = c.task.Mistakes[index].at
 	switch {
 	case c.firstDisallowed > 0:
 		return c.last, "the mistake uses a disallowed action: " + c.disallowedReason
 	case c.solvedAt > 0:
 		return c.last, "the mistake reaches the goal at this step"
-	case shown == 0 || shown > index+1:
+	case shown == 0 || shown > want:
 		return at, "the mistake's expectations do not become true during its last move: change expect, or end the steps with the move that triggers it"
-	case shown < index+1:
+	case shown < want:
 		return at, formatMessage("the last move of this mistake also triggers mistake %d, which is shown instead: reorder them or narrow their expectations",
 			shown)
 	}

@@ -26,7 +26,9 @@ func (s *scenarioReader) rejectPerNodeValues(read func(yaml.Value)) func(yaml.Va
 	return func(v yaml.Value) {
 		if v.Kind == yaml.Mapping && len(v.Fields) > 0 {
 			if id, ok := raft.ParseNodeID(v.Fields[0].Key); ok {
-				s.addError(v.At, "this setting applies to all nodes; to change it for %s only, write overrides: {%s: {electionTimeout: 400}}", id, id)
+				s.addError(v.At,
+					"this setting applies to all nodes; to change it for %s only, write overrides: {%s: {electionTimeout: 400}}",
+					id, id)
 				return
 			}
 		}
@@ -35,50 +37,63 @@ func (s *scenarioReader) rejectPerNodeValues(read func(yaml.Value)) func(yaml.Va
 }
 
 // overrideKeys returns the keys of a per-node override, which store their values in override.
+// A key that the file omits leaves its field nil, so the node inherits the cluster's setting.
 func (s *scenarioReader) overrideKeys(override *sim.NodeSettings) []keySpec {
-	return []keySpec{
-		{"rules", func(v yaml.Value) {
-			var keys []keySpec
-			for _, d := range raft.RuleList {
-				keys = append(keys, keySpec{d.Name, func(v yaml.Value) {
-					if override.Rules == nil {
-						override.Rules = map[string]bool{}
-					}
-					override.Rules[d.Name] = s.parseBool(v)
-				}})
-			}
-			for i, param := range override.Fields() {
-				size := raft.Params[i]
-				keys = append(keys, keySpec{size.Name, func(v yaml.Value) { n := int(s.parseUint(v, uint64(size.Min), uint64(size.Max))); *param = &n }})
-			}
-			s.parseMapping(v, "rules", keys...)
-		}},
-		{"electionTimeout", func(v yaml.Value) { from, to := s.parseRange(v, 1); override.ElectionTimeout = &[2]int64{from, to} }},
-		{"heartbeatInterval", func(v yaml.Value) { ms := int64(s.parseUint(v, 1, maxDurationMs)); override.HeartbeatInterval = &ms }},
-		{"clockSpeed", func(v yaml.Value) { override.ClockSpeed = new(sim.ClockSpeedOf(s.parseDecimal(v, clockSpeedScale))) }},
-		{"disk", func(v yaml.Value) {
-			s.parseMapping(v, "a node's disk", keySpec{"latency", func(v yaml.Value) {
-				from, to := s.parseRange(v, 0)
-				override.Disk = &sim.NodeDiskSettings{Latency: [2]int64{from, to}}
-			}})
-		}},
+	readClockSpeed := func(v yaml.Value) {
+		override.ClockSpeed = new(sim.ClockSpeedOf(s.parseDecimal(v, clockSpeedScale)))
 	}
+	readDiskLatency := func(v yaml.Value) {
+		override.Disk = &sim.NodeDiskSettings{Latency: *s.parseRangePair(v, 0)}
+	}
+	return []keySpec{
+		{"rules", func(v yaml.Value) { s.parseRuleOverrides(v, override) }},
+		{"electionTimeout", func(v yaml.Value) { override.ElectionTimeout = s.parseRangePair(v, 1) }},
+		{"heartbeatInterval", func(v yaml.Value) { override.HeartbeatInterval = new(s.parseInterval(v)) }},
+		{"clockSpeed", readClockSpeed},
+		{"disk", func(v yaml.Value) { s.parseMapping(v, "a node's disk", keySpec{"latency", readDiskLatency}) }},
+	}
+}
+
+// parseRuleOverrides parses a node's "rules", which lists both on/off rules and numeric parameters, into override.
+func (s *scenarioReader) parseRuleOverrides(v yaml.Value, override *sim.NodeSettings) {
+	var keys []keySpec
+	for _, rule := range raft.RuleList {
+		keys = append(keys, keySpec{rule.Name, func(v yaml.Value) {
+			if override.Rules == nil {
+				override.Rules = map[string]bool{}
+			}
+			override.Rules[rule.Name] = s.parseBool(v)
+		}})
+	}
+
+	// Fields returns a pointer to each parameter's field, in the order of raft.Params.
+	for i, field := range override.Fields() {
+		param := raft.Params[i]
+		keys = append(keys, keySpec{param.Name, func(v yaml.Value) {
+			value := int(s.parseUint(v, uint64(param.Min), uint64(param.Max)))
+			*field = &value
+		}})
+	}
+
+	s.parseMapping(v, "rules", keys...)
 }
 
 // formatOverride returns the "key: value" pairs of a per-node override. It is the inverse of
 // overrideKeys.
 func formatOverride(override *sim.NodeSettings) []string {
-	var keys, rules []string
-	for _, d := range raft.RuleList {
-		if on, given := override.Rules[d.Name]; given {
-			rules = append(rules, fmt.Sprintf("%s: %t", d.Name, on))
+	var rules []string
+	for _, rule := range raft.RuleList {
+		if on, given := override.Rules[rule.Name]; given {
+			rules = append(rules, fmt.Sprintf("%s: %t", rule.Name, on))
 		}
 	}
-	for i, n := range override.Fields() {
-		if *n != nil {
-			rules = append(rules, fmt.Sprintf("%s: %d", raft.Params[i].Name, **n))
+	for i, field := range override.Fields() { // The fields are in the order of raft.Params.
+		if value := *field; value != nil {
+			rules = append(rules, fmt.Sprintf("%s: %d", raft.Params[i].Name, *value))
 		}
 	}
+
+	var keys []string
 	if len(rules) > 0 {
 		keys = append(keys, "rules: {"+strings.Join(rules, ", ")+"}")
 	}
@@ -149,52 +164,71 @@ func clientNames() []string {
 func (s *scenarioReader) parseEditedEntries(v yaml.Value) []raft.EditedEntry {
 	var out []raft.EditedEntry
 	s.forEachItem(v, func(item yaml.Value) {
-		if item.Kind == yaml.Mapping {
-			entry, count := s.parseCountedEntry(item)
-			// The entries count as steps, so that a small file cannot allocate much memory.
-			switch s.steps += count; {
-			case len(out)+count > sim.MaxEditEntries:
-				s.addError(item.At, "the edit appends more than %d entries: split it into several steps", sim.MaxEditEntries)
-			case s.steps > MaxSteps:
-				s.addError(item.At, "the scenario has more than %d steps and appended entries: lower the count", MaxSteps)
-			default:
-				out = append(out, slices.Repeat([]raft.EditedEntry{entry}, count)...)
+		if item.Kind != yaml.Mapping {
+			if entry, ok := s.parseEditedEntry(item); ok {
+				out = append(out, entry)
 			}
 			return
 		}
-		text := s.parseLine(item)
-		term, command, _ := strings.Cut(text, " ")
-		command = s.replaceConfigurationSelectors(item.At, command)
-		if words, _ := parseInternalEntry(command); words == raft.NoOpEntry.Info().Label {
-			command = ""
+
+		entry, count := s.parseCountedEntry(item)
+		s.steps += count // The entries count as steps, so that a small file cannot allocate much memory.
+		switch {
+		case len(out)+count > sim.MaxEditEntries:
+			s.addError(item.At, "the edit appends more than %d entries: split it into several steps",
+				sim.MaxEditEntries)
+		case s.steps > MaxSteps:
+			s.addError(item.At, "the scenario has more than %d steps and appended entries: lower the count", MaxSteps)
+		default:
+			out = append(out, slices.Repeat([]raft.EditedEntry{entry}, count)...)
 		}
-		if !isNumber(term) {
-			s.addError(item.At, "invalid log entry %q (expected a term and an optional command, such as \"1\" or \"2 set x 1\")", text)
-			return
-		}
-		if err := (raft.EditedEntry{Command: command}).Validate(); err != nil {
-			s.addError(item.At, "%s", err)
-		}
-		out = append(out, raft.EditedEntry{Term: raft.Term(s.parseUint(yaml.Value{At: item.At, Kind: yaml.Scalar, Text: term}, 1, 1_000_000)), Command: command})
 	})
 	return out
+}
+
+// parseEditedEntry parses an appended entry that is written as text, such as "2 set x 1". It reports false if the text
+// does not start with a number.
+func (s *scenarioReader) parseEditedEntry(v yaml.Value) (raft.EditedEntry, bool) {
+	text := s.parseLine(v)
+	term, command, _ := strings.Cut(text, " ")
+	command = s.replaceConfigurationSelectors(v.At, command)
+	if content, _ := parseInternalEntry(command); content == raft.NoOpEntry.Info().Label {
+		command = "" // An entry without a command is a no-op.
+	}
+	if !isNumber(term) {
+		s.addError(v.At, `invalid log entry %q (expected a term and an optional command, such as "1" or "2 set x 1")`,
+			text)
+		return raft.EditedEntry{}, false
+	}
+
+	entry := raft.EditedEntry{Command: command}
+	if err := entry.Validate(); err != nil {
+		s.addError(v.At, "%s", err)
+	}
+	entry.Term = raft.Term(s.parseUint(scalarAt(v.At, term), 1, maxCount))
+	return entry, true
 }
 
 // parseCountedEntry parses an appended entry that is written as a mapping, and the number of times
 // to append it.
 func (s *scenarioReader) parseCountedEntry(v yaml.Value) (entry raft.EditedEntry, count int) {
+	readCommand := func(v yaml.Value) {
+		text := s.parseLine(v)
+		if v.Kind != yaml.Scalar || text == raft.NoOpEntry.Info().Label {
+			return
+		}
+		entry.Command = s.replaceConfigurationSelectors(v.At, text)
+		if err := entry.Validate(); err != nil {
+			s.addError(v.At, "%s", err)
+		}
+	}
+
 	count = 1
 	s.parseMapping(v, "append",
-		keySpec{"term", func(v yaml.Value) { entry.Term = raft.Term(s.parseUint(v, 1, 1_000_000)) }},
-		keySpec{"command", func(v yaml.Value) {
-			if text := s.parseLine(v); v.Kind == yaml.Scalar && text != raft.NoOpEntry.Info().Label {
-				entry.Command = s.replaceConfigurationSelectors(v.At, text)
-				if err := entry.Validate(); err != nil {
-					s.addError(v.At, "%s", err)
-				}
-			}
-		}},
+		keySpec{"term", func(v yaml.Value) { entry.Term = raft.Term(s.parseUint(v, 1, maxCount)) }},
+		keySpec{"command", readCommand},
 		keySpec{"count", func(v yaml.Value) { count = int(s.parseUint(v, 1, sim.MaxEditEntries)) }})
+
 	markRequired(v, "term")
 	if entry.Term == 0 {
 		s.addError(v.At, "an appended entry needs the key \"term\"")

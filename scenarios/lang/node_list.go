@@ -45,9 +45,10 @@ func (s Step) split() []Step {
 	for i, t := range s.targets {
 		part := &parts[i]
 		*part = s
-		part.targets, part.listItem = nil, fmt.Sprintf(" (for %s)", t)
+		part.targets = nil
+		part.listItem = fmt.Sprintf(" (for %s)", t)
 		if s.message != nil {
-			part.message = new(*s.message)
+			part.message = new(*s.message) // Each part sets its own nodes in the selector.
 		}
 		node, to := part.targetFields()
 		*node, *to = t.node, t.to
@@ -63,22 +64,30 @@ type nodeLists struct {
 
 // nodeKeyParser wraps read, which parses one node into step for the key with the given name. The
 // result also parses a list of nodes into lists, unless the step's syntax allows none.
-func (s *scenarioReader) nodeKeyParser(f stepSpec, name string, step *Step, lists *nodeLists, read func(yaml.Value)) func(yaml.Value) {
+func (s *scenarioReader) nodeKeyParser(
+	spec stepSpec, name string, step *Step, lists *nodeLists, read func(yaml.Value),
+) func(yaml.Value) {
 	return func(v yaml.Value) {
-		field, to := step.targetFields()
+		// field is where read stores its node, and ids is where all nodes of this key belong.
+		field, receiverField := step.targetFields()
 		ids := &lists.nodes
 		if name == "to" {
-			field, ids = to, &lists.receivers
+			field = receiverField
+			ids = &lists.receivers
 		}
+		parseOne := func(item yaml.Value) raft.NodeID {
+			read(item)
+			return *field
+		}
+
 		switch {
 		case v.Kind != yaml.List:
-			read(v)
-			*ids = []raft.NodeID{*field}
-		case f.rejectsLists:
-			s.addError(v.At, "%s takes one node for %q, not a list: write one step for each node", f.name, name)
+			*ids = []raft.NodeID{parseOne(v)}
+		case spec.rejectsLists:
+			s.addError(v.At, "%s takes one node for %q, not a list: write one step for each node", spec.name, name)
 		default:
 			lists.hasList = true
-			*ids = s.parseDistinctNodes(v, func(item yaml.Value) raft.NodeID { read(item); return *field })
+			*ids = s.parseDistinctNodes(v, parseOne)
 		}
 	}
 }
@@ -86,15 +95,16 @@ func (s *scenarioReader) nodeKeyParser(f stepSpec, name string, step *Step, list
 // parseDistinctNodes parses one node, or a non-empty list without duplicates. It calls parse for each node.
 func (s *scenarioReader) parseDistinctNodes(v yaml.Value, parse func(yaml.Value) raft.NodeID) (ids []raft.NodeID) {
 	s.forEachItem(v, func(item yaml.Value) {
-		errs := len(s.errs)
+		errorsBefore := len(s.errs)
 		id := parse(item)
-		switch {
-		case len(s.errs) > errs:
-		case slices.Contains(ids, id):
-			s.addError(item.At, "%s is listed twice: remove one", id)
-		default:
-			ids = append(ids, id)
+		if len(s.errs) > errorsBefore {
+			return
 		}
+		if slices.Contains(ids, id) {
+			s.addError(item.At, "%s is listed twice: remove one", id)
+			return
+		}
+		ids = append(ids, id)
 	})
 	if v.Kind == yaml.List && len(v.Items) == 0 {
 		s.addError(v.At, "the list is empty: name at least one node")
@@ -132,22 +142,25 @@ func (s *scenarioReader) parseBetween(v yaml.Value) (links []target) {
 		s.addError(v.At, expected)
 		return nil
 	}
-	var earlier []raft.NodeID
+
+	var earlier []raft.NodeID // the members of the previous groups
+	parseMember := func(name yaml.Value) raft.NodeID {
+		id := s.parseNode(name)
+		if slices.Contains(earlier, id) {
+			s.addError(name.At, "%s is in two groups: remove it from one", id)
+		}
+		return id
+	}
 	s.forEachItem(v, func(item yaml.Value) {
-		group := s.parseDistinctNodes(item, func(name yaml.Value) raft.NodeID {
-			id := s.parseNode(name)
-			if slices.Contains(earlier, id) {
-				s.addError(name.At, "%s is in two groups: remove it from one", id)
-			}
-			return id
-		})
+		group := s.parseDistinctNodes(item, parseMember)
 		for _, a := range earlier {
 			for _, b := range group {
-				links = append(links, target{a, b}, target{b, a})
+				links = append(links, target{node: a, to: b}, target{node: b, to: a})
 			}
 		}
 		earlier = append(earlier, group...)
 	})
+
 	if len(v.Items) < 2 {
 		s.addError(v.At, expected)
 	}

@@ -35,28 +35,45 @@ type lateParser[T any] func(nodeResolver) (T, error)
 // resolves to a stand-in node, so the result is only suitable for validation if usesSelectors is
 // true. The caller then uses late to obtain the real value. Parsing twice lets every key that
 // accepts a node accept a selector too.
-func parseWithSelectors[T any](s *scenarioReader, v yaml.Value, parse func(*scenarioReader) T) (result T, usesSelectors bool, late lateParser[T]) {
-	saved, file := *s, s.file
-	saved.yamlReader, saved.steps = nil, 0
+func parseWithSelectors[T any](
+	s *scenarioReader, v yaml.Value, parse func(*scenarioReader) T,
+) (result T, usesSelectors bool, late lateParser[T]) {
+	late = newLateParser(*s, parse) // Copy the reader before parse changes it.
+
+	clusterSize := s.nodes
 	var standIns []raft.NodeID
 	var used []string // the selectors in v, which get different stand-ins if the cluster is large enough
-	s.resolveNode = func(selector string) (raft.NodeID, error) {
-		if !usesSelectors {
-			usesSelectors, standIns = true, standInNodes(v, saved.nodes)
+	resolveToStandIn := func(selector string) (raft.NodeID, error) {
+		if len(used) == 0 {
+			standIns = standInNodes(v, clusterSize)
 		}
 		if !slices.Contains(used, selector) {
 			used = append(used, selector)
 		}
 		return standIns[slices.Index(used, selector)%len(standIns)], nil
 	}
+
+	outerResolver := s.resolveNode
+	s.resolveNode = resolveToStandIn
 	result = parse(s)
-	s.resolveNode = saved.resolveNode
-	return result, usesSelectors, func(resolve nodeResolver) (T, error) {
-		again := saved
-		again.yamlReader, again.resolveNode = &yamlReader{file: file}, resolve
-		result := parse(&again)
-		if len(again.errs) > 0 {
-			return result, errors.New(again.errs[0].Text)
+	s.resolveNode = outerResolver
+	return result, len(used) > 0, late
+}
+
+// newLateParser returns a function that calls parse with a fresh copy of saved, which has no errors and has counted no
+// steps. That function returns only the first error, without its position.
+func newLateParser[T any](saved scenarioReader, parse func(*scenarioReader) T) lateParser[T] {
+	file := saved.file
+	saved.yamlReader = nil
+	saved.steps = 0
+
+	return func(resolve nodeResolver) (T, error) {
+		reader := saved
+		reader.yamlReader = &yamlReader{file: file}
+		reader.resolveNode = resolve
+		result := parse(&reader)
+		if len(reader.errs) > 0 {
+			return result, errors.New(reader.errs[0].Text)
 		}
 		return result, nil
 	}
@@ -74,7 +91,8 @@ func (s *scenarioReader) withoutSelectors(parse func()) {
 // not name. Selectors that resolve to the first nodes are therefore not mistaken for duplicates.
 func standInNodes(v yaml.Value, size int) []raft.NodeID {
 	var named raft.NodeSet
-	for word := range strings.FieldsFuncSeq(v.String(), func(c rune) bool { return strings.ContainsRune(` ,:[]{}"`, c) }) {
+	isSeparator := func(c rune) bool { return strings.ContainsRune(` ,:[]{}"`, c) }
+	for word := range strings.FieldsFuncSeq(v.String(), isSeparator) {
 		if id, ok := raft.ParseNodeID(word); ok {
 			named = named.With(id)
 		}
@@ -87,9 +105,13 @@ func standInNodes(v yaml.Value, size int) []raft.NodeID {
 func (s *scenarioReader) parseNodeSelector(v yaml.Value) raft.NodeID {
 	switch {
 	case v.Text == answerSelector && !s.inNodeOutcome:
-		s.addError(v.At, "%q can be used only in the outcome of a question whose answer is a node: name the node, such as N-1", v.Text)
+		s.addError(v.At,
+			"%q can be used only in the outcome of a question whose answer is a node: name the node, such as N-1",
+			v.Text)
 	case s.resolveNode == nil:
-		s.addError(v.At, "%q cannot be used here, because the node must be known before the scenario runs: name the node, such as N-1", v.Text)
+		s.addError(v.At,
+			"%q cannot be used here, because the node must be known before the scenario runs: name the node, such as N-1",
+			v.Text)
 	default:
 		id, err := s.resolveNode(v.Text)
 		if err != nil {
@@ -106,7 +128,7 @@ func (s *scenarioReader) replaceNodeSelectors(at yaml.Position, text string) str
 	words := strings.Split(text, " ")
 	for i, word := range words {
 		if slices.Contains(nodeSelectors, word) {
-			words[i] = s.parseNodeSelector(yaml.Value{At: at, Kind: yaml.Scalar, Text: word}).String()
+			words[i] = s.parseNodeSelector(scalarAt(at, word)).String()
 		}
 	}
 	return strings.Join(words, " ")
@@ -125,6 +147,7 @@ func (s *scenarioReader) replaceConfigurationSelectors(at yaml.Position, text st
 	}
 	return nodeGroup.ReplaceAllStringFunc(replaced, func(group string) string {
 		names := strings.Fields(group)
+		// Shorter names come first, so that N-2 precedes N-10.
 		slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) })
 		return strings.Join(names, " ")
 	})
@@ -137,23 +160,12 @@ var nodeGroup = regexp.MustCompile(`N-\d+(?: N-\d+)+`)
 func selectNodes(run *sim.Run) nodeResolver {
 	state := run.Journal().Last()
 	return func(selector string) (raft.NodeID, error) {
-		var leader *trace.NodeState
-		var followers, down raft.NodeSet
-		for i := range state.Nodes {
-			switch n := &state.Nodes[i]; {
-			case i == 0: // not a node
-			case !n.Up:
-				down = down.With(n.ID)
-			case run.Cluster().Stopped().Has(n.ID):
-			case roleName(n) == followerSelector: // a learner does not match
-				followers = followers.With(n.ID)
-			case n.Role == raft.Leader && (leader == nil || n.CurrentTerm > leader.CurrentTerm):
-				leader = n
-			}
-		}
+		leader, followers, down := classifyNodes(state, run.Cluster().Stopped())
+		// Prefer a follower that is a voter in the leader's configuration.
 		if leader != nil && followers&leader.Configuration.Voters != 0 {
 			followers &= leader.Configuration.Voters
 		}
+
 		switch {
 		case selector == leaderSelector && leader != nil:
 			return leader.ID, nil
@@ -164,8 +176,28 @@ func selectNodes(run *sim.Run) nodeResolver {
 		case selector == downSelector:
 			return raft.None, fmt.Errorf("no node is down (%s): move this step after a crash", describeRoles(run))
 		}
-		return raft.None, fmt.Errorf("no running node is a %s (%s): name the node, or move this step to where there is a %[1]s", selector, describeRoles(run))
+		return raft.None, fmt.Errorf(
+			"no running node is a %s (%s): name the node, or move this step to where there is a %[1]s",
+			selector, describeRoles(run))
 	}
+}
+
+// classifyNodes returns the leader with the highest term (or nil), the followers and the crashed nodes. A learner is not
+// a follower, and a node in stopped is neither a leader nor a follower.
+func classifyNodes(state *trace.State, stopped raft.NodeSet) (leader *trace.NodeState, followers, down raft.NodeSet) {
+	for id := 1; id < len(state.Nodes); id++ {
+		switch n := &state.Nodes[id]; {
+		case !n.Up:
+			down = down.With(n.ID)
+		case stopped.Has(n.ID):
+			continue
+		case roleName(n) == followerSelector:
+			followers = followers.With(n.ID)
+		case n.Role == raft.Leader && (leader == nil || n.CurrentTerm > leader.CurrentTerm):
+			leader = n
+		}
+	}
+	return leader, followers, down
 }
 
 // describeRoles lists the role of each node at the end of run, for use in an error.

@@ -20,6 +20,9 @@ type outcome struct {
 	condition lateParser[[]Expectation] // nil if the key is absent or "none"
 }
 
+// isNone reports whether the key has the value "none".
+func (o outcome) isNone() bool { return o.stated && o.condition == nil }
+
 func (s *scenarioReader) parseOutcome(v yaml.Value) outcome {
 	o := outcome{at: v.At, size: len(v.String()), stated: true}
 	if !isKeyword(v, raft.None.String()) {
@@ -42,7 +45,9 @@ func (s *scenarioReader) parseRunCondition(v yaml.Value, what string) lateParser
 // expectations about responses and over time examine the events after event number since. The text
 // describes the first expectation that fails, or all expectations if they hold. A condition does
 // not hold if one of its node selectors matches no node.
-func (p *Player) evaluateCondition(condition lateParser[[]Expectation], run *sim.Run, resolve nodeResolver, since int) (holds bool, text string, err error) {
+func (p *Player) evaluateCondition(
+	condition lateParser[[]Expectation], run *sim.Run, resolve nodeResolver, since int,
+) (holds bool, text string, err error) {
 	expected, unresolved := condition(resolve)
 	if unresolved != nil {
 		return false, unresolved.Error(), nil
@@ -50,23 +55,24 @@ func (p *Player) evaluateCondition(condition lateParser[[]Expectation], run *sim
 	if err := p.chargeLookBack(run.Journal().Len() - since); err != nil {
 		return false, "", err
 	}
+
 	m := p.newEvalContext(run, since)
 	m.responses = &responseLog{}
 	for e := range m.journal.Events(since) {
-		if e.Kind != trace.Section {
+		if e.Kind != trace.Section { // The start of a section would clear the responses.
 			m.responses.recordResponse(m.journal, e)
 		}
 	}
+	results, err := p.evaluateExpectations(expected, m)
+
 	texts := make([]string, len(expected))
 	for i, e := range expected {
-		texts[i] = strings.Replace(e.Text, inThisSection, "", 1)
+		texts[i] = e.when.prefix() + strings.Replace(e.Text, inThisSection, "", 1)
 	}
-	results, err := p.evaluateExpectations(expected, m)
-	if i := slices.IndexFunc(results, func(r Result) bool { return !r.Held }); i >= 0 {
-		return false, fmt.Sprintf("expected %s%s; got %s", expected[i].when.prefix(), texts[i], results[i].Got), nil
-	}
-	for i, e := range expected {
-		texts[i] = e.when.prefix() + texts[i]
+	for i, result := range results { // There are no results after an error.
+		if !result.Held {
+			return false, fmt.Sprintf("expected %s; got %s", texts[i], result.Got), nil
+		}
 	}
 	return err == nil, strings.Join(texts, "; "), err
 }
@@ -80,31 +86,50 @@ type prediction struct {
 // scheduleOutcomes arranges for the outcomes of a question that has just been asked at the given
 // position to be checked, and warns about the answers that state no outcome.
 func (p *Player) scheduleOutcomes(at yaml.Position, q AskedQuestion) {
-	const notChecked = "the answer to this question is not checked against the run: "
-	const orNone = `, or add "outcome: none" to the question if it predicts nothing`
-	switch {
-	case q.outcome.stated && q.outcome.condition == nil:
-	case q.Choices != nil && !slices.ContainsFunc(q.Choices, func(c Choice) bool { return c.outcome.stated }):
-		p.addWarning(at, notChecked+`give each choice the "outcome" that would make it right, such as "outcome: {commit: {N-1: 2}}"`+orNone)
-	case q.Node != raft.None && !q.outcome.stated:
-		p.addWarning(at, notChecked+`add the "outcome" that makes a node the right answer, such as "outcome: {leaders: answer}"`+orNone)
-	case q.message != nil && !q.outcome.stated:
-		p.addWarning(at, notChecked+`add the "outcome" of delivering the right message, such as "outcome: {leaders: N-1}"`+orNone)
-	case q.message != nil:
+	if q.outcome.isNone() {
+		return
+	}
+	if advice := q.adviseOnMissingOutcome(); advice != "" {
+		p.addWarning(at, "the answer to this question is not checked against the run: %s, "+
+			`or add "outcome: none" to the question if it predicts nothing`, advice)
+		return
+	}
+	if q.message != nil {
 		p.checkMessageOutcome(q)
-	default:
-		for _, c := range q.Choices {
-			if !c.outcome.stated {
-				p.addWarning(c.outcome.at,
-					`this choice is not checked against the run: add the "outcome" that would make it right, or "outcome: none" if only its reasoning is wrong`)
-			}
-		}
-		if due, ok := p.findCheckPoint(q.checkAfter); ok {
-			p.predictions = append(p.predictions, prediction{q, due})
-		} else {
-			p.addFailure(at, "checkAfter is %d, but fewer steps follow the question: lower it", q.checkAfter)
+		return
+	}
+
+	for _, c := range q.Choices {
+		if !c.outcome.stated {
+			p.addWarning(c.outcome.at, "this choice is not checked against the run: "+
+				`add the "outcome" that would make it right, or "outcome: none" if only its reasoning is wrong`)
 		}
 	}
+
+	due, ok := p.findCheckPoint(q.checkAfter)
+	if !ok {
+		p.addFailure(at, "checkAfter is %d, but fewer steps follow the question: lower it", q.checkAfter)
+		return
+	}
+	p.predictions = append(p.predictions, prediction{AskedQuestion: q, due: due})
+}
+
+// hasChoiceOutcomes reports whether any choice has the key "outcome".
+func (q *Question) hasChoiceOutcomes() bool {
+	return slices.ContainsFunc(q.Choices, func(c Choice) bool { return c.outcome.stated })
+}
+
+// adviseOnMissingOutcome tells the author how to state an outcome for the answers of q. It returns "" if there is one.
+func (q *Question) adviseOnMissingOutcome() string {
+	switch {
+	case q.Choices != nil && !q.hasChoiceOutcomes():
+		return `give each choice the "outcome" that would make it right, such as "outcome: {commit: {N-1: 2}}"`
+	case q.Node != raft.None && !q.outcome.stated:
+		return `add the "outcome" that makes a node the right answer, such as "outcome: {leaders: answer}"`
+	case q.message != nil && !q.outcome.stated:
+		return `add the "outcome" of delivering the right message, such as "outcome: {leaders: N-1}"`
+	}
+	return ""
 }
 
 // findCheckPoint returns the value of [prediction.due] for the question that is being played. If
@@ -120,7 +145,8 @@ func (p *Player) findCheckPoint(actions int) (due int, ok bool) {
 				return i, true
 			}
 		case step.action.Do != sim.BeginSection:
-			if remaining--; remaining == 0 {
+			remaining--
+			if remaining == 0 {
 				return i + 1, true
 			}
 		}
@@ -130,53 +156,83 @@ func (p *Player) findCheckPoint(actions int) (due int, ok bool) {
 
 // checkDuePredictions checks the outcomes that are due at the player's position.
 func (p *Player) checkDuePredictions() {
-	p.predictions = slices.DeleteFunc(p.predictions, func(q prediction) bool {
-		if q.due > p.next {
-			return false
+	isDue := func(q prediction) bool { return q.due <= p.next }
+	for _, q := range p.predictions {
+		if isDue(q) {
+			p.checkPrediction(q.AskedQuestion)
 		}
-		when := fmt.Sprintf("after line %d (event %d)", p.lastLine, p.run.Journal().Len())
-		resolve := selectNodes(p.run)
-		for _, c := range q.Choices {
-			if c.outcome.condition != nil {
-				p.checkAnswer(q.AskedQuestion, answer{"“" + c.Text + "”", c.Correct, c.outcome}, when, p.run, resolve)
+	}
+	p.predictions = slices.DeleteFunc(p.predictions, isDue)
+}
+
+// checkPrediction checks every possible answer to a question with choices or about a node against the run so far.
+func (p *Player) checkPrediction(q AskedQuestion) {
+	when := fmt.Sprintf("after line %d (event %d)", p.lastLine, p.run.Journal().Len())
+	resolve := selectNodes(p.run)
+	for _, c := range q.Choices {
+		if c.outcome.condition != nil {
+			choice := answer{name: "“" + c.Text + "”", correct: c.Correct, outcome: c.outcome}
+			p.checkAnswer(q, choice, when, p.run, resolve)
+		}
+	}
+	if q.Node == raft.None {
+		return
+	}
+
+	// All nodes share one outcome, in which the selector "answer" stands for each of them in turn.
+	for id := raft.NodeID(1); int(id) <= p.run.Journal().TotalNodes(); id++ {
+		resolveWithAnswer := func(selector string) (raft.NodeID, error) {
+			if selector == answerSelector {
+				return id, nil
 			}
+			return resolve(selector)
 		}
-		for id := raft.NodeID(1); q.Node != raft.None && int(id) <= p.run.Journal().TotalNodes(); id++ {
-			p.checkAnswer(q.AskedQuestion, answer{id.String(), id == q.Node, q.outcome}, when, p.run, func(selector string) (raft.NodeID, error) {
-				if selector == answerSelector {
-					return id, nil
-				}
-				return resolve(selector)
-			})
-		}
-		return true
-	})
+		node := answer{name: id.String(), correct: id == q.Node, outcome: q.outcome}
+		p.checkAnswer(q, node, when, p.run, resolveWithAnswer)
+	}
 }
 
 // checkMessageOutcome delivers each pending message in a separate copy of the run, and checks that
 // only the correct message leads to the question's outcome.
 func (p *Player) checkMessageOutcome(q AskedQuestion) {
 	for _, m := range pendingMessages(p.run.Journal().Last()) {
-		err := p.chargeLookBack(4*q.Event + q.outcome.size) // each copy replays and checks the run, and parses the outcome
-		var fork *sim.Run
-		if err == nil {
-			fork, err = p.run.Fork(q.Event)
-		}
+		fork, err := p.forkAtQuestion(q)
 		if err != nil {
 			p.addFailure(q.outcome.at, "the outcome cannot be checked: %s", err)
 			return
 		}
-		deliver := sim.Action{Do: sim.Deliver, Message: m.ID}
-		err = fork.Apply(deliver)
-		if err == nil && fork.Journal().Last().FindPending(m.ID) != nil { // the first action only sent the message from its outbox
-			err = fork.Apply(deliver)
-		}
-		if a := (answer{describeMessage(m.Message), m.ID == q.Message, q.outcome}); err == nil {
+
+		a := answer{name: describeMessage(m.Message), correct: m.ID == q.Message, outcome: q.outcome}
+		err = deliverToReceiver(fork, m.ID)
+		if err == nil {
 			p.checkAnswer(q, a, "after its delivery", fork, selectNodes(fork))
 		} else if a.correct {
-			p.addFailure(q.outcome.at, "the answer %s is marked as correct, but it cannot be delivered: %s", a.name, err)
+			p.addFailure(q.outcome.at, "the answer %s is marked as correct, but it cannot be delivered: %s",
+				a.name, err)
 		}
 	}
+}
+
+// forkAtQuestion returns a copy of the run that ends where q is asked, and counts its cost against maxLookBackEvents.
+func (p *Player) forkAtQuestion(q AskedQuestion) (*sim.Run, error) {
+	// Each copy replays and checks the run, and parses the outcome.
+	const costPerEvent = 4
+	if err := p.chargeLookBack(costPerEvent*q.Event + q.outcome.size); err != nil {
+		return nil, err
+	}
+	return p.run.Fork(q.Event)
+}
+
+// deliverToReceiver delivers a pending message, even if it is still in its sender's outbox.
+func deliverToReceiver(run *sim.Run, id trace.MessageID) error {
+	deliver := sim.Action{Do: sim.Deliver, Message: id}
+	if err := run.Apply(deliver); err != nil {
+		return err
+	}
+	if run.Journal().Last().FindPending(id) != nil { // The first action only sent the message from its outbox.
+		return run.Apply(deliver)
+	}
+	return nil
 }
 
 // answer is one possible answer to a question: a choice, a node or a message.
@@ -189,12 +245,15 @@ type answer struct {
 // checkAnswer records a failure if the outcome of a correct answer does not hold at the end of run,
 // or if the outcome of an incorrect answer does. The when argument describes that point of the run.
 func (p *Player) checkAnswer(q AskedQuestion, a answer, when string, run *sim.Run, resolve nodeResolver) {
-	switch holds, text, err := p.evaluateCondition(a.outcome.condition, run, resolve, q.Event); {
+	holds, text, err := p.evaluateCondition(a.outcome.condition, run, resolve, q.Event)
+	switch {
 	case err != nil:
 		p.addFailure(a.outcome.at, "the outcome cannot be checked: %s", err)
 	case a.correct && !holds:
-		p.addFailure(a.outcome.at, "the answer %s is marked as correct, but its outcome does not hold %s: %s", a.name, when, text)
+		p.addFailure(a.outcome.at, "the answer %s is marked as correct, but its outcome does not hold %s: %s",
+			a.name, when, text)
 	case !a.correct && holds:
-		p.addFailure(a.outcome.at, "the answer %s is marked as incorrect, but its outcome holds %s: %s", a.name, when, text)
+		p.addFailure(a.outcome.at, "the answer %s is marked as incorrect, but its outcome holds %s: %s",
+			a.name, when, text)
 	}
 }

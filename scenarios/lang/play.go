@@ -18,21 +18,22 @@ import (
 // Player plays a scenario step by step. The caller may stop at any point and continue the run with
 // its own actions. A Player is not safe for concurrent use.
 type Player struct {
-	scenario      *Scenario
-	run           *sim.Run
-	checker       *invariant.Checker
-	checked       int // number of events passed to the checker
-	steps         []Step
-	sections      []int
-	next          int    // index in steps of the step to play next, or of the repeat step that is being played
-	loops         []loop // the repeat steps that are being played, outermost first
-	lastLine      int    // line of the last step that was played, not counting the start of a section
-	results       []Result
-	asked         []AskedQuestion
-	predictions   []prediction
-	tasks         []ReachedTask
-	solution      *solutionCheck // evaluates the solution that is being played, or nil
-	otherFailures []failure      // failures other than those of expectations and invariants, such as a wrong answer to a question
+	scenario    *Scenario
+	run         *sim.Run
+	checker     *invariant.Checker
+	checked     int // number of events passed to the checker
+	steps       []Step
+	sections    []int
+	next        int    // index in steps of the step to play next, or of the repeat step that is being played
+	loops       []loop // the repeat steps that are being played, outermost first
+	lastLine    int    // line of the last step that was played, not counting the start of a section
+	results     []Result
+	asked       []AskedQuestion
+	predictions []prediction
+	tasks       []ReachedTask
+	solution    *solutionCheck // evaluates the solution that is being played, or nil
+	// otherFailures holds failures other than those of expectations and invariants, such as a wrong answer to a question.
+	otherFailures []failure
 	warnings      []ParseError
 
 	unmatched  []Highlight // the current section's highlights that have marked nothing so far
@@ -43,7 +44,7 @@ type Player struct {
 	reported    map[resultKey]bool     // the results of repeated expectations that are in results
 
 	stepStart, sectionStart int // number of journal events before the last action step, and before the current section
-	lookBackEvents          int // number of past events that expectations have examined so far, limited by maxLookBackEvents
+	lookBackEvents          int // number of past events that expectations have examined; see maxLookBackEvents
 
 	timingAt     yaml.Position // where the current settings were last changed, or zero if their timing has been checked
 	timingChecks int
@@ -60,9 +61,19 @@ func (s *Scenario) NewPlayer() (*Player, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Player{scenario: s, run: run, checker: invariant.NewChecker(s.Config.Nodes), stepStart: run.Journal().Len(), sectionStart: run.Journal().Len()}
+
+	p := &Player{
+		scenario:     s,
+		run:          run,
+		checker:      invariant.NewChecker(s.Config.Nodes),
+		actionSteps:  map[int]*Step{},
+		effective:    map[yaml.Position]bool{},
+		reported:     map[resultKey]bool{},
+		stepStart:    run.Journal().Len(),
+		sectionStart: run.Journal().Len(),
+		timingAt:     s.timingAt,
+	}
 	p.steps, p.sections = s.Steps()
-	p.actionSteps, p.effective, p.reported, p.timingAt = map[int]*Step{}, map[yaml.Position]bool{}, map[resultKey]bool{}, s.timingAt
 	p.enterLoops()
 	p.checkNewEvents()
 	return p, nil
@@ -147,10 +158,13 @@ func (p *Player) OmitNextSection() {
 // performed, Step returns an [ErrorList] with the step's position and does not advance. A policy
 // with nothing to do is not an error, and a question or a task never blocks.
 func (p *Player) Step() ([]Result, error) {
-	var results []Result
 	step, err := p.resolveNextStep()
+	if err != nil {
+		return nil, p.stepError(step, err)
+	}
+
+	var results []Result
 	switch {
-	case err != nil:
 	case step.Question != nil:
 		p.recordQuestion(step)
 	case step.Task != nil:
@@ -161,21 +175,33 @@ func (p *Player) Step() ([]Result, error) {
 		err = p.performActions(step)
 	}
 	if err != nil {
-		text := fmt.Sprintf("%s: %s", step.Text, err)
-		if len(p.loops) > 0 {
-			text += " (in " + p.Repetition() + ")"
-		}
-		return nil, ErrorList{{p.scenario.File, step.Line, step.Column, text}}
+		return nil, p.stepError(step, err)
 	}
+
+	p.finishStep(step)
+	return results, nil
+}
+
+// stepError returns err with the position, the text and the current repetition of the step that caused it.
+func (p *Player) stepError(step *Step, err error) error {
+	text := fmt.Sprintf("%s: %s", step.Text, err)
+	if len(p.loops) > 0 {
+		text += " (in " + p.Repetition() + ")"
+	}
+	return ErrorList{{File: p.scenario.File, Line: step.Line, Column: step.Column, Text: text}}
+}
+
+// finishStep moves past step, which has just been played, and makes the checks that are then due.
+func (p *Player) finishStep(step *Step) {
 	if p.solution != nil {
 		p.solution.recordStep(step, p)
 	}
-	p.lastLine = cmp.Or(step.Line, p.lastLine)
+	p.lastLine = cmp.Or(step.Line, p.lastLine) // The start of a section has no line.
+
 	section := p.sections[p.next]
 	p.advance()
-	p.checkHighlights(section, step.action.Do == sim.BeginSection, step.Question != nil || step.Task != nil)
+	p.checkHighlights(section, step.action.Do == sim.BeginSection, step.isExercise())
 	p.checkDuePredictions()
-	return results, nil
 }
 
 // performActions applies the actions of step, which is the next step, to the run.
@@ -183,15 +209,18 @@ func (p *Player) performActions(step *Step) error {
 	if n := p.run.Journal().Len(); n > MaxEvents {
 		return fmt.Errorf("the run has %d events (a scenario may have at most %d)", n, MaxEvents)
 	}
+
 	// The step selects all of its messages before it acts, so that [Player.NextActions] can predict its actions.
 	parts := step.split()
 	actions := make([][]sim.Action, len(parts))
 	for i := range parts {
 		var err error
-		if actions[i], err = parts[i].actionsOfPart(p.run.Journal().Last()); err != nil {
+		actions[i], err = parts[i].actionsOfPart(p.run.Journal().Last())
+		if err != nil {
 			return fmt.Errorf("%w%s", p.explainError(&parts[i], err), parts[i].listItem)
 		}
 	}
+
 	p.stepStart = p.run.Journal().Len()
 	if step.action.Do == sim.BeginSection {
 		p.sectionStart = p.stepStart
@@ -206,33 +235,47 @@ func (p *Player) performActions(step *Step) error {
 
 // applyActions applies the actions of step, which is a part of the next step, to the run.
 func (p *Player) applyActions(step *Step, actions []sim.Action) error {
-	before, start := p.probeEffect(step), p.run.Cluster().Now()
+	before := p.probeEffect(step)
+	startTime := p.run.Cluster().Now()
 	for _, a := range actions {
-		n := p.run.ActionCount()
-		if n >= MaxSteps {
-			return fmt.Errorf("the run has reached the limit of %d actions", n)
-		}
-		stopped := false
-		err := p.run.ApplyWhile(a, func() bool {
-			stopped = p.Continue != nil && !p.Continue()
-			return !stopped
-		})
-		p.checkNewEvents()
-		if err == nil {
-			p.actionSteps[n+1] = p.nextStep()
-		}
-		switch {
-		case errors.Is(err, sim.ErrNothingToDo):
-		case err != nil:
-			return p.explainError(step, err)
-		case stopped:
-			return errors.New("the run is too long to be played here")
-		case step.maxMoves > 0 && p.run.Journal().Event(p.run.Journal().Len()).Move >= step.maxMoves:
-			return fmt.Errorf("still running after %d moves: add count or until, or wait for a shorter time", step.maxMoves)
+		if err := p.applyAction(step, a); err != nil {
+			return err
 		}
 	}
+
 	p.warnIfNoEffect(step, before)
-	p.warnAboutTiming(step, start)
+	p.warnAboutTiming(step, startTime)
+	return nil
+}
+
+// applyAction applies one action of step to the run, within the scenario's limits. A policy that has nothing to do is not an error.
+func (p *Player) applyAction(step *Step, a sim.Action) error {
+	actionCount := p.run.ActionCount()
+	if actionCount >= MaxSteps {
+		return fmt.Errorf("the run has reached the limit of %d actions", actionCount)
+	}
+
+	isAborted := false
+	err := p.run.ApplyWhile(a, func() bool {
+		isAborted = p.Continue != nil && !p.Continue()
+		return !isAborted
+	})
+	p.checkNewEvents()
+	if errors.Is(err, sim.ErrNothingToDo) {
+		return nil
+	}
+	if err != nil {
+		return p.explainError(step, err)
+	}
+	p.actionSteps[actionCount+1] = p.nextStep()
+
+	if isAborted {
+		return errors.New("the run is too long to be played here")
+	}
+	j := p.run.Journal()
+	if step.maxMoves > 0 && j.Event(j.Len()).Move >= step.maxMoves {
+		return fmt.Errorf("still running after %d moves: add count or until, or wait for a shorter time", step.maxMoves)
+	}
 	return nil
 }
 
@@ -255,6 +298,7 @@ func (s Step) actionsOfPart(state *trace.State) ([]sim.Action, error) {
 	if !isAction || s.omitted {
 		return nil, nil
 	}
+
 	a := s.action
 	if s.after != nil {
 		ids, err := s.after.findMessages(state)
@@ -266,6 +310,7 @@ func (s Step) actionsOfPart(state *trace.State) ([]sim.Action, error) {
 	if s.message == nil {
 		return []sim.Action{a}, nil
 	}
+
 	ids, err := s.message.findMessages(state)
 	if err != nil {
 		return nil, err
@@ -291,7 +336,8 @@ func (p *Player) stepIfAllowed() error {
 
 // recordQuestion records the question of step, or a failure if its answer does not exist.
 func (p *Player) recordQuestion(step *Step) {
-	state, at := p.run.Journal().Last(), step.position()
+	state := p.run.Journal().Last()
+	at := step.position()
 	asked, err := step.Question.resolveAnswer(state)
 	if err != nil {
 		if len(p.otherFailures) < maxErrors { // explaining the error can take a scan of the whole journal
@@ -330,37 +376,57 @@ type resultKey struct {
 func (p *Player) checkExpectations(step *Step) ([]Result, error) {
 	m := p.newEvalContext(p.run, p.stepStart)
 	results, err := p.evaluateExpectations(step.Expect, m)
-	if len(p.loops) > 0 && err == nil {
-		if m.responses != nil { // every repetition collects the responses of the whole section
+	if err != nil {
+		return nil, err
+	}
+
+	if len(p.loops) > 0 {
+		if m.responses != nil { // Every repetition collects the responses of the whole section.
 			if err := p.chargeLookBack(m.state.Seq - p.sectionStart); err != nil {
 				return nil, err
 			}
 		}
-		var fresh []Result
-		for i, r := range results {
-			key := resultKey{step.position(), i, r.Held}
-			if p.reported[key] || r.Held && p.reported[resultKey{key.step, i, false}] {
-				continue
-			}
-			if p.reported[key] = true; !r.Held {
-				r.Got += " (in " + p.Repetition() + ")"
-			}
-			fresh = append(fresh, r)
-		}
-		results = fresh
+		results = p.takeUnreported(step, results)
 	}
 	p.results = append(p.results, results...)
-	return results, err
+	return results, nil
+}
+
+// takeUnreported returns the results of a repeated step that are an expectation's first result or its first failure, and
+// marks them as reported.
+func (p *Player) takeUnreported(step *Step, results []Result) (fresh []Result) {
+	for i, r := range results {
+		key := resultKey{step: step.position(), index: i, held: r.Held}
+		failureKey := resultKey{step: step.position(), index: i, held: false}
+		if p.reported[key] || p.reported[failureKey] {
+			continue
+		}
+
+		p.reported[key] = true
+		if !r.Held {
+			r.Got += " (in " + p.Repetition() + ")"
+		}
+		fresh = append(fresh, r)
+	}
+	return fresh
 }
 
 // newEvalContext returns the context for evaluating expectations at the end of run, with a default
 // time window that starts after event number since.
 func (p *Player) newEvalContext(run *sim.Run, since int) *evalContext {
-	j, checker := run.Journal(), p.checker
-	if run != p.run {
+	j := run.Journal()
+	checker := p.checker
+	if run != p.run { // The player's checker has not seen the events of a fork.
 		checker = invariant.CheckJournal(j)
 	}
-	return &evalContext{state: j.Last(), journal: j, since: since, violations: checker.Violations(), cluster: run.Cluster(), yieldFunc: p.run.Cluster().Yield}
+	return &evalContext{
+		state:      j.Last(),
+		journal:    j,
+		since:      since,
+		violations: checker.Violations(),
+		cluster:    run.Cluster(),
+		yieldFunc:  p.run.Cluster().Yield,
+	}
 }
 
 // evaluateExpectations returns the results of the given expectations in m. It returns an error if
@@ -374,10 +440,12 @@ func (p *Player) evaluateExpectations(expected []Expectation, m *evalContext) ([
 			continue
 		}
 		m.yield()
-		if r.Held = r.holds(m); !r.Held {
+		r.Held = r.holds(m)
+		if !r.Held {
 			r.Got = r.describeFailure(m)
 		}
 	}
+
 	if err := p.evaluateTemporal(results, m); err != nil {
 		return nil, err
 	}
@@ -414,20 +482,24 @@ func (p *Player) FailedAt() int {
 // does not expect. The front end searches failure messages for it.
 const UnexpectedViolation = "unexpected invariant violation"
 
+// failures is like [Player.Failures], but includes the event of each failure.
 func (p *Player) failures() []failure {
+	file := p.scenario.File
 	var out []failure
 	for _, r := range p.results {
 		if !r.Held {
-			out = append(out, failure{r.Event, fmt.Sprintf("%s:%d:%d: expected after event %d: %s; got %s",
-				p.scenario.File, r.Line, r.Column, r.Event, elideMiddle(r.Text, maxFailureBytes), r.Got)})
+			text := fmt.Sprintf("%s:%d:%d: expected after event %d: %s; got %s",
+				file, r.Line, r.Column, r.Event, elideMiddle(r.Text, maxFailureBytes), r.Got)
+			out = append(out, failure{event: r.Event, text: text})
 		}
 	}
 	out = append(out, p.otherFailures...)
+
 	for _, v := range p.scenario.UnexpectedViolations(p.checker.Violations()) {
-		out = append(out, failure{v.Event, fmt.Sprintf("%s: %s: %s", p.scenario.File, UnexpectedViolation, v)})
+		out = append(out, failure{event: v.Event, text: fmt.Sprintf("%s: %s: %s", file, UnexpectedViolation, v)})
 	}
 	if fault := p.checker.Fault(); fault != nil {
-		out = append(out, failure{fault.Event, fmt.Sprintf("%s: %s", p.scenario.File, fault)})
+		out = append(out, failure{event: fault.Event, text: fmt.Sprintf("%s: %s", file, fault)})
 	}
 	return out
 }
@@ -445,7 +517,7 @@ func (s *Scenario) ExpectedViolations() (expected []invariant.Invariant) {
 		for _, e := range step.Expect {
 			expected = append(expected, e.invariants...)
 		}
-		if step.Task != nil && step.repeat == nil {
+		if step.Task != nil && step.repeat == nil { // A task occurs twice: as a whole, and as its start.
 			expected = append(expected, step.Task.invariantsToViolate()...)
 		}
 	}
@@ -458,7 +530,8 @@ func (s *Scenario) UnexpectedViolations(violations []invariant.Violation) []inva
 	if s.Challenge != nil && s.IsLastRun() {
 		expected = append(expected, s.Challenge.invariantsToViolate()...)
 	}
-	return slices.DeleteFunc(slices.Clone(violations), func(v invariant.Violation) bool { return slices.Contains(expected, v.Invariant) })
+	isExpected := func(v invariant.Violation) bool { return slices.Contains(expected, v.Invariant) }
+	return slices.DeleteFunc(slices.Clone(violations), isExpected)
 }
 
 // Untitled returns a placeholder scenario for a run that was not started from a scenario.
@@ -471,27 +544,39 @@ const DefaultTitle = "A Raft run"
 
 // ExportDocument combines run with the scenario's title, description and section texts for export.
 func (s *Scenario) ExportDocument(run *sim.Run) export.Document {
-	d := export.Document{Title: s.Title, About: s.Description, BehaviorVersion: sim.LatestVersion().Version,
-		Config: sim.SettingsOf(run.Config()), Actions: run.Actions(), Journal: run.Journal(),
-		Setup: DescribeSetup(run.Config()), EndsWithSetup: s.hasExercise()}
-	for _, part := range s.OwnSections() {
-		if part.Title != "" {
-			section := export.Section{Title: part.Title, Prose: part.Text, Uses: part.Uses, Tests: part.Tests}
-			if part.Fix != nil {
-				section.Fix = part.Fix.Text
-			}
-			for _, step := range part.Steps {
-				if step.Question != nil {
-					section.Questions = append(section.Questions, step.Question.promptWithLogs()+step.Question.listChoices())
-				}
-				if step.Task != nil {
-					section.Tasks = append(section.Tasks, step.Task.Goal)
-				}
-			}
-			d.Sections = append(d.Sections, section)
+	document := export.Document{
+		Title:           s.Title,
+		About:           s.Description,
+		BehaviorVersion: sim.LatestVersion().Version,
+		Config:          sim.SettingsOf(run.Config()),
+		Actions:         run.Actions(),
+		Journal:         run.Journal(),
+		Setup:           DescribeSetup(run.Config()),
+		EndsWithSetup:   s.hasExercise(),
+	}
+	for _, section := range s.OwnSections() {
+		if section.Title != "" {
+			document.Sections = append(document.Sections, exportSection(section))
 		}
 	}
-	return d
+	return document
+}
+
+// exportSection returns the texts of a section for a document, with its questions and tasks but not their answers.
+func exportSection(section Section) export.Section {
+	out := export.Section{Title: section.Title, Prose: section.Text, Uses: section.Uses, Tests: section.Tests}
+	if section.Fix != nil {
+		out.Fix = section.Fix.Text
+	}
+	for _, step := range section.Steps {
+		if step.Question != nil {
+			out.Questions = append(out.Questions, step.Question.promptWithLogs()+step.Question.listChoices())
+		}
+		if step.Task != nil {
+			out.Tasks = append(out.Tasks, step.Task.Goal)
+		}
+	}
+	return out
 }
 
 // hasExercise reports whether the scenario asks the reader for an answer, which its rules could give away.
@@ -499,8 +584,9 @@ func (s *Scenario) hasExercise() bool {
 	if s.Challenge != nil || s.fixSection() >= 0 {
 		return true
 	}
-	isExercise := func(step Step) bool { return step.Question != nil || step.Task != nil }
-	return slices.ContainsFunc(s.Sections, func(part Section) bool { return slices.ContainsFunc(part.Steps, isExercise) })
+	return slices.ContainsFunc(s.Sections, func(section Section) bool {
+		return slices.ContainsFunc(section.Steps, Step.isExercise)
+	})
 }
 
 // DescribeSetup returns the implementation and the rules of c for a document. Like a share link, it
@@ -511,11 +597,14 @@ func DescribeSetup(c sim.Config) export.Setup {
 	if !c.Capabilities().Rules {
 		return setup
 	}
+
 	profile, err := raft.ProfileByName(settings.Profile)
 	if err != nil { // The settings omit the name of the default profile.
 		profile = raft.Profiles[0]
 	}
-	setup.Profile, setup.RuleChanges = profile.Name, export.DiffRules(profile.Rules, c.Rules)
+	setup.Profile = profile.Name
+	setup.RuleChanges = export.DiffRules(profile.Rules, c.Rules)
+
 	setup.Overrides = map[raft.NodeID]export.RuleChanges{}
 	for id, node := range c.Overrides {
 		if node != (sim.NodeConfig{}) {

@@ -22,24 +22,32 @@ func (q quantity) contains(n uint64) bool { return q.min <= n && n <= q.max }
 // quantityFromText parses "2", "at least 2", "at most 5" or "2-5". It reports false if text is
 // malformed or a number is outside the range from low to high.
 func quantityFromText(text string, low, high uint64) (q quantity, ok bool) {
+	parseBound := func(number string) (uint64, bool) {
+		n, err := strconv.ParseUint(strings.TrimSpace(number), 10, 64)
+		return n, err == nil && low <= n && n <= high
+	}
+
 	q = quantity{max: math.MaxUint64, text: text}
-	number := func(text string, sets ...*uint64) bool {
-		n, err := strconv.ParseUint(strings.TrimSpace(text), 10, 64)
-		for _, bound := range sets {
-			*bound = n
+	if lower, found := strings.CutPrefix(text, "at least "); found {
+		q.min, ok = parseBound(lower)
+		return q, ok
+	}
+	if upper, found := strings.CutPrefix(text, "at most "); found {
+		q.max, ok = parseBound(upper)
+		return q, ok
+	}
+	if lower, upper, isRange := strings.Cut(text, "-"); isRange {
+		q.min, ok = parseBound(lower)
+		if !ok {
+			return q, false
 		}
-		return err == nil && low <= n && n <= high
+		q.max, ok = parseBound(upper)
+		return q, ok && q.min <= q.max
 	}
-	if lower, ok := strings.CutPrefix(text, "at least "); ok {
-		return q, number(lower, &q.min)
-	}
-	if upper, ok := strings.CutPrefix(text, "at most "); ok {
-		return q, number(upper, &q.max)
-	}
-	if from, to, isRange := strings.Cut(text, "-"); isRange {
-		return q, number(from, &q.min) && number(to, &q.max) && q.min <= q.max
-	}
-	return q, number(text, &q.min, &q.max)
+
+	q.min, ok = parseBound(text)
+	q.max = q.min
+	return q, ok
 }
 
 // parseQuantity parses a quantity whose numbers are in the range from low to high.

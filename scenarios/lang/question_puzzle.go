@@ -22,6 +22,7 @@ var errPuzzlesTooHard = errors.New("the scenario's puzzles take too long to solv
 
 // askPuzzle is like [puzzle.Ask], but it aborts the solver when the scenario exceeds maxPuzzleWork.
 func (s *scenarioReader) askPuzzle(p puzzle.Puzzle, topic string, entry puzzle.Cell) (quiz puzzle.Quiz, err error) {
+	// The yield function has no result, so it can stop the solver only by panicking.
 	defer func() {
 		if cause := recover(); cause == errPuzzlesTooHard {
 			err = errPuzzlesTooHard
@@ -29,8 +30,10 @@ func (s *scenarioReader) askPuzzle(p puzzle.Puzzle, topic string, entry puzzle.C
 			panic(cause)
 		}
 	}()
+
 	return puzzle.Ask(p, topic, entry, func() {
-		if s.puzzleWork++; s.puzzleWork > maxPuzzleWork {
+		s.puzzleWork++
+		if s.puzzleWork > maxPuzzleWork {
 			panic(errPuzzlesTooHard)
 		}
 	})
@@ -77,10 +80,13 @@ func (s *scenarioReader) solvePuzzleQuestion(v yaml.Value, q *Question, entry pu
 		}
 	}
 	if q.Topic == "" {
-		s.addError(v.At, "the question about a puzzle has no \"ask\": add one of %s", strings.Join(puzzle.QuizTopics, ", "))
+		s.addError(v.At, "the question about a puzzle has no \"ask\": add one of %s",
+			strings.Join(puzzle.QuizTopics, ", "))
 		return
 	}
-	if s.puzzles++; s.puzzles > maxPuzzleQuestions {
+
+	s.puzzles++
+	if s.puzzles > maxPuzzleQuestions {
 		s.addError(v.At, "the scenario has more than %d questions about puzzles: split it", maxPuzzleQuestions)
 		return
 	}
@@ -89,6 +95,7 @@ func (s *scenarioReader) solvePuzzleQuestion(v yaml.Value, q *Question, entry pu
 		s.addError(v.At, "%v", err)
 		return
 	}
+
 	q.Prompt = cmp.Or(q.Prompt, quiz.Prompt)
 	q.outcome.stated = true // The question predicts nothing about the run.
 	for _, c := range quiz.Choices {
@@ -101,11 +108,17 @@ func (q *Question) promptWithLogs() string {
 	if q.Puzzle == nil {
 		return q.Prompt
 	}
+
+	blankZeroTerms := strings.NewReplacer(" 0", " _", "[0", "[_")
 	var logs []string
 	for i, log := range q.Puzzle.Logs {
 		if id := raft.NodeID(i + 1); !q.Puzzle.Unspecified.Has(id) {
-			logs = append(logs, fmt.Sprintf("%v `%v`", id, strings.NewReplacer(" 0", " _", "[0", "[_").Replace(fmt.Sprint(log))))
+			terms := blankZeroTerms.Replace(fmt.Sprint(log))
+			logs = append(logs, fmt.Sprintf("%v `%v`", id, terms))
 		}
 	}
-	return strings.TrimSpace(fmt.Sprintf("%s The entries have these terms: %s. %s", q.Prompt, strings.Join(logs, ", "), q.Puzzle.DescribeSettings()))
+
+	prompt := fmt.Sprintf("%s The entries have these terms: %s. %s",
+		q.Prompt, strings.Join(logs, ", "), q.Puzzle.DescribeSettings())
+	return strings.TrimSpace(prompt)
 }

@@ -33,6 +33,8 @@ func (m ParseError) Error() string {
 	return fmt.Sprintf("%s:%d:%d: %s", m.File, m.Line, m.Column, m.Text)
 }
 
+func (m ParseError) position() yaml.Position { return yaml.Position{Line: m.Line, Column: m.Column} }
+
 // ErrorList holds up to 20 errors of one scenario file, in file order.
 type ErrorList []ParseError
 
@@ -86,7 +88,8 @@ func elideMiddle(text string, limit int) string {
 // parseYAML parses src as YAML. After a syntax or size error it returns an empty document.
 func (r *yamlReader) parseYAML(src []byte) yaml.Document {
 	if limit := cmp.Or(r.maxSize, MaxSize); len(src) > limit {
-		r.addError(yaml.Position{Line: 1, Column: 1}, "the file has %d bytes (a scenario may have at most %d)", len(src), limit)
+		start := yaml.Position{Line: 1, Column: 1}
+		r.addError(start, "the file has %d bytes (a scenario may have at most %d)", len(src), limit)
 		return yaml.Document{}
 	}
 	document, err := yaml.Parse(src)

@@ -11,8 +11,9 @@ import (
 // repetition is the content of a repeat step.
 type repetition struct {
 	steps []Step
-	count int                       // maximum number of times that the steps are played
-	until lateParser[[]Expectation] // ends the repetition early if it holds after the last of the steps; nil if there is no condition
+	count int // maximum number of times that the steps are played
+	// until ends the repetition early if it holds after the last of the steps. It is nil if there is no condition.
+	until lateParser[[]Expectation]
 }
 
 // bytesPerStep is the length of repeated text that counts as one more step. A step with node
@@ -22,17 +23,51 @@ const bytesPerStep = 256
 // parseRepeat parses the value of a repeat step. It counts the steps against [MaxSteps] as if every
 // repetition were written out, so nested repeats cannot exceed the limit.
 func (s *scenarioReader) parseRepeat(v yaml.Value) *repetition {
+	stepsBefore := s.steps
+	expectationsBefore := s.expectations
+	errorsBefore := len(s.errs)
+	r := s.parseRepeatKeys(v)
+	if len(s.errs) > errorsBefore {
+		return r
+	}
+
+	// Each expectation counts as a step, because one expect step can hold thousands of them.
+	newSteps := s.steps - stepsBefore
+	newExpectations := s.expectations - expectationsBefore
+	stepsPerRepetition := newSteps + newExpectations + len(v.String())/bytesPerStep
+	totalSteps := int64(stepsBefore) + int64(stepsPerRepetition)*int64(r.count)
+
+	switch {
+	case r.count == 0:
+		s.addError(v.At, `repeat needs the key "count", which is the maximum number of repetitions`)
+	case len(r.steps) == 0:
+		s.addError(v.At, `repeat needs the key "steps" with at least one step`)
+	case totalSteps > MaxSteps:
+		s.addError(v.At,
+			"with every repetition written out, the scenario counts as %d steps up to here (maximum %d): lower the count",
+			totalSteps, MaxSteps)
+	default:
+		s.steps = int(totalSteps)
+		s.expectations = expectationsBefore // s.steps now includes the new ones.
+	}
+	return r
+}
+
+// parseRepeatKeys parses the keys of a repeat step, and reports the steps that cannot be repeated.
+func (s *scenarioReader) parseRepeatKeys(v yaml.Value) *repetition {
 	r := &repetition{}
 	var until yaml.Value
-	stepsBefore, expectationsBefore, errsBefore := s.steps, s.expectations, len(s.errs)
 	s.parseMapping(v, "repeat",
 		keySpec{"count", func(v yaml.Value) { r.count = int(s.parseUint(v, 1, MaxSteps)) }},
 		keySpec{"until", deferParse(&until, func(v yaml.Value) { s.parseRunCondition(v, "the condition of repeat") })},
 		keySpec{"steps", func(v yaml.Value) { r.steps = s.parseSteps(v) }})
 	markRequired(v, "count", "steps")
-	if v.FindField("until") != nil { // parse the condition last, so that it can name nodes that the steps add to the cluster
+
+	// Parse the condition last, so that it can name nodes that the steps add to the cluster.
+	if v.FindField("until") != nil {
 		r.until = s.parseRunCondition(until, "the condition of repeat")
 	}
+
 	for _, step := range r.steps {
 		if step.Question != nil {
 			s.addError(step.position(), "a question cannot be repeated: move it before or after the repeat step")
@@ -40,20 +75,6 @@ func (s *scenarioReader) parseRepeat(v yaml.Value) *repetition {
 		if step.Task != nil {
 			s.addError(step.position(), "a task cannot be repeated: move it before or after the repeat step")
 		}
-	}
-	// Each expectation counts as a step, because one expect step can hold thousands of them.
-	size := int64(s.steps-stepsBefore+s.expectations-expectationsBefore+len(v.String())/bytesPerStep) * int64(r.count)
-	switch {
-	case len(s.errs) > errsBefore:
-	case r.count == 0:
-		s.addError(v.At, "repeat needs the key \"count\", which is the maximum number of repetitions")
-	case len(r.steps) == 0:
-		s.addError(v.At, "repeat needs the key \"steps\" with at least one step")
-	case int64(stepsBefore)+size > MaxSteps:
-		s.addError(v.At, "with every repetition written out, the scenario counts as %d steps up to here (maximum %d): lower the count",
-			int64(stepsBefore)+size, MaxSteps)
-	default:
-		s.steps, s.expectations = stepsBefore+int(size), expectationsBefore
 	}
 	return r
 }
@@ -105,18 +126,25 @@ func (p *Player) enterLoops() {
 // advance moves the player past the step that it has just played.
 func (p *Player) advance() {
 	defer p.enterLoops()
-	for ; len(p.loops) > 0; p.loops = p.loops[:len(p.loops)-1] {
+
+	// Leave each loop that has ended, innermost first.
+	for len(p.loops) > 0 {
 		l := &p.loops[len(p.loops)-1]
-		if l.next++; l.next < len(l.step.repeat.steps) {
+		l.next++
+		if l.next < len(l.step.repeat.steps) {
 			return
 		}
 		if p.shouldRepeat(l) {
-			l.number, l.next, l.start = l.number+1, 0, p.run.Journal().Len()
+			l.number++
+			l.next = 0
+			l.start = p.run.Journal().Len()
 			return
 		}
+
 		if l.step.Task != nil {
 			p.endTask()
 		}
+		p.loops = p.loops[:len(p.loops)-1]
 	}
 	p.next++
 }
@@ -127,11 +155,13 @@ func (p *Player) shouldRepeat(l *loop) bool {
 	if r.until == nil {
 		return l.number < r.count
 	}
+
 	holds, actual, err := p.evaluateCondition(r.until, p.run, selectNodes(p.run), l.start)
 	switch {
 	case err != nil:
 		p.addFailure(l.step.position(), "the condition of repeat cannot be checked: %s", err)
 	case holds:
+		return false
 	case l.number < r.count:
 		return true
 	default:
@@ -144,7 +174,7 @@ func (p *Player) shouldRepeat(l *loop) bool {
 // starting with the outermost. It returns "" if the next step is neither repeated nor part of a task's solution.
 func (p *Player) Repetition() string {
 	if len(p.loops) > 0 && p.loops[0].step.Task != nil {
-		if p.loops[0].next == 0 {
+		if p.loops[0].next == 0 { // The start of the task precedes its solution.
 			return ""
 		}
 		return "the task's solution"

@@ -13,32 +13,43 @@ import (
 // withRequirements wraps add so that each predicate first gets the [invariant.Requirements] that follow
 // from its key and value. The predicate must imply that at least one node has that value. subject is
 // that node.
-func (s *scenarioReader) withRequirements(add addExpectationFunc, key string, subject invariant.Subject) addExpectationFunc {
+func (s *scenarioReader) withRequirements(
+	add addExpectationFunc, key string, subject invariant.Subject,
+) addExpectationFunc {
 	return func(v yaml.Value, text string, c predicate) {
 		node, isNode := raft.ParseNodeID(subject.Name)
 		if !isNode {
 			node = raft.None
 		}
 		c.requires = requirementsOf(key, node, v)
-		fact := invariant.NodeFact{Subject: subject}
-		switch key {
-		case "roles":
-			fact.Role = v.Text
-		case "term":
-			fact.MinTerm, fact.MaxTerm = c.requires.Term, raft.Term(maximumOf(v.Text))
-			if other, ok := strings.CutPrefix(v.Text, "same as "); ok {
-				fact.SameTermAs = s.subjectNamed(other)
-			}
-		case "commit", "applied":
-			fact.MinCommit = c.requires.Index
-		case "log":
-			if len(c.requires.Logs) > 0 {
-				fact.Log = c.requires.Logs[0].Terms
-			}
-		}
+
+		fact := s.factOf(key, v.Text, c.requires)
+		fact.Subject = subject
 		c.requires.Facts = []invariant.NodeFact{fact}
 		add(v, text, c)
 	}
+}
+
+// factOf returns what is true of a node that has the given value for an expectation key. requires holds the
+// requirements of that key and value. The fact has no subject yet.
+func (s *scenarioReader) factOf(key, value string, requires invariant.Requirements) (fact invariant.NodeFact) {
+	switch key {
+	case "roles":
+		fact.Role = value
+	case "term":
+		fact.MinTerm = requires.Term
+		fact.MaxTerm = raft.Term(maximumOf(value))
+		if other, ok := strings.CutPrefix(value, "same as "); ok {
+			fact.SameTermAs = s.subjectNamed(other)
+		}
+	case "commit", "applied":
+		fact.MinCommit = requires.Index
+	case "log":
+		if len(requires.Logs) > 0 {
+			fact.Log = requires.Logs[0].Terms
+		}
+	}
+	return fact
 }
 
 // subjectNamed returns the subject for the name of a node or of a variable in the current scope. For any other text,
@@ -55,6 +66,7 @@ func (s *scenarioReader) subjectNamed(name string) invariant.Subject {
 
 // requirementsOf returns what is true of every state in which some node has the value v for an
 // expectation key. A key or value that it does not recognize requires nothing.
+// node is [raft.None] unless the expectation names the node.
 func requirementsOf(key string, node raft.NodeID, v yaml.Value) (r invariant.Requirements) {
 	switch key {
 	case "term":
@@ -62,7 +74,8 @@ func requirementsOf(key string, node raft.NodeID, v yaml.Value) (r invariant.Req
 	case "commit", "applied":
 		r.Index = raft.Index(minimumOf(v.Text))
 	case "roles":
-		r.Leader, r.Down = v.Text == raft.Leader.String(), v.Text == downKeyword
+		r.Leader = v.Text == raft.Leader.String()
+		r.Down = v.Text == downKeyword
 		if r.Leader && node != raft.None {
 			r.Winners = r.Winners.With(node)
 		}
@@ -76,14 +89,24 @@ func requirementsOf(key string, node raft.NodeID, v yaml.Value) (r invariant.Req
 	case "log":
 		return logRequirements(node, v)
 	case "stateMachine":
-		for _, f := range v.Fields {
-			value := f.Value.Text
-			if q, ok := quantityFromText(value, 0, math.MaxInt64); ok {
-				value = strconv.FormatUint(q.min, 10)
-			}
-			if command := "set " + f.Key + " " + value; raft.CheckCommand(command) == nil {
-				r.Index, r.Commands = 1, append(r.Commands, command)
-			}
+		return stateMachineRequirements(v)
+	}
+	return r
+}
+
+// stateMachineRequirements suggests a write for each key of a "stateMachine" expectation. For a range, it writes the
+// lowest value.
+func stateMachineRequirements(v yaml.Value) (r invariant.Requirements) {
+	for _, f := range v.Fields {
+		value := f.Value.Text
+		if q, ok := quantityFromText(value, 0, math.MaxInt64); ok {
+			value = strconv.FormatUint(q.min, 10)
+		}
+
+		command := "set " + f.Key + " " + value
+		if raft.CheckCommand(command) == nil {
+			r.Index = 1 // A stored value needs at least one log entry.
+			r.Commands = append(r.Commands, command)
 		}
 	}
 	return r
@@ -103,7 +126,8 @@ func nodesListedIn(v yaml.Value) (nodes raft.NodeSet) {
 func responseRequirements(responses []string) (r invariant.Requirements) {
 	for _, response := range responses {
 		assignment, isResult := strings.CutPrefix(response, raft.Result.String()+" ")
-		if command := "set " + strings.Replace(assignment, " = ", " ", 1); isResult && raft.CheckCommand(command) == nil {
+		command := "set " + strings.Replace(assignment, " = ", " ", 1)
+		if isResult && raft.CheckCommand(command) == nil {
 			r.Commands = append(r.Commands, command)
 		}
 	}
@@ -132,25 +156,37 @@ func logRequirements(node raft.NodeID, v yaml.Value) (r invariant.Requirements) 
 	if v.Kind == yaml.Scalar {
 		items = []yaml.Value{v}
 	}
-	log, exact := invariant.RequiredLog{Node: node}, true
+
+	var terms []raft.Term
+	hasTermRange := false
 	for _, item := range items {
 		if covered, ok := strings.CutPrefix(item.Text, snapshotPrefix); ok {
 			index, term, _ := strings.Cut(covered, "/t")
-			r.Snapshot, r.Index, r.Term = true, raft.Index(minimumOf(index)), raft.Term(minimumOf(term))
+			r.Snapshot = true
+			r.Index = raft.Index(minimumOf(index))
+			r.Term = raft.Term(minimumOf(term))
 			continue
 		}
+
 		entry, ok := parseExpectedEntry(item.Text)
-		if !ok {
+		if !ok { // The value is a comparison with another log, or is invalid.
 			return invariant.Requirements{}
 		}
-		r.Index, r.Term = r.Index+1, max(r.Term, raft.Term(entry.term.min))
-		log.Terms, exact = append(log.Terms, raft.Term(entry.term.min)), exact && entry.term.min == entry.term.max
-		if _, internal := parseInternalEntry(entry.content); !internal && raft.CheckCommand(entry.content) == nil {
+		minTerm := raft.Term(entry.term.min)
+		r.Index++
+		r.Term = max(r.Term, minTerm)
+		terms = append(terms, minTerm)
+		if entry.term.min != entry.term.max {
+			hasTermRange = true
+		}
+		if _, isInternal := parseInternalEntry(entry.content); !isInternal && raft.CheckCommand(entry.content) == nil {
 			r.Commands = append(r.Commands, entry.content)
 		}
 	}
-	if exact && !r.Snapshot && len(log.Terms) > 0 {
-		r.Logs = []invariant.RequiredLog{log}
+
+	isEveryTermKnown := !hasTermRange && !r.Snapshot
+	if isEveryTermKnown && len(terms) > 0 {
+		r.Logs = []invariant.RequiredLog{{Node: node, Terms: terms}}
 	}
 	return r
 }

@@ -21,7 +21,7 @@ const (
 	// MaxEvents is the number of events after which a run accepts no more steps.
 	MaxEvents = 200_000
 
-	maxCount         = 1_000_000    // upper bound for log indexes and message counts, which no run reaches
+	maxCount         = 1_000_000    // upper bound for terms, log indexes and counts
 	maxTitleBytes    = sim.MaxTitle // maximum bytes in a title or other single-line value
 	maxMarkdownBytes = 32 << 10
 )
@@ -38,7 +38,7 @@ type Scenario struct {
 	SkipIntro       bool     // the player starts with the first section instead of the description
 	Takeaway        string   // one sentence in inline Markdown, shown after the last section
 	Tags            []string // keywords for the catalog
-	BehaviorVersion string   // version of the simulator's behavior, which determines the available profiles and default settings
+	BehaviorVersion string   // version of the simulator's behavior, which determines the profiles and the defaults
 	Profile         string   // name of the profile that the rules are based on
 	Config          sim.Config
 	Display         Display   // what the player draws, unless a section chooses otherwise
@@ -70,7 +70,8 @@ type Section struct {
 	Steps []Step
 	Fix   *Fix // an optional change of rules that prevents the failure of the steps so far, or nil
 
-	StartOver *StartOver // the position from which the section begins a new run, or nil if it continues the previous section
+	// StartOver is the position from which the section begins a new run, or nil if it continues the previous section.
+	StartOver *StartOver
 
 	Display    Display
 	Highlights []Highlight
@@ -129,10 +130,12 @@ type parseOptions struct {
 	version string // default behavior version, or "" for the latest
 }
 
+// parseSource parses the scenario in the file with the given name. If it is invalid, the error is a sorted [ErrorList].
 func parseSource(name string, src []byte, o parseOptions) (*Scenario, error) {
 	if len(src) <= o.maxSize { // The caller may have truncated a larger file, so it must not shrink to a valid size.
 		src = yaml.DecodeText(src)
 	}
+
 	s := scenarioReader{yamlReader: &yamlReader{file: name, maxSize: o.maxSize}, defaultVersion: o.version}
 	parsed := s.parseScenario(s.parseYAML(src).Root)
 	if len(s.errs) > 0 {
@@ -141,43 +144,82 @@ func parseSource(name string, src []byte, o parseOptions) (*Scenario, error) {
 		})
 		return nil, s.errs
 	}
-	parsed.File, parsed.Name, parsed.Text = name, baseName(name), string(src)
-	parsed.texts, parsed.unusedKeys = s.texts, s.unusedKeys
+
+	parsed.File = name
+	parsed.Name = baseName(name)
+	parsed.Text = string(src)
+	parsed.texts = s.texts
+	parsed.unusedKeys = s.unusedKeys
 	return parsed, nil
 }
 
+// parseScenario parses the top-level mapping of a file. The result is incomplete if the reader has errors.
 func (s *scenarioReader) parseScenario(v yaml.Value) *Scenario {
 	version := s.parseBehaviorVersion(v)
 	s.topLevel = &clusterSettings{config: version.Defaults}
-	c := &s.topLevel.config
 	out := &Scenario{BehaviorVersion: version.Version, Profile: version.Profiles[0].Name}
 	if len(s.errs) > 0 {
 		return out
 	}
-	// Parse nodes and profile first, because other keys depend on them and may come earlier in the
-	// file.
+
+	// The keys may come in any order, but the settings depend on the nodes and the profile, and the steps on the settings.
+	s.parseNodesAndProfile(v, version, out)
+	var steps, sections, challenge yaml.Value
+	deferredKeys := []keySpec{
+		{"steps", deferParse(&steps, func(v yaml.Value) { s.parseSteps(v) })},
+		{"sections", deferParse(&sections, func(v yaml.Value) { s.parseSections(v, out) })},
+		{"challenge", deferParse(&challenge, func(v yaml.Value) { s.parseChallenge(v) })},
+	}
+	keys := slices.Concat(s.headerKeys(version, out), s.settingKeys(s.topLevel), deferredKeys)
+	s.parseMapping(v, "a scenario", keys...)
+	s.finishHeader(v, out)
+
+	if steps.Kind != yaml.Empty {
+		out.Sections = append(out.Sections, Section{Steps: s.parseSteps(steps)})
+	}
+	if sections.Kind != yaml.Empty {
+		s.parseSections(sections, out)
+	}
+	if steps.Kind == yaml.Empty && sections.Kind == yaml.Empty && len(s.errs) == 0 {
+		s.reportMissingSteps(v)
+	}
+	if v.FindField("challenge") != nil {
+		out.Challenge = s.parseChallenge(challenge)
+		out.Challenge.FollowsLesson = out.teachesBeforeChallenge()
+	}
+
+	s.validateScenario(v, out)
+	return out
+}
+
+// parseNodesAndProfile parses the keys "nodes" and "profile" of the scenario v into the top-level settings and out.
+func (s *scenarioReader) parseNodesAndProfile(v yaml.Value, version sim.BehaviorVersion, out *Scenario) {
+	config := &s.topLevel.config
 	for _, f := range v.Fields {
 		switch f.Key {
 		case "nodes":
-			c.Nodes = int(s.parseUint(f.Value, 1, raft.MaxNodes))
+			config.Nodes = int(s.parseUint(f.Value, 1, raft.MaxNodes))
 			if len(s.errs) > 0 {
-				c.Nodes = raft.MaxNodes // avoid follow-up errors by letting steps name any node
+				config.Nodes = raft.MaxNodes // Avoid follow-up errors by letting steps name any node.
 			}
 		case "profile":
 			out.Profile = s.parseKeyword(f.Value, profileNames(version)...)
 		}
 	}
-	s.nodes = c.Nodes
-	if p, err := version.Profile(out.Profile); err == nil {
-		c.Rules = p.Rules
+
+	s.nodes = config.Nodes
+	if profile, err := version.Profile(out.Profile); err == nil {
+		config.Rules = profile.Rules
 	}
-	var steps, sections, challenge yaml.Value
-	readSection := func(v yaml.Value) { out.Sections = append(out.Sections, s.parseSection(v)) }
+}
+
+// headerKeys returns the top-level keys that hold no steps and that "startOver" does not accept.
+func (s *scenarioReader) headerKeys(version sim.BehaviorVersion, out *Scenario) []keySpec {
 	hide, show := s.displayKeys(&out.Display)
-	keys := slices.Concat([]keySpec{
+	return []keySpec{
 		{"title", func(v yaml.Value) { out.Title = s.parseLine(s.recordText(v, plainText)) }},
 		{"summary", func(v yaml.Value) { out.Summary = s.parseLine(s.recordText(v, plainText)) }},
-		{"description", func(v yaml.Value) { out.Description = s.parseText(s.recordText(v, blockMarkdown), maxMarkdownBytes) }},
+		{"description", func(v yaml.Value) { out.Description = s.parseMarkdown(v) }},
 		{"intro", func(v yaml.Value) { out.SkipIntro = !s.parseBool(v) }},
 		{"takeaway", func(v yaml.Value) { out.Takeaway = s.parseLine(s.recordText(v, inlineMarkdown)) }},
 		{"tags", func(v yaml.Value) { out.Tags = s.parseLines(v) }},
@@ -185,51 +227,44 @@ func (s *scenarioReader) parseScenario(v yaml.Value) *Scenario {
 		hide, show,
 		{"behaviorVersion", parseForSchemaOnly(func(v yaml.Value) { reportSchema(v, enumSchema(versionNames()...)) })},
 		{"profile", parseForSchemaOnly(func(v yaml.Value) { s.parseKeyword(v, profileNames(version)...) })},
-		{"implementation", func(v yaml.Value) { s.parseImplementation(v, c) }},
-	}, s.settingKeys(s.topLevel), []keySpec{
-		{"steps", deferParse(&steps, func(v yaml.Value) { s.parseSteps(v) })},
-		{"sections", deferParse(&sections, func(v yaml.Value) { s.forEachItem(v, readSection) })},
-		{"challenge", deferParse(&challenge, func(v yaml.Value) { s.parseChallenge(v) })},
-	})
-	s.parseMapping(v, "a scenario", keys...)
-	markRequired(v, "title")
-	s.clientCount = c.Clients.Count
-	out.Config, out.timingAt = *c, v.At
+		{"implementation", func(v yaml.Value) { s.parseImplementation(v, &s.topLevel.config) }},
+	}
+}
+
+// finishHeader stores the parsed settings of the scenario v in out, and checks that the scenario has a title.
+func (s *scenarioReader) finishHeader(v yaml.Value, out *Scenario) {
+	out.Config = s.topLevel.config
+	s.clientCount = out.Config.Clients.Count
 	if err := out.Config.SetOverrides(s.topLevel.overrides); err != nil && len(s.errs) == 0 {
 		s.addError(v.At, "%s", err)
 	}
-	if f := cmp.Or(v.FindField("timers"), v.FindField("network"), v.FindField("overrides"), v.FindField("disk")); f != nil {
-		out.timingAt = f.Value.At
+
+	// A warning about the initial timing points at a setting that affects timing, if the file has one.
+	out.timingAt = v.At
+	setting := cmp.Or(v.FindField("timers"), v.FindField("network"), v.FindField("overrides"), v.FindField("disk"))
+	if setting != nil {
+		out.timingAt = setting.Value.At
 	}
+
+	markRequired(v, "title")
 	if v.Kind == yaml.Mapping && out.Title == "" {
-		s.addError(v.At, "the scenario has no title: add \"title\"")
+		s.addError(v.At, `the scenario has no title: add "title"`)
 	}
-	if steps.Kind != yaml.Empty {
-		out.Sections = append(out.Sections, Section{Steps: s.parseSteps(steps)})
-	}
-	if sections.Kind != yaml.Empty {
-		s.forEachItem(sections, readSection)
-	}
-	if steps.Kind == yaml.Empty && sections.Kind == yaml.Empty && len(s.errs) == 0 {
-		s.reportMissingSteps(v)
-	}
-	if v.FindField("challenge") != nil {
-		out.Challenge = s.parseChallenge(challenge)
-	}
-	s.validateTasks(out)
-	s.validateFixes(out)
-	s.validateRuns(out)
-	if out.Challenge != nil {
-		out.Challenge.FollowsLesson = out.teachesBeforeChallenge()
-	}
-	s.warnAboutUnusedKeys(v, out)
+}
+
+// validateScenario makes the checks that need the whole scenario, which was parsed from v.
+func (s *scenarioReader) validateScenario(v yaml.Value, scenario *Scenario) {
+	s.validateTasks(scenario)
+	s.validateFixes(scenario)
+	s.validateRuns(scenario)
+	s.warnAboutUnusedKeys(v, scenario)
+
 	if s.steps > MaxSteps {
 		s.addError(v.At, "the scenario has %d steps (maximum %d)", s.steps, MaxSteps)
 	}
-	if err := out.Config.Validate(); err != nil && len(s.errs) == 0 {
+	if err := scenario.Config.Validate(); err != nil && len(s.errs) == 0 {
 		s.addError(v.At, "%s", err)
 	}
-	return out
 }
 
 // settingKeys returns the keys that both the top level and "startOver" accept, which store their values in settings.
@@ -261,17 +296,29 @@ func (s *scenarioReader) reportMissingSteps(v yaml.Value) {
 	}
 }
 
+// parseSections appends the sections in the list v to out.
+func (s *scenarioReader) parseSections(v yaml.Value, out *Scenario) {
+	s.forEachItem(v, func(item yaml.Value) { out.Sections = append(out.Sections, s.parseSection(item)) })
+}
+
+func (s *scenarioReader) parseStage(v yaml.Value) Stage {
+	return Stage(s.parseKeyword(v, string(StageCluster), string(StageDiagram)))
+}
+
+// parseSection parses one item of "sections".
 func (s *scenarioReader) parseSection(v yaml.Value) Section {
+	// Parse "startOver" first, because it determines which nodes and clients the other keys can name.
 	var out Section
-	var highlights, fix yaml.Value // parsed last, because the steps can add nodes
 	if f := v.FindField("startOver"); f != nil {
 		out.StartOver = s.parseStartOver(f.Value)
 	}
+
+	var highlights, fix yaml.Value
 	hide, show := s.displayKeys(&out.Display)
 	s.parseMapping(v, "a section",
 		keySpec{"title", func(v yaml.Value) { out.Title = s.parseLine(s.recordText(v, plainText)) }},
-		keySpec{"text", func(v yaml.Value) { out.Text = s.parseText(s.recordText(v, blockMarkdown), maxMarkdownBytes) }},
-		keySpec{"stage", func(v yaml.Value) { out.Stage = Stage(s.parseKeyword(v, string(StageCluster), string(StageDiagram))) }},
+		keySpec{"text", func(v yaml.Value) { out.Text = s.parseMarkdown(v) }},
+		keySpec{"stage", func(v yaml.Value) { out.Stage = s.parseStage(v) }},
 		hide, show,
 		keySpec{"highlight", deferParse(&highlights, func(v yaml.Value) { s.parseHighlights(v) })},
 		keySpec{"uses", func(v yaml.Value) { out.Uses = s.parseLines(v) }},
@@ -281,12 +328,15 @@ func (s *scenarioReader) parseSection(v yaml.Value) Section {
 		keySpec{"steps", func(v yaml.Value) { out.Steps = s.parseSteps(s.requireList("steps", v)) }},
 		keySpec{"fix", deferParse(&fix, func(v yaml.Value) { s.parseFix(v) })},
 	)
+
+	// Parse these keys last, because they can name nodes that the steps add.
 	if v.FindField("fix") != nil {
 		out.Fix = s.parseFix(fix)
 	}
 	if v.FindField("highlight") != nil {
 		out.Highlights = s.parseHighlights(highlights)
 	}
+
 	s.warnIfUnused(v, "show", len(out.Display.Show) > 0 && out.Stage == StageDiagram,
 		`adds to the logs, which the diagram does not show: remove the key or "stage: diagram"`)
 	markRequired(v, "title")
@@ -299,7 +349,8 @@ func (s *scenarioReader) parseSection(v yaml.Value) Section {
 // parseImplementation parses the name of a Raft implementation. The name can select only an
 // implementation that this process has registered, so a scenario cannot start a program.
 func (s *scenarioReader) parseImplementation(v yaml.Value, c *sim.Config) {
-	if !s.requireScalar(v, "the name of an implementation") || reportSchema(v, enumSchema("raftplay", "etcd", "etcd-prevote")) {
+	builtIn := enumSchema("raftplay", "etcd", "etcd-prevote")
+	if !s.requireScalar(v, "the name of an implementation") || reportSchema(v, builtIn) {
 		return
 	}
 	if err := c.SetImplementation(v.Text); err != nil {
@@ -310,22 +361,27 @@ func (s *scenarioReader) parseImplementation(v yaml.Value, c *sim.Config) {
 // parseRules parses the rules and parameters that override the profile.
 func (s *scenarioReader) parseRules(v yaml.Value, rules *raft.Rules) {
 	var keys []keySpec
-	for _, d := range raft.RuleList {
-		keys = append(keys, keySpec{d.Name, s.rejectPerNodeValues(func(v yaml.Value) { d.Set(rules, s.parseBool(v)) })})
+	for _, rule := range raft.RuleList {
+		read := func(v yaml.Value) { rule.Set(rules, s.parseBool(v)) }
+		keys = append(keys, keySpec{rule.Name, s.rejectPerNodeValues(read)})
 	}
-	for _, size := range raft.Params {
-		keys = append(keys, keySpec{size.Name, func(v yaml.Value) { size.Set(rules, int(s.parseUint(v, uint64(size.Min), uint64(size.Max)))) }})
+	for _, param := range raft.Params {
+		read := func(v yaml.Value) { param.Set(rules, int(s.parseUint(v, uint64(param.Min), uint64(param.Max)))) }
+		keys = append(keys, keySpec{param.Name, read})
 	}
 	s.parseMapping(v, "rules", keys...)
 }
 
 const maxDurationMs = 60_000
 
+// parseTimerSettings parses the cluster-wide "timers" setting into t.
 func (s *scenarioReader) parseTimerSettings(v yaml.Value, t *sim.Timers) {
+	readElection := func(v yaml.Value) { t.ElectionMin, t.ElectionMax = s.parseRange(v, 1) }
+	readHeartbeat := func(v yaml.Value) { t.Heartbeat = s.parseInterval(v) }
 	s.parseMapping(v, "timers",
 		keySpec{"mode", func(v yaml.Value) { t.Running = s.parseKeyword(v, "manual", "running") == "running" }},
-		keySpec{"electionTimeout", s.rejectPerNodeValues(func(v yaml.Value) { t.ElectionMin, t.ElectionMax = s.parseRange(v, 1) })},
-		keySpec{"heartbeatInterval", s.rejectPerNodeValues(func(v yaml.Value) { t.Heartbeat = int64(s.parseUint(v, 1, maxDurationMs)) })},
+		keySpec{"electionTimeout", s.rejectPerNodeValues(readElection)},
+		keySpec{"heartbeatInterval", s.rejectPerNodeValues(readHeartbeat)},
 	)
 }
 
@@ -344,7 +400,7 @@ func (s *scenarioReader) parseDisk(v yaml.Value, d *sim.Disk) {
 func (s *scenarioReader) networkKeys(n *sim.NetworkSettings) []keySpec {
 	percent := func(v yaml.Value) *sim.Percent { return new(sim.PercentOf(int(s.parseDecimal(v, percentScale)))) }
 	return []keySpec{
-		{"latency", func(v yaml.Value) { from, to := s.parseRange(v, 0); n.Latency = &[2]int64{from, to} }},
+		{"latency", func(v yaml.Value) { n.Latency = s.parseRangePair(v, 0) }},
 		{"lossPercent", func(v yaml.Value) { n.LossPercent = percent(v) }},
 		{"duplicatePercent", func(v yaml.Value) { n.DuplicatePercent = percent(v) }},
 		{"reorder", func(v yaml.Value) { n.Reorder = new(s.parseBool(v)) }},
@@ -396,21 +452,24 @@ func profileNames(version sim.BehaviorVersion) []string {
 // Steps returns the run's steps in playing order, with the section index of each. The start of a titled
 // section is included as a step, and follows the setup of a section that starts over.
 func (s *Scenario) Steps() (steps []Step, section []int) {
-	for k, part := range s.OwnSections() {
-		i := s.firstSection + k
-		if part.StartOver != nil {
+	add := func(sectionIndex int, more ...Step) {
+		steps = append(steps, more...)
+		for range more {
+			section = append(section, sectionIndex)
+		}
+	}
+
+	for offset, part := range s.OwnSections() {
+		index := s.firstSection + offset
+		if part.StartOver != nil { // Only a run's first section can start over.
 			steps = append(steps, part.StartOver.Steps...)
-			section = slices.Repeat([]int{i}, len(steps))
+			section = slices.Repeat([]int{index}, len(steps))
 		}
 		if part.Title != "" {
-			steps = append(steps, Step{Text: "section: " + yaml.QuoteIfNeeded(part.Title),
-				action: sim.Action{Do: sim.BeginSection, Title: part.Title, Unrecorded: part.OmitTable}})
-			section = append(section, i)
+			begin := sim.Action{Do: sim.BeginSection, Title: part.Title, Unrecorded: part.OmitTable}
+			add(index, Step{Text: "section: " + yaml.QuoteIfNeeded(part.Title), action: begin})
 		}
-		for _, step := range part.Steps {
-			steps = append(steps, step)
-			section = append(section, i)
-		}
+		add(index, part.Steps...)
 	}
 	return steps, section
 }

@@ -28,17 +28,19 @@ type schema map[string]any
 // reports what it accepts (see [yamlReader.schemaOf]). [Parse] rejects everything that the schema
 // rejects, and it also performs checks that a schema cannot express.
 func Schema() []byte {
-	s := scenarioReader{yamlReader: &yamlReader{definitions: schema{}}, nodes: raft.MaxNodes, clientCount: raft.MaxClients}
+	reader := &yamlReader{definitions: schema{}}
+	s := scenarioReader{yamlReader: reader, nodes: raft.MaxNodes, clientCount: raft.MaxClients}
 	out := s.schemaOf(func(v yaml.Value) { s.parseScenario(v) })
 	out["$schema"] = "http://json-schema.org/draft-07/schema#"
 	out["title"] = "Raftplay scenario"
 	out["definitions"] = s.definitions
 	s.defineSteps()
+
 	var text bytes.Buffer
-	to := json.NewEncoder(&text)
-	to.SetEscapeHTML(false)
-	to.SetIndent("", " ")
-	if err := to.Encode(out); err != nil {
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false)
+	encoder.SetIndent("", " ")
+	if err := encoder.Encode(out); err != nil {
 		panic(err) // a schema contains only JSON-encodable values
 	}
 	return text.Bytes()
@@ -57,26 +59,54 @@ func (s *scenarioReader) defineSteps() {
 		s.definitions[name+"-step"] = value
 		steps[name] = withDescription(refTo(name+"-step"), description)
 	}
-	for _, f := range stepSpecs {
-		add(f.name, describeKey("a step", f.name), func(v yaml.Value) { s.parseAction(f, v, &Step{}) })
+
+	for _, spec := range stepSpecs {
+		add(spec.name, describeKey("a step", spec.name), func(v yaml.Value) { s.parseAction(spec, v, &Step{}) })
 	}
-	rejectable := schema{"reason": withDescription(enumSchema(stepRejectionCodes()...), describeKey("expect", "rejected"))}
-	for name, step := range steps {
-		rejectable[name] = step
-	}
+	actions := maps.Clone(steps) // Only actions can be rejected.
+
 	add("expect", "Asserts conditions on the cluster at this point.", func(v yaml.Value) { s.parseExpect(v, "expect") })
 	add("repeat", describeKey("a step", "repeat"), func(v yaml.Value) { s.parseRepeat(v) })
 	add("question", "Asks the reader a question at this point.", func(v yaml.Value) { s.parseQuestion(v) })
-	add("task", "Lets the reader reach a goal by acting on the cluster.", func(v yaml.Value) { s.parseTaskStep(v, &Step{}) })
+	readTask := func(v yaml.Value) { s.parseTaskStep(v, &Step{}) }
+	add("task", "Lets the reader reach a goal by acting on the cluster.", readTask)
+
+	s.definitions["note"] = noteSchema()
+	s.definitions["response"] = responseSchema()
+	s.definitions["step-name"] = stepNameSchema()
+	s.definitions["step"] = stepSchema(steps, alone)
+	s.definitions["rejected-step"] = rejectedStepSchema(actions, alone)
+}
+
+// stepSchema returns the schema of a step, which is either one of bareNames or a mapping with one key of steps.
+func stepSchema(steps schema, bareNames []string) schema {
 	// A validator reports the errors of every branch of a failed "anyOf", but only those of the
 	// branch that "if" selects.
-	s.definitions["note"], s.definitions["response"] = noteSchema(), responseSchema()
-	s.definitions["step-name"] = stepNameSchema()
-	s.definitions["step"] = conditional(schema{"type": "string"},
-		conditional(enumSchema(stepNames()...), enumSchema(alone...), refTo("step-name")),
-		schema{"type": "object", "properties": steps, "propertyNames": refTo("step-name"), "minProperties": 1, "maxProperties": 1})
-	s.definitions["rejected-step"] = anyOf(enumSchema(alone...),
-		schema{"type": "object", "properties": rejectable, "additionalProperties": false, "minProperties": 1, "maxProperties": 2})
+	asName := conditional(enumSchema(stepNames()...), enumSchema(bareNames...), refTo("step-name"))
+	asMapping := schema{
+		"type":          "object",
+		"properties":    steps,
+		"propertyNames": refTo("step-name"),
+		"minProperties": 1,
+		"maxProperties": 1,
+	}
+	return conditional(schema{"type": "string"}, asName, asMapping)
+}
+
+// rejectedStepSchema returns the schema of a step under "rejected", which is either one of bareNames or a mapping with
+// a key of actions and an optional reason.
+func rejectedStepSchema(actions schema, bareNames []string) schema {
+	reason := withDescription(enumSchema(stepRejectionCodes()...), describeKey("expect", "rejected"))
+	properties := schema{"reason": reason}
+	maps.Copy(properties, actions)
+
+	return anyOf(enumSchema(bareNames...), schema{
+		"type":                 "object",
+		"properties":           properties,
+		"additionalProperties": false,
+		"minProperties":        1,
+		"maxProperties":        2,
+	})
 }
 
 // stepNameSchema returns the schema of a step's name. JSON Schema has no portable way to customize
@@ -88,7 +118,8 @@ func stepNameSchema() schema {
 	var typos []schema
 	for _, name := range stepNames() {
 		misspelled := schema{"pattern": typoPattern(name)}
-		corrections, typos = append(corrections, schema{"if": misspelled, "then": schema{"const": name}}), append(typos, misspelled)
+		corrections = append(corrections, schema{"if": misspelled, "then": schema{"const": name}})
+		typos = append(typos, misspelled)
 	}
 	all := enumSchema(stepNames()...)
 	return schema{"if": all, "else": conditional(anyOf(typos...), schema{"allOf": corrections}, all)}
@@ -117,24 +148,34 @@ func oneOrListOf(item schema) schema {
 // with an empty probe value of each kind and collects the schemas that read reports.
 func (r *yamlReader) schemaOf(read func(yaml.Value)) schema {
 	var all []schema
-	for _, k := range []yaml.Kind{yaml.Scalar, yaml.List, yaml.Mapping, yaml.Empty} {
-		var reported []schema
-		r.errs = nil
-		read(yaml.Value{Kind: k, Annotation: &reported})
-		if k == yaml.Empty && len(reported) == 0 && len(r.errs) == 0 {
-			reported = []schema{{"type": "null"}}
-		}
-		for _, a := range reported {
-			if !slices.ContainsFunc(all, func(b schema) bool { return reflect.DeepEqual(a, b) }) {
-				all = append(all, a)
+	for _, kind := range []yaml.Kind{yaml.Scalar, yaml.List, yaml.Mapping, yaml.Empty} {
+		for _, reported := range r.probe(kind, read) {
+			isDuplicate := slices.ContainsFunc(all, func(s schema) bool { return reflect.DeepEqual(reported, s) })
+			if !isDuplicate {
+				all = append(all, reported)
 			}
 		}
 	}
-	r.errs = nil
+
 	if item, ok := structuredListItem(all); ok {
 		return oneOrListOf(item)
 	}
 	return anyOf(all...)
+}
+
+// probe calls read with a probe of the given kind, and returns the schemas of what it accepts. It discards all of the
+// reader's errors.
+func (r *yamlReader) probe(kind yaml.Kind, read func(yaml.Value)) []schema {
+	var reported []schema
+	r.errs = nil
+	read(yaml.Value{Kind: kind, Annotation: &reported})
+	isSilentlyAccepted := len(reported) == 0 && len(r.errs) == 0
+	r.errs = nil
+
+	if kind == yaml.Empty && isSilentlyAccepted {
+		return []schema{{"type": "null"}}
+	}
+	return reported
 }
 
 // structuredListItem reports whether the alternatives are a step or a mapping, and a list of such
@@ -144,8 +185,11 @@ func structuredListItem(alternatives []schema) (item schema, ok bool) {
 	if len(alternatives) != 2 || i < 0 {
 		return nil, false
 	}
-	item = alternatives[1-i]
-	return item, reflect.DeepEqual(alternatives[i], listSchema(item)) && (item["type"] == "object" || reflect.DeepEqual(item, refTo("step")))
+
+	item = alternatives[1-i] // the other alternative
+	isListOfItem := reflect.DeepEqual(alternatives[i], listSchema(item))
+	isStructured := item["type"] == "object" || reflect.DeepEqual(item, refTo("step"))
+	return item, isListOfItem && isStructured
 }
 
 // isProbe reports whether v is a dummy value that [yamlReader.schemaOf] passes to a parse function to
@@ -192,7 +236,8 @@ func markRequiredUnless(v yaml.Value, other string, keys ...string) {
 // it later. During JSON Schema generation, the function also calls read immediately.
 func deferParse(saved *yaml.Value, read func(yaml.Value)) func(yaml.Value) {
 	return func(v yaml.Value) {
-		if *saved = v; isProbe(v) {
+		*saved = v
+		if isProbe(v) {
 			read(v)
 		}
 	}
@@ -210,11 +255,13 @@ func (r *yamlReader) mappingSchema(what string, keys []keySpec) schema {
 	properties := schema{}
 	for _, k := range keys {
 		keySchema := r.schemaOf(k.read)
-		if slices.Equal(keyTables[what], expectTables) { // expectation keys are shared by several mappings, so define them once
+		// Expectation keys are shared by several mappings, so define them once.
+		if slices.Equal(keyTables[what], expectTables) {
 			keySchema = r.addDefinition(k.name+"-expected", keySchema)
 		}
 		properties[k.name] = withDescription(keySchema, describeKey(what, k.name))
 	}
+
 	out := schema{"type": "object", "properties": properties, "additionalProperties": false}
 	if what == "rules" { // shared by the cluster-wide rules and the per-node overrides
 		return r.addDefinition(what, out)
@@ -241,8 +288,14 @@ var boolSchema = schema{"type": []string{"boolean", "string"}, "pattern": "^(tru
 
 // nodeSchema returns the schema of a node's name or number.
 func (r *yamlReader) nodeSchema() schema {
-	return r.addDefinition("node", anyOf(enumSchema(append(nodeNames(), leaderSelector, followerSelector, downSelector)...),
-		schema{"type": []string{"string", "integer"}, "pattern": nodePattern, "minimum": 1, "maximum": raft.MaxNodes}))
+	names := enumSchema(append(nodeNames(), leaderSelector, followerSelector, downSelector)...)
+	others := schema{
+		"type":    []string{"string", "integer"},
+		"pattern": nodePattern,
+		"minimum": 1,
+		"maximum": raft.MaxNodes,
+	}
+	return r.addDefinition("node", anyOf(names, others))
 }
 
 // addDefinition stores s under name in the JSON Schema's definitions and returns a reference to it.
@@ -300,7 +353,12 @@ func enumSchema(words ...string) schema {
 
 // decimalSchema returns the schema of a decimal number from low to high, which may be quoted.
 func decimalSchema(low, high string) schema {
-	return schema{"type": []string{"number", "string"}, "minimum": json.Number(low), "maximum": json.Number(high), "pattern": decimalPattern.String()}
+	return schema{
+		"type":    []string{"number", "string"},
+		"minimum": json.Number(low),
+		"maximum": json.Number(high),
+		"pattern": decimalPattern.String(),
+	}
 }
 
 func listSchema(items schema) schema { return schema{"type": "array", "items": items} }

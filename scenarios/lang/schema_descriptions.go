@@ -20,16 +20,18 @@ func describeKey(what, name string) string {
 	if what == "rules" || what == fixRules {
 		return describeRule(name)
 	}
+
 	rows := readmeRows()
-	of, _, _ := strings.Cut(what, ":")
-	for _, table := range readmeTablesFor(of) {
+	mapping, _, _ := strings.Cut(what, ":") // The name can include a node, as in "overrides: N-1".
+	for _, table := range readmeTablesFor(mapping) {
 		if description := rows[table][name]; description != "" {
 			return description
 		}
 	}
+
 	// Fall back to the description of the enclosing key.
 	for _, table := range []string{"Top-level keys", "step", "Expectations", "Questions", "Log puzzles", "Challenges"} {
-		if description := rows[table][parentKey(of)]; description != "" {
+		if description := rows[table][parentKey(mapping)]; description != "" {
 			return description
 		}
 	}
@@ -105,6 +107,7 @@ func parentKey(what string) string {
 	return what
 }
 
+// describeRule returns the JSON Schema description of the named rule or parameter, or "" if there is none.
 func describeRule(name string) string {
 	for _, d := range raft.RuleList {
 		if d.Name == name {
@@ -134,29 +137,42 @@ var readmeRows = sync.OnceValue(func() map[string]map[string]string {
 			heading = strings.TrimSpace(strings.TrimLeft(text, "#"))
 		}
 		cells := strings.Split(strings.Trim(strings.TrimSpace(line), "|"), " | ")
-		switch first := strings.TrimSpace(cells[0]); {
-		case !strings.HasPrefix(line, "|") || strings.HasPrefix(line, "|-") || len(cells) < 2:
-		case !strings.HasPrefix(first, "`"):
-			if table = strings.ToLower(first); table == "key" {
+		isRow := strings.HasPrefix(line, "|") && !strings.HasPrefix(line, "|-") && len(cells) >= 2
+		if !isRow {
+			continue
+		}
+
+		first := strings.TrimSpace(cells[0])
+		if isHeader := !strings.HasPrefix(first, "`"); isHeader {
+			table = strings.ToLower(first)
+			if table == "key" {
 				table = heading
 			}
 			if tables[table] == nil {
 				tables[table] = map[string]string{}
 			}
-		default:
-			description := cells[1]
-			if table == "step" {
-				description = cells[2]
-			}
-			description = strings.TrimSpace(markdownLink.ReplaceAllString(description, "$1"))
-			for _, key := range keyInCodeSpan.FindAllStringSubmatch(first, -1) {
-				if before := tables[table][key[1]]; before != "" && before != description {
-					tables[table][key[1]] = before + " " + description
-				} else {
-					tables[table][key[1]] = description
-				}
-			}
+			continue
 		}
+
+		description := cells[1]
+		if table == "step" {
+			description = cells[2]
+		}
+		addReadmeRow(tables[table], first, description)
 	}
 	return tables
 })
+
+// addReadmeRow records the description, without its links, for each key that keysCell names. A key with several rows
+// gets all of their descriptions.
+func addReadmeRow(table map[string]string, keysCell, description string) {
+	description = strings.TrimSpace(markdownLink.ReplaceAllString(description, "$1"))
+	for _, match := range keyInCodeSpan.FindAllStringSubmatch(keysCell, -1) {
+		key := match[1]
+		if before := table[key]; before != "" && before != description {
+			table[key] = before + " " + description
+		} else {
+			table[key] = description
+		}
+	}
+}

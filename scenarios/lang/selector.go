@@ -39,6 +39,7 @@ type messageSelector struct {
 
 // findMessages returns the IDs of the pending messages that the selector matches. Finding no match
 // is an error, unless the selector's all field is true.
+// A selector with an ID returns it without checking that the message is pending.
 func (p *messageSelector) findMessages(s *trace.State) ([]trace.MessageID, error) {
 	if p.id != 0 {
 		return []trace.MessageID{p.id}, nil
@@ -49,8 +50,10 @@ func (p *messageSelector) findMessages(s *trace.State) ([]trace.MessageID, error
 				return []trace.MessageID{m.ID}, nil
 			}
 		}
-		return nil, sim.RejectNoMessage.Errorf("the inbox of %s has no deliverable message (%s)", p.node, describePending(s))
+		return nil, sim.RejectNoMessage.Errorf("the inbox of %s has no deliverable message (%s)",
+			p.node, describePending(s))
 	}
+
 	var found []trace.MessageID
 	for _, m := range pendingMessages(s) {
 		if p.matches(m) {
@@ -60,12 +63,15 @@ func (p *messageSelector) findMessages(s *trace.State) ([]trace.MessageID, error
 	if p.all {
 		return found, nil
 	}
-	if at := max(p.nth, 1) - 1; at < len(found) {
+	at := max(p.nth, 1) - 1 // nth counts from 1, and 0 also means the first match.
+	if at < len(found) {
 		return found[at : at+1], nil
 	}
 	return nil, sim.RejectNoMessage.Errorf("no pending message matches (%s)", describePending(s))
 }
 
+// matches reports whether m is in the selector's queue and has its properties, of which a zero value matches anything.
+// It ignores the ID, nth and the scope headOfInbox, which [messageSelector.findMessages] handles.
 func (p *messageSelector) matches(m pendingMessage) bool {
 	switch p.scope {
 	case inOutbox:
@@ -79,6 +85,7 @@ func (p *messageSelector) matches(m pendingMessage) bool {
 	case atClient:
 		return m.To.IsClient() && (p.node == raft.None || m.From == p.node)
 	}
+
 	switch {
 	case p.from != raft.None && m.From != p.from:
 		return false
@@ -145,21 +152,29 @@ func (s *scenarioReader) selectorKeyParser(name string, step *Step) func(yaml.Va
 	return s.selectorFieldParser(name, p)
 }
 
+// parseMessageID parses an ID such as m17 into p.
+func (s *scenarioReader) parseMessageID(v yaml.Value, p *messageSelector) {
+	if !s.requireScalar(v, "a message ID such as m17") || reportSchema(v, patternSchema(`^m[0-9]+$`)) {
+		return
+	}
+
+	digits, hasPrefix := strings.CutPrefix(v.Text, "m")
+	n, err := strconv.ParseUint(digits, 10, 32)
+	if err != nil || n == 0 || !hasPrefix {
+		s.addError(v.At, "expected a message ID such as m17, got %q", v.Text)
+	}
+	p.id = trace.MessageID(n)
+}
+
+// maxNth is the highest value of the selector key "nth".
+const maxNth = 10_000
+
 // selectorFieldParser returns a function that parses the named selector key, such as "from", and
 // stores its value in p. It returns nil if name is not a selector key.
 func (s *scenarioReader) selectorFieldParser(name string, p *messageSelector) func(yaml.Value) {
 	switch name {
 	case "message":
-		return func(v yaml.Value) {
-			if !s.requireScalar(v, "a message ID such as m17") || reportSchema(v, patternSchema(`^m[0-9]+$`)) {
-				return
-			}
-			n, err := strconv.ParseUint(strings.TrimPrefix(v.Text, "m"), 10, 32)
-			if err != nil || n == 0 || !strings.HasPrefix(v.Text, "m") {
-				s.addError(v.At, "expected a message ID such as m17, got %q", v.Text)
-			}
-			p.id = trace.MessageID(n)
-		}
+		return func(v yaml.Value) { s.parseMessageID(v, p) }
 	case "from":
 		return func(v yaml.Value) { p.from = s.parseEndpoint(v) }
 	case "to":
@@ -167,15 +182,16 @@ func (s *scenarioReader) selectorFieldParser(name string, p *messageSelector) fu
 	case "type":
 		return func(v yaml.Value) { p.kind = s.parseMessageType(v) }
 	case "term":
-		return func(v yaml.Value) { p.term = raft.Term(s.parseUint(v, 1, 1_000_000)) }
+		return func(v yaml.Value) { p.term = raft.Term(s.parseUint(v, 1, maxCount)) }
 	case "queue":
 		return func(v yaml.Value) {
-			if p.scope = inInbox; s.parseKeyword(v, "inbox", "outbox") == "outbox" {
+			p.scope = inInbox
+			if s.parseKeyword(v, "inbox", "outbox") == "outbox" {
 				p.scope = inOutbox
 			}
 		}
 	case "nth":
-		return func(v yaml.Value) { p.nth = int(s.parseUint(v, 1, 10_000)) }
+		return func(v yaml.Value) { p.nth = int(s.parseUint(v, 1, maxNth)) }
 	case "all":
 		return func(v yaml.Value) { p.all = s.parseBool(v) }
 	}
@@ -185,20 +201,28 @@ func (s *scenarioReader) selectorFieldParser(name string, p *messageSelector) fu
 // parseSelector parses a selector for a single message: either an ID or a mapping of properties.
 func (s *scenarioReader) parseSelector(what string, v yaml.Value, p *messageSelector) {
 	if v.Kind == yaml.Scalar {
-		s.selectorFieldParser("message", p)(v)
+		s.parseMessageID(v, p)
 		return
 	}
+
 	var keys []keySpec
 	given := map[string]bool{}
 	for _, name := range selectorKeyNames {
 		if name == "all" {
 			continue
 		}
-		read := s.selectorFieldParser(name, p)
-		keys = append(keys, keySpec{name, func(v yaml.Value) { given[name] = true; read(v) }})
+		keys = append(keys, trackedKey(name, s.selectorFieldParser(name, p), given))
 	}
 	s.parseMapping(v, what, keys...)
 	s.validateSelector(what, v.At, p, given)
+}
+
+// trackedKey returns a key that is parsed by read, and that records in given that it is present.
+func trackedKey(name string, read func(yaml.Value), given map[string]bool) keySpec {
+	return keySpec{name, func(v yaml.Value) {
+		given[name] = true
+		read(v)
+	}}
 }
 
 // validateSelector reports a selector that is empty or has conflicting keys.
@@ -211,7 +235,8 @@ func (s *scenarioReader) validateSelector(what string, at yaml.Position, p *mess
 	}
 	switch {
 	case keyCount == 0:
-		s.addError(at, "%s needs a message: give its ID, or any of the keys from, to, type, term, queue, nth and all", what)
+		s.addError(at, "%s needs a message: give its ID, or any of the keys from, to, type, term, queue, nth and all",
+			what)
 	case given["message"] && keyCount > 1:
 		s.addError(at, "%s selects a message by ID: remove the other selector keys", what)
 	case p.all && p.nth != 0:
@@ -221,10 +246,11 @@ func (s *scenarioReader) validateSelector(what string, at yaml.Position, p *mess
 
 // parseEndpoint parses the name of a node or a client.
 func (s *scenarioReader) parseEndpoint(v yaml.Value) raft.NodeID {
-	if _, isClient := lookupClient(v.Text); isClient || isProbe(v) {
-		if id := s.parseClient(v); isClient {
-			return id
-		}
+	if _, isClient := lookupClient(v.Text); isClient {
+		return s.parseClient(v)
+	}
+	if isProbe(v) {
+		s.parseClient(v) // The JSON Schema needs both alternatives.
 	}
 	return s.parseNode(v)
 }

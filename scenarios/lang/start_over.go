@@ -30,19 +30,22 @@ type clusterSettings struct {
 // parseStartOver parses a section's key "startOver". It must run before the section's other keys
 // are parsed, because it determines which nodes and clients they can name.
 func (s *scenarioReader) parseStartOver(v yaml.Value) *StartOver {
-	out, settings := &StartOver{at: v.At}, *s.topLevel
-	errorCount := len(s.errs)
-	if f := v.FindField("nodes"); f != nil {
-		if settings.config.Nodes = int(s.parseUint(f.Value, 1, raft.MaxNodes)); len(s.errs) > errorCount {
-			settings.config.Nodes = raft.MaxNodes // avoid follow-up errors by letting steps name any node
+	settings := *s.topLevel
+	if f := v.FindField("nodes"); f != nil { // Other keys depend on this one.
+		errorsBefore := len(s.errs)
+		settings.config.Nodes = int(s.parseUint(f.Value, 1, raft.MaxNodes))
+		if len(s.errs) > errorsBefore {
+			settings.config.Nodes = raft.MaxNodes // Avoid follow-up errors by letting steps name any node.
 		}
 	}
 	s.nodes = settings.config.Nodes
+
 	var steps yaml.Value
-	s.parseMapping(v, "startOver", append(s.settingKeys(&settings),
-		keySpec{"steps", deferParse(&steps, func(v yaml.Value) { s.parseSteps(v) })})...)
+	stepsKey := keySpec{"steps", deferParse(&steps, func(v yaml.Value) { s.parseSteps(v) })}
+	s.parseMapping(v, "startOver", append(s.settingKeys(&settings), stepsKey)...)
 	s.clientCount = settings.config.Clients.Count
-	out.Config = settings.config
+
+	out := &StartOver{Config: settings.config, at: v.At}
 	err := out.Config.SetOverrides(settings.overrides)
 	if err == nil {
 		err = out.Config.Validate()
@@ -50,15 +53,23 @@ func (s *scenarioReader) parseStartOver(v yaml.Value) *StartOver {
 	if err != nil && len(s.errs) == 0 {
 		s.addError(v.At, "%s", err)
 	}
+
 	if v.FindField("steps") != nil {
-		out.Steps = s.parseSteps(s.requireList("steps", steps))
-	}
-	for _, step := range out.Steps {
-		if step.Question != nil || step.Task != nil {
-			s.addError(step.position(), `the reader does not see the steps of "startOver": move this step to the section's own steps`)
-		}
+		out.Steps = s.parseSetupSteps(steps)
 	}
 	return out
+}
+
+// parseSetupSteps parses the steps of "startOver", which cannot include questions or tasks.
+func (s *scenarioReader) parseSetupSteps(v yaml.Value) []Step {
+	steps := s.parseSteps(s.requireList("steps", v))
+	for _, step := range steps {
+		if step.isExercise() {
+			s.addError(step.position(),
+				`the reader does not see the steps of "startOver": move this step to the section's own steps`)
+		}
+	}
+	return steps
 }
 
 // validateRuns reports an error for each section that cannot start over.
@@ -68,12 +79,17 @@ func (s *scenarioReader) validateRuns(scenario *Scenario) {
 		start := run.startOver()
 		switch title := run.firstTitle(); {
 		case start == nil:
+			// The first run needs no "startOver".
 		case run.firstSection == 0:
-			s.addError(start.at, `the first section has no earlier run to leave: move the contents of "startOver" to the top level`)
+			s.addError(start.at,
+				`the first section has no earlier run to leave: move the contents of "startOver" to the top level`)
 		case len(titles) == maxRuns:
-			s.addError(start.at, "a scenario can start over at most %d times: move this section to another scenario", maxRuns-1)
+			s.addError(start.at, "a scenario can start over at most %d times: move this section to another scenario",
+				maxRuns-1)
 		case title != "" && slices.Contains(titles, title):
-			s.addError(start.at, "an earlier run also begins with a section titled %q: change one title, because links identify a run by it", title)
+			s.addError(start.at,
+				"an earlier run also begins with a section titled %q: change one title, because links identify a run by it",
+				title)
 		}
 		titles = append(titles, run.firstTitle())
 	}
@@ -88,11 +104,17 @@ func (s *Scenario) Runs() []*Scenario {
 	if s.firstRun != nil {
 		return s.firstRun.Runs()
 	}
+
 	runs := []*Scenario{s}
-	for i := s.endSection(); i < len(s.Sections); i = runs[len(runs)-1].endSection() {
-		run, start := *s, s.Sections[i].StartOver
-		run.firstRun, run.firstSection, run.Config, run.timingAt = s, i, start.Config, start.at
+	for next := s.endSection(); next < len(s.Sections); {
+		start := s.Sections[next].StartOver
+		run := *s
+		run.firstRun = s
+		run.firstSection = next
+		run.Config = start.Config
+		run.timingAt = start.at
 		runs = append(runs, &run)
+		next = run.endSection()
 	}
 	return runs
 }
@@ -124,14 +146,24 @@ func (s *Scenario) FindRun(played *sim.Run) *Scenario {
 	if len(runs) == 1 {
 		return runs[0]
 	}
+
 	actions := played.Actions()
-	if i := slices.IndexFunc(actions, func(a sim.Action) bool { return a.Do == sim.BeginSection }); i >= 0 {
-		title := strings.TrimPrefix(actions[i].Title, trace.ReplayedTitlePrefix)
-		if k := slices.IndexFunc(runs, func(run *Scenario) bool { return run.firstTitle() == title }); k >= 0 {
-			return runs[k]
+	begin := slices.IndexFunc(actions, func(a sim.Action) bool { return a.Do == sim.BeginSection })
+	if begin >= 0 {
+		title := strings.TrimPrefix(actions[begin].Title, trace.ReplayedTitlePrefix)
+		for _, run := range runs {
+			if run.firstTitle() == title {
+				return run
+			}
 		}
 	}
-	return runs[max(0, slices.IndexFunc(runs, func(run *Scenario) bool { return run.Config == played.Config() }))]
+
+	for _, run := range runs {
+		if run.Config == played.Config() {
+			return run
+		}
+	}
+	return runs[0]
 }
 
 // OwnSections returns the sections that belong to the run of s.

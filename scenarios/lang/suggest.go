@@ -21,7 +21,9 @@ func suggestStep(text string) string {
 	name, value, hasValue := strings.Cut(strings.Replace(text, ":", " ", 1), " ")
 	hint := spelling.Suggest(text, stepNames())
 	if hint == "" && hasValue {
-		return strings.Replace(spelling.Suggest(name, stepNames()), "?", ": "+strings.TrimSpace(value)+"?", 1)
+		// Insert the value before the question mark that ends the suggestion.
+		nameHint := spelling.Suggest(name, stepNames())
+		return strings.Replace(nameHint, "?", ": "+strings.TrimSpace(value)+"?", 1)
 	}
 	return hint
 }

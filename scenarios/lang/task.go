@@ -38,9 +38,12 @@ func (s *scenarioReader) parseTaskStep(v yaml.Value, step *Step) {
 	var mistakes yaml.Value
 	s.parseTask(v, "task", step.Task, []string{"goal", "conditions", "allowed", "solution"},
 		keySpec{"mistakes", deferParse(&mistakes, func(v yaml.Value) { s.parseMistakes(v, maxConditions) })})
-	if mistakes.At != (yaml.Position{}) {
+
+	// Parse the mistakes last, because they refer to the conditions by number.
+	if hasMistakes := mistakes.At != (yaml.Position{}); hasMistakes {
 		step.Task.Mistakes = s.parseMistakes(mistakes, len(step.Task.Conditions))
 	}
+
 	step.Text = "task: " + step.Task.Goal // do not reveal the solution
 	start := Step{Line: step.Line, Column: step.Column, Text: step.Text, Task: step.Task}
 	step.repeat = &repetition{steps: slices.Concat([]Step{start}, step.Task.Solution), count: 1}
@@ -97,9 +100,10 @@ func (t *Task) HoldsBlockedMessages() bool {
 // ReachedTask is a task step that a [Player] has reached.
 type ReachedTask struct {
 	*Task
-	Event  int    // event after which the task starts
-	End    int    // last event of the solution, or 0 if the player has not finished the solution
-	Solved int    // last event of the solution's move that reaches the goal, or 0 if End is 0; a policy can continue after it
+	Event int // event after which the task starts
+	End   int // last event of the solution, or 0 if the player has not finished the solution
+	// Solved is the last event of the solution's move that reaches the goal, or 0 if End is 0. A policy can continue after it.
+	Solved int
 	Met    []bool // for each goal condition, whether it holds at the start
 }
 
@@ -117,6 +121,7 @@ func (p *Player) endTask() {
 	t := &p.tasks[len(p.tasks)-1]
 	t.End = p.run.Journal().Len()
 	t.Solved = findEndOfMove(p.run.Journal(), cmp.Or(p.solution.solvedAt, t.End))
+
 	actions := p.run.ActionCount() - p.run.Journal().Event(t.Event).Action
 	if at, problem := p.solution.findProblem(); problem != "" {
 		p.addFailure(at, "%s", problem)

@@ -20,7 +20,13 @@ import (
 //
 // The runs share their messages through the ID lastShared, and such a message matches only itself. For any other message,
 // mapNode returns the node of the second run that takes the place of its sender or receiver.
-func TranslateAction(a sim.Action, from, to *trace.State, lastShared trace.MessageID, mapNode func(raft.NodeID) raft.NodeID) (sim.Action, error) {
+func TranslateAction(
+	a sim.Action, from, to *trace.State, lastShared trace.MessageID, mapNode func(raft.NodeID) raft.NodeID,
+) (sim.Action, error) {
+	unshared := func(state *trace.State) []pendingMessage {
+		return slices.DeleteFunc(pendingMessages(state), func(m pendingMessage) bool { return m.ID <= lastShared })
+	}
+
 	for _, id := range []*trace.MessageID{&a.Message, &a.After} {
 		if *id == 0 {
 			continue
@@ -28,8 +34,7 @@ func TranslateAction(a sim.Action, from, to *trace.State, lastShared trace.Messa
 		if *id <= lastShared && to.FindPending(*id) != nil {
 			continue
 		}
-		isShared := func(m pendingMessage) bool { return m.ID <= lastShared }
-		translated := translateMessageID(*id, slices.DeleteFunc(pendingMessages(from), isShared), slices.DeleteFunc(pendingMessages(to), isShared), mapNode)
+		translated := translateMessageID(*id, unshared(from), unshared(to), mapNode)
 		if translated == 0 {
 			return a, errors.New("no equivalent message is pending")
 		}
@@ -40,21 +45,25 @@ func TranslateAction(a sim.Action, from, to *trace.State, lastShared trace.Messa
 
 // translateMessageID finds message id among the pending messages of one run (from), and returns the
 // ID of the equivalent pending message in another run (to). It returns 0 if there is none.
-func translateMessageID(id trace.MessageID, from, to []pendingMessage, mapNode func(raft.NodeID) raft.NodeID) trace.MessageID {
+func translateMessageID(
+	id trace.MessageID, from, to []pendingMessage, mapNode func(raft.NodeID) raft.NodeID,
+) trace.MessageID {
 	i := slices.IndexFunc(from, func(m pendingMessage) bool { return m.ID == id })
 	if i < 0 {
 		return 0
 	}
 	m := from[i]
-	p := messageSelector{scope: inAnyQueue, kind: m.Type, from: m.From, to: m.To}
-	ofTerm := p
-	ofTerm.term = m.Term
+
+	// The equivalent message has the same position among the messages that match a selector.
 	findMatch := func(selector messageSelector) trace.MessageID {
 		position := selector.countMatches(from[:i+1])
 		selector.from, selector.to = mapNode(m.From), mapNode(m.To)
 		return selector.nthMatch(to, position)
 	}
-	return cmp.Or(findMatch(ofTerm), findMatch(p))
+	anyTerm := messageSelector{scope: inAnyQueue, kind: m.Type, from: m.From, to: m.To}
+	sameTerm := anyTerm
+	sameTerm.term = m.Term
+	return cmp.Or(findMatch(sameTerm), findMatch(anyTerm))
 }
 
 // countMatches returns the number of messages that match the selector.
@@ -72,7 +81,8 @@ func (p *messageSelector) countMatches(messages []pendingMessage) (n int) {
 func (p *messageSelector) nthMatch(messages []pendingMessage, n int) trace.MessageID {
 	for _, m := range messages {
 		if p.matches(m) {
-			if n--; n == 0 {
+			n--
+			if n == 0 {
 				return m.ID
 			}
 		}

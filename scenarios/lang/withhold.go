@@ -25,23 +25,24 @@ func (s *Scenario) QuestionSteps() (indexes []int) {
 // copy has no source, and it cannot be played.
 func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 	out := *s
-	out.Text, out.Sections = "", slices.Clone(s.Sections)
-	hidden := false
+	out.Text = ""
+	out.Sections = slices.Clone(s.Sections)
+
+	hidden := false // It becomes true at the first question that the lesson has not passed.
 	for i := range out.Sections {
 		section := &out.Sections[i]
 		if hidden {
-			*section = Section{Title: fmt.Sprintf("Section %d", i+1), Steps: section.Steps}
-			if s.Sections[i].StartOver != nil {
-				section.StartOver = &StartOver{}
-			}
+			*section = placeholderSection(*section, i+1)
 		}
+
 		section.Steps = slices.Clone(section.Steps)
 		for j, step := range section.Steps {
 			switch {
 			case hidden:
 				section.Steps[j] = Step{Text: "hidden until the lesson continues"}
 			case step.Question != nil:
-				section.Steps[j] = Step{Text: step.Text, Question: &Question{Prompt: step.Question.Prompt, Puzzle: step.Question.Puzzle}}
+				question := &Question{Prompt: step.Question.Prompt, Puzzle: step.Question.Puzzle}
+				section.Steps[j] = Step{Text: step.Text, Question: question}
 				hidden = passed == 0
 				passed--
 			}
@@ -50,10 +51,22 @@ func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 			section.Fix = nil
 		}
 	}
+
 	if hidden {
-		out.Takeaway, out.Challenge = "", nil
+		out.Takeaway = ""
+		out.Challenge = nil
 	}
 	return &out
+}
+
+// placeholderSection returns a section that is titled by its number, and keeps only the steps of the original and
+// whether it starts over.
+func placeholderSection(original Section, number int) Section {
+	section := Section{Title: fmt.Sprintf("Section %d", number), Steps: original.Steps}
+	if original.StartOver != nil {
+		section.StartOver = &StartOver{}
+	}
+	return section
 }
 
 // SharedText returns the source that a link may carry. That is Text, unless the scenario has an
@@ -69,13 +82,16 @@ func (s *Scenario) SharedText() string {
 	if !s.HasUnpublishedSolution() {
 		return s.Text
 	}
+
 	reader := scenarioReader{yamlReader: &yamlReader{file: s.File}}
 	tree := reader.parseYAML([]byte(s.Text)).Root
 	challenge := &tree.FindField("challenge").Value
 	challenge.FindField("solution").Value = yaml.NewList()
 	challenge.RemoveField("wrongSolution")
+
 	text := tree.String()
-	if _, err := parseSource(s.File, []byte(text), parseOptions{maxSize: MaxSize, version: s.BehaviorVersion}); err != nil {
+	options := parseOptions{maxSize: MaxSize, version: s.BehaviorVersion}
+	if _, err := parseSource(s.File, []byte(text), options); err != nil {
 		return ""
 	}
 	return text
