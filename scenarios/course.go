@@ -17,7 +17,8 @@ type Unit struct {
 // An Item is one scenario or page of the [Course].
 type Item struct {
 	Kind string `json:"kind"` // Kind is "lesson", "challenge", "example", "incident", "summary" or "test".
-	Name string `json:"name"` // Name identifies a built-in scenario, except that the summary is a tab of the Learn page.
+	// Name identifies a built-in scenario, except that the summary is a tab of the Learn page.
+	Name string `json:"name"`
 }
 
 func lesson(name string) Item    { return Item{"lesson", name} }
@@ -35,11 +36,16 @@ var Course = []Unit{
 		Covered: []Item{challenge("fewest-deliveries"), challenge("everybody-knows")},
 	},
 	{
-		Title:    "Elections",
-		Summary:  "How nodes choose one leader",
-		Items:    []Item{lesson("first-election"), lesson("split-vote"), lesson("stale-leader"), incident("cloudflare-2020")},
+		Title:   "Elections",
+		Summary: "How nodes choose one leader",
+		Items: []Item{
+			lesson("first-election"), lesson("split-vote"), lesson("stale-leader"), incident("cloudflare-2020"),
+		},
 		Practice: []Item{example("pre-vote"), incident("cockroach-pre-vote-2017")},
-		Covered:  []Item{challenge("elect-n2"), challenge("rejected-vote"), challenge("three-terms"), challenge("step-down"), challenge("two-leaders")},
+		Covered: []Item{
+			challenge("elect-n2"), challenge("rejected-vote"), challenge("three-terms"),
+			challenge("step-down"), challenge("two-leaders"),
+		},
 	},
 	{
 		Title:    "Changing leaders",
@@ -53,7 +59,9 @@ var Course = []Unit{
 		Summary:  "Why a committed entry is never lost",
 		Items:    []Item{lesson("leader-crash"), lesson("commit-rule"), lesson("old-entries")},
 		Practice: []Item{incident("nats-fsync-2025"), challenge("figure-8-by-hand"), challenge("longer-log-votes")},
-		Covered:  []Item{challenge("two-leaders-one-term"), challenge("committed-at-last"), incident("nats-figure-8-2025")},
+		Covered: []Item{
+			challenge("two-leaders-one-term"), challenge("committed-at-last"), incident("nats-figure-8-2025"),
+		},
 	},
 	{
 		Title:   "Running a service",
@@ -63,9 +71,11 @@ var Course = []Unit{
 			lesson("new-node"), incident("membership-2015"), lesson("joint-consensus"),
 		},
 		Practice: []Item{
-			incident("etcd-stale-read-2014"), incident("redis-empty-read-2020"), example("leases"), challenge("lease-read"),
+			incident("etcd-stale-read-2014"), incident("redis-empty-read-2020"),
+			example("leases"), challenge("lease-read"),
 			challenge("snapshot-suffix"),
-			incident("etcd-wrong-address-2016"), incident("redis-split-brain-2020"), challenge("bug-of-2015"), challenge("both-majorities"),
+			incident("etcd-wrong-address-2016"), incident("redis-split-brain-2020"),
+			challenge("bug-of-2015"), challenge("both-majorities"),
 		},
 		Covered: []Item{challenge("added-twice"), challenge("stale-read")},
 	},

@@ -55,6 +55,7 @@ func Source(name string) ([]byte, error) { return readLibraryFile(name, ".yaml")
 // ExpectedTable returns the expected trace table of the named built-in scenario.
 func ExpectedTable(name string) ([]byte, error) { return readLibraryFile(name, ".table") }
 
+// readLibraryFile returns the named scenario's file with the given extension, from whichever directory has it.
 func readLibraryFile(name, extension string) ([]byte, error) {
 	if !slices.Contains(List(), name) {
 		return nil, fmt.Errorf("unknown scenario %q%s", name, spelling.Suggest(name, List()))

@@ -32,15 +32,18 @@ var invariantLessons = map[invariant.Invariant]string{
 // [raft.Rule.Lesson].
 var Topics = collectTopics()
 
+// collectTopics groups the invariants and the rules by the scenario that teaches them.
 func collectTopics() []LessonTopics {
 	var lessons []LessonTopics
 	add := func(scenario, topic string) {
 		i := slices.IndexFunc(lessons, func(l LessonTopics) bool { return l.Scenario == scenario })
 		if i < 0 {
-			i, lessons = len(lessons), append(lessons, LessonTopics{Scenario: scenario})
+			i = len(lessons)
+			lessons = append(lessons, LessonTopics{Scenario: scenario})
 		}
 		lessons[i].Topics = append(lessons[i].Topics, topic)
 	}
+
 	for _, invariant := range invariant.Invariants {
 		add(invariantLessons[invariant], invariant.String())
 	}

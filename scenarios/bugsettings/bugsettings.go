@@ -57,11 +57,14 @@ var (
 	fiveOrMoreNodes = Need{Kind: Nodes, Min: 5}
 	singleEntries   = Need{Kind: BatchSize, Min: 1, Max: 1}
 	severalEntries  = Need{Kind: BatchSize, Min: 2}
-	bufferedDisk    = Need{Kind: BufferedDisk, Reason: "Without disk latency, every write is durable at once."}.essential()
-	pipelining      = on(raft.RulePipelining)
-	readIndex       = on(raft.RuleReadIndex).because("Without ReadIndex, a read goes through the log.").essential()
-	leaseReads      = on(raft.RuleLeaseReads).essential()
-	singleChanges   = off(raft.RuleJointConsensus)
+	bufferedDisk    = Need{
+		Kind:   BufferedDisk,
+		Reason: "Without disk latency, every write is durable at once.",
+	}.essential()
+	pipelining    = on(raft.RulePipelining)
+	readIndex     = on(raft.RuleReadIndex).because("Without ReadIndex, a read goes through the log.").essential()
+	leaseReads    = on(raft.RuleLeaseReads).essential()
+	singleChanges = off(raft.RuleJointConsensus)
 )
 
 // byRule holds the needs of each safety rule that has any. The tests check it against the rules' scenarios.
@@ -75,8 +78,10 @@ var byRule = map[raft.RuleID][]Need{
 		fiveOrMoreNodes,
 		singleEntries.because("In a larger batch, the old entry travels with the new leader's no-op, which makes it safe to commit."),
 	},
-	raft.RuleLeaderAppendOnly:          {fiveOrMoreNodes},
-	raft.RuleCountsVotersOnce:          {fiveOrMoreNodes.because("With three nodes, one other vote is already a majority.")},
+	raft.RuleLeaderAppendOnly: {fiveOrMoreNodes},
+	raft.RuleCountsVotersOnce: {
+		fiveOrMoreNodes.because("With three nodes, one other vote is already a majority."),
+	},
 	raft.RuleTruncatesTail:             {fiveOrMoreNodes},
 	raft.RuleKeepsVoteOnStepDown:       {on(raft.RuleCheckQuorum), off(raft.RuleLeaderNoOp)},
 	raft.RuleSnapshotKeepsSuffix:       {severalEntries},
