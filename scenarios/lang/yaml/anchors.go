@@ -17,11 +17,15 @@ func (p *parser) readName() string {
 // parseAnchored reads an anchor, calls parse for the value that follows, and records that value for
 // later aliases. The value's position and byte range do not include the anchor.
 func (p *parser) parseAnchored(parse func() Value) Value {
-	at, name := p.position(), p.readName()
-	if p.skipToToken(); name == "" || p.peek() == '&' || p.peek() == '*' {
-		p.fail(at, "invalid YAML: an anchor (&) needs a name and then a value that is not an alias: put the value in quotes if it is text")
+	at := p.position()
+	name := p.readName()
+	p.skipToToken()
+	if name == "" || p.peek() == '&' || p.peek() == '*' {
+		p.fail(at,
+			"invalid YAML: an anchor (&) needs a name and then a value that is not an alias: put the value in quotes if it is text")
 	}
-	p.anchors[name] = nil
+
+	p.anchors[name] = nil // This lets parseAlias detect an alias inside its own anchor's value.
 	v := parse()
 	if p.anchors[name] == nil { // Otherwise v contains a later anchor of the same name, which takes precedence.
 		p.anchors[name] = &v
@@ -31,7 +35,8 @@ func (p *parser) parseAnchored(parse func() Value) Value {
 
 // parseAnchoredBlock is like parseBlock for a value that starts with an anchor.
 func (p *parser) parseAnchoredBlock(parent, depth int, allowCollection bool) Value {
-	at, end := p.position(), p.at
+	at := p.position()
+	end := p.at
 	return p.parseAnchored(func() Value {
 		startsLine := p.at == p.textStart
 		isUnindentedList := !allowCollection && p.indent == parent && p.atIndicator('-')
@@ -43,7 +48,8 @@ func (p *parser) parseAnchoredBlock(parent, depth int, allowCollection bool) Val
 		v := p.parseBlock(parent, depth, allowCollection || startsLine)
 		isBlockCollection := !v.Flow && (v.Kind == Mapping || v.Kind == List)
 		if isBlockCollection && !startsLine {
-			p.fail(at, "an anchor cannot share its line with a key or a dash: start a new line after the anchor, or put the value in braces")
+			p.fail(at,
+				"an anchor cannot share its line with a key or a dash: start a new line after the anchor, or put the value in braces")
 		}
 		return v
 	})
@@ -52,11 +58,14 @@ func (p *parser) parseAnchoredBlock(parent, depth int, allowCollection bool) Val
 // parseAlias reads an alias and returns a copy of its anchor's value. The copy counts toward all
 // limits as if it were written out.
 func (p *parser) parseAlias(depth int) Value {
-	at, from := p.position(), p.at
+	at := p.position()
+	from := p.at
 	name := p.readName()
 	original, defined := p.anchors[name]
 	if !defined {
-		p.fail(at, "the alias *%.40s has no anchor: write &%.40[1]s before an earlier value, or put the value in quotes if it is text", name)
+		p.fail(at,
+			"the alias *%.40s has no anchor: write &%.40[1]s before an earlier value, or put the value in quotes if it is text",
+			name)
 	} else if original == nil {
 		p.fail(at, "the alias *%.40s is inside the value that it refers to: move it after that value", name)
 	}
@@ -73,21 +82,33 @@ func (p *parser) parseAlias(depth int) Value {
 // current offset. All parts of the copy have that position and an empty byte range.
 func (p *parser) copyValue(v Value, at Position, depth int) Value {
 	p.countValueAt(at, depth)
-	if p.aliasBytes += len(v.Text); p.aliasBytes > maxAliasBytes {
-		p.fail(at, "the aliases stand for more than %d bytes of text: use fewer of them, for example with a repeat step", maxAliasBytes)
+	p.aliasBytes += len(v.Text)
+	if p.aliasBytes > maxAliasBytes {
+		p.fail(at,
+			"the aliases stand for more than %d bytes of text: use fewer of them, for example with a repeat step",
+			maxAliasBytes)
 	}
 	if p.err != nil {
 		return Value{}
 	}
-	end := Span{p.at, p.at}
-	out := Value{At: at, Kind: v.Kind, Text: v.Text, Span: end, Flow: v.Kind == List || v.Kind == Mapping}
-	out.Items, out.Fields = slices.Clone(v.Items), slices.Clone(v.Fields)
+
+	end := Span{From: p.at, To: p.at}
+	out := Value{
+		At:     at,
+		Kind:   v.Kind,
+		Text:   v.Text,
+		Items:  slices.Clone(v.Items),
+		Fields: slices.Clone(v.Fields),
+		Span:   end,
+		Flow:   v.Kind == List || v.Kind == Mapping,
+	}
 	for i, item := range v.Items {
 		out.Items[i] = p.copyValue(item, at, depth+1)
 	}
 	for i, f := range v.Fields {
 		p.aliasBytes += len(f.Key)
-		out.Fields[i] = Field{at, f.Key, p.copyValue(f.Value, at, depth+1), end, end.To}
+		value := p.copyValue(f.Value, at, depth+1)
+		out.Fields[i] = Field{At: at, Key: f.Key, Value: value, Span: end, Colon: end.To}
 	}
 	return out
 }
@@ -95,25 +116,33 @@ func (p *parser) copyValue(v Value, at Position, depth int) Value {
 // applyMergeKey replaces the merge key (<<) of v with the fields of the mappings that it names. The
 // keys of v take precedence, followed by those of the earlier mappings.
 func (p *parser) applyMergeKey(v *Value) {
+	// Compare the source, because a quoted "<<" is an ordinary key.
 	i := slices.IndexFunc(v.Fields, func(f Field) bool { return p.src[f.From:f.To] == "<<" })
 	if i < 0 {
 		return
 	}
-	sources, seen := []Value{v.Fields[i].Value}, map[string]bool{}
-	if sources[0].Kind == List {
-		sources = sources[0].Items
+	mergeValue := v.Fields[i].Value
+	sources := []Value{mergeValue}
+	if mergeValue.Kind == List {
+		sources = mergeValue.Items
 	}
+
+	seen := map[string]bool{}
 	for _, f := range v.Fields {
 		seen[f.Key] = true
 	}
+
 	var merged []Field
 	for _, source := range sources {
 		if source.Kind != Mapping {
-			p.fail(source.At, "a merge key (<<) needs a mapping or a list of mappings, not %s: write an alias of a mapping, as in <<: *name", source.Kind)
+			p.fail(source.At,
+				"a merge key (<<) needs a mapping or a list of mappings, not %s: write an alias of a mapping, as in <<: *name",
+				source.Kind)
 		}
 		for _, f := range source.Fields {
 			if !seen[f.Key] {
-				seen[f.Key], merged = true, append(merged, f)
+				seen[f.Key] = true
+				merged = append(merged, f)
 			}
 		}
 	}

@@ -114,7 +114,10 @@ func (p *parser) atDocumentEnd() bool { return p.atEnd() || p.atMarker() }
 // startLine begins a new line at the current offset.
 func (p *parser) startLine() {
 	rest := p.src[p.at:]
-	p.line, p.lineStart, p.counted, p.column = p.line+1, p.at, p.at, 0
+	p.line = p.line + 1
+	p.lineStart = p.at
+	p.counted = p.at
+	p.column = 0
 	p.indent = len(rest) - len(strings.TrimLeft(rest, " "))
 	p.textStart = len(p.src) - len(strings.TrimLeft(rest, " \t"))
 }
@@ -176,22 +179,36 @@ func appendDoubling[T any](list []T, item T) []T {
 	return append(list, item)
 }
 
+// noParent is the parent indentation of a value whose lines may start in any column.
+const noParent = -1
+
+// skipMarkers moves past white space, comments and document markers. It reports whether it found a marker.
+func (p *parser) skipMarkers() (found bool) {
+	p.skipToToken()
+	for p.atMarker() {
+		found = true
+		p.at += len("---")
+		p.skipToToken()
+	}
+	return found
+}
+
 // parseDocument parses the whole source, which must hold one document.
 func (p *parser) parseDocument() Value {
-	skipMarkers := func() (found bool) {
-		for p.skipToToken(); p.atMarker(); p.skipToToken() {
-			p.at, found = p.at+len("---"), true
-		}
-		return found
-	}
 	p.startLine()
-	if skipMarkers(); p.atEnd() {
-		p.fail(Position{1, 1}, "the file is empty: a scenario starts with \"title: …\"")
+	p.skipMarkers()
+	if p.atEnd() {
+		p.fail(Position{Line: 1, Column: 1}, "the file is empty: a scenario starts with \"title: …\"")
 	}
-	v := p.parseBlock(-1, 0, p.at == p.textStart)
-	switch ended := skipMarkers(); {
+
+	startsLine := p.at == p.textStart // A block list or mapping cannot start on a marker's line.
+	v := p.parseBlock(noParent, 0, startsLine)
+
+	foundMarker := p.skipMarkers()
+	switch {
 	case p.atEnd():
-	case ended:
+		// Nothing follows the document.
+	case foundMarker:
 		p.fail(p.position(), "a file can hold only one scenario: remove the \"---\" line and everything after it")
 	default:
 		p.failUnexpected()
@@ -202,9 +219,11 @@ func (p *parser) parseDocument() Value {
 // failUnexpected reports text that neither continues a value nor starts a key or a list item.
 func (p *parser) failUnexpected() {
 	if p.at == p.textStart {
-		p.fail(p.position(), "invalid YAML: this line does not line up with the keys or dashes above it: check its indentation")
+		p.fail(p.position(),
+			"invalid YAML: this line does not line up with the keys or dashes above it: check its indentation")
 	} else {
-		p.fail(p.position(), "invalid YAML: unexpected text after a value: if it belongs to the value, put the whole value in quotes")
+		p.fail(p.position(),
+			"invalid YAML: unexpected text after a value: if it belongs to the value, put the whole value in quotes")
 	}
 }
 
@@ -212,9 +231,12 @@ func (p *parser) failUnexpected() {
 // the current offset.
 func (p *parser) countValue(depth int) { p.countValueAt(p.position(), depth) }
 
+// countValueAt is like countValue for a value at the given position.
 func (p *parser) countValueAt(at Position, depth int) {
-	if p.values++; p.values > maxValuesFor(len(p.src)) {
-		p.fail(at, "the file has more than %d values: shorten it, for example with a repeat step", maxValuesFor(len(p.src)))
+	p.values++
+	if p.values > maxValuesFor(len(p.src)) {
+		p.fail(at, "the file has more than %d values: shorten it, for example with a repeat step",
+			maxValuesFor(len(p.src)))
 	} else if depth > maxDepth {
 		p.fail(at, "values are nested more than %d levels deep", maxDepth)
 	}
@@ -226,8 +248,10 @@ func (p *parser) parseBlock(parent, depth int, allowCollection bool) Value {
 	if p.peek() == '&' {
 		return p.parseAnchoredBlock(parent, depth, allowCollection)
 	}
+
 	p.countValue(depth)
-	column, line := p.indent+p.at-p.textStart, p.line
+	column := p.indent + p.at - p.textStart
+	line := p.line
 	switch c := p.peek(); {
 	case c == '[' || c == '{':
 		return p.parseFlowCollection(depth, false)
@@ -238,12 +262,16 @@ func (p *parser) parseBlock(parent, depth int, allowCollection bool) Value {
 	case p.atIndicator('-') && allowCollection:
 		return p.parseBlockList(column, depth)
 	}
+
+	// A scalar turns out to be the first key of a mapping if a colon follows it.
 	v := p.parseScalar(inBlock, parent)
-	if p.skipBlanks(); !p.atIndicator(':') {
+	p.skipBlanks()
+	if !p.atIndicator(':') {
 		return v
 	}
 	if !allowCollection || p.line != line {
-		p.fail(p.position(), "invalid YAML: a key cannot start here: check the indentation, or put the text in quotes if it contains \": \"")
+		p.fail(p.position(),
+			"invalid YAML: a key cannot start here: check the indentation, or put the text in quotes if it contains \": \"")
 	}
 	return p.parseBlockMapping(v, column, depth)
 }
@@ -271,16 +299,24 @@ func (p *parser) continuesBlock(column int) bool {
 func (p *parser) parseBlockList(column, depth int) Value {
 	v := Value{At: p.position(), Kind: List, Span: Span{From: p.at}}
 	p.checkIndentation(p.at)
-	for more := p.err == nil; more; more = p.continuesBlock(column) && p.atIndicator('-') {
+
+	hasItem := p.err == nil
+	for hasItem {
 		v.Dashes = appendDoubling(v.Dashes, p.at)
-		p.at++
-		item := Value{At: p.position(), Span: Span{p.at, p.at}}
-		if p.skipToToken(); !p.atDocumentEnd() && (p.at != p.textStart || p.indent > column) {
+		p.at++ // Skip the dash.
+
+		item := Value{At: p.position(), Span: Span{From: p.at, To: p.at}}
+		p.skipToToken()
+		belongsToItem := p.at != p.textStart || p.indent > column
+		if !p.atDocumentEnd() && belongsToItem {
 			item = p.parseBlock(column, depth+1, true)
 		} else {
-			p.countValue(depth + 1)
+			p.countValue(depth + 1) // An empty item counts too.
 		}
-		v.Items, v.To = appendDoubling(v.Items, item), item.To
+		v.Items = appendDoubling(v.Items, item)
+		v.To = item.To
+
+		hasItem = p.continuesBlock(column) && p.atIndicator('-')
 	}
 	return v
 }
@@ -288,28 +324,41 @@ func (p *parser) parseBlockList(column, depth int) Value {
 // parseBlockMapping parses a mapping whose keys are in the given 0-based column. The parser is at
 // the colon after the first key.
 func (p *parser) parseBlockMapping(key Value, column, depth int) Value {
-	v, seen := Value{Kind: Mapping}, keyLines{}
+	v := Value{Kind: Mapping}
+	seen := keyLines{}
 	p.checkIndentation(key.From)
+
 	for p.err == nil {
-		p.at++
-		f := p.beginField(key, seen)
+		p.at++ // Skip the colon.
+		field := p.beginField(key, seen)
 		p.skipToToken()
 		if p.atFieldValue(column) {
-			f.setValue(p.parseBlock(column, depth+1, p.at == p.textStart))
+			startsLine := p.at == p.textStart // A block list or mapping cannot start on its key's line.
+			field.setValue(p.parseBlock(column, depth+1, startsLine))
 		} else {
-			p.countValue(depth + 1)
+			p.countValue(depth + 1) // An empty value counts too.
 		}
-		v.addField(f)
+		v.addField(field)
+
 		if !p.continuesBlock(column) {
 			break
 		}
-		key = p.parseScalar(inBlock, math.MaxInt)
-		if p.skipBlanks(); !p.atIndicator(':') || p.line != key.At.Line {
-			p.fail(key.At, "invalid YAML: expected a key followed by \": \", or more indentation if this line continues the value above")
-		}
+		key = p.parseBlockKey()
 	}
+
 	p.applyMergeKey(&v)
 	return v
+}
+
+// parseBlockKey parses a key of a block mapping, and stops at its colon.
+func (p *parser) parseBlockKey() Value {
+	key := p.parseScalar(inBlock, math.MaxInt) // No line is indented enough to continue a key.
+	p.skipBlanks()
+	if !p.atIndicator(':') || p.line != key.At.Line {
+		p.fail(key.At,
+			"invalid YAML: expected a key followed by \": \", or more indentation if this line continues the value above")
+	}
+	return key
 }
 
 // atFieldValue reports whether the token after a key's colon starts the value of that key, which is in
@@ -339,7 +388,9 @@ func (p *parser) beginField(key Value, seen keyLines) Field {
 		p.fail(key.At, "invalid YAML: mapping key %q is already defined in line %d", key.Text, seen[key.Text])
 	}
 	seen[key.Text] = key.At.Line
-	return Field{key.At, key.Text, Value{At: key.At, Span: Span{p.at, p.at}}, key.Span, p.at}
+
+	empty := Value{At: key.At, Span: Span{From: p.at, To: p.at}}
+	return Field{At: key.At, Key: key.Text, Value: empty, Span: key.Span, Colon: p.at}
 }
 
 // setValue sets the field's value. An empty value keeps the position of the key.
@@ -357,47 +408,67 @@ func (v *Value) addField(f Field) {
 			v.From = f.From
 		}
 	}
-	v.Fields, v.To = appendDoubling(v.Fields, f), f.Value.To
+	v.Fields = appendDoubling(v.Fields, f)
+	v.To = f.Value.To
 }
 
 // parseFlowCollection parses a list in brackets or a mapping in braces. braced is true if it is
 // nested in braces.
 func (p *parser) parseFlowCollection(depth int, braced bool) Value {
 	start := p.position()
-	v, closer, seen := Value{At: start, Kind: List, Flow: true, Span: Span{From: p.at}}, byte(']'), keyLines{}
-	if p.peek() == '{' {
-		v.Kind, closer, braced = Mapping, '}', true
+	v := Value{At: start, Kind: List, Flow: true, Span: Span{From: p.at}}
+	opener := p.peek()
+	closer := byte(']')
+	if opener == '{' {
+		v.Kind = Mapping
+		closer = '}'
+		braced = true
 	}
 	p.at++
-	for p.skipToToken(); p.peek() != closer && !p.atDocumentEnd(); p.skipToToken() {
-		p.countValue(depth + 1)
-		entry := p.parseFlowValue(flowEntry, depth+1, braced)
-		switch p.skipToToken(); {
-		case v.Kind == Mapping:
-			v.addField(p.parseFlowField(entry, seen, depth+1, braced))
-		case p.peek() == ':': // In a list, "key: value" is a mapping with one field.
-			pair := Value{Kind: Mapping}
-			p.countValue(depth + 2)
-			pair.addField(p.parseFlowField(entry, keyLines{}, depth+2, braced))
-			p.applyMergeKey(&pair)
-			v.Items = appendDoubling(v.Items, pair)
-		default:
-			v.Items = appendDoubling(v.Items, entry)
-		}
-		if p.skipToToken(); p.peek() == ',' {
+	p.skipToToken()
+
+	seen := keyLines{}
+	for p.peek() != closer && !p.atDocumentEnd() {
+		p.parseFlowEntry(&v, seen, depth+1, braced)
+		p.skipToToken()
+		if p.peek() == ',' {
 			p.at++
 		} else if p.peek() != closer && !p.atDocumentEnd() {
-			p.fail(p.position(), "invalid YAML: expected \",\" or \"%c\" to continue or close the \"%c\" in line %d", closer, p.src[v.From], start.Line)
+			p.fail(p.position(), "invalid YAML: expected \",\" or \"%c\" to continue or close the \"%c\" in line %d",
+				closer, opener, start.Line)
 		}
+		p.skipToToken()
 	}
+
 	if p.peek() == closer {
 		p.at++
 	} else {
-		p.fail(start, "invalid YAML: this \"%c\" has no closing \"%c\"", p.src[v.From], closer)
+		p.fail(start, "invalid YAML: this \"%c\" has no closing \"%c\"", opener, closer)
 	}
 	v.To = p.at
 	p.applyMergeKey(&v)
 	return v
+}
+
+// parseFlowEntry parses one item or field, and adds it to collection, whose keys so far are in seen. braced is
+// true if braces enclose the entry.
+func (p *parser) parseFlowEntry(collection *Value, seen keyLines, depth int, braced bool) {
+	p.countValue(depth)
+	keyOrItem := p.parseFlowValue(flowEntry, depth, braced)
+	p.skipToToken()
+
+	switch {
+	case collection.Kind == Mapping:
+		collection.addField(p.parseFlowField(keyOrItem, seen, depth, braced))
+	case p.peek() == ':': // In a list, "key: value" is a mapping with one field.
+		pair := Value{Kind: Mapping}
+		p.countValue(depth + 1)
+		pair.addField(p.parseFlowField(keyOrItem, keyLines{}, depth+1, braced))
+		p.applyMergeKey(&pair)
+		collection.Items = appendDoubling(collection.Items, pair)
+	default:
+		collection.Items = appendDoubling(collection.Items, keyOrItem)
+	}
 }
 
 // parseFlowField parses the optional colon and value that follow key in brackets or braces.
@@ -407,7 +478,8 @@ func (p *parser) parseFlowField(key Value, seen keyLines, depth int, braced bool
 	}
 	p.at++
 	f := p.beginField(key, seen)
-	if p.skipToToken(); !p.atDocumentEnd() && strings.IndexByte(",]}", p.peek()) < 0 {
+	p.skipToToken()
+	if !p.atDocumentEnd() && strings.IndexByte(",]}", p.peek()) < 0 {
 		f.setValue(p.parseFlowValue(flowValue, depth, braced))
 	}
 	return f
@@ -426,5 +498,5 @@ func (p *parser) parseFlowValue(context scalarContext, depth int, braced bool) V
 	if braced {
 		context |= inBraces
 	}
-	return p.parseScalar(context, -1)
+	return p.parseScalar(context, noParent)
 }

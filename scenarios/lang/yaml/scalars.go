@@ -20,24 +20,34 @@ const (
 // parseScalar parses a quoted or plain scalar. A plain scalar continues on the following lines that
 // are indented by more than parent columns.
 func (p *parser) parseScalar(context scalarContext, parent int) Value {
-	v := Value{At: p.position(), Kind: Scalar, Span: Span{p.at, p.at}}
-	switch c := p.peek(); {
+	v := Value{At: p.position(), Kind: Scalar, Span: Span{From: p.at, To: p.at}}
+	c := p.peek()
+	isDirective := c == '%' && p.indent == 0
+	isComplexKey := c == '?' && isBlank(p.byteAt(p.at+1))
+
+	switch {
 	case c == '"' || c == '\'':
 		v.Text = p.readQuoted()
 		v.To = p.at
 	case c == '&' || c == '*':
-		p.fail(v.At, "a key cannot start with an anchor (&) or an alias (*): to add the keys of an alias, write <<: *name")
-	case c == '!', c == '%' && p.indent == 0, c == '?' && isBlank(p.byteAt(p.at+1)):
-		p.fail(v.At, "tags (!), directives (%%) and complex keys (?) are not allowed: put the value in quotes if it is text")
+		p.fail(v.At,
+			"a key cannot start with an anchor (&) or an alias (*): to add the keys of an alias, write <<: *name")
+	case c == '!' || isDirective || isComplexKey:
+		p.fail(v.At,
+			"tags (!), directives (%%) and complex keys (?) are not allowed: put the value in quotes if it is text")
 	case p.atIndicator('-'):
-		p.fail(v.At, "invalid YAML: a list item cannot start here: put it on its own line below a key, or put the text in quotes")
+		p.fail(v.At,
+			"invalid YAML: a list item cannot start here: put it on its own line below a key, or put the text in quotes")
 	case p.atEnd():
+		// There is nothing to read, as is also the case after an error.
 	case strings.IndexByte("@`|>[]{", c) >= 0 || p.endsPlain(context, false):
 		p.fail(v.At, "invalid YAML: unexpected \"%c\": put the value in quotes if it is text", c)
 	default:
-		switch v.Text, v.To = p.readPlain(context, parent); v.Text {
+		v.Text, v.To = p.readPlain(context, parent)
+		switch v.Text {
 		case "~", "null", "Null", "NULL":
-			v.Kind, v.Text = Empty, ""
+			v.Kind = Empty
+			v.Text = ""
 		}
 	}
 	v.Text = replaceInvalidUTF8(v.Text)
@@ -73,28 +83,41 @@ func (p *parser) endsPlain(context scalarContext, continued bool) bool {
 
 // readPlain reads a plain scalar, and returns its text and the offset of its end. It reads a tab as
 // a space.
+// The scalar continues on the following lines that are indented by more than parent columns.
 func (p *parser) readPlain(context scalarContext, parent int) (text string, end int) {
 	var earlier []byte // the text of the lines before the current one
 	for {
 		from := p.at
-		for ; ; p.at++ {
-			if context&flowValue != 0 {
-				p.checkMissingComma(from)
-			}
-			if p.endsPlain(context, earlier != nil) {
-				break
-			}
-		}
-		text = strings.TrimRight(p.src[from:p.at], " \t")
-		end = from + len(text)
+		p.skipPlainLine(context, earlier != nil)
+		line := strings.TrimRight(p.src[from:p.at], " \t")
+
+		// Look ahead on a copy, because the parser must stay here if the scalar ends.
 		next := *p
 		breaks := next.skipWhiteSpace()
 		atIndentedLine := breaks > 0 && next.indent > parent
 		if !atIndentedLine || next.atDocumentEnd() || next.endsPlain(context, true) {
-			return strings.ReplaceAll(string(earlier)+text, "\t", " "), end
+			text = strings.ReplaceAll(string(earlier)+line, "\t", " ")
+			return text, from + len(line)
 		}
+
 		*p = next
-		earlier = appendFolded(append(earlier, text...), breaks)
+		earlier = append(earlier, line...)
+		earlier = appendFolded(earlier, breaks)
+	}
+}
+
+// skipPlainLine moves past the part of a plain scalar that is on the current line. continued is true if the
+// scalar started on an earlier line.
+func (p *parser) skipPlainLine(context scalarContext, continued bool) {
+	from := p.at
+	for {
+		if context&flowValue != 0 {
+			p.checkMissingComma(from)
+		}
+		if p.endsPlain(context, continued) {
+			return
+		}
+		p.at++
 	}
 }
 
@@ -104,9 +127,14 @@ func (p *parser) checkMissingComma(from int) {
 	if p.peek() != ':' || strings.IndexByte(" \t\r\n,[]{}", p.byteAt(p.at+1)) < 0 {
 		return
 	}
+
+	// The suspected key is the last word before the colon, and the error points to its start.
 	text := strings.TrimRight(p.src[from:p.at], " \t")
-	key, at := text[1+strings.LastIndexAny(text, " \t"):], p.position()
-	at.Column -= utf8.RuneCountInString(p.src[from+len(text)-len(key) : p.at])
+	keyStart := strings.LastIndexAny(text, " \t") + 1
+	key := text[keyStart:]
+	at := p.position()
+	at.Column -= utf8.RuneCountInString(p.src[from+keyStart : p.at])
+
 	const format = "invalid YAML: %.40q looks like a key: add a comma before it, or put the whole value in quotes if it is text"
 	p.fail(at, format, key+":")
 }
@@ -129,12 +157,17 @@ func appendNewlines(text []byte, n int) []byte {
 
 // readQuoted reads a scalar in single or double quotes and returns its text.
 func (p *parser) readQuoted() string {
-	start, quote := p.position(), p.peek()
+	start := p.position()
+	quote := p.peek()
+	p.at++
+
 	var text []byte
-	for p.at++; !p.atDocumentEnd(); {
-		switch c, from := p.peek(), p.at; {
+	for !p.atDocumentEnd() {
+		switch c := p.peek(); {
 		case isSpace(c):
-			if breaks := p.skipWhiteSpace(); breaks > 0 {
+			from := p.at
+			breaks := p.skipWhiteSpace()
+			if breaks > 0 {
 				text = appendFolded(text, breaks)
 			} else {
 				text = append(text, p.src[from:p.at]...)
@@ -142,15 +175,22 @@ func (p *parser) readQuoted() string {
 		case c == '\\' && quote == '"':
 			text = p.appendEscape(text)
 		case c != quote:
-			text, p.at = append(text, c), p.at+1
-		case quote == '\'' && p.byteAt(p.at+1) == '\'':
-			text, p.at = append(text, c), p.at+2
-		default:
+			text = append(text, c)
+			p.at++
+		case quote == '\'' && p.byteAt(p.at+1) == '\'': // Two single quotes stand for one.
+			text = append(text, c)
+			p.at += 2
+		default: // This is the closing quote.
 			p.at++
 			return string(text)
 		}
 	}
-	p.fail(start, "invalid YAML: the %s-quoted text has no closing quote", map[byte]string{'"': "double", '\'': "single"}[quote])
+
+	style := "single"
+	if quote == '"' {
+		style = "double"
+	}
+	p.fail(start, "invalid YAML: the %s-quoted text has no closing quote", style)
 	return ""
 }
 
@@ -181,10 +221,13 @@ func (p *parser) appendEscape(text []byte) []byte {
 	return utf8.AppendRune(text, c)
 }
 
+// readNumericEscape reads an escape sequence such as \x41 or \u0041, and returns its character.
 func (p *parser) readNumericEscape() rune {
-	end := p.at + 2 + escapeDigits[p.byteAt(p.at+1)]
+	// An unknown letter has no digits, which ParseUint rejects. A number of 31 bits fits in a rune.
+	start := p.at + len(`\x`)
+	end := start + escapeDigits[p.byteAt(p.at+1)]
 	if end <= len(p.src) {
-		if code, err := strconv.ParseUint(p.src[p.at+2:end], 16, 31); err == nil {
+		if code, err := strconv.ParseUint(p.src[start:end], 16, 31); err == nil {
 			p.at = end
 			return rune(code)
 		}
@@ -201,54 +244,79 @@ func (p *parser) parseBlockScalar(parent int) Value {
 	chomping, indent := p.readBlockHeader(parent)
 	v.To = p.at
 	v.Header = v.Span
+
 	p.skipBlanks()
-	if p.skipComment(); !isBreak(p.peek()) {
+	p.skipComment()
+	if !isBreak(p.peek()) {
 		p.fail(p.position(), "invalid YAML: the text of a block must start on the line after \"%c\"", p.src[v.From])
 	}
-	var text []byte
-	breaks, foldable := -1, false // the line breaks since the last line of text, and whether that line may be joined with the next
-	for p.skipBreak() {
-		breaks++
-		blank := isBreak(p.byteAt(p.lineStart + p.indent))
-		if blank && (indent < 0 || p.indent <= indent) {
-			p.at += p.indent
-			continue
-		}
-		if indent < 0 && p.indent > parent {
-			indent = p.indent
-		}
-		if indent < 0 || p.indent < indent || p.atMarker() {
-			break
-		}
-		p.skipToBreak()
-		line := p.src[p.lineStart+indent : p.at]
-		if foldable && !isBlank(line[0]) {
-			text = appendFolded(text, breaks)
-		} else {
-			text = appendNewlines(text, breaks)
-		}
-		text, breaks, foldable = append(text, line...), 0, folded && !isBlank(line[0])
-		if visible := strings.TrimRight(line, " \t"); visible != "" {
-			v.To = p.lineStart + indent + len(visible)
-		}
-	}
+
+	// The chomping indicator keeps all final line breaks ('+'), none ('-'), or by default one.
+	text, finalBreaks := p.readBlockLines(&v.Span, parent, indent, folded)
 	if chomping == '+' {
-		text = appendNewlines(text, breaks)
+		text = appendNewlines(text, finalBreaks)
 	} else if chomping != '-' && len(text) > 0 {
-		text = appendNewlines(text, min(breaks, 1))
+		text = appendNewlines(text, min(finalBreaks, 1))
 	}
 	v.Text = replaceInvalidUTF8(string(text))
 	return v
 }
 
+// unknownIndent is the indentation of a block scalar until its header or its first line of text sets it.
+const unknownIndent = -1
+
+// readBlockLines reads the lines of a block scalar, and extends span to the last visible character. If indent is
+// unknown, the first line of text sets it, provided that it exceeds parent. If folded is true, adjacent lines are
+// joined. The results are the text and the number of line breaks that follow it.
+func (p *parser) readBlockLines(span *Span, parent, indent int, folded bool) (text []byte, breaks int) {
+	breaks = -1 // The break that ends the header does not count.
+	previousFolds := false
+	for p.skipBreak() {
+		breaks++
+		hasOnlySpaces := isBreak(p.byteAt(p.lineStart + p.indent))
+		isEmpty := hasOnlySpaces && (indent == unknownIndent || p.indent <= indent)
+		if isEmpty {
+			p.at += p.indent
+			continue
+		}
+
+		if indent == unknownIndent && p.indent > parent {
+			indent = p.indent
+		}
+		leavesBlock := indent == unknownIndent || p.indent < indent || p.atMarker()
+		if leavesBlock {
+			break
+		}
+
+		p.skipToBreak()
+		line := p.src[p.lineStart+indent : p.at]
+		folds := folded && !isBlank(line[0]) // A line with extra indentation keeps the breaks around it.
+		if previousFolds && folds {
+			text = appendFolded(text, breaks)
+		} else {
+			text = appendNewlines(text, breaks)
+		}
+		text = append(text, line...)
+		breaks = 0
+		previousFolds = folds
+
+		if visible := strings.TrimRight(line, " \t"); visible != "" {
+			span.To = p.lineStart + indent + len(visible)
+		}
+	}
+	return text, breaks
+}
+
 // readBlockHeader reads the header of a block scalar, such as "|2-". It returns the chomping
-// indicator ('+', '-' or 0) and the indentation of the text, which is -1 if the header has none.
+// indicator ('+', '-' or 0) and the indentation of the text, which is unknownIndent if the header has none.
 func (p *parser) readBlockHeader(parent int) (chomping byte, indent int) {
-	for indent, p.at = -1, p.at+1; ; p.at++ {
+	indent = unknownIndent
+	for {
+		p.at++ // Skip the "|" or ">", or the previous indicator.
 		switch c := p.peek(); {
 		case chomping == 0 && (c == '+' || c == '-'):
 			chomping = c
-		case indent < 0 && '1' <= c && c <= '9':
+		case indent == unknownIndent && '1' <= c && c <= '9':
 			indent = max(parent, 0) + int(c-'0')
 		default:
 			return chomping, indent

@@ -37,8 +37,9 @@ type Value struct {
 	Fields []Field // fields of a mapping, in file order
 
 	// The editor uses the following fields to change the source.
-	Span         // byte range of the whole value, without surrounding white space
-	Flow   bool  // true if the list or mapping is written in flow style, with brackets or braces, or comes from an alias
+	Span // byte range of the whole value, without surrounding white space
+	// Flow is true if the list or mapping is written in flow style, with brackets or braces, or comes from an alias.
+	Flow   bool
 	Header Span  // the "|" or ">" header of a block scalar
 	Dashes []int // offsets of the dashes of a block list
 
@@ -62,6 +63,7 @@ func (v Value) String() string {
 	return b.String()
 }
 
+// writeTo writes v to b as one line of flow-style YAML. An empty value writes nothing.
 func (v *Value) writeTo(b *strings.Builder) {
 	separate := func(i int) {
 		if i > 0 {
@@ -102,7 +104,8 @@ func (v Value) Equal(w Value) bool {
 
 // Clone returns a deep copy of v's items and fields.
 func (v Value) Clone() Value {
-	v.Items, v.Fields = slices.Clone(v.Items), slices.Clone(v.Fields)
+	v.Items = slices.Clone(v.Items)
+	v.Fields = slices.Clone(v.Fields)
 	for i := range v.Items {
 		v.Items[i] = v.Items[i].Clone()
 	}
