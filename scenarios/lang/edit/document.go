@@ -34,7 +34,9 @@ func appendJSON(out []byte, v yaml.Value) []byte {
 		out = append(out, '{')
 		for i, f := range v.Fields {
 			separate(i)
-			out = appendJSON(append(appendJSON(out, yaml.NewScalar(f.Key)), ':'), f.Value)
+			out = appendJSON(out, yaml.NewScalar(f.Key))
+			out = append(out, ':')
+			out = appendJSON(out, f.Value)
 		}
 		out = append(out, '}')
 	}
@@ -70,9 +72,15 @@ func (d *textEditor) setDocument(text string) error {
 // writeDifferences queues the replacements that turn the file into the intended tree.
 func (d *textEditor) writeDifferences() error {
 	w := documentWriter{textEditor: d, displaced: map[string][]listItem{}}
-	for _, w.reuse = range []bool{false, true} { // The first pass finds the items that may have moved to another list.
-		d.splices, w.written = nil, 0
-		if !w.updateValue(d.root, &d.want, 0) || w.losesComment {
+
+	// The first pass only finds the items that may have moved to another list. The second reuses their source.
+	for _, reuse := range []bool{false, true} {
+		w.reuse = reuse
+		w.written = 0
+		d.splices = nil
+
+		updated := w.updateValue(d.root, &d.want, 0)
+		if !updated || w.losesComment {
 			return errUnsupportedEdit
 		}
 	}
@@ -82,36 +90,58 @@ func (d *textEditor) writeDifferences() error {
 // updateValue changes old, whose key or dash ends at offset after, to next. It changes nothing and
 // returns false if the caller must rewrite the value as a whole.
 func (w *documentWriter) updateValue(old yaml.Value, next *yaml.Value, after int) (ok bool) {
-	before, isEmpty := len(w.splices), len(next.Items)+len(next.Fields) == 0
-	isFlowList := old.Flow && len(old.Items) > 0
-	isFlowMapping := old.Flow && len(old.Fields) > 0
+	if old.Equal(*next) {
+		return true
+	}
+
+	spliceCount := len(w.splices)
+	hasSource := old.From != old.To
+	wasEmpty := len(old.Items)+len(old.Fields) == 0
+	becomesEmpty := len(next.Items)+len(next.Fields) == 0
 	switch {
-	case old.Equal(*next):
+	case old.Kind != next.Kind || !hasSource:
+		// There is no source of the right kind to update.
+	case old.Kind == yaml.Scalar, old.Flow && !wasEmpty:
+		w.updateInline(old, *next)
 		return true
-	case old.Kind != next.Kind || old.From == old.To:
-	case isFlowList && !isEmpty && w.insertFlowItems(old, *next):
-		return true
-	case isFlowMapping && w.updateFlowFields(old, *next):
-		return true
-	case old.Kind == yaml.Scalar || isFlowList || isFlowMapping:
-		source := w.src[old.From:old.To]
-		w.splices = w.splices[:before]
-		if old.Flow && strings.Contains(source, "\n") && strings.Contains(source, " #") {
-			w.losesComment = true
-		}
-		w.replaceValue(yaml.Field{Value: old}, next.String())
-		return true
-	case old.Flow || isEmpty:
+	case old.Flow || becomesEmpty:
+		// An empty collection has no block style, so the style may have to change.
 	case old.Kind == yaml.Mapping:
 		ok = w.updateMapping(old, next)
 	case w.startsLine(old.Dashes[0]):
-		ok = w.updateList(old, next, after)
+		w.updateList(old, next, after)
+		return true
 	}
+
 	if !ok {
-		w.splices = w.splices[:before]
+		w.splices = w.splices[:spliceCount] // Discard a partial update.
 		w.displaceItems(old, after)
 	}
 	return ok
+}
+
+// updateInline changes old, a scalar or a collection in flow style, to next, which has the same kind.
+// It keeps a collection's layout if it can, and otherwise writes the value on one line.
+func (w *documentWriter) updateInline(old, next yaml.Value) {
+	spliceCount := len(w.splices)
+	updated := false
+	switch {
+	case len(old.Items) > 0 && len(next.Items) > 0:
+		updated = w.insertFlowItems(old, next)
+	case len(old.Fields) > 0:
+		updated = w.updateFlowFields(old, next)
+	}
+	if updated {
+		return
+	}
+
+	w.splices = w.splices[:spliceCount] // Discard a partial update.
+	source := w.src[old.From:old.To]
+	mayHaveComment := old.Flow && strings.Contains(source, "\n") && strings.Contains(source, " #")
+	if mayHaveComment {
+		w.losesComment = true
+	}
+	w.replaceValue(yaml.Field{Value: old}, next.String())
 }
 
 // findDifference returns the index of the first item that differs between two lists, and the end of the differing items in each.
@@ -129,11 +159,17 @@ func findDifference(old, next []yaml.Value) (from, oldEnd, nextEnd int) {
 // insertFlowItems updates a list in brackets if it only gains items, and reports whether it did.
 func (w *documentWriter) insertFlowItems(old, next yaml.Value) bool {
 	from, oldEnd, nextEnd := findDifference(old.Items, next.Items)
-	if from == 0 || from < oldEnd || old.Items[from-1].From == old.Items[from-1].To {
+	if from == 0 || from < oldEnd { // The new items come first, or old ones have changed.
 		return false
 	}
-	added, end := yaml.NewList(next.Items[from:nextEnd]...).String(), old.Items[from-1].To
-	w.replace(yaml.Span{From: end, To: end}, ", "+added[1:len(added)-1])
+	previous := old.Items[from-1]
+	if previous.From == previous.To { // The item has no source, as inside an alias.
+		return false
+	}
+
+	added := yaml.NewList(next.Items[from:nextEnd]...).String()
+	withoutBrackets := added[1 : len(added)-1]
+	w.insert(previous.To, ", "+withoutBrackets)
 	return true
 }
 
@@ -162,14 +198,16 @@ func (w *documentWriter) itemLines(list yaml.Value, i, after int) yaml.Span {
 func (w *documentWriter) displace(list yaml.Value, i, after int) {
 	if !w.reuse && w.startsLine(list.Dashes[i]) {
 		content := string(appendJSON(nil, list.Items[i]))
-		w.displaced[content] = append(w.displaced[content], listItem{w.itemLines(list, i, after), w.columnOf(list.Dashes[i])})
+		item := listItem{lines: w.itemLines(list, i, after), column: w.columnOf(list.Dashes[i])}
+		w.displaced[content] = append(w.displaced[content], item)
 	}
 }
 
 // displaceItems displaces the items of v if it is a block list, or its steps if it is a section.
 func (w *documentWriter) displaceItems(v yaml.Value, after int) {
 	if steps := v.FindField("steps"); steps != nil {
-		v, after = steps.Value, steps.Colon
+		v = steps.Value
+		after = steps.Colon
 	}
 	for i := 0; !v.Flow && i < len(v.Items); i++ {
 		w.displace(v, i, after)
@@ -190,70 +228,125 @@ func (w *documentWriter) takeDisplaced(v yaml.Value, column int) string {
 }
 
 // updateMapping updates a block mapping. Its keys stay in their order, and new keys follow them.
+// It reorders next to match. It returns false if a key to remove shares its line with a dash or other text.
 func (w *documentWriter) updateMapping(old yaml.Value, next *yaml.Value) bool {
-	column, added := w.columnOf(old.From), map[string]*yaml.Value{}
+	column := w.columnOf(old.From)
+	unwritten := map[string]*yaml.Value{}
 	for i, f := range next.Fields {
-		added[f.Key] = &next.Fields[i].Value
+		unwritten[f.Key] = &next.Fields[i].Value
 	}
-	var fields []yaml.Field
+
+	var ordered []yaml.Field
 	for _, f := range old.Fields {
-		v := added[f.Key]
-		delete(added, f.Key)
-		switch end := max(f.Colon, f.Value.To); {
-		case v == nil && !w.startsLine(f.From):
+		value := unwritten[f.Key]
+		delete(unwritten, f.Key)
+		switch {
+		case value != nil:
+			w.updateField(f, value, column)
+			ordered = append(ordered, yaml.NewField(f.Key, *value))
+		case w.startsLine(f.From):
+			w.deleteField(f)
+		default:
 			return false
-		case v == nil:
-			if rest := w.src[f.Colon:lineEnd(w.src, f.Colon)]; f.Key == "steps" && !f.Value.Flow {
-				w.keyComment = strings.TrimRight(rest, "\r ")
-			}
-			w.displaceItems(f.Value, f.Colon)
-			w.replace(w.lineSpan(f.From, end), "")
-			continue
-		case !w.updateValue(f.Value, v, f.Colon):
-			lines := w.formatField(f.Key, *v)
-			w.replace(yaml.Span{From: f.From, To: end}, lines[0]) // A trailing comment stays on the key's line.
-			w.insertLines(nextLineStart(w.src, end), w.format(column, lines[1:]))
 		}
-		fields = append(fields, yaml.NewField(f.Key, *v))
 	}
-	var lines []string
+
+	var addedLines []string
 	for _, f := range next.Fields {
-		if added[f.Key] != nil {
-			fields, lines = append(fields, f), append(lines, w.formatField(f.Key, f.Value)...)
+		if unwritten[f.Key] != nil {
+			ordered = append(ordered, f)
+			addedLines = append(addedLines, w.formatField(f.Key, f.Value)...)
 		}
 	}
-	w.insertLines(nextLineStart(w.src, old.To), w.format(column, lines))
-	next.Fields = fields
+	w.insertLines(nextLineStart(w.src, old.To), w.format(column, addedLines))
+	next.Fields = ordered
 	return true
 }
 
+// updateField changes the value of f, a field of the block mapping in the given column, to next.
+func (w *documentWriter) updateField(f yaml.Field, next *yaml.Value, column int) {
+	updated := w.updateValue(f.Value, next, f.Colon)
+	if updated {
+		return
+	}
+
+	// Write the first line apart from the others, so that a trailing comment stays on the key's line.
+	lines := w.formatField(f.Key, *next)
+	end := max(f.Colon, f.Value.To)
+	w.replace(yaml.Span{From: f.From, To: end}, lines[0])
+	w.insertLines(nextLineStart(w.src, end), w.format(column, lines[1:]))
+}
+
+// deleteField removes the lines of f, a field of a block mapping. It remembers the field's items and the
+// comment after a "steps" key, because they may reappear elsewhere.
+func (w *documentWriter) deleteField(f yaml.Field) {
+	if f.Key == "steps" && !f.Value.Flow {
+		restOfLine := w.src[f.Colon:lineEnd(w.src, f.Colon)]
+		w.keyComment = strings.TrimRight(restOfLine, "\r ")
+	}
+	w.displaceItems(f.Value, f.Colon)
+
+	end := max(f.Colon, f.Value.To)
+	w.replace(w.lineSpan(f.From, end), "")
+}
+
 // updateList updates a block list whose key ends at offset after. An item that moves takes its comments along.
-func (w *documentWriter) updateList(old yaml.Value, next *yaml.Value, after int) bool {
+// It stops once the file is too large, because the edit is then rejected.
+func (w *documentWriter) updateList(old yaml.Value, next *yaml.Value, after int) {
 	from, oldEnd, nextEnd := findDifference(old.Items, next.Items)
-	column := w.columnOf(old.Dashes[0])
 	for i := from; i < max(oldEnd, nextEnd) && w.written <= lang.MaxSize; i++ {
-		lines, text := w.itemLines(old, min(i, oldEnd), after), ""
-		if i < oldEnd {
-			w.displace(old, i, after)
-		}
-		if i >= nextEnd {
-			w.displaceItems(old.Items[i], old.Dashes[i])
-			if old.Items[i].FindField("steps") != nil { // The comments above a removed section stay.
-				lines.From = lineStart(w.src, old.Dashes[i])
-			}
-		} else if text = w.takeDisplaced(next.Items[i], column); text == "" {
-			if i < oldEnd && w.updateValue(old.Items[i], &next.Items[i], old.Dashes[i]) {
-				continue
-			}
-			text = w.format(column, w.formatItem(next.Items[i]))
-		}
-		if i < oldEnd {
-			w.replaceLines(lines, text)
-		} else {
-			w.insertLines(lines.From, text)
+		switch {
+		case i >= nextEnd:
+			w.deleteItem(old, i, after)
+		case i >= oldEnd:
+			w.insertItem(old, oldEnd, after, next.Items[i])
+		default:
+			w.updateItem(old, i, after, &next.Items[i])
 		}
 	}
-	return true
+}
+
+// deleteItem removes item i of a block list whose key ends at offset after.
+func (w *documentWriter) deleteItem(list yaml.Value, i, after int) {
+	// The item, or the steps inside it, may reappear elsewhere.
+	w.displace(list, i, after)
+	w.displaceItems(list.Items[i], list.Dashes[i])
+
+	lines := w.itemLines(list, i, after)
+	if list.Items[i].FindField("steps") != nil { // The comments above a removed section stay.
+		lines.From = lineStart(w.src, list.Dashes[i])
+	}
+	w.replaceLines(lines, "")
+}
+
+// insertItem inserts item at index i of a block list whose key ends at offset after. It reuses the source of
+// an item that has moved here.
+func (w *documentWriter) insertItem(list yaml.Value, i, after int, item yaml.Value) {
+	column := w.columnOf(list.Dashes[0])
+	text := w.takeDisplaced(item, column)
+	if text == "" {
+		text = w.format(column, w.formatItem(item))
+	}
+	w.insertLines(w.itemLines(list, i, after).From, text)
+}
+
+// updateItem changes item i of a block list, whose key ends at offset after, to next. It prefers the source of
+// an item that has moved here, then an update in place, and only then formats next anew.
+func (w *documentWriter) updateItem(list yaml.Value, i, after int, next *yaml.Value) {
+	column := w.columnOf(list.Dashes[0])
+	lines := w.itemLines(list, i, after)
+	w.displace(list, i, after)
+
+	moved := w.takeDisplaced(*next, column)
+	if moved != "" {
+		w.replaceLines(lines, moved)
+		return
+	}
+
+	updated := w.updateValue(list.Items[i], next, list.Dashes[i])
+	if !updated {
+		w.replaceLines(lines, w.format(column, w.formatItem(*next)))
+	}
 }
 
 // format indents lines by column spaces. It returns "" once the file is too large, because the edit is then rejected.
@@ -270,6 +363,7 @@ func (w *documentWriter) format(column int, lines []string) string {
 const maxFlowLength = 80
 
 // formatBlock returns the lines of v in block style, or nil if v reads better on the line of its key.
+// Unless isPreferred is true, only a long value gets block style.
 func (w *documentWriter) formatBlock(v yaml.Value, isPreferred bool) (lines []string) {
 	if !isPreferred && len(v.String()) <= maxFlowLength {
 		return nil
@@ -302,23 +396,30 @@ func (w *documentWriter) findFixLines(v yaml.Value) []string {
 	return nil
 }
 
+// formatField returns the unindented lines of a field of a block mapping.
 func (w *documentWriter) formatField(key string, v yaml.Value) []string {
+	// A fix that moves to another section keeps its layout and its comments.
 	if key == "fix" {
-		if lines := w.findFixLines(v); lines != nil { // A fix that moves to another section keeps its layout and its comments.
+		if lines := w.findFixLines(v); lines != nil {
 			return lines
 		}
 	}
-	key = yaml.QuoteIfNeeded(key) + ":"
-	block := w.formatBlock(v, slices.Contains([]string{"sections:", "steps:", "solution:"}, key) || key == "expect:" && len(v.Fields) > 1)
+
+	keyLine := yaml.QuoteIfNeeded(key) + ":"
+	holdsSteps := key == "sections" || key == "steps" || key == "solution"
+	hasSeveralExpectations := key == "expect" && len(v.Fields) > 1
+	block := w.formatBlock(v, holdsSteps || hasSeveralExpectations)
 	if block == nil {
-		return []string{key + " " + v.String()}
+		return []string{keyLine + " " + v.String()}
 	}
-	if key == "steps:" {
-		key += w.keyComment
+
+	if key == "steps" {
+		keyLine += w.keyComment
 	}
-	return append([]string{key}, prefixLines(block, "  ")...)
+	return append([]string{keyLine}, prefixLines(block, "  ")...)
 }
 
+// formatItem returns the unindented lines of an item of a block list. An item that has moved keeps its source.
 func (w *documentWriter) formatItem(v yaml.Value) []string {
 	if text := w.takeDisplaced(v, 0); text != "" {
 		return strings.Split(strings.TrimSuffix(text, w.newline), w.newline)
@@ -335,9 +436,11 @@ func (w *documentWriter) formatItem(v yaml.Value) []string {
 
 // prefixLines indents lines by two columns, in place. The first line starts with first.
 func prefixLines(lines []string, first string) []string {
+	prefix := first
 	for i := range lines {
 		if lines[i] != "" {
-			lines[i], first = first+lines[i], "  "
+			lines[i] = prefix + lines[i]
+			prefix = "  "
 		}
 	}
 	return lines

@@ -28,11 +28,12 @@ const (
 	SetSectionTitle Kind = "sectionTitle" // sets the title of Section to Text
 	SetSectionText  Kind = "sectionText"  // sets the text of Section to Text
 	SplitSection    Kind = "split"        // moves Step and the steps after it into a new section titled Text
-	MergeSection    Kind = "merge"        // appends the steps of Section to the previous section and drops its title and text
-	RemoveStep      Kind = "remove"       // removes Step from Section
-	AddExpect       Kind = "expect"       // inserts an expect step after Step; see [Edit.WithCurrentState]
-	AddSection      Kind = "section"      // inserts an empty section titled Text after Section, or as the first section
-	SetDocument     Kind = "document"     // gives the file the content of Text, a changed [Outline.Document]
+	// MergeSection appends the steps of Section to the previous section and drops its title and text.
+	MergeSection Kind = "merge"
+	RemoveStep   Kind = "remove"   // removes Step from Section
+	AddExpect    Kind = "expect"   // inserts an expect step after Step; see [Edit.WithCurrentState]
+	AddSection   Kind = "section"  // inserts an empty section titled Text after Section, or as the first section
+	SetDocument  Kind = "document" // gives the file the content of Text, a changed [Outline.Document]
 )
 
 // kinds lists every kind of edit.
@@ -75,6 +76,7 @@ func Apply(src []byte, e Edit) ([]byte, error) {
 	return d.applySplices()
 }
 
+// apply queues the replacements for e.
 func (d *textEditor) apply(e Edit) error {
 	switch e.Do {
 	case SetDocument:
@@ -84,6 +86,8 @@ func (d *textEditor) apply(e Edit) error {
 	case SetTitle, SetSummary, SetTakeaway:
 		return d.setLine(&d.root, &d.want, string(e.Do), e.Text)
 	}
+
+	// All other edits refer to a section, except for adding the first one.
 	parts := d.sections()
 	if e.Do == AddSection && len(parts) == 0 {
 		return d.addSection(0, e.Text, nil, nil)
@@ -91,35 +95,50 @@ func (d *textEditor) apply(e Edit) error {
 	if e.Section < 0 || e.Section >= len(parts) {
 		return fmt.Errorf("there is no section %d (the scenario has %d)", e.Section, len(parts))
 	}
-	p := parts[e.Section]
+
+	section := parts[e.Section]
 	switch e.Do {
 	case SetSectionTitle, SetSectionText, SetStage:
-		if p.topLevel {
-			return errors.New("steps outside a section have no title or text: start a section there first")
-		}
-		if p.node.Kind != yaml.Mapping {
-			return errUnsupportedEdit
-		}
-		if e.Do == SetSectionTitle {
-			return d.setLine(p.node, p.want, "title", e.Text)
-		}
-		if e.Do == SetStage {
-			if stage := lang.Stage(e.Text); stage != "" && stage != lang.StageCluster && stage != lang.StageDiagram {
-				return fmt.Errorf("the stage must be %s or %s", lang.StageCluster, lang.StageDiagram)
-			}
-			return d.setLine(p.node, p.want, "stage", e.Text)
-		}
-		return d.setText(p.node, p.want, "text", e.Text)
+		return d.setSectionField(section, e)
 	case MergeSection:
 		return d.mergeSection(parts, e.Section)
 	case AddSection:
-		return d.addSection(p.index+1, e.Text, nil, nil)
+		return d.addSection(section.index+1, e.Text, nil, nil)
+	default:
+		return d.applyToStep(section, e)
 	}
+}
+
+// setSectionField applies an edit that sets the title, the stage or the text of a section.
+func (d *textEditor) setSectionField(section sectionRef, e Edit) error {
+	if section.topLevel {
+		return errors.New("steps outside a section have no title or text: start a section there first")
+	}
+	if section.node.Kind != yaml.Mapping {
+		return errUnsupportedEdit
+	}
+
+	switch e.Do {
+	case SetSectionTitle:
+		return d.setLine(section.node, section.want, "title", e.Text)
+	case SetStage:
+		if stage := lang.Stage(e.Text); stage != "" && stage != lang.StageCluster && stage != lang.StageDiagram {
+			return fmt.Errorf("the stage must be %s or %s", lang.StageCluster, lang.StageDiagram)
+		}
+		return d.setLine(section.node, section.want, "stage", e.Text)
+	default:
+		return d.setText(section.node, section.want, "text", e.Text)
+	}
+}
+
+// applyToStep applies an edit that refers to a step of section p. It rejects every other kind of edit.
+func (d *textEditor) applyToStep(p sectionRef, e Edit) error {
 	steps := p.node.FindField("steps")
 	hasSteps := steps != nil && steps.Value.Kind == yaml.List
 	if !hasSteps || e.Step < 0 || e.Step >= len(steps.Value.Items) {
 		return fmt.Errorf("there is no step %d in section %d", e.Step, e.Section)
 	}
+
 	switch e.Do {
 	case SplitSection:
 		return d.splitSection(p, e.Step, e.Text)
@@ -137,8 +156,9 @@ func (d *textEditor) apply(e Edit) error {
 // cleanLine trims text, the value of the given key, and checks that it is a single line of at most [sim.MaxTitle] bytes.
 func cleanLine(key, text string) (string, error) {
 	text = strings.TrimSpace(text)
+	isASCIIControl := func(c rune) bool { return c < ' ' || c == 0x7f }
 	switch {
-	case strings.ContainsFunc(text, func(c rune) bool { return c < ' ' || c == 0x7f }):
+	case strings.ContainsFunc(text, isASCIIControl):
 		return "", fmt.Errorf("a %s must be a single line without control characters", key)
 	case len(text) > sim.MaxTitle:
 		return "", fmt.Errorf("the %s has %d bytes (maximum %d)", key, len(text), sim.MaxTitle)
@@ -160,7 +180,7 @@ func (d *textEditor) setLine(node, want *yaml.Value, name, text string) error {
 func (d *textEditor) replaceValue(f yaml.Field, written string) {
 	switch v := f.Value; {
 	case v.Kind == yaml.Empty:
-		d.replace(yaml.Span{From: f.Colon, To: f.Colon}, " "+written)
+		d.insert(f.Colon, " "+written)
 	case v.Header.To > 0: // remove the block scalar's lines, but preserve a comment after its header
 		d.replace(v.Header, written)
 		d.replace(d.blockBody(v), "")
@@ -186,9 +206,12 @@ func (d *textEditor) setText(node, want *yaml.Value, name, text string) error {
 	return d.setField(node, want, name, text, strconv.Quote(text), !node.Flow && yaml.FitsBlockScalar(text))
 }
 
-// setField writes text as a block scalar if block is true and the layout permits, and otherwise as written, which is one line of YAML.
+// setField sets the named field to text, both in the source of the mapping node and in want, its intended tree.
+// Empty text removes any field but the title. The text becomes a block scalar if block is true and the layout
+// permits. Otherwise the source gets written, which is the text as one line of YAML.
 func (d *textEditor) setField(node, want *yaml.Value, name, text, written string, block bool) error {
-	old, removes := node.FindField(name), text == "" && name != "title"
+	old := node.FindField(name)
+	removes := text == "" && name != "title"
 	switch {
 	case old == nil && removes:
 		return nil
@@ -200,48 +223,73 @@ func (d *textEditor) setField(node, want *yaml.Value, name, text, written string
 		d.removeText(node, want, old)
 		return nil
 	}
+
 	want.FindField(name).Value = yaml.NewScalar(text)
-	v, inside := old.Value, strings.Repeat(" ", d.columnOf(node.From)+2)
-	oneLine := lineStart(d.src, v.From) == lineStart(d.src, old.From) && lineEnd(d.src, v.From) == lineEnd(d.src, v.To)
-	switch {
-	case !block || v.Header.To == 0 && !oneLine:
+	if block && d.canHoldBlockScalar(old) {
+		indent := strings.Repeat(" ", d.columnOf(node.From)+2)
+		d.replaceWithBlockScalar(old, d.indentLines(indent, text))
+	} else {
 		d.replaceValue(*old, written)
-	case v.Kind == yaml.Empty:
-		d.replace(yaml.Span{From: old.Colon, To: old.Colon}, " |")
-		d.insertLines(nextLineStart(d.src, old.Colon), d.indentLines(inside, text))
-	case v.Header.To > 0:
-		d.replace(v.Header, "|")
-		body := d.blockBody(v)
-		d.insertLines(body.From, d.indentLines(inside, text))
-		d.replace(body, "")
-	default: // a trailing comment stays on the key's line
-		d.replace(v.Span, "|")
-		d.insertLines(nextLineStart(d.src, v.To), d.indentLines(inside, text))
 	}
 	return nil
 }
 
-// addText adds a text field after the title, or as the first field if there is no title.
+// canHoldBlockScalar reports whether the value of f is a block scalar already, or lies entirely on its key's line.
+func (d *textEditor) canHoldBlockScalar(f *yaml.Field) bool {
+	v := f.Value
+	isBlockScalar := v.Header.To > 0
+	startsOnKeyLine := lineStart(d.src, v.From) == lineStart(d.src, f.From)
+	isOneLine := lineEnd(d.src, v.From) == lineEnd(d.src, v.To)
+	return isBlockScalar || (startsOnKeyLine && isOneLine)
+}
+
+// replaceWithBlockScalar replaces the value of f with a literal block scalar, whose lines are already indented.
+// A trailing comment stays on the key's line.
+func (d *textEditor) replaceWithBlockScalar(f *yaml.Field, lines string) {
+	old := f.Value
+	switch {
+	case old.Kind == yaml.Empty:
+		d.insert(f.Colon, " |")
+		d.insertLines(nextLineStart(d.src, f.Colon), lines)
+	case old.Header.To > 0: // The old value is a block scalar too.
+		d.replace(old.Header, "|")
+		body := d.blockBody(old)
+		d.insertLines(body.From, lines)
+		d.replace(body, "")
+	default:
+		d.replace(old.Span, "|")
+		d.insertLines(nextLineStart(d.src, old.To), lines)
+	}
+}
+
+// addText adds a text field after the title, or as the first field if there is no title. Its parameters are those
+// of [textEditor.setField].
 func (d *textEditor) addText(node, want *yaml.Value, name, text, written string, block bool) error {
-	title, indent := node.FindField("title"), strings.Repeat(" ", d.columnOf(node.From))
+	title := node.FindField("title")
 	want.InsertAfter("title", name, yaml.NewScalar(text))
-	field, lines := name+": "+written, name+": "+written+d.newline
+
+	// A mapping in braces gets flowField, and a block mapping gets lines.
+	indent := strings.Repeat(" ", d.columnOf(node.From))
+	flowField := name + ": " + written
+	lines := flowField + d.newline
 	if block {
 		lines = name + ": |" + d.newline + d.indentLines(indent+"  ", text)
 	}
-	switch first := node.From; {
+
+	afterBrace := node.From + len("{")
+	switch {
 	case title != nil && node.Flow:
-		d.replace(yaml.Span{From: title.Value.To, To: title.Value.To}, ", "+field)
+		d.insert(title.Value.To, ", "+flowField)
 	case title != nil:
 		d.insertLines(nextLineStart(d.src, title.Value.To), indent+lines)
 	case name != "title" && (node.Flow || len(node.Fields) == 0):
 		return errors.New("add a title first")
 	case !node.Flow:
-		d.replace(yaml.Span{From: first, To: first}, lines+indent)
+		d.insert(node.From, lines+indent) // The former first key moves to a new line, which needs the indentation.
 	case len(node.Fields) == 0:
-		d.replace(yaml.Span{From: first + 1, To: first + 1}, field)
+		d.insert(afterBrace, flowField)
 	default:
-		d.replace(yaml.Span{From: first + 1, To: first + 1}, field+", ")
+		d.insert(afterBrace, flowField+", ")
 	}
 	return nil
 }
@@ -293,7 +341,11 @@ func (d *textEditor) addSection(at int, title string, steps []yaml.Value, fix *y
 	if title == "" {
 		return errors.New("a section needs a title")
 	}
-	section := yaml.NewMapping(yaml.NewField("title", yaml.NewScalar(title)), yaml.NewField("steps", yaml.NewList(steps...)))
+
+	section := yaml.NewMapping(
+		yaml.NewField("title", yaml.NewScalar(title)),
+		yaml.NewField("steps", yaml.NewList(steps...)),
+	)
 	if fix != nil {
 		section.Fields = append(section.Fields, *fix)
 	}
@@ -309,7 +361,8 @@ func (d *textEditor) addItem(want *yaml.Value, name string, at int, items ...yam
 	if want.Kind != yaml.Mapping || list.Kind == yaml.Scalar || list.Kind == yaml.Mapping {
 		return errUnsupportedEdit
 	}
-	list.Kind, list.Items = yaml.List, slices.Insert(list.Items, min(at, len(list.Items)), items...)
+	list.Kind = yaml.List
+	list.Items = slices.Insert(list.Items, min(at, len(list.Items)), items...)
 	return d.writeDifferences()
 }
 
@@ -321,7 +374,8 @@ func (d *textEditor) splitSection(p sectionRef, step int, title string) error {
 	}
 	steps := &p.want.FindField("steps").Value
 	moved := steps.Items[step:]
-	if steps.Items = steps.Items[:step]; step == 0 {
+	steps.Items = steps.Items[:step]
+	if step == 0 {
 		d.want.RemoveField("steps")
 	}
 	return d.addSection(p.index+1, title, moved, removeFix(p.want))
@@ -376,24 +430,27 @@ func (d *textEditor) mergeSection(parts []sectionRef, i int) error {
 	return d.addItem(parts[i-1].want, "steps", math.MaxInt, moved...)
 }
 
-// removeStep deletes step i of section p.
+// removeStep deletes step i of section p, whose "steps" field in the source is steps.
 func (d *textEditor) removeStep(p sectionRef, steps *yaml.Field, i int) error {
-	v, intended := steps.Value, &p.want.FindField("steps").Value
+	intended := &p.want.FindField("steps").Value
 	intended.Items = slices.Delete(intended.Items, i, i+1)
-	item, only := v.Items[i], len(v.Items) == 1
+
+	list := steps.Value
+	item := list.Items[i]
+	isOnlyStep := len(list.Items) == 1
 	switch {
-	case v.Flow && only:
-		d.replace(v.Span, "[]")
-	case v.Flow && i+1 < len(v.Items):
-		d.replace(yaml.Span{From: item.From, To: v.Items[i+1].From}, "")
-	case v.Flow:
-		d.replace(yaml.Span{From: v.Items[i-1].To, To: item.To}, "")
-	case !d.startsLine(v.Dashes[i]):
+	case list.Flow && isOnlyStep:
+		d.replace(list.Span, "[]")
+	case list.Flow && i+1 < len(list.Items): // The following comma goes with the step.
+		d.replace(yaml.Span{From: item.From, To: list.Items[i+1].From}, "")
+	case list.Flow: // The last step takes the preceding comma instead.
+		d.replace(yaml.Span{From: list.Items[i-1].To, To: item.To}, "")
+	case !d.startsLine(list.Dashes[i]):
 		return errUnsupportedEdit
 	default:
-		d.replace(d.lineSpan(v.Dashes[i], item.To), "")
-		if only {
-			d.replace(yaml.Span{From: steps.Colon, To: steps.Colon}, " []")
+		d.replace(d.lineSpan(list.Dashes[i], item.To), "")
+		if isOnlyStep { // A key without a value would no longer be a list.
+			d.insert(steps.Colon, " []")
 		}
 	}
 	return nil

@@ -54,29 +54,43 @@ func ParseOutline(src []byte) (*Outline, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &Outline{Title: d.outlineText(d.root.FindField("title")),
-		Description: d.outlineText(d.root.FindField("description")),
-		Summary:     d.outlineText(d.root.FindField("summary")), Takeaway: d.outlineText(d.root.FindField("takeaway")),
-		Document: appendJSON(nil, d.root), Sections: []OutlineSection{}, Keys: [][3]int{}, Comments: [][2]int{}}
+
+	// The lists start empty instead of nil, so that they are arrays in JSON.
 	parts := d.sections()
-	out.Sections = slices.Grow(out.Sections, len(parts))
+	out := &Outline{
+		Title:       d.outlineText(d.root.FindField("title")),
+		Description: d.outlineText(d.root.FindField("description")),
+		Summary:     d.outlineText(d.root.FindField("summary")),
+		Takeaway:    d.outlineText(d.root.FindField("takeaway")),
+		Document:    appendJSON(nil, d.root),
+		Sections:    make([]OutlineSection, 0, len(parts)),
+		Keys:        [][3]int{},
+		Comments:    [][2]int{},
+	}
 	for _, p := range parts {
-		section := OutlineSection{TopLevel: p.topLevel, Steps: []OutlineStep{}}
-		if !p.topLevel {
-			section.Title, section.Text = d.outlineText(p.node.FindField("title")), d.outlineText(p.node.FindField("text"))
-			section.Stage = d.outlineText(p.node.FindField("stage"))
-			section.From = p.node.At.Line
-		}
-		if steps := p.node.FindField("steps"); steps != nil {
-			section.Steps = make([]OutlineStep, 0, len(steps.Value.Items))
-			for _, item := range steps.Value.Items {
-				section.Steps = append(section.Steps, d.outlineStep(item))
-			}
-		}
-		out.Sections = append(out.Sections, section)
+		out.Sections = append(out.Sections, d.outlineSection(p))
 	}
 	d.addHighlights(out)
 	return out, nil
+}
+
+// outlineSection returns the outline form of a section, or of the top-level steps.
+func (d *textEditor) outlineSection(p sectionRef) OutlineSection {
+	section := OutlineSection{TopLevel: p.topLevel, Steps: []OutlineStep{}}
+	if !p.topLevel {
+		section.Title = d.outlineText(p.node.FindField("title"))
+		section.Text = d.outlineText(p.node.FindField("text"))
+		section.Stage = d.outlineText(p.node.FindField("stage"))
+		section.From = p.node.At.Line
+	}
+
+	if steps := p.node.FindField("steps"); steps != nil {
+		section.Steps = make([]OutlineStep, 0, len(steps.Value.Items))
+		for _, item := range steps.Value.Items {
+			section.Steps = append(section.Steps, d.outlineStep(item))
+		}
+	}
+	return section
 }
 
 // outlineText returns the outline form of a text field, or nil if f is nil.
@@ -86,7 +100,8 @@ func (d *textEditor) outlineText(f *yaml.Field) *OutlineText {
 	}
 	w := &OutlineText{Value: trimTrailingSpace(f.Value.Text)}
 	if f.Value.Kind == yaml.List || f.Value.Kind == yaml.Mapping {
-		w.Value, w.Locked = f.Value.String(), fmt.Sprintf("%q is %s, not text", f.Key, f.Value.Kind)
+		w.Value = f.Value.String()
+		w.Locked = fmt.Sprintf("%q is %s, not text", f.Key, f.Value.Kind)
 	}
 	return w
 }
@@ -96,7 +111,8 @@ func (d *textEditor) outlineStep(item yaml.Value) OutlineStep {
 	first, _ := slices.BinarySearch(d.lineBreaks, item.From)
 	last, _ := slices.BinarySearch(d.lineBreaks, item.To)
 	out := OutlineStep{From: first + 1, To: last + 1}
-	if item.From == item.To && item.Kind != yaml.Empty { // The step is part of an alias, so it has no source of its own.
+	// The step is part of an alias, so it has no source of its own.
+	if item.From == item.To && item.Kind != yaml.Empty {
 		return out
 	}
 	if rest, found := strings.CutPrefix(strings.TrimLeft(d.src[item.To:], " \t"), "#"); found {
@@ -109,7 +125,8 @@ func (d *textEditor) outlineStep(item yaml.Value) OutlineStep {
 // addHighlights records the positions of keys and comments in out, for syntax highlighting.
 func (d *textEditor) addHighlights(out *Outline) {
 	walkFields(d.root, func(f yaml.Field) {
-		out.Keys = append(out.Keys, [3]int{f.At.Line, f.At.Column, f.At.Column + utf8.RuneCountInString(d.src[f.From:f.To]) - 1})
+		lastColumn := f.At.Column + utf8.RuneCountInString(d.src[f.From:f.To]) - 1
+		out.Keys = append(out.Keys, [3]int{f.At.Line, f.At.Column, lastColumn})
 	})
 	for _, at := range d.comments {
 		out.Comments = append(out.Comments, [2]int{at.Line, at.Column})

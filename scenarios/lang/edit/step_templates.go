@@ -204,5 +204,6 @@ func (t StepTemplate) MarshalJSON() ([]byte, error) {
 	if err != nil {
 		return nil, errors.New(err.Text)
 	}
-	return json.Marshal(map[string]any{"group": t.Group, "sentence": t.Sentence, "pattern": json.RawMessage(appendJSON(nil, parsed.Root))})
+	pattern := json.RawMessage(appendJSON(nil, parsed.Root))
+	return json.Marshal(map[string]any{"group": t.Group, "sentence": t.Sentence, "pattern": pattern})
 }

@@ -74,6 +74,11 @@ func (d *textEditor) replace(at yaml.Span, text string) {
 	d.splices = append(d.splices, splice{at, text})
 }
 
+// insert queues an insertion of text at the given byte offset.
+func (d *textEditor) insert(at int, text string) {
+	d.replace(yaml.Span{From: at, To: at}, text)
+}
+
 // insertLines queues an insertion of whole lines at the given byte offset, which must be the start
 // of a line or the end of the file.
 func (d *textEditor) insertLines(at int, lines string) {
@@ -83,7 +88,7 @@ func (d *textEditor) insertLines(at int, lines string) {
 	if at > 0 && d.src[at-1] != '\n' { // the file does not end with a newline
 		lines = d.newline + strings.TrimSuffix(lines, d.newline)
 	}
-	d.replace(yaml.Span{From: at, To: at}, lines)
+	d.insert(at, lines)
 }
 
 // lineSpan extends the byte range [from, to) to whole lines.
@@ -121,11 +126,13 @@ func (d *textEditor) startsLine(at int) bool {
 // applySplices performs the queued replacements and returns the edited file. It parses the output
 // again and returns an error if the result is not the intended YAML tree.
 func (d *textEditor) applySplices() ([]byte, error) {
+	// The sort is stable, so that insertions at the same offset keep their order.
 	slices.SortStableFunc(d.splices, func(a, b splice) int { return cmp.Or(a.From-b.From, a.To-b.To) })
+
 	var out strings.Builder
 	at := 0
 	for _, s := range d.splices {
-		if s.From < at {
+		if s.From < at { // Two replacements overlap.
 			return nil, errUnsupportedEdit
 		}
 		out.WriteString(d.src[at:s.From])
@@ -133,6 +140,7 @@ func (d *textEditor) applySplices() ([]byte, error) {
 		at = s.To
 	}
 	out.WriteString(d.src[at:])
+
 	if out.Len() > lang.MaxSize {
 		return nil, fmt.Errorf("the edited scenario would have too many bytes (maximum %d)", lang.MaxSize)
 	}
