@@ -36,6 +36,9 @@ type fileStamp struct {
 	size int64
 }
 
+// isZero reports whether s stands for no version, because the file is missing or has not been read.
+func (s fileStamp) isZero() bool { return s == fileStamp{} }
+
 // fileContent is the text of a file, or the error from reading it.
 type fileContent struct {
 	path, text string
@@ -45,48 +48,67 @@ type fileContent struct {
 // scan returns the last stable content of every file. It also reports whether any content changed,
 // and whether a file is still being written, so that the caller should scan again soon.
 func (f *scanner) scan() (all []fileContent, changed, rescan bool) {
-	found, _ := findFiles(f.paths) // unreadable paths are treated as missing
+	known := map[string]*fileState{}
+	for _, name := range f.listFiles() {
+		file := f.known[name]
+		if file == nil {
+			file = &fileState{}
+		}
+		stamp := stampOf(name)
+		isSettled := stamp == file.seen
+		file.seen = stamp
+
+		switch {
+		case stamp.isZero() && file.read.isZero(): // The file disappeared before it was ever read.
+			continue
+		case stamp == file.read && file.readErr == nil:
+			// The text is current. A failed read is retried on every scan, because fixing permissions changes
+			// neither modification time nor size.
+		case !isSettled:
+			rescan = true
+		case stamp.isZero(): // Two scans have missed the file, so forget it.
+			changed = true
+			continue
+		default:
+			fileChanged, vanished := f.reload(name, file)
+			changed = changed || fileChanged
+			rescan = rescan || vanished
+		}
+
+		known[name] = file
+		if !file.read.isZero() {
+			all = append(all, fileContent{path: name, text: file.text, readErr: file.readErr})
+		}
+	}
+	f.known = known
+	return all, changed, rescan
+}
+
+// listFiles returns the sorted names of the files that exist now or are known from the previous scan.
+func (f *scanner) listFiles() []string {
+	found, _ := findFiles(f.paths) // Unreadable paths are treated as missing.
 	for name := range f.known {
 		if !slices.Contains(found, name) {
 			found = append(found, name)
 		}
 	}
 	slices.Sort(found)
-	known := map[string]*fileState{}
-	for _, name := range found {
-		file := f.known[name]
-		if file == nil {
-			file = &fileState{}
-		}
-		now := stampOf(name)
-		settled := now == file.seen
-		file.seen = now
-		switch {
-		case now == fileStamp{} && now == file.read: // the file disappeared before it was ever read
-			continue
-		case now == file.read && file.readErr == nil:
-		case !settled:
-			rescan = true
-		case now == fileStamp{}:
-			changed = true
-			continue
-		default:
-			text, err := f.read(name)
-			if errors.Is(err, fs.ErrNotExist) {
-				rescan = true // the file was removed after the stat
-				break
-			}
-			changed = changed || err == nil || file.readErr == nil
-			// A failed read is retried on every scan, because fixing permissions changes neither modification time nor size.
-			file.read, file.text, file.readErr = now, text, err
-		}
-		known[name] = file
-		if file.read != (fileStamp{}) {
-			all = append(all, fileContent{name, file.text, file.readErr})
-		}
+	return found
+}
+
+// reload reads the named file into its record. A repeated failure does not count as a change. If the file has
+// vanished since it was seen, the record stays as it is.
+func (f *scanner) reload(name string, file *fileState) (changed, vanished bool) {
+	text, err := f.read(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, true
 	}
-	f.known = known
-	return all, changed, rescan
+
+	failedAgain := err != nil && file.readErr != nil
+	file.read = file.seen
+	file.text = text
+	file.readErr = err
+	return !failedAgain, false
 }
 
 // findFiles expands paths to a sorted list of files. A directory contributes its .yaml and .yml
@@ -94,28 +116,39 @@ func (f *scanner) scan() (all []fileContent, changed, rescan bool) {
 // read.
 func findFiles(paths []string) (found []string, err error) {
 	for _, path := range paths {
-		info, pathErr := os.Stat(path)
-		var entries []os.DirEntry
-		switch {
-		case pathErr == nil && info.IsDir():
-			entries, pathErr = os.ReadDir(path)
-		case pathErr == nil:
-			found = append(found, filepath.Clean(path))
-		}
-		if pathErr != nil && err == nil {
+		files, pathErr := expandPath(path)
+		found = append(found, files...)
+		if err == nil {
 			err = pathErr
-		}
-		for _, e := range entries {
-			name := filepath.Join(path, e.Name())
-			extension, hidden := strings.ToLower(filepath.Ext(name)), strings.HasPrefix(e.Name(), ".")
-			isYAML := extension == ".yaml" || extension == ".yml"
-			if !hidden && isYAML && stampOf(name) != (fileStamp{}) {
-				found = append(found, name)
-			}
 		}
 	}
 	slices.Sort(found)
 	return slices.Compact(found), err
+}
+
+// expandPath is like findFiles for one path. If it can read only part of a directory, it returns those files
+// together with the error.
+func expandPath(path string) ([]string, error) {
+	info, err := os.Stat(path)
+	if err != nil {
+		return nil, err
+	}
+	if !info.IsDir() {
+		return []string{filepath.Clean(path)}, nil
+	}
+
+	var found []string
+	entries, err := os.ReadDir(path)
+	for _, e := range entries {
+		name := filepath.Join(path, e.Name())
+		extension := strings.ToLower(filepath.Ext(name))
+		isYAML := extension == ".yaml" || extension == ".yml"
+		isHidden := strings.HasPrefix(e.Name(), ".")
+		if !isHidden && isYAML && !stampOf(name).isZero() {
+			found = append(found, name)
+		}
+	}
+	return found, err
 }
 
 // stampOf returns the modification time and size of the named file, following symbolic links. It

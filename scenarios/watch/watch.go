@@ -33,23 +33,26 @@ const (
 // done.
 func (s *Watcher) watch(ctx context.Context, paths []string) {
 	defer close(s.done)
-	var events chan fsnotify.Event
-	var errs chan error
-	if watcher, err := fsnotify.NewWatcher(); err != nil {
+
+	watcher, err := fsnotify.NewWatcher()
+	if err != nil {
 		s.log.Warn("file notifications are unavailable; polling scenario files instead", "cause", err)
-	} else {
-		defer watcher.Close()
-		events, errs = watcher.Events, watcher.Errors
-		for _, path := range paths {
-			if info, err := os.Stat(path); err == nil && !info.IsDir() {
-				path = filepath.Dir(path) // many editors save by replacing the file, which would end a watch on the file itself
-			}
-			if err := watcher.Add(path); err != nil {
-				s.log.Warn("file notifications are unavailable for this path; polling it instead", "path", path, "cause", err)
-			}
+		s.refreshLoop(ctx, nil, nil)
+		return
+	}
+	defer watcher.Close()
+
+	for _, path := range paths {
+		// Many editors save by replacing the file, which would end a watch on the file itself.
+		if info, err := os.Stat(path); err == nil && !info.IsDir() {
+			path = filepath.Dir(path)
+		}
+		if err := watcher.Add(path); err != nil {
+			s.log.Warn("file notifications are unavailable for this path; polling it instead",
+				"path", path, "cause", err)
 		}
 	}
-	s.refreshLoop(ctx, events, errs)
+	s.refreshLoop(ctx, watcher.Events, watcher.Errors)
 }
 
 // refreshLoop refreshes the scenarios shortly after each event, after each error and every
@@ -58,7 +61,8 @@ func (s *Watcher) watch(ctx context.Context, paths []string) {
 func (s *Watcher) refreshLoop(ctx context.Context, events <-chan fsnotify.Event, errs <-chan error) {
 	tick := time.NewTicker(pollInterval)
 	defer tick.Stop()
-	var soon <-chan time.Time
+
+	var soon <-chan time.Time // nil unless a refresh is scheduled, so that a burst of events causes only one
 	for {
 		select {
 		case <-ctx.Done():
@@ -72,8 +76,10 @@ func (s *Watcher) refreshLoop(ctx context.Context, events <-chan fsnotify.Event,
 		case <-soon:
 		case <-tick.C:
 		}
+
 		soon = nil
-		if s.refresh() {
+		rescan := s.refresh()
+		if rescan {
 			soon = time.After(settleDelay)
 		}
 	}
@@ -120,7 +126,13 @@ func Open(paths []string, log *slog.Logger) (*Watcher, error) {
 		}
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	s := &Watcher{log: log, stop: stop, done: make(chan struct{}), scanner: scanner{paths: paths, read: readFile}, changed: make(chan struct{})}
+	s := &Watcher{
+		log:     log,
+		stop:    stop,
+		done:    make(chan struct{}),
+		scanner: scanner{paths: paths, read: readFile},
+		changed: make(chan struct{}),
+	}
 	s.refresh() // Scan twice, because a file is read only after two scans see it unchanged.
 	s.refresh()
 	go s.watch(ctx, paths)
@@ -168,7 +180,8 @@ func (s *Watcher) All() ([]*Scenario, int) {
 // Wait blocks until the current revision differs from revision or ctx is done.
 func (s *Watcher) Wait(ctx context.Context, revision int) {
 	s.mu.Lock()
-	changed, now := s.changed, s.revision
+	changed := s.changed
+	now := s.revision
 	s.mu.Unlock()
 	if now != revision {
 		return
@@ -191,11 +204,24 @@ func (s *Watcher) refresh() (rescan bool) {
 
 // publish parses the files that have changed and makes them the next revision.
 func (s *Watcher) publish(saved []fileContent) {
+	all := s.parseChanged(saved)
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.all = all
+	s.revision++
+	close(s.changed) // This wakes the callers of Wait.
+	s.changed = make(chan struct{})
+}
+
+// parseChanged returns a scenario for each file. It reuses the current scenario of a file that has not changed.
+func (s *Watcher) parseChanged(saved []fileContent) []*Scenario {
 	before := map[string]*Scenario{}
-	was, _ := s.All()
-	for _, scenario := range was {
+	current, _ := s.All()
+	for _, scenario := range current {
 		before[scenario.path] = scenario
 	}
+
 	all := make([]*Scenario, len(saved))
 	names := map[string]bool{}
 	for i, file := range saved {
@@ -203,10 +229,17 @@ func (s *Watcher) publish(saved []fileContent) {
 		if file.readErr != nil {
 			skipReason = describeReadError(file.readErr)
 		}
+
 		scenario := before[file.path]
 		hasSameText := scenario != nil && scenario.Text == file.text
 		if !hasSameText || scenario.Name != name || scenario.skipReason != skipReason {
-			scenario = &Scenario{Name: name, File: filepath.Base(file.path), Text: file.text, path: file.path, skipReason: skipReason}
+			scenario = &Scenario{
+				Name:       name,
+				File:       filepath.Base(file.path),
+				Text:       file.text,
+				path:       file.path,
+				skipReason: skipReason,
+			}
 			scenario.parse()
 			if n := len(scenario.Errors); n > 0 { // log only the first error, since the browser shows all of them
 				s.log.Warn("invalid scenario file", "path", file.path, "errors", n, "first", scenario.Errors[0])
@@ -214,11 +247,7 @@ func (s *Watcher) publish(saved []fileContent) {
 		}
 		all[i] = scenario
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.all, s.revision = all, s.revision+1
-	close(s.changed)
-	s.changed = make(chan struct{})
+	return all
 }
 
 // parse sets either Parsed or Errors from the scenario's text.
@@ -236,9 +265,9 @@ func (scenario *Scenario) parse() {
 
 // describeReadError describes a read error without revealing the file's directory.
 func describeReadError(cause error) string {
-	var of *fs.PathError
-	if errors.As(cause, &of) {
-		cause = of.Err
+	var pathErr *fs.PathError
+	if errors.As(cause, &pathErr) {
+		cause = pathErr.Err
 	}
 	return fmt.Sprintf("the file cannot be read: %v", cause)
 }
