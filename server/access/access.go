@@ -20,10 +20,11 @@ const HeaderVersion = record.FirstVersion
 //
 // It is part of the session's stored header, so the JSON keys must not change.
 type Session struct {
-	ID       string `json:"id,omitempty"`       // ID is empty in the stored header.
-	Key      string `json:"key"`                // Key is the edit key, which allows changes.
-	ViewKey  string `json:"viewKey"`            // ViewKey allows read-only access.
-	Class    string `json:"class,omitempty"`    // Class is the code of the class whose member created the session, or "".
+	ID      string `json:"id,omitempty"` // ID is empty in the stored header.
+	Key     string `json:"key"`          // Key is the edit key, which allows changes.
+	ViewKey string `json:"viewKey"`      // ViewKey allows read-only access.
+	// Class is the code of the class whose member created the session, or "".
+	Class    string `json:"class,omitempty"`
 	Member   *int   `json:"member,omitempty"`   // Member is the ID of that member, or nil if it is unknown.
 	Assigned bool   `json:"assigned,omitempty"` // Assigned is true if a student started the session for an assignment.
 }
@@ -97,20 +98,25 @@ var ErrRestarting error = api.Errorf(api.LimitReached, "the server is restarting
 func ReadError(err error) error {
 	switch {
 	case errors.Is(err, storage.ErrNotFound):
-		return api.Errorf(api.NotFound, "session not found: it may have been deleted, or it expired after a long time without use")
+		return api.Errorf(api.NotFound,
+			"session not found: it may have been deleted, or it expired after a long time without use")
 	case errors.Is(err, storage.ErrClosed):
 		return ErrRestarting
 	case errors.As(err, new(*storage.CorruptionError)):
-		return api.Errorf(api.Internal, "the session cannot be opened because the start of its stored data is corrupted")
+		return api.Errorf(api.Internal,
+			"the session cannot be opened because the start of its stored data is corrupted")
 	}
-	return api.Errorf(api.LimitReached, "the session cannot be read right now; try again later (%v)", storage.Redact(err))
+	return api.Errorf(api.LimitReached, "the session cannot be read right now; try again later (%v)",
+		storage.Redact(err))
 }
 
 // DecodeError converts an error in one of a session's stored records into an error for the client. name
 // describes the record, such as "change 3 of the session".
 func DecodeError(name string, err error) error {
 	if errors.Is(err, record.ErrUnsupportedVersion) {
-		return api.Errorf(api.Refused, "the session cannot be opened because %v: open it with the program that stored it, or start a new session", err)
+		return api.Errorf(api.Refused,
+			"the session cannot be opened because %v: open it with the program that stored it, or start a new session",
+			err)
 	}
 	return api.Errorf(api.Refused, "%s is invalid: %v", name, err)
 }

@@ -16,7 +16,8 @@ func SumViewerCounts(messages [][]byte) map[string]int {
 	total := map[string]int{}
 	for _, text := range messages {
 		var counts map[string]int
-		_ = json.Unmarshal(text, &counts) // A replica with another version may use another format, so decoding is best effort.
+		// A replica with another version may use another format, so decoding is best effort.
+		_ = json.Unmarshal(text, &counts)
 		for id, n := range counts {
 			total[id] += n
 		}
