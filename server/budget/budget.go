@@ -21,9 +21,12 @@ import (
 // Size limits for the run in a share link. They are enforced while a run is being created, so that
 // every run can be shared.
 const (
-	MaxActionBytes = 512 << 10                                 // maximum size of the encoded actions before compression, in bytes
-	MaxRunBytes    = lang.MaxSize + MaxActionBytes + 32<<10    // maximum size of the whole run and its scenario before compression, in bytes
-	MaxLinkLength  = (MaxRunBytes+MaxRunBytes/1024)*4/3 + 1024 // maximum length of a link in characters, assuming incompressible data
+	// MaxActionBytes is the maximum size of the encoded actions before compression, in bytes.
+	MaxActionBytes = 512 << 10
+	// MaxRunBytes is the maximum size of the whole run and its scenario before compression, in bytes.
+	MaxRunBytes = lang.MaxSize + MaxActionBytes + 32<<10
+	// MaxLinkLength is the maximum length of a link in characters, assuming incompressible data.
+	MaxLinkLength = (MaxRunBytes+MaxRunBytes/1024)*4/3 + 1024
 )
 
 // MaxLogIndex bounds the log index, the keys and the cached responses of each node in a live session
@@ -65,6 +68,8 @@ func (l Limits) ValidateConfig(c sim.Config, actions ...sim.Action) error {
 	if c.Nodes > maxNodes {
 		return fmt.Errorf("nodes is %d, but the limit is %d", c.Nodes, maxNodes)
 	}
+
+	// A node's override or an action can raise the number of entries, so check the largest value.
 	maxEntries := c.Rules.MaxEntries
 	for _, override := range c.Overrides {
 		maxEntries = max(maxEntries, override.Rules.MaxEntries)
@@ -86,8 +91,10 @@ func (l Limits) ValidateConfig(c sim.Config, actions ...sim.Action) error {
 // ValidateState returns an error if a node has reached l.LogIndex at the end of run.
 func (l Limits) ValidateState(run *sim.Run) error {
 	nodes := run.Journal().Last().Nodes
-	for i := 1; i < len(nodes) && l.LogIndex > 0; i++ {
-		if n := &nodes[i]; max(int(n.Log.LastIndex()), len(n.StateMachine), len(n.Responses)) >= l.LogIndex {
+	for i := 1; i < len(nodes) && l.LogIndex > 0; i++ { // Node IDs start at 1, and a limit of 0 means none.
+		n := &nodes[i]
+		largest := max(int(n.Log.LastIndex()), len(n.StateMachine), len(n.Responses))
+		if largest >= l.LogIndex {
 			return fmt.Errorf("%s has reached the limit of %d log entries, keys or cached responses", n.ID, l.LogIndex)
 		}
 	}
