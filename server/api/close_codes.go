@@ -9,8 +9,9 @@ type CloseReason struct {
 
 // WebSocket close codes, from the range reserved for applications.
 const (
-	CloseSlow       = 4001 // The client read too slowly.
-	CloseEnded      = 4002 // The session or class was deleted or unloaded for inactivity, or the protocol versions differ.
+	CloseSlow = 4001 // The client read too slowly.
+	// The session or class was deleted or unloaded for inactivity, or the protocol versions differ.
+	CloseEnded      = 4002
 	CloseNotAllowed = 4003 // The client's access key is invalid.
 	CloseNotFound   = 4004 // The session or class does not exist.
 	CloseRestart    = 4005 // The server or session is restarting, and the client should reconnect.

@@ -16,20 +16,26 @@ type Definitions struct {
 // Add adds the definitions of e's kind, of the messages that it creates and of its notes.
 func (d *Definitions) Add(e *trace.Event) {
 	if d.Messages == nil {
-		d.Events, d.Messages, d.Notes = map[string]EventDefinition{}, map[string]MessageDefinition{}, map[string]NoteDefinition{}
+		d.Events = map[string]EventDefinition{}
+		d.Messages = map[string]MessageDefinition{}
+		d.Notes = map[string]NoteDefinition{}
 	}
+
 	info := e.Kind.Info()
 	d.Events[info.Name] = NewEventDefinition(info)
+
 	for _, m := range e.NewMessages {
 		kind := m.Type.Kind()
-		if _, ok := d.Messages[kind.Name]; !ok {
-			definition := NewMessageDefinition(kind)
-			for i := range definition.Forms {
-				definition.Forms[i].Row = nil // An embed has no trace table.
-			}
-			d.Messages[kind.Name] = definition
+		if _, known := d.Messages[kind.Name]; known {
+			continue
 		}
+		definition := NewMessageDefinition(kind)
+		for i := range definition.Forms {
+			definition.Forms[i].Row = nil // An embed has no trace table.
+		}
+		d.Messages[kind.Name] = definition
 	}
+
 	for note := range e.Notes.All() {
 		kind := note.Code.Kind()
 		d.Notes[kind.Name] = NewNoteDefinition(kind)
@@ -81,6 +87,7 @@ func NewMessageDefinition(k *raft.MessageKind) MessageDefinition {
 		}
 		d.Fields = append(d.Fields, field)
 	}
+
 	for _, f := range k.Forms {
 		form := messageForm{
 			When:       f.When,

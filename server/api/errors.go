@@ -37,7 +37,8 @@ func Errorf(code Code, format string, args ...any) *Error {
 var ErrUnloaded error = Errorf(LimitReached, "the session was unloaded from memory; try again in a moment")
 
 // ErrRolledBack tells a client that changes that it may have seen no longer exist.
-var ErrRolledBack error = Errorf(Internal, "the database lost the session's latest changes, so the session has returned to an earlier state")
+var ErrRolledBack error = Errorf(Internal,
+	"the database lost the session's latest changes, so the session has returned to an earlier state")
 
 // CodeOf returns the code of the first [Error] in err's chain, or [Refused] if there is none.
 func CodeOf(err error) Code {

@@ -46,8 +46,10 @@ func (t EventBuffer) All() iter.Seq2[int, []byte] {
 }
 
 func (t *EventBuffer) add(text []byte) {
-	if t.last = append(t.last, text); len(t.last) == eventsPerPage {
-		t.pages, t.last = append(t.pages, t.last), nil
+	t.last = append(t.last, text)
+	if len(t.last) == eventsPerPage {
+		t.pages = append(t.pages, t.last)
+		t.last = nil
 	}
 }
 
@@ -86,18 +88,21 @@ const flushBytes = 32 << 10
 // Add encodes e as JSON and appends it to the pending events.
 func (w *EventWriter) Add(e *trace.Event) {
 	w.pending = e.AppendJSON(w.pending)
-	if w.ends = append(w.ends, len(w.pending)); len(w.pending) >= flushBytes {
+	w.ends = append(w.ends, len(w.pending))
+	if len(w.pending) >= flushBytes {
 		w.Flush()
 	}
 }
 
 // Flush moves the pending events to Buffer, copying them into an allocation without spare capacity.
 func (w *EventWriter) Flush() {
-	page, begin := slices.Clip(slices.Clone(w.pending)), 0
+	page := slices.Clip(slices.Clone(w.pending))
+	begin := 0
 	for _, end := range w.ends {
 		w.Buffer.add(page[begin:end:end])
 		begin = end
 	}
 	w.Bytes += len(page)
-	w.pending, w.ends = w.pending[:0], w.ends[:0]
+	w.pending = w.pending[:0]
+	w.ends = w.ends[:0]
 }

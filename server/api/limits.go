@@ -12,14 +12,15 @@ import (
 // Limits holds a server's resource limits and timeouts. The fields that have JSON keys are sent to
 // clients.
 type Limits struct {
-	Viewers      int     `json:"viewers"`     // maximum number of connections to one session
-	Connections  int     `json:"-"`           // maximum number of connections to all sessions
-	Students     int     `json:"-"`           // maximum number of students in one class
-	Nodes        int     `json:"nodes"`       // maximum number of nodes in a cluster
-	Entries      int     `json:"entries"`     // maximum number of entries in one AppendEntries request
-	Branches     int     `json:"branches"`    // maximum number of branches in one session
-	Events       int     `json:"events"`      // maximum number of events in one branch; a large event counts as several
-	ExportEvents int     `json:"-"`           // maximum number of events in a text export, which is much larger than the run itself
+	Viewers     int `json:"viewers"`  // maximum number of connections to one session
+	Connections int `json:"-"`        // maximum number of connections to all sessions
+	Students    int `json:"-"`        // maximum number of students in one class
+	Nodes       int `json:"nodes"`    // maximum number of nodes in a cluster
+	Entries     int `json:"entries"`  // maximum number of entries in one AppendEntries request
+	Branches    int `json:"branches"` // maximum number of branches in one session
+	Events      int `json:"events"`   // maximum number of events in one branch; a large event counts as several
+	// ExportEvents is the maximum number of events in a text export, which is much larger than the run itself.
+	ExportEvents int     `json:"-"`
 	PolicySteps  int     `json:"policySteps"` // maximum number of steps in one policy action
 	RequestRate  float64 `json:"requestRate"` // requests per second in one session; bursts can be twice as large
 	FrameBytes   int64   `json:"frameBytes"`  // maximum size of a frame from a client
@@ -32,16 +33,17 @@ type Limits struct {
 	CachedEvents int `json:"-"`
 	// Retention is how long an unused session is stored. A welcome frame reports 0 if sessions last only until the
 	// server stops.
-	Retention       Duration      `json:"retention"`
-	SearchTime      Duration      `json:"searchTime"` // time limit of one search; 0 disables the model checker
-	SearchStates    int           `json:"-"`          // maximum number of states in one model checker search
-	SearchBytes     int64         `json:"-"`          // maximum memory that one search may reserve
-	IdleTimeout     time.Duration `json:"-"`          // time after which a session without participants is unloaded
-	InactiveTimeout time.Duration `json:"-"`          // time after which a session with participants but no activity is unloaded
-	HelloTimeout    time.Duration `json:"-"`          // time allowed for the first frame of a new connection
-	WriteTimeout    time.Duration `json:"-"`          // time allowed for a client to accept a frame before it is disconnected
-	PingInterval    time.Duration `json:"-"`          // time between pings; a client that misses two is disconnected
-	ShutdownGrace   time.Duration `json:"-"`          // time allowed for connections to close during shutdown
+	Retention    Duration      `json:"retention"`
+	SearchTime   Duration      `json:"searchTime"` // time limit of one search; 0 disables the model checker
+	SearchStates int           `json:"-"`          // maximum number of states in one model checker search
+	SearchBytes  int64         `json:"-"`          // maximum memory that one search may reserve
+	IdleTimeout  time.Duration `json:"-"`          // time after which a session without participants is unloaded
+	// InactiveTimeout is the time after which a session with participants but no activity is unloaded.
+	InactiveTimeout time.Duration `json:"-"`
+	HelloTimeout    time.Duration `json:"-"` // time allowed for the first frame of a new connection
+	WriteTimeout    time.Duration `json:"-"` // time allowed for a client to accept a frame before it is disconnected
+	PingInterval    time.Duration `json:"-"` // time between pings; a client that misses two is disconnected
+	ShutdownGrace   time.Duration `json:"-"` // time allowed for connections to close during shutdown
 
 	// Continue, if not nil, is called frequently during a simulation. It returns false to stop the run.
 	Continue func() bool `json:"-"`
@@ -112,7 +114,7 @@ func (l Limits) ValidateScenario(s *lang.Scenario) error {
 
 // Validate returns an error that names the first required limit that is not positive.
 func (l Limits) Validate() error {
-	for _, limit := range []struct {
+	required := []struct {
 		name  string
 		value float64
 	}{
@@ -130,7 +132,9 @@ func (l Limits) Validate() error {
 		{"the search memory limit", float64(l.SearchBytes)},
 		{"--idle-timeout", float64(l.IdleTimeout)},
 		{"--inactive-timeout", float64(l.InactiveTimeout)},
-	} {
+	}
+
+	for _, limit := range required {
 		if limit.value <= 0 {
 			return fmt.Errorf("%s must be greater than 0", limit.name)
 		}

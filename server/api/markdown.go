@@ -61,26 +61,7 @@ func (s *Scenario) parseMarkdown() MarkdownTrees {
 	trees.AddBlocks(s.Description)
 	trees.AddInline(s.Takeaway)
 	for _, section := range s.Sections {
-		trees.AddBlocks(section.Text)
-		if section.Fix != nil {
-			trees.AddBlocks(section.Fix.Text)
-		}
-		trees.AddInline(section.Uses...)
-		trees.AddInline(section.Tests...)
-		for _, step := range section.Steps {
-			if step.Task != nil {
-				step.Task.addMarkdown(trees)
-			}
-			if q := step.Question; q != nil {
-				trees.AddInline(q.Prompt, q.Explanation, q.IncorrectDefault)
-				for _, choice := range q.Choices {
-					trees.AddInline(choice.Text, choice.Explanation)
-				}
-				for _, explanation := range q.Incorrect {
-					trees.AddInline(explanation)
-				}
-			}
-		}
+		section.addMarkdown(trees)
 	}
 	if c := s.Challenge; c != nil {
 		c.addMarkdown(trees)
@@ -89,6 +70,37 @@ func (s *Scenario) parseMarkdown() MarkdownTrees {
 	return trees
 }
 
+// addMarkdown adds the texts of the section and of its steps to trees.
+func (s *Section) addMarkdown(trees MarkdownTrees) {
+	trees.AddBlocks(s.Text)
+	if s.Fix != nil {
+		trees.AddBlocks(s.Fix.Text)
+	}
+	trees.AddInline(s.Uses...)
+	trees.AddInline(s.Tests...)
+
+	for _, step := range s.Steps {
+		if step.Task != nil {
+			step.Task.addMarkdown(trees)
+		}
+		if step.Question != nil {
+			step.Question.addMarkdown(trees)
+		}
+	}
+}
+
+// addMarkdown adds the question's texts to trees.
+func (q *Question) addMarkdown(trees MarkdownTrees) {
+	trees.AddInline(q.Prompt, q.Explanation, q.IncorrectDefault)
+	for _, choice := range q.Choices {
+		trees.AddInline(choice.Text, choice.Explanation)
+	}
+	for _, explanation := range q.Incorrect {
+		trees.AddInline(explanation)
+	}
+}
+
+// addMarkdown adds the task's texts to trees.
 func (t *Task) addMarkdown(trees MarkdownTrees) {
 	trees.AddInline(t.Goal)
 	trees.AddInline(t.Hints...)

@@ -18,12 +18,14 @@ type Question struct {
 	Topic   string      `json:"topic,omitempty"`   // Topic is what a question about a puzzle asks, such as "election".
 	Choices []Choice    `json:"choices,omitempty"` // exactly one choice is correct
 	Node    raft.NodeID `json:"node,omitempty"`    // correct node, if the answer is a node
-	Message bool        `json:"message,omitempty"` // Message is true if the answer is a message, whose ID is in [AskedQuestion].
+	// Message is true if the answer is a message, whose ID is in [AskedQuestion].
+	Message bool `json:"message,omitempty"`
 	// Explanation justifies the correct answer if that answer is a node or a message.
 	Explanation string `json:"explanation,omitempty"`
 	// Incorrect maps a node ID to the feedback for wrongly picking that node or a message sent to it.
-	Incorrect        map[raft.NodeID]string `json:"incorrect,omitempty"`
-	IncorrectDefault string                 `json:"incorrectDefault,omitempty"` // feedback for wrong answers that Incorrect does not cover
+	Incorrect map[raft.NodeID]string `json:"incorrect,omitempty"`
+	// IncorrectDefault is the feedback for wrong answers that Incorrect does not cover.
+	IncorrectDefault string `json:"incorrectDefault,omitempty"`
 }
 
 // Choice is one option of a multiple-choice question.
@@ -46,29 +48,43 @@ func newQuestion(q *lang.Question) *Question {
 	if q == nil {
 		return nil
 	}
-	out := &Question{Prompt: sanitize.Clean(q.Prompt), Node: q.Node, Message: q.AsksForMessage(), Explanation: sanitize.Clean(q.Explanation),
-		Incorrect: maps.Clone(q.Incorrect), IncorrectDefault: sanitize.Clean(q.IncorrectDefault)}
+	out := &Question{
+		Prompt:           sanitize.Clean(q.Prompt),
+		Node:             q.Node,
+		Message:          q.AsksForMessage(),
+		Explanation:      sanitize.Clean(q.Explanation),
+		Incorrect:        maps.Clone(q.Incorrect),
+		IncorrectDefault: sanitize.Clean(q.IncorrectDefault),
+	}
 	for id, text := range out.Incorrect {
 		out.Incorrect[id] = sanitize.Clean(text)
 	}
 	if q.Puzzle != nil {
-		out.Puzzle, out.Topic = q.Puzzle.String(), q.Topic
+		out.Puzzle = q.Puzzle.String()
+		out.Topic = q.Topic
 	}
 	for _, c := range q.Choices {
-		out.Choices = append(out.Choices, Choice{Text: sanitize.Clean(c.Text), Correct: c.Correct, Explanation: sanitize.Clean(c.Explanation)})
+		out.Choices = append(out.Choices, Choice{
+			Text:        sanitize.Clean(c.Text),
+			Correct:     c.Correct,
+			Explanation: sanitize.Clean(c.Explanation),
+		})
 	}
 	return out
 }
 
 // Task is a goal that the reader tries to reach with the allowed actions. The solution is not part of it.
 type Task struct {
-	Goal          string          `json:"goal"`
-	Conditions    []GoalCondition `json:"conditions"`
-	Allowed       []AllowedAction `json:"allowed"`
-	Hints         []string        `json:"hints"`
-	Mistakes      []string        `json:"mistakes,omitempty"`      // feedback for each mistake; see [lang.UserAction.Mistake]
-	Requests      []sim.Action    `json:"requests,omitempty"`      // see [lang.Task.SuggestedRequests]; a challenge has none
-	HoldsMessages bool            `json:"holdsMessages,omitempty"` // see [lang.Task.HoldsBlockedMessages]; false for a challenge
+	Goal       string          `json:"goal"`
+	Conditions []GoalCondition `json:"conditions"`
+	Allowed    []AllowedAction `json:"allowed"`
+	Hints      []string        `json:"hints"`
+	// Mistakes is the feedback for each mistake; see [lang.UserAction.Mistake].
+	Mistakes []string `json:"mistakes,omitempty"`
+	// Requests is the result of [lang.Task.SuggestedRequests]; a challenge has none.
+	Requests []sim.Action `json:"requests,omitempty"`
+	// HoldsMessages is the result of [lang.Task.HoldsBlockedMessages]; false for a challenge.
+	HoldsMessages bool `json:"holdsMessages,omitempty"`
 }
 
 // GoalCondition holds the texts of one of the conditions that make up a goal.
@@ -91,8 +107,9 @@ type ReachedTask struct {
 // not sent to clients.
 type Challenge struct {
 	Task
-	Difficulty     int    `json:"difficulty"`
-	Stars          [3]int `json:"stars"`                   // Stars holds the maximum number of actions that earns three stars, two stars and one star.
+	Difficulty int `json:"difficulty"`
+	// Stars holds the maximum number of actions that earns three stars, two stars and one star.
+	Stars          [3]int `json:"stars"`
 	SuccessMessage string `json:"successMessage"`          // text to show when the goal is reached
 	FollowsLesson  bool   `json:"followsLesson,omitempty"` // see [lang.Challenge.FollowsLesson]
 }
@@ -116,7 +133,8 @@ func newTask(t *lang.Task) *Task {
 		return nil
 	}
 	out := newGoal(t)
-	out.Requests, out.HoldsMessages = t.SuggestedRequests(), t.HoldsBlockedMessages()
+	out.Requests = t.SuggestedRequests()
+	out.HoldsMessages = t.HoldsBlockedMessages()
 	for i := range out.Requests {
 		out.Requests[i].Command = sanitize.Clean(out.Requests[i].Command)
 	}
@@ -125,9 +143,17 @@ func newTask(t *lang.Task) *Task {
 
 // newGoal converts the parts of t that do not depend on its solution.
 func newGoal(t *lang.Task) *Task {
-	out := &Task{Goal: sanitize.Clean(t.Goal), Conditions: []GoalCondition{}, Allowed: []AllowedAction{}, Hints: cleanTexts(t.Hints)}
+	out := &Task{
+		Goal:       sanitize.Clean(t.Goal),
+		Conditions: []GoalCondition{},
+		Allowed:    []AllowedAction{},
+		Hints:      cleanTexts(t.Hints),
+	}
 	for _, c := range t.Conditions {
-		out.Conditions = append(out.Conditions, GoalCondition{sanitize.Clean(c.Description), sanitize.Clean(c.SuccessMessage)})
+		out.Conditions = append(out.Conditions, GoalCondition{
+			Description:    sanitize.Clean(c.Description),
+			SuccessMessage: sanitize.Clean(c.SuccessMessage),
+		})
 	}
 	for _, m := range t.Mistakes {
 		out.Mistakes = append(out.Mistakes, sanitize.Clean(m.Text))

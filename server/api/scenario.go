@@ -28,7 +28,8 @@ type Scenario struct {
 	Profile         string    `json:"profile"`
 	Sections        []Section `json:"sections"`
 	Source          string    `json:"source,omitempty"`
-	Custom          bool      `json:"custom,omitempty"` // Custom is true if a user wrote the scenario. Only sessions report it.
+	// Custom is true if a user wrote the scenario. Only sessions report it.
+	Custom bool `json:"custom,omitempty"`
 	// ContentHash is the [HashContent] of a custom scenario's text, which tells it apart from a local file of the same name.
 	ContentHash string `json:"contentHash,omitempty"`
 
@@ -40,7 +41,8 @@ type Scenario struct {
 	Finding   *lang.Finding    `json:"finding,omitempty"`
 	Search    *SuggestedSearch `json:"search,omitempty"`
 
-	Markdown MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the scenario's Markdown texts.
+	// Markdown holds the parsed form of the scenario's Markdown texts.
+	Markdown MarkdownTrees `json:"markdown,omitempty"`
 }
 
 // Fix is a change of rules that prevents the failure of the steps up to the end of a section. A client shows its effect with a replay request.
@@ -128,38 +130,73 @@ func cleanTexts(texts []string) []string {
 // NewScenario converts s to its wire form, without the source. It removes invisible characters from
 // the text, because the author may be another user.
 func NewScenario(s *lang.Scenario) *Scenario {
-	out := &Scenario{Name: s.Name, Title: sanitize.Clean(s.Title), Description: sanitize.Clean(s.Description), Tags: cleanTexts(s.Tags),
-		Summary: sanitize.Clean(s.Summary), Takeaway: sanitize.Clean(s.Takeaway), SkipIntro: s.SkipIntro, Display: s.Display,
-		Nodes: s.Config.Nodes, Profile: s.Profile, Sections: []Section{}, Challenge: newChallenge(s), Search: suggestSearch(s)}
+	out := &Scenario{
+		Name:        s.Name,
+		Title:       sanitize.Clean(s.Title),
+		Description: sanitize.Clean(s.Description),
+		Tags:        cleanTexts(s.Tags),
+		Summary:     sanitize.Clean(s.Summary),
+		Takeaway:    sanitize.Clean(s.Takeaway),
+		SkipIntro:   s.SkipIntro,
+		Display:     s.Display,
+		Nodes:       s.Config.Nodes,
+		Profile:     s.Profile,
+		Sections:    []Section{},
+		Challenge:   newChallenge(s),
+		Search:      suggestSearch(s),
+	}
 	if s.BehaviorVersion != sim.LatestVersion().Version {
 		out.BehaviorVersion = s.BehaviorVersion
 	}
 	out.LessonNumber = scenarios.LessonPosition(s.Name)
+
 	if f := s.Finding; f != nil {
 		out.Finding = &lang.Finding{Warning: f.Warning, Cause: f.Cause, Steps: slices.Clone(f.Steps)}
 		for i, step := range f.Steps {
 			out.Finding.Steps[i].Text = sanitize.Clean(step.Text)
 		}
 	}
-	for _, from := range s.Sections {
-		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Text), from.Stage, cleanTexts(from.Uses), cleanTexts(from.Tests), []Step{},
-			from.Display, from.Highlights, nil, newStartOver(from.StartOver)}
-		if from.Fix != nil {
-			to.Fix = &Fix{from.Fix.Rules, sanitize.Clean(from.Fix.Text), from.Fix.Show, from.Fix.Highlights}
-		}
-		for _, step := range from.Steps {
-			to.Steps = append(to.Steps, Step{sanitize.Clean(step.Text), step.Expect != nil, newQuestion(step.Question), newTask(step.Task)})
-		}
-		out.Sections = append(out.Sections, to)
+	for i := range s.Sections {
+		out.Sections = append(out.Sections, newSection(&s.Sections[i]))
 	}
+
 	out.Markdown = out.parseMarkdown()
+	return out
+}
+
+// newSection converts a section to its wire form, without invisible characters.
+func newSection(from *lang.Section) Section {
+	out := Section{
+		Title:      sanitize.Clean(from.Title),
+		Text:       sanitize.Clean(from.Text),
+		Stage:      from.Stage,
+		Uses:       cleanTexts(from.Uses),
+		Tests:      cleanTexts(from.Tests),
+		Steps:      []Step{},
+		Display:    from.Display,
+		Highlights: from.Highlights,
+		StartOver:  newStartOver(from.StartOver),
+	}
+	if fix := from.Fix; fix != nil {
+		out.Fix = &Fix{Rules: fix.Rules, Text: sanitize.Clean(fix.Text), Show: fix.Show, Highlights: fix.Highlights}
+	}
+
+	for _, step := range from.Steps {
+		out.Steps = append(out.Steps, Step{
+			Text:     sanitize.Clean(step.Text),
+			Expect:   step.Expect != nil,
+			Question: newQuestion(step.Question),
+			Task:     newTask(step.Task),
+		})
+	}
 	return out
 }
 
 // MarkCustom sets Custom and ContentHash unless original, from which s derives, is built in. It returns s.
 func (s *Scenario) MarkCustom(original *lang.Scenario) *Scenario {
 	if !original.IsBuiltIn() {
-		s.Custom, s.ContentHash = true, HashContent(original.Text)
+		s.Custom = true
+		s.ContentHash = HashContent(original.Text)
 	}
 	return s
 }
@@ -173,14 +210,16 @@ func HashContent(text string) string {
 // Progress records how far a branch has played its scenario. Sections and steps are numbered from
 // 1, and step 0 is the start of a section.
 type Progress struct {
-	Section   int                 `json:"section"` // section of the last step played, or 0 before the first step
-	Step      int                 `json:"step"`    // last step played within Section
-	Done      bool                `json:"done"`
-	Events    int                 `json:"events"` // Events is the number of events in the run after the last step played.
+	Section int  `json:"section"` // section of the last step played, or 0 before the first step
+	Step    int  `json:"step"`    // last step played within Section
+	Done    bool `json:"done"`
+	// Events is the number of events in the run after the last step played.
+	Events    int                 `json:"events"`
 	Results   []ExpectationResult `json:"results"`
 	Questions []AskedQuestion     `json:"questions,omitempty"` // questions reached so far
 	Tasks     []ReachedTask       `json:"tasks,omitempty"`     // tasks reached so far
-	Repeated  *RepeatedStep       `json:"repeated,omitempty"`  // the next step, if it is inside a repeat step or a task's solution
+	// Repeated is the next step, if it is inside a repeat step or a task's solution.
+	Repeated *RepeatedStep `json:"repeated,omitempty"`
 
 	// SectionStarts holds the first event of each titled section reached so far. It is set only if
 	// the run was recorded with different sections, so that its section events do not mark them.

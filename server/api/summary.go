@@ -10,10 +10,11 @@ import (
 
 // SessionSummary is the state of a session as shown on the teacher's dashboard. Processes exchange it as JSON.
 type SessionSummary struct {
-	Changes    int             `json:"changes"`    // number of stored changes in the session
-	LastAction time.Time       `json:"lastAction"` // time of the last action that this replica handled
-	Cluster    *ClusterSummary `json:"cluster"`    // latest state of the most recently changed branch, or nil if it is unknown
-	Status     string          `json:"status"`     // one-line description of Cluster
+	Changes    int       `json:"changes"`    // number of stored changes in the session
+	LastAction time.Time `json:"lastAction"` // time of the last action that this replica handled
+	// Cluster is the latest state of the most recently changed branch, or nil if it is unknown.
+	Cluster *ClusterSummary `json:"cluster"`
+	Status  string          `json:"status"` // one-line description of Cluster
 }
 
 // IsNewerThan reports whether s is more up to date than other. Both must describe the same session,
@@ -32,8 +33,9 @@ func (s *SessionSummary) IsNewerThan(other *SessionSummary) bool {
 
 // ClusterSummary is the state of a cluster in just enough detail for a thumbnail.
 type ClusterSummary struct {
-	Nodes      []NodeSummary `json:"nodes"`                // Nodes is ordered by node ID, starting with node N-1.
-	Partitions [][]int       `json:"partitions,omitempty"` // groups of nodes that can reach each other; omitted if the network is not partitioned
+	Nodes []NodeSummary `json:"nodes"` // Nodes is ordered by node ID, starting with node N-1.
+	// Partitions holds the groups of nodes that can reach each other; omitted if the network is not partitioned.
+	Partitions [][]int `json:"partitions,omitempty"`
 
 	commit raft.Index // highest commit index among the running leaders
 }
@@ -46,27 +48,45 @@ type NodeSummary struct {
 }
 
 // SummarizeCluster returns the summary of the cluster in state s.
-func SummarizeCluster(s *trace.State) (summary ClusterSummary) {
-	grouped := raft.NodeSet(0)
-	for i := 1; i < len(s.Nodes); i++ {
+func SummarizeCluster(s *trace.State) ClusterSummary {
+	summary := ClusterSummary{Partitions: listPartitions(s)}
+	for i := 1; i < len(s.Nodes); i++ { // Node IDs start at 1.
 		n := &s.Nodes[i]
-		summary.Nodes = append(summary.Nodes, NodeSummary{raft.RoleKinds[n.Role].Name, n.CurrentTerm, n.Up && n.Paused == trace.NotPaused})
+		summary.Nodes = append(summary.Nodes, NodeSummary{
+			Role:    raft.RoleKinds[n.Role].Name,
+			Term:    n.CurrentTerm,
+			Running: n.Up && n.Paused == trace.NotPaused,
+		})
 		if n.Role == raft.Leader && n.Up {
 			summary.commit = max(summary.commit, n.CommitIndex)
 		}
-		if group := s.ReachableNodes(n.ID); !grouped.Has(n.ID) {
-			grouped |= group
-			ids := []int{}
-			for id := group.Next(raft.None); id != raft.None; id = group.Next(id) {
-				ids = append(ids, int(id))
-			}
-			summary.Partitions = append(summary.Partitions, ids)
-		}
-	}
-	if len(summary.Partitions) == 1 {
-		summary.Partitions = nil
 	}
 	return summary
+}
+
+// listPartitions returns the groups of nodes that can reach each other, or nil if there is only one group.
+func listPartitions(s *trace.State) [][]int {
+	var partitions [][]int
+	var grouped raft.NodeSet
+	for i := 1; i < len(s.Nodes); i++ { // Node IDs start at 1.
+		first := s.Nodes[i].ID
+		if grouped.Has(first) {
+			continue
+		}
+
+		group := s.ReachableNodes(first)
+		grouped |= group
+		ids := []int{}
+		for id := group.Next(raft.None); id != raft.None; id = group.Next(id) {
+			ids = append(ids, int(id))
+		}
+		partitions = append(partitions, ids)
+	}
+
+	if len(partitions) == 1 {
+		return nil
+	}
+	return partitions
 }
 
 // Describe returns a short phrase that names the leader or, if there is no leader, a candidate. It
@@ -75,26 +95,35 @@ func (summary *ClusterSummary) Describe() string {
 	if summary == nil {
 		return ""
 	}
-	best, role, term := 0, "", raft.Term(0)
+
+	id, node := summary.findLeaderOrCandidate()
+	switch {
+	case id == raft.None:
+		return "no leader"
+	case node.Role != raft.Leader.String():
+		return fmt.Sprintf("%s is a candidate in term %d", id, node.Term)
+	case summary.commit > 0:
+		return fmt.Sprintf("%s leads term %d, commit index %d", id, node.Term, summary.commit)
+	}
+	return fmt.Sprintf("%s leads term %d", id, node.Term)
+}
+
+// findLeaderOrCandidate returns a running node that is not a follower, or [raft.None]. It prefers a leader, and
+// then the highest term.
+func (summary *ClusterSummary) findLeaderOrCandidate() (bestID raft.NodeID, best NodeSummary) {
 	for i, n := range summary.Nodes {
 		if !n.Running || n.Role == raft.Follower.String() {
 			continue
 		}
-		isLeader, bestIsLeader := n.Role == raft.Leader.String(), role == raft.Leader.String()
+
+		isLeader := n.Role == raft.Leader.String()
+		bestIsLeader := best.Role == raft.Leader.String()
 		hasHigherRole := isLeader && !bestIsLeader
-		hasHigherTerm := isLeader == bestIsLeader && n.Term > term
-		if best == 0 || hasHigherRole || hasHigherTerm {
-			best, role, term = i+1, n.Role, n.Term
+		hasHigherTerm := isLeader == bestIsLeader && n.Term > best.Term
+		if bestID == raft.None || hasHigherRole || hasHigherTerm {
+			bestID = raft.NodeID(i + 1)
+			best = n
 		}
 	}
-	name := raft.NodeID(best)
-	switch {
-	case best == 0:
-		return "no leader"
-	case role != raft.Leader.String():
-		return fmt.Sprintf("%s is a candidate in term %d", name, term)
-	case summary.commit > 0:
-		return fmt.Sprintf("%s leads term %d, commit index %d", name, term, summary.commit)
-	}
-	return fmt.Sprintf("%s leads term %d", name, term)
+	return bestID, best
 }

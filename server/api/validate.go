@@ -17,7 +17,8 @@ func ValidateActionTexts(actions ...sim.Action) error {
 		}
 		for _, text := range texts {
 			if text != "" && !sanitize.IsValidLine(text) {
-				return Errorf(Refused, "%+.100q contains invisible characters or too many combining marks; remove them", text)
+				return Errorf(Refused, "%+.100q contains invisible characters or too many combining marks; remove them",
+					text)
 			}
 		}
 	}
