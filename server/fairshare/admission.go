@@ -50,7 +50,12 @@ const admissionBurst = 8
 // to perSecond of each client's applicants per second. An applicant that finds no free slot within
 // timeout is rejected.
 func NewAdmissionQueue(slots, perSecond int, timeout time.Duration) *AdmissionQueue {
-	return &AdmissionQueue{slotsPerClient: slots, limiter: NewRateLimiter(perSecond, admissionBurst, timeout), timeout: timeout, clients: map[Owner]*clientQueue{}}
+	return &AdmissionQueue{
+		slotsPerClient: slots,
+		limiter:        NewRateLimiter(perSecond, admissionBurst, timeout),
+		timeout:        timeout,
+		clients:        map[Owner]*clientQueue{},
+	}
 }
 
 // Enqueue adds an applicant to the back of client's queue and returns without waiting. If client is
@@ -83,7 +88,8 @@ func (q *AdmissionQueue) admitLoop(client Owner, c *clientQueue) {
 		q.deleteIfIdle(client, c)
 	}
 	for w, ok := q.dequeue(client, c); ok; w, ok = q.dequeue(client, c) {
-		_ = q.limiter.Wait(context.Background(), client, 1) // waiting for a single token cannot time out, because no other goroutine uses this bucket
+		// Waiting for a single token cannot time out, because no other goroutine uses this bucket.
+		_ = q.limiter.Wait(context.Background(), client, 1)
 		if c.acquireSlot(w.deadline) {
 			w.Admit(len(c.slots), sync.OnceFunc(release))
 		} else {
@@ -98,11 +104,13 @@ func (q *AdmissionQueue) dequeue(client Owner, c *clientQueue) (w waiter, ok boo
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if len(c.waiting) == 0 {
-		c.loopRunning, c.waiting = false, nil
+		c.loopRunning = false
+		c.waiting = nil
 		q.deleteIfIdle(client, c)
 		return w, false
 	}
-	w, c.waiting[0] = c.waiting[0], waiter{}
+	w = c.waiting[0]
+	c.waiting[0] = waiter{}
 	c.waiting = c.waiting[1:]
 	return w, true
 }

@@ -60,7 +60,9 @@ func (q *Quota) Acquire(owner Owner, n int64) error {
 
 // exceedsShare reports whether owner holds more than the rules of [Quota] allow.
 func (q *Quota) exceedsShare(owner Owner) bool {
-	free, account, held := q.capacity-q.used, q.usedBy[owner.Account()], q.usedBy[owner]
+	free := q.capacity - q.used
+	account := q.usedBy[owner.Account()]
+	held := q.usedBy[owner]
 	switch {
 	case owner.IsStudent():
 		return q.exceedsStudentShare(owner, free)
@@ -130,7 +132,8 @@ func (q *Quota) add(owner Owner, n int64) {
 		if q.students[account] == nil {
 			q.students[account] = map[Owner]int64{}
 		}
-		if addCount(q.students[account], owner, n); len(q.students[account]) == 0 {
+		addCount(q.students[account], owner, n)
+		if len(q.students[account]) == 0 {
 			delete(q.students, account)
 		}
 	}
@@ -138,7 +141,8 @@ func (q *Quota) add(owner Owner, n int64) {
 
 // addCount adds n to the count of owner, and deletes a count that reaches zero.
 func addCount(counts map[Owner]int64, owner Owner, n int64) {
-	if counts[owner] += n; counts[owner] == 0 {
+	counts[owner] += n
+	if counts[owner] == 0 {
 		delete(counts, owner)
 	}
 }

@@ -38,7 +38,13 @@ var ErrRateLimited = errors.New("rate limit exceeded for this client")
 // NewRateLimiter returns a limiter whose buckets hold burst tokens and refill at perSecond tokens
 // per second. Wait blocks for at most timeout.
 func NewRateLimiter(perSecond, burst int, timeout time.Duration) *RateLimiter {
-	return &RateLimiter{perSecond: rate.Limit(perSecond), burst: burst, timeout: timeout, ClassFactor: 1, buckets: map[bucketKey]*rate.Limiter{}}
+	return &RateLimiter{
+		perSecond:   rate.Limit(perSecond),
+		burst:       burst,
+		timeout:     timeout,
+		ClassFactor: 1,
+		buckets:     map[bucketKey]*rate.Limiter{},
+	}
 }
 
 // bucketKey identifies a token bucket.
@@ -54,16 +60,36 @@ func (rl *RateLimiter) Wait(ctx context.Context, client Owner, n int) error {
 	if client.IsLocal() {
 		return nil
 	}
+
 	if client.IsStudent() {
-		now := time.Now()
-		if rl.bucketFor(bucketKey{client, true}, plannedStudents, 100).AllowN(now, n) && rl.bucketFor(bucketKey{client.group(), true}, 1, 1).AllowN(now, n) {
+		taken := rl.takeAllowance(client, n)
+		if taken {
 			return nil
 		}
-		if err := rl.waitFor(ctx, rl.bucketFor(bucketKey{owner: client}, 10, 10), n); err != nil {
+
+		const studentDivisor = 10 // One student can use a tenth of a client's rate and burst size.
+		own := rl.bucketFor(bucketKey{owner: client}, studentDivisor, studentDivisor)
+		if err := rl.waitFor(ctx, own, n); err != nil {
 			return err
 		}
 	}
-	return rl.waitFor(ctx, rl.bucketFor(bucketKey{owner: client.group()}, 1, 1), n)
+
+	shared := rl.bucketFor(bucketKey{owner: client.group()}, 1, 1)
+	return rl.waitFor(ctx, shared, n)
+}
+
+// takeAllowance takes n tokens from a student's allowance and then from the bucket that limits all allowances of
+// the class together. It does not wait, and reports whether both had enough.
+func (rl *RateLimiter) takeAllowance(student Owner, n int) bool {
+	const burstDivisor = 100
+	now := time.Now()
+	own := rl.bucketFor(bucketKey{owner: student, allowance: true}, plannedStudents, burstDivisor)
+	if !own.AllowN(now, n) {
+		return false
+	}
+
+	shared := rl.bucketFor(bucketKey{owner: student.group(), allowance: true}, 1, 1)
+	return shared.AllowN(now, n)
 }
 
 // waitFor takes n tokens from bucket, as described for [RateLimiter.Wait].
@@ -73,11 +99,13 @@ func (rl *RateLimiter) waitFor(ctx context.Context, bucket *rate.Limiter, n int)
 	if wait == 0 {
 		return nil
 	}
+
 	exceeded := wait > rl.timeout
 	if exceeded { // delay the rejection too, because a client that is rejected at once retries at once
 		r.Cancel()
 		wait = rl.timeout
 	}
+
 	timer := time.NewTimer(wait)
 	defer timer.Stop()
 	select {
@@ -122,7 +150,8 @@ func (rl *RateLimiter) Take(client Owner, n int64) int64 {
 		return n
 	}
 	bucket := rl.bucketFor(bucketKey{owner: client.group()}, 1, 1)
-	if n = min(n, int64(bucket.Tokens())); n <= 0 || !bucket.AllowN(time.Now(), int(n)) {
+	n = min(n, int64(bucket.Tokens()))
+	if n <= 0 || !bucket.AllowN(time.Now(), int(n)) {
 		return 0
 	}
 	return n
@@ -137,7 +166,9 @@ func (rl *RateLimiter) bucketFor(id bucketKey, rateDivisor, burstDivisor int) *r
 	if bucket := rl.buckets[id]; bucket != nil {
 		return bucket
 	}
-	if len(rl.buckets) > 2*rl.sizeAfterSweep+100 {
+
+	const minSweepSize = 100
+	if len(rl.buckets) > 2*rl.sizeAfterSweep+minSweepSize {
 		for key, bucket := range rl.buckets {
 			if bucket.Tokens() >= float64(bucket.Burst()) {
 				delete(rl.buckets, key)
@@ -145,6 +176,7 @@ func (rl *RateLimiter) bucketFor(id bucketKey, rateDivisor, burstDivisor int) *r
 		}
 		rl.sizeAfterSweep = len(rl.buckets)
 	}
+
 	perSecond := rl.perSecond / rate.Limit(rateDivisor)
 	if !id.allowance && id.owner.isStudentGroup() {
 		perSecond *= rate.Limit(rl.ClassFactor)

@@ -51,19 +51,30 @@ func (q *TurnQueue) Enqueue(owner Owner, user string) (*Ticket, error) {
 	if err := q.places.Acquire(owner, 1); err != nil {
 		return nil, err
 	}
-	t := &Ticket{Admitted: make(chan struct{}), Preempted: make(chan struct{}), queue: q, owner: owner, account: owner.group(), user: owner}
-	if owner == Local {
+	t := &Ticket{
+		Admitted:  make(chan struct{}),
+		Preempted: make(chan struct{}),
+		queue:     q,
+		owner:     owner,
+		account:   owner.group(),
+		user:      owner,
+	}
+	if owner == Local { // The local user neither waits nor takes a slot.
 		close(t.Admitted)
 		return t, nil
 	}
 	if _, isMember := owner.MemberID(); !isMember {
 		t.user += " " + Owner(user)
 	}
+
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.clock++
 	t.userSince, t.accountSince = q.clock, q.clock
-	if i := slices.IndexFunc(q.waiting, func(other *Ticket) bool { return other.account == t.account }); i >= 0 {
+
+	// An account that is already waiting keeps its place in the rotation.
+	hasSameAccount := func(other *Ticket) bool { return other.account == t.account }
+	if i := slices.IndexFunc(q.waiting, hasSameAccount); i >= 0 {
 		t.accountSince = q.waiting[i].accountSince
 	}
 	q.waiting = append(q.waiting, t)
@@ -85,16 +96,22 @@ func (t *Ticket) Leave() {
 	q.places.Add(t.owner, -1)
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if t.timer != nil {
+
+	wasRunning := t.timer != nil
+	if wasRunning {
 		t.timer.Stop()
+		// Early in a turn, the account's waiting tickets inherit this ticket's place in the rotation.
 		for _, next := range q.waiting {
 			if next.account == t.account && time.Now().Before(t.keepSlotUntil) {
-				next.accountSince, next.keepSlotUntil = t.accountSince, t.keepSlotUntil
+				next.accountSince = t.accountSince
+				next.keepSlotUntil = t.keepSlotUntil
 			}
 		}
 	}
+
 	isTicket := func(other *Ticket) bool { return other == t }
-	q.running, q.waiting = slices.DeleteFunc(q.running, isTicket), slices.DeleteFunc(q.waiting, isTicket)
+	q.running = slices.DeleteFunc(q.running, isTicket)
+	q.waiting = slices.DeleteFunc(q.waiting, isTicket)
 	q.dispatch()
 }
 
@@ -102,23 +119,19 @@ func (t *Ticket) Leave() {
 // caller must hold q.mu.
 func (q *TurnQueue) dispatch() {
 	for {
-		q.sortWaiting()
+		q.sortWaiting() // Each admission changes the order.
 		i := slices.IndexFunc(q.waiting, func(t *Ticket) bool { return q.fits(t, q.running) })
 		if i < 0 {
 			break
 		}
 		q.admit(i)
 	}
+
 	// planned holds the tickets that will run once the preempted ones have left.
 	planned := slices.DeleteFunc(slices.Clone(q.running), func(t *Ticket) bool { return t.preempted })
 	for _, t := range q.waiting {
-		for i := 0; i < len(planned) && !q.fits(t, planned); i++ {
-			if victim := planned[i]; victim.turnOver {
-				if rest := slices.Delete(slices.Clone(planned), i, i+1); q.fits(t, rest) {
-					victim.preempted, planned = true, rest
-					close(victim.Preempted)
-				}
-			}
+		if !q.fits(t, planned) {
+			planned = q.preemptFor(t, planned)
 		}
 		if q.fits(t, planned) {
 			planned = append(planned, t)
@@ -126,7 +139,25 @@ func (q *TurnQueue) dispatch() {
 	}
 }
 
+// preemptFor preempts the first of the planned tickets that has had its turn and whose removal lets t run, if there
+// is one. It returns the tickets that remain.
+func (q *TurnQueue) preemptFor(t *Ticket, planned []*Ticket) []*Ticket {
+	for i, victim := range planned {
+		if !victim.turnOver {
+			continue
+		}
+		rest := slices.Delete(slices.Clone(planned), i, i+1)
+		if q.fits(t, rest) {
+			victim.preempted = true
+			close(victim.Preempted)
+			return rest
+		}
+	}
+	return planned
+}
+
 // fits reports whether t can run alongside the given tickets.
+// A user can have one slot, and an account half of all slots.
 func (q *TurnQueue) fits(t *Ticket, running []*Ticket) bool {
 	sameAccount := 0
 	for _, other := range running {
@@ -143,16 +174,22 @@ func (q *TurnQueue) fits(t *Ticket, running []*Ticket) bool {
 // admit starts the ith waiting ticket, and moves its user and account to the back of the rotation.
 func (q *TurnQueue) admit(i int) {
 	t := q.waiting[i]
-	q.waiting, q.running = slices.Delete(q.waiting, i, i+1), append(q.running, t)
+	q.waiting = slices.Delete(q.waiting, i, i+1)
+	q.running = append(q.running, t)
+
 	q.clock++
 	for _, other := range q.waiting {
 		if other.account == t.account {
-			other.accountSince, other.keepSlotUntil = q.clock, time.Time{}
+			other.accountSince = q.clock
+			other.keepSlotUntil = time.Time{}
 		}
 		if other.user == t.user {
 			other.userSince = q.clock
 		}
 	}
+
+	// The account keeps the slot for the first third of a turn. A ticket that has taken over the slot inherits
+	// that deadline, so that a series of quick operations cannot extend it.
 	t.keepSlotUntil = cmp.Or(t.keepSlotUntil, time.Now().Add(q.turn/3))
 	t.timer = time.AfterFunc(q.turn, func() {
 		q.mu.Lock()
@@ -171,10 +208,15 @@ func (q *TurnQueue) sortWaiting() {
 		t.userRank = users[t.user]
 		users[t.user]++
 	}
-	slices.SortStableFunc(q.waiting, func(a, b *Ticket) int { return cmp.Or(a.userRank-b.userRank, a.userSince-b.userSince) })
+	slices.SortStableFunc(q.waiting, func(a, b *Ticket) int {
+		return cmp.Or(a.userRank-b.userRank, a.userSince-b.userSince)
+	})
+
 	for _, t := range q.waiting {
 		t.accountRank = accounts[t.account]
 		accounts[t.account]++
 	}
-	slices.SortStableFunc(q.waiting, func(a, b *Ticket) int { return cmp.Or(a.accountRank-b.accountRank, a.accountSince-b.accountSince) })
+	slices.SortStableFunc(q.waiting, func(a, b *Ticket) int {
+		return cmp.Or(a.accountRank-b.accountRank, a.accountSince-b.accountSince)
+	})
 }
