@@ -42,6 +42,7 @@ type AdjustScore struct {
 	Adjustment
 }
 
+// buildEntry validates the adjustment against its gradebook column, and returns the entry that stores it.
 func (r AdjustScore) buildEntry(s *State, _ int) (Entry, error) {
 	p, err := findStudent(s, r.StudentID)
 	if err != nil {
@@ -52,18 +53,23 @@ func (r AdjustScore) buildEntry(s *State, _ int) (Entry, error) {
 	if i < 0 {
 		return Entry{}, api.Errorf(api.NotFound, "the gradebook has no column %.100q", r.Column)
 	}
+
 	if err := r.validatePoints(&columns[i]); err != nil {
 		return Entry{}, err
 	}
-	if !r.Extension.Equal(p.adjustments[r.Column].Extension) { // The assignment may have changed since an extension was granted.
+	// An existing extension is not validated again, because the assignment may have changed since it was granted.
+	isNewExtension := !r.Extension.Equal(p.adjustments[r.Column].Extension)
+	if isNewExtension {
 		if err := r.validateExtension(&columns[i]); err != nil {
 			return Entry{}, err
 		}
 	}
+
 	r.Extension = r.Extension.UTC()
 	return Entry{Do: entryAdjust, StudentID: r.StudentID, Name: r.Column, Adjustment: r.Adjustment}, nil
 }
 
+// validatePoints returns an error if the adjustment overrides the score with one that column c cannot have.
 func (a Adjustment) validatePoints(c *column) error {
 	if a.Points == nil {
 		return nil
@@ -74,11 +80,13 @@ func (a Adjustment) validatePoints(c *column) error {
 	limit := maxOverrideFactor * c.MaxPoints
 	isInRange := !math.Signbit(*a.Points) && *a.Points <= float64(limit)
 	if !isInRange || math.Mod(*a.Points, pointStep) != 0 {
-		return api.Errorf(api.Refused, "the score is %g, but it must be a multiple of %g from 0 to %d", *a.Points, pointStep, limit)
+		return api.Errorf(api.Refused, "the score is %g, but it must be a multiple of %g from 0 to %d",
+			*a.Points, pointStep, limit)
 	}
 	return nil
 }
 
+// validateExtension returns an error if the adjustment has an extension that column c does not allow.
 func (a Adjustment) validateExtension(c *column) error {
 	switch {
 	case a.Extension.IsZero():
@@ -86,7 +94,8 @@ func (a Adjustment) validateExtension(c *column) error {
 	case c.Deadline.IsZero():
 		return api.Errorf(api.Refused, "%q has no deadline to extend", c.Title)
 	case c.Unassigned:
-		return api.Errorf(api.Refused, "%q accepts no more work; assign it again before you extend its deadline", c.Title)
+		return api.Errorf(api.Refused, "%q accepts no more work; assign it again before you extend its deadline",
+			c.Title)
 	case !a.Extension.After(c.Deadline) || a.Extension.Year() > 2999:
 		return api.Errorf(api.Refused, "an extension must end after the class's deadline, and before the year 3000")
 	}
@@ -97,7 +106,8 @@ func (a Adjustment) validateExtension(c *column) error {
 func (p *Student) setAdjustment(columnID string, a Adjustment) {
 	adjustments := map[string]Adjustment{}
 	maps.Copy(adjustments, p.adjustments)
-	if adjustments[columnID] = a; a == (Adjustment{}) {
+	adjustments[columnID] = a
+	if a == (Adjustment{}) {
 		delete(adjustments, columnID)
 	}
 	p.adjustments = adjustments

@@ -72,11 +72,20 @@ func (c *Class) readScenario(name string) (*Assignment, error) {
 func newContent(name string, summary api.LessonSummary) (*Assignment, error) {
 	switch {
 	case summary.Exercises == 0 && !summary.Challenge:
-		return nil, api.Errorf(api.Refused, "%q cannot be assigned because it has no question, task or challenge", summary.Title)
+		return nil, api.Errorf(api.Refused, "%q cannot be assigned because it has no question, task or challenge",
+			summary.Title)
 	case summary.Exercises > maxExercises:
-		return nil, api.Errorf(api.Refused, "%q cannot be assigned because it has more than %d questions and tasks; split it", summary.Title, maxExercises)
+		return nil, api.Errorf(api.Refused,
+			"%q cannot be assigned because it has more than %d questions and tasks; split it",
+			summary.Title, maxExercises)
 	}
-	return &Assignment{Name: name, Title: summary.Title, Hash: summary.Hash, Challenge: summary.Challenge, Exercises: summary.Exercises}, nil
+	return &Assignment{
+		Name:      name,
+		Title:     summary.Title,
+		Hash:      summary.Hash,
+		Challenge: summary.Challenge,
+		Exercises: summary.Exercises,
+	}, nil
 }
 
 // refreshAssignments updates the given assignments if their files have changed. An assignment keeps
@@ -94,8 +103,12 @@ func (c *Class) refreshAssignments(assignments ...*Assignment) {
 
 // withContent returns a copy of a that has the content of an edited scenario.
 func (a Assignment) withContent(s *State, content *Assignment) *Assignment {
-	a.Title, a.Hash, a.Challenge, a.Exercises = content.Title, content.Hash, content.Challenge, content.Exercises
-	if slices.ContainsFunc(s.Assignments, func(other *Assignment) bool { return other.Name != a.Name && other.Title == a.Title }) {
+	a.Title = content.Title
+	a.Hash = content.Hash
+	a.Challenge = content.Challenge
+	a.Exercises = content.Exercises
+	hasSameTitle := func(other *Assignment) bool { return other.Name != a.Name && other.Title == a.Title }
+	if slices.ContainsFunc(s.Assignments, hasSameTitle) {
 		a.Title += " [" + a.Name + "]"
 	}
 	return &a
@@ -130,13 +143,15 @@ func (r Assign) buildEntry(s *State, _ int) (Entry, error) {
 	}
 	switch year := r.Deadline.Year(); {
 	case !r.Deadline.IsZero() && (year < 2000 || year > 2999):
-		return Entry{}, api.Errorf(api.Refused, "the deadline is in the year %d, but it must be between 2000 and 2999", year)
+		return Entry{}, api.Errorf(api.Refused, "the deadline is in the year %d, but it must be between 2000 and 2999",
+			year)
 	case a.Unassigned && len(s.assignmentViews()) >= maxAssignments:
 		return Entry{}, api.Errorf(api.Refused, "a class can have at most %d assignments at a time", maxAssignments)
 	case r.content != nil:
 		a = *a.withContent(s, r.content)
 	}
-	a.Deadline, a.Unassigned = r.Deadline.UTC(), false
+	a.Deadline = r.Deadline.UTC()
+	a.Unassigned = false
 	return Entry{Do: entryAssignment, Assignment: &a}, nil
 }
 

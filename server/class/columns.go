@@ -65,28 +65,50 @@ func (s *State) columns() []column {
 // answer, so that skipping or rehearsing it costs no points. An open question is listed, but it is not
 // graded yet, because a score would give away its answer.
 func (s *State) lectureColumns() []column {
-	columns, isAnswered := []column{}, s.findAnsweredQuestions()
+	columns := []column{}
+	isAnswered := s.findAnsweredQuestions()
 	for _, q := range s.Questions {
 		active := s.ActiveQuestion
 		isOpen := active != nil && active.Number == q.Number && !active.Closed
 		if !isAnswered[q.Number] && !isOpen {
 			continue
 		}
+
+		// The questions of a lecture are consecutive, so only the last column can be q's.
 		if len(columns) == 0 || columns[len(columns)-1].Lecture != q.lecture {
-			columns = append(columns, column{ID: fmt.Sprint("lecture:", q.lecture), Kind: columnLecture, Title: fmt.Sprint("Lecture ", q.lecture),
-				Lecture: q.lecture, Date: q.askedAt, Participation: s.lectures[q.lecture-1].participation})
+			columns = append(columns, column{
+				ID:            fmt.Sprint("lecture:", q.lecture),
+				Kind:          columnLecture,
+				Title:         fmt.Sprint("Lecture ", q.lecture),
+				Lecture:       q.lecture,
+				Date:          q.askedAt,
+				Participation: s.lectures[q.lecture-1].participation,
+			})
 		}
-		c, id := &columns[len(columns)-1], fmt.Sprint("question:", q.Number)
-		isExcluded := slices.Contains(s.Excluded, id)
-		c.Questions = append(c.Questions, lectureQuestion{ID: id, Number: q.Number, Prompt: q.Prompt, Open: isOpen, Excluded: isExcluded})
-		_, hasCorrectAnswer := q.correctAnswer()
-		canEarnPoint := hasCorrectAnswer || c.Participation
-		if canEarnPoint && !isOpen && !isExcluded {
-			c.graded = append(c.graded, q)
-			c.MaxPoints++
-		}
+		s.addLectureQuestion(&columns[len(columns)-1], q, isOpen)
 	}
 	return columns
+}
+
+// addLectureQuestion lists q in its lecture's column c, and adds a point to c if q is graded. isOpen is true if
+// q still accepts answers.
+func (s *State) addLectureQuestion(c *column, q *NumberedQuestion, isOpen bool) {
+	id := fmt.Sprint("question:", q.Number)
+	isExcluded := slices.Contains(s.Excluded, id)
+	c.Questions = append(c.Questions, lectureQuestion{
+		ID:       id,
+		Number:   q.Number,
+		Prompt:   q.Prompt,
+		Open:     isOpen,
+		Excluded: isExcluded,
+	})
+
+	_, hasCorrectAnswer := q.correctAnswer()
+	canEarnPoint := hasCorrectAnswer || c.Participation
+	if canEarnPoint && !isOpen && !isExcluded {
+		c.graded = append(c.graded, q)
+		c.MaxPoints++
+	}
 }
 
 func assignmentColumnID(name string) string { return "assignment:" + name }
@@ -96,16 +118,27 @@ func assignmentColumnID(name string) string { return "assignment:" + name }
 func (s *State) assignmentColumns() []column {
 	var columns []column
 	for _, a := range s.Assignments {
-		c := column{ID: assignmentColumnID(a.Name), Kind: columnAssignment, Title: a.Title, Name: a.Name, Deadline: a.Deadline, Unassigned: a.Unassigned}
-		// Points that were earned outlive an edit that removes the exercises or the challenge.
-		c.Lesson = a.Exercises > 0 || s.anyStudent(func(p *Student) bool { return p.lessons[a.Name] != nil })
-		c.Challenge = a.Challenge || s.anyStudent(func(p *Student) bool { return p.submission(a.Name) != nil })
+		c := column{
+			ID:         assignmentColumnID(a.Name),
+			Kind:       columnAssignment,
+			Title:      a.Title,
+			Name:       a.Name,
+			Deadline:   a.Deadline,
+			Unassigned: a.Unassigned,
+		}
+
+		hasProgress := func(p *Student) bool { return p.lessons[a.Name] != nil }
+		hasSubmission := func(p *Student) bool { return p.submission(a.Name) != nil }
 		hasScore := func(p *Student) bool {
-			return p.lessons[a.Name] != nil || p.submission(a.Name) != nil || p.adjustments[c.ID].Points != nil
+			return hasProgress(p) || hasSubmission(p) || p.adjustments[c.ID].Points != nil
 		}
 		if a.Unassigned && !s.anyStudent(hasScore) {
 			continue
 		}
+
+		// Points that were earned outlive an edit that removes the exercises or the challenge.
+		c.Lesson = a.Exercises > 0 || s.anyStudent(hasProgress)
+		c.Challenge = a.Challenge || s.anyStudent(hasSubmission)
 		if c.Lesson {
 			c.MaxPoints += lessonPoints
 		}
@@ -135,11 +168,12 @@ type CountColumn struct {
 }
 
 func (r CountColumn) buildEntry(s *State, _ int) (Entry, error) {
-	hasID := func(c column) bool {
-		return c.ID == r.Column || slices.ContainsFunc(c.Questions, func(q lectureQuestion) bool { return q.ID == r.Column })
-	}
+	isQuestion := func(q lectureQuestion) bool { return q.ID == r.Column }
+	hasID := func(c column) bool { return c.ID == r.Column || slices.ContainsFunc(c.Questions, isQuestion) }
 	if !slices.ContainsFunc(s.columns(), hasID) {
 		return Entry{}, api.Errorf(api.NotFound, "the gradebook has no column or question %.100q", r.Column)
 	}
-	return buildToggleEntry(!slices.Contains(s.Excluded, r.Column), Entry{Do: entryCount, Name: r.Column, On: r.Counted})
+
+	isCounted := !slices.Contains(s.Excluded, r.Column)
+	return buildToggleEntry(isCounted, Entry{Do: entryCount, Name: r.Column, On: r.Counted})
 }

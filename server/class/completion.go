@@ -64,7 +64,9 @@ func (p *Student) addLessonProgress(a *Assignment, more lessonProgress) {
 	for position, t := range more.recorded {
 		merged.recorded[position] = earlierOf(merged.recorded[position], t)
 	}
-	merged.completed = earlierOf(earlierOf(merged.completed, more.completed), merged.findCompletionTime(a.Exercises))
+	merged.completed = earlierOf(merged.completed, more.completed)
+	merged.completed = earlierOf(merged.completed, merged.findCompletionTime(a.Exercises))
+
 	lessons := map[string]*lessonProgress{}
 	maps.Copy(lessons, p.lessons) // Earlier states share the student's map.
 	lessons[a.Name] = merged
@@ -102,14 +104,18 @@ func (r RecordExercises) isForOtherLesson(a *Assignment) bool {
 	return err == nil && api.HashContent(string(builtIn)) != a.Hash
 }
 
+// buildEntry returns the entry that records the exercises that are new. The entry is empty if there are none, or
+// if the student has already completed the lesson.
 func (r RecordExercises) buildEntry(s *State, senderID int) (Entry, error) {
 	a, err := s.findAssigned(r.Name)
 	if err != nil {
 		return Entry{}, err
 	}
 	if r.isForOtherLesson(a) {
-		return Entry{}, api.Errorf(api.Stale, "the class assigns another version of this lesson; open it again from your assignments")
+		return Entry{}, api.Errorf(api.Stale,
+			"the class assigns another version of this lesson; open it again from your assignments")
 	}
+
 	var known lessonProgress
 	if l := s.Student(senderID).lessons[a.Name]; l != nil {
 		known = *l
@@ -117,18 +123,21 @@ func (r RecordExercises) buildEntry(s *State, senderID int) (Entry, error) {
 	var added []int
 	for _, position := range r.Exercises {
 		if position < 1 || position > a.Exercises {
-			return Entry{}, api.Errorf(api.Stale, "the lesson has no question or task number %d; open it again from your assignments", position)
+			return Entry{}, api.Errorf(api.Stale,
+				"the lesson has no question or task number %d; open it again from your assignments", position)
 		}
 		if _, isRecorded := known.recorded[position]; !isRecorded && !slices.Contains(added, position) {
 			added = append(added, position)
 		}
 	}
+
 	if len(added) == 0 || !known.completed.IsZero() {
 		return Entry{}, nil
 	}
 	return Entry{Do: entryLessonProgress, StudentID: senderID, Name: a.Name, Exercises: added, Time: currentTime()}, nil
 }
 
+// applyLessonProgress records the exercises in e for its student.
 func (s *State) applyLessonProgress(e *Entry) {
 	a := s.assignment(e.Name)
 	if a == nil {
@@ -176,18 +185,21 @@ func scoreLesson(p *Student, a *Assignment, deadline time.Time) (result score, o
 	if l == nil {
 		return result, false
 	}
+
 	result.Lesson = &lessonDetail{Exercises: a.Exercises, Completed: l.completed}
 	for position := range l.recorded {
-		if position <= a.Exercises {
+		if position <= a.Exercises { // The lesson may have been shortened since.
 			result.Lesson.Recorded++
 		}
 	}
 	if l.completed.IsZero() {
 		return result, true
 	}
+
 	result.Points = lessonPoints
-	if !deadline.IsZero() && l.completed.After(deadline) {
-		result.Late, result.OnTimePoints = true, new(0)
+	if isLate(l.completed, deadline) {
+		result.Late = true
+		result.OnTimePoints = new(0)
 	}
 	return result, true
 }

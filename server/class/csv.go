@@ -42,11 +42,13 @@ func (g *Gradebook) listExportOrder() []int {
 	ids = slices.DeleteFunc(ids, func(id int) bool { return !g.state.Student(id).OnRoster })
 	slices.SortStableFunc(ids, func(a, b int) int {
 		first, second := g.state.Student(a).line, g.state.Student(b).line
-		return cmp.Or(cmp.Compare(strings.ToLower(first.Name), strings.ToLower(second.Name)), cmp.Compare(first.SchoolID, second.SchoolID))
+		byName := cmp.Compare(strings.ToLower(first.Name), strings.ToLower(second.Name))
+		return cmp.Or(byName, cmp.Compare(first.SchoolID, second.SchoolID))
 	})
 	return ids
 }
 
+// writeTable writes the teacher's gradebook as CSV: the identifying columns, followed by the scores in layout.
 func (g *Gradebook) writeTable(out io.Writer, layout scoreLayout) error {
 	if !g.forTeacher {
 		return api.Errorf(api.Forbidden, "only the teacher can export the gradebook")
@@ -54,16 +56,20 @@ func (g *Gradebook) writeTable(out io.Writer, layout scoreLayout) error {
 	if _, err := io.WriteString(out, "\ufeff"); err != nil { // Without a byte order mark, Excel garbles names.
 		return err
 	}
-	w, s := csv.NewWriter(out), g.state
+
+	w := csv.NewWriter(out)
+	s := g.state
 	_ = w.Write(append(s.identityHeadings(), layout.headings...)) // w.Error reports a failure below.
 	if layout.maxPoints != nil {
 		label := make([]string, len(s.identityHeadings()))
 		label[0] = "Points Possible"
 		_ = w.Write(append(label, layout.maxPoints...))
 	}
+
 	for row := range g.rowsOf(g.listExportOrder()) {
 		if row.ExportProblem == "" {
-			_ = w.Write(append(s.identityCells(s.Student(row.StudentID)), layout.cells(row)...))
+			identity := s.identityCells(s.Student(row.StudentID))
+			_ = w.Write(append(identity, layout.cells(row)...))
 		}
 	}
 	w.Flush()

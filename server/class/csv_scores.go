@@ -11,6 +11,9 @@ import (
 
 // This file produces the cells of a CSV file that follow the identifying columns.
 
+// excusedCell marks excused work, in the form that Canvas accepts.
+const excusedCell = "EX"
+
 // scoreLayout determines which scores a CSV file contains.
 type scoreLayout struct {
 	headings []string
@@ -24,15 +27,16 @@ type scoreLayout struct {
 // row of maximum points; Moodle would reject the file.
 func (g *Gradebook) importLayout(forCanvas bool) scoreLayout {
 	var layout scoreLayout
-	excused := ""
-	if forCanvas {
-		excused = "EX"
-	}
 	for _, c := range g.countedColumns() {
 		layout.headings = append(layout.headings, c.heading())
 		if forCanvas {
 			layout.maxPoints = append(layout.maxPoints, strconv.Itoa(c.MaxPoints))
 		}
+	}
+
+	excused := ""
+	if forCanvas {
+		excused = excusedCell
 	}
 	layout.cells = func(row gradebookRow) (cells []string) {
 		for i := range g.countedColumns() {
@@ -50,7 +54,8 @@ func (g *Gradebook) detailedLayout() scoreLayout {
 	for _, c := range g.countedColumns() {
 		headings = append(headings, fmt.Sprintf("%s (out of %d)", c.Title, c.MaxPoints))
 		for _, q := range c.graded {
-			headings = append(headings, fmt.Sprintf("Q%d: %.60s", q.Number, strings.Join(strings.Fields(q.Prompt), " ")))
+			prompt := strings.Join(strings.Fields(q.Prompt), " ")
+			headings = append(headings, fmt.Sprintf("Q%d: %.60s", q.Number, prompt))
 		}
 		if !c.Deadline.IsZero() {
 			headings = append(headings, c.Title+" without late work")
@@ -62,10 +67,11 @@ func (g *Gradebook) detailedLayout() scoreLayout {
 	return scoreLayout{headings: append(headings, "Points", "Out of", "Percent"), cells: g.detailedCells}
 }
 
+// detailedCells returns the cells of row, in the order of the headings of [Gradebook.detailedLayout].
 func (g *Gradebook) detailedCells(row gradebookRow) (cells []string) {
 	for i, c := range g.countedColumns() {
 		result := row.Scores[i]
-		cells = append(cells, result.formatCell("EX"))
+		cells = append(cells, result.formatCell(excusedCell))
 		for _, q := range c.graded {
 			cell := ""
 			if value := row.answers[q.Number]; value != noAnswer {
@@ -73,19 +79,24 @@ func (g *Gradebook) detailedCells(row gradebookRow) (cells []string) {
 			}
 			cells = append(cells, cell)
 		}
-		switch {
-		case c.Deadline.IsZero():
-		case result != nil && result.Status == statusGraded && result.Late:
-			cells = append(cells, strconv.Itoa(*result.OnTimePoints))
-		default:
-			cells = append(cells, result.formatCell("EX"))
+		if !c.Deadline.IsZero() {
+			cells = append(cells, result.formatOnTimeCell())
 		}
 	}
+
 	percent := ""
 	if row.MaxPoints > 0 {
 		percent = fmt.Sprintf("%.2f", 100*row.Points/float64(row.MaxPoints))
 	}
 	return append(cells, formatPoints(row.Points), strconv.Itoa(row.MaxPoints), percent)
+}
+
+// formatOnTimeCell returns the cell for the score without late work. s can be nil.
+func (s *score) formatOnTimeCell() string {
+	if s != nil && s.Status == statusGraded && s.Late {
+		return strconv.Itoa(*s.OnTimePoints)
+	}
+	return s.formatCell(excusedCell)
 }
 
 // formatCell returns the points if they count, the given text for excused work, and otherwise "". s can be nil.
@@ -115,7 +126,7 @@ func (c *column) heading() string {
 	if c.Kind == columnAssignment && misleadingTitle.MatchString(title) {
 		title += " [" + c.Name + "]"
 	}
-	return export.EscapeCell("Raftplay: " + canvasTotal.ReplaceAllStringFunc(title, func(phrase string) string {
-		return strings.Replace(phrase, " ", "-", 1)
-	}))
+	hyphenate := func(phrase string) string { return strings.Replace(phrase, " ", "-", 1) }
+	title = canvasTotal.ReplaceAllStringFunc(title, hyphenate) // Canvas would ignore a column such as "Final Score".
+	return export.EscapeCell("Raftplay: " + title)
 }

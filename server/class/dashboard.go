@@ -44,21 +44,29 @@ func (c *Class) updateSummaries(s *State, hasTeacher bool) {
 	if !hasTeacher {
 		return
 	}
-	c.summaries = append(c.summaries, make([]runSummary, len(s.Students)-len(c.summaries))...)
+
+	// Former students keep their places in s.Students, so the list only grows.
+	newStudents := len(s.Students) - len(c.summaries)
+	c.summaries = append(c.summaries, make([]runSummary, newStudents)...)
+
 	for i := range s.Students {
-		summary, own := &c.summaries[i], s.Students[i].OwnRun
-		if summary.run != own {
+		studentID := i + 1
+		summary := &c.summaries[i]
+		own := s.Students[i].OwnRun
+		if summary.run != own { // The student has switched runs, so the summary is obsolete.
 			*summary = runSummary{run: own}
 		}
 		if own == nil {
 			continue
 		}
+
+		// Any replica may have the run loaded, so keep the newest of their summaries.
 		if local, ok := c.registry.Summary(own.Session, own.ViewKey); ok {
 			summary.local = local
 		}
 		summary.keepNewer(&summary.local)
 		for _, other := range c.remoteReports() {
-			if run := other.Runs[i+1]; run.Session == own.Session {
+			if run := other.Runs[studentID]; run.Session == own.Session {
 				summary.keepNewer(&run.SessionSummary)
 			}
 		}
@@ -92,8 +100,14 @@ func (c *Class) secondsSinceLoad(at time.Time) float64 {
 // updateDashboard rebuilds the dashboard and reports whether it changed.
 func (c *Class) updateDashboard(s *State, online map[int]bool) bool {
 	previous := c.dashboard.Load()
-	view := &dashboard{version: previous.version + 1, now: c.secondsSinceLoad(time.Now()), rows: make([]dashboardRow, len(s.Students))}
+	view := &dashboard{
+		version: previous.version + 1,
+		now:     c.secondsSinceLoad(time.Now()),
+		rows:    make([]dashboardRow, len(s.Students)),
+	}
 	view.gradesRevision = s.gradesRevision
+
+	// An unchanged row keeps its version, so that it is not sent again.
 	changed := view.gradesRevision != previous.gradesRevision
 	for i := range s.Students {
 		text := c.encodeStudentStatus(s, i+1, online[i+1])
@@ -101,7 +115,7 @@ func (c *Class) updateDashboard(s *State, online map[int]bool) bool {
 			view.rows[i] = previous.rows[i]
 			continue
 		}
-		view.rows[i] = dashboardRow{text, view.version}
+		view.rows[i] = dashboardRow{encoded: text, version: view.version}
 		changed = true
 	}
 	if changed {
@@ -130,10 +144,14 @@ func (c *Class) encodeStudentStatus(s *State, studentID int, online bool) []byte
 	if given, ok := s.activeAnswer(studentID); ok {
 		out.Answer = &given.value
 	}
+
 	if p.OwnRun != nil {
 		summary := &c.summaries[studentID-1].latest
-		out.Location, out.Session, out.ViewKey = "own-run", p.OwnRun.Session, p.OwnRun.ViewKey
-		out.Cluster, out.Status = summary.Cluster, summary.Status
+		out.Location = "own-run"
+		out.Session = p.OwnRun.Session
+		out.ViewKey = p.OwnRun.ViewKey
+		out.Cluster = summary.Cluster
+		out.Status = summary.Status
 		if !summary.LastAction.IsZero() {
 			out.LastAction = c.secondsSinceLoad(summary.LastAction)
 		}
@@ -148,29 +166,37 @@ const maxDashboardFrameBytes = 48 << 10
 // nextDashboardFrame returns a frame with the rows that changed since this teacher last received
 // the dashboard. A large update is spread over several calls.
 func (m *Member) nextDashboardFrame() []byte {
-	f := append([]byte(`{"type":"students","now":`), api.Encode(m.dashboard.now)...)
-	f = fmt.Appendf(f, `,"gradesRevision":%d,"students":[`, m.dashboard.gradesRevision)
+	// The frame is assembled by hand, because the rows are already encoded.
+	frame := fmt.Appendf(nil, `{"type":"students","now":%s,"gradesRevision":%d,"students":[`,
+		api.Encode(m.dashboard.now), m.dashboard.gradesRevision)
+
 	var removedIDs []int
-	first := true
+	hasRows := false
 	for ; m.nextRow < len(m.dashboard.rows); m.nextRow++ {
-		p := m.dashboard.rows[m.nextRow]
+		row := m.dashboard.rows[m.nextRow]
 		switch {
-		case p.version <= m.sentDashboard:
-		case p.encoded == nil:
-			removedIDs = append(removedIDs, m.nextRow+1)
-		case !first && len(f)+len(p.encoded) > maxDashboardFrameBytes:
-			return finishDashboardFrame(f, removedIDs)
+		case row.version <= m.sentDashboard:
+			// The teacher already has this row.
+		case row.encoded == nil:
+			studentID := m.nextRow + 1
+			removedIDs = append(removedIDs, studentID)
+		case hasRows && len(frame)+len(row.encoded) > maxDashboardFrameBytes:
+			return finishDashboardFrame(frame, removedIDs) // The next call resumes at m.nextRow.
 		default:
-			if !first {
-				f = append(f, ',')
+			if hasRows {
+				frame = append(frame, ',')
 			}
-			f, first = append(f, p.encoded...), false
+			frame = append(frame, row.encoded...)
+			hasRows = true
 		}
 	}
-	m.sentDashboard, m.nextRow = m.dashboard.version, 0
-	return finishDashboardFrame(f, removedIDs)
+
+	m.sentDashboard = m.dashboard.version
+	m.nextRow = 0
+	return finishDashboardFrame(frame, removedIDs)
 }
 
+// finishDashboardFrame closes the list of students in f, and adds the IDs of those who have left.
 func finishDashboardFrame(f []byte, removedIDs []int) []byte {
 	f = append(f, ']')
 	if len(removedIDs) > 0 {

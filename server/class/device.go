@@ -100,13 +100,15 @@ func (s *State) isRowFull(row int, isMismatch bool) bool {
 
 // deviceView is the wire format of a pending device.
 type deviceView struct {
-	Device    int    `json:"device"`
-	Code      string `json:"code"`
-	Name      string `json:"name,omitempty"` // sent only to the teacher, so that a stranger cannot send text to a student
+	Device int    `json:"device"`
+	Code   string `json:"code"`
+	// Name is sent only to the teacher, so that a stranger cannot send text to a student.
+	Name      string `json:"name,omitempty"`
 	Rejected  bool   `json:"rejected,omitempty"`
 	Mismatch  bool   `json:"mismatch,omitempty"`
 	Contested bool   `json:"contested,omitempty"` // sent only to the teacher
-	Unclaimed bool   `json:"unclaimed,omitempty"` // sent only to the device; true if the row has no device that could approve it
+	// Unclaimed is sent only to the device; true if the row has no device that could approve it.
+	Unclaimed bool `json:"unclaimed,omitempty"`
 
 	RowHasMismatch bool `json:"rowHasMismatch,omitempty"` // sent only to the teacher; see [State.hasMismatch]
 }
@@ -115,7 +117,12 @@ type deviceView struct {
 func (r *deviceRequest) describe() deviceView {
 	hash := sha256.Sum256([]byte(r.key))
 	code := binary.BigEndian.Uint64(hash[:]) % 1_000_000
-	return deviceView{Device: r.id, Code: fmt.Sprintf("%03d %03d", code/1000, code%1000), Rejected: r.isRejected, Mismatch: r.isMismatch}
+	return deviceView{
+		Device:   r.id,
+		Code:     fmt.Sprintf("%03d %03d", code/1000, code%1000),
+		Rejected: r.isRejected,
+		Mismatch: r.isMismatch,
+	}
 }
 
 // listDevicesForTeacher returns all devices that wait for a row.
@@ -124,7 +131,9 @@ func (s *State) listDevicesForTeacher(row int) (views []deviceView) {
 	for _, r := range s.requestsFor(row) {
 		if !r.isWithdrawn {
 			view := r.describe()
-			view.Name, view.Contested, view.RowHasMismatch = r.name, s.Student(row).isContested, hasMismatch
+			view.Name = r.name
+			view.Contested = s.Student(row).isContested
+			view.RowHasMismatch = hasMismatch
 			views = append(views, view)
 		}
 	}
@@ -164,7 +173,17 @@ func (r joinRequest) buildDeviceEntry(s *State, row int, name string, isMismatch
 			"too many devices have asked for this ID in the last 24 hours; check your ID and name, or ask the teacher for your personal link")
 	}
 	now := currentTime()
-	e := Entry{Do: entryRequestDevice, Device: s.nextDeviceID(now), Key: r.key, Name: name, On: isMismatch, Into: row, Time: now}
+	e := Entry{
+		Do:     entryRequestDevice,
+		Device: s.nextDeviceID(now),
+		Key:    r.key,
+		Name:   name,
+		On:     isMismatch,
+		Into:   row,
+		Time:   now,
+	}
+
+	// A second request with a matching name makes the row contested.
 	hasRival := !isMismatch && s.countRequests(row, false) > 0
 	if hasRival && !s.Student(row).isContested {
 		e.prelude = []Entry{{Do: entryContest, StudentID: row, On: true}}
@@ -172,27 +191,41 @@ func (r joinRequest) buildDeviceEntry(s *State, row int, name string, isMismatch
 	return e, nil
 }
 
-// applyRequestEntry applies an entry that makes, changes or ends a request.
-func (s *State) applyRequestEntry(e *Entry) {
-	size := int64(len(api.Encode(e)))
-	if e.Do == entryRequestDevice {
-		if s.Student(e.Into) != nil {
-			request := deviceRequest{id: e.Device, key: e.Key, row: e.Into, name: e.Name, expires: e.Time.Add(requestLifetime), bytes: size, isMismatch: e.On}
-			s.requests, s.lastDeviceID = append(s.requests, request), e.Device
-			s.updateStudents(e.Into, func(*Student) {})
-		}
+// addRequest applies an entry that makes a request, unless its row no longer exists.
+func (s *State) addRequest(e *Entry) {
+	if s.Student(e.Into) == nil {
 		return
 	}
+
+	s.requests = append(s.requests, deviceRequest{
+		id:         e.Device,
+		key:        e.Key,
+		row:        e.Into,
+		name:       e.Name,
+		expires:    e.Time.Add(requestLifetime),
+		bytes:      int64(len(api.Encode(e))),
+		isMismatch: e.On,
+	})
+	s.lastDeviceID = e.Device
+	s.markStudentChanged(e.Into)
+}
+
+// applyRequestEntry applies an entry that changes or ends a request.
+func (s *State) applyRequestEntry(e *Entry) {
 	i := slices.IndexFunc(s.requests, func(r deviceRequest) bool { return r.id == e.Device })
 	if i < 0 {
 		return
 	}
 	r := &s.requests[i]
-	s.updateStudents(r.row, func(*Student) {})
-	r.bytes += size
-	r.isRejected = r.isRejected || e.Do == entryRejectDevice
-	r.isWithdrawn = r.isWithdrawn || e.Do == entryWithdrawRequest
-	if e.Do == entryEndRequest {
+	s.markStudentChanged(r.row)
+	r.bytes += int64(len(api.Encode(e))) // All entries of a request are erased after it ends.
+
+	switch e.Do {
+	case entryRejectDevice:
+		r.isRejected = true
+	case entryWithdrawRequest:
+		r.isWithdrawn = true
+	case entryEndRequest:
 		s.unerasedBytes += r.bytes
 		s.requests = slices.Delete(s.requests, i, i+1)
 	}
@@ -287,7 +320,8 @@ func (s *State) buildDecisionEntries(r *deviceRequest, senderID int) []Entry {
 
 // buildApprovalEntries returns the entries that give a pending device's key to its row.
 func (s *State) buildApprovalEntries(r *deviceRequest, senderID int) []Entry {
-	entries, p := s.buildDecisionEntries(r, senderID), s.Student(r.row)
+	entries := s.buildDecisionEntries(r, senderID)
+	p := s.Student(r.row)
 	if !p.Unclaimed {
 		return append(entries, Entry{Do: entryAddDevice, StudentID: r.row, Key: r.key})
 	}
@@ -309,7 +343,8 @@ func (r ApproveDevice) buildEntry(s *State, senderID int) (Entry, error) {
 		return Entry{}, err
 	}
 	if senderID != teacherID && len(s.Student(senderID).deviceKeys) >= maxDeviceKeys {
-		return Entry{}, api.Errorf(api.LimitReached, "you have approved %d devices; open your personal link on the new one, or ask the teacher", maxDeviceKeys)
+		return Entry{}, api.Errorf(api.LimitReached,
+			"you have approved %d devices; open your personal link on the new one, or ask the teacher", maxDeviceKeys)
 	}
 	return chainEntries(s.buildApprovalEntries(request, senderID)), nil
 }

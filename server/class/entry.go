@@ -55,72 +55,84 @@ const (
 type entryKind string
 
 const (
-	entryJoin            entryKind = "join"
-	entryRename          entryKind = "rename"
-	entryAdmit           entryKind = "admit" // admits a student, or all waiting students if StudentID is 0
-	entryRemove          entryKind = "remove"
-	entryHand            entryKind = "raise-hand"   // raises or lowers a student's hand, or all hands if StudentID is 0
-	entryOwnRun          entryKind = "own-run"      // moves a student to their own run, or back to the teacher's view if Run is nil
-	entryTeacherView     entryKind = "teacher-view" // sets the run in the teacher's view, or clears the view if Run is nil
-	entryTitle           entryKind = "title"
-	entryJoinPolicy      entryKind = "join-policy"
-	entryLock            entryKind = "lock"
-	entryAssignment      entryKind = "assignment"
-	entryLessonProgress  entryKind = "lesson-progress"
-	entryCount           entryKind = "count"          // includes a gradebook column in the totals, or excludes it
-	entryAdjust          entryKind = "adjust"         // overrides or excuses a student's score, or extends their deadline
-	entryLectureRule     entryKind = "lecture-rule"   // grades a lecture by participation if On is true, and otherwise by correctness
+	entryJoin   entryKind = "join"
+	entryRename entryKind = "rename"
+	entryAdmit  entryKind = "admit" // admits a student, or all waiting students if StudentID is 0
+	entryRemove entryKind = "remove"
+	entryHand   entryKind = "raise-hand" // raises or lowers a student's hand, or all hands if StudentID is 0
+	// entryOwnRun moves a student to their own run, or back to the teacher's view if Run is nil.
+	entryOwnRun entryKind = "own-run"
+	// entryTeacherView sets the run in the teacher's view, or clears the view if Run is nil.
+	entryTeacherView    entryKind = "teacher-view"
+	entryTitle          entryKind = "title"
+	entryJoinPolicy     entryKind = "join-policy"
+	entryLock           entryKind = "lock"
+	entryAssignment     entryKind = "assignment"
+	entryLessonProgress entryKind = "lesson-progress"
+	entryCount          entryKind = "count" // includes a gradebook column in the totals, or excludes it
+	// entryAdjust overrides or excuses a student's score, or extends their deadline.
+	entryAdjust entryKind = "adjust"
+	// entryLectureRule grades a lecture by participation if On is true, and otherwise by correctness.
+	entryLectureRule     entryKind = "lecture-rule"
 	entryCorrectAnswer   entryKind = "correct-answer" // sets a question's correct answer, or removes it if On is false
 	entryRequireSchoolID entryKind = "require-school-id"
 	entrySchoolID        entryKind = "school-id"
-	entryTeacherKey      entryKind = "teacher-key"      // replaces the teacher's key
-	entryLinkSaved       entryKind = "link-saved"       // records that the teacher has saved the teacher link
-	entryMerge           entryKind = "merge"            // merges a row into the row Into
-	entryMove            entryKind = "move"             // gives a row to the member Into; On discards its work
-	entryRequestDevice   entryKind = "request-device"   // asks for the row Into; On means that Name does not match the roster
+	entryTeacherKey      entryKind = "teacher-key" // replaces the teacher's key
+	entryLinkSaved       entryKind = "link-saved"  // records that the teacher has saved the teacher link
+	entryMerge           entryKind = "merge"       // merges a row into the row Into
+	entryMove            entryKind = "move"        // gives a row to the member Into; On discards its work
+	// entryRequestDevice asks for the row Into; On means that Name does not match the roster.
+	entryRequestDevice   entryKind = "request-device"
 	entryRejectDevice    entryKind = "reject-device"    // records that a student rejects a pending device
 	entryWithdrawRequest entryKind = "withdraw-request" // records that a pending device has stopped waiting
 	entryEndRequest      entryKind = "end-request"      // deletes a request that was decided or has expired
-	entryContest         entryKind = "contest"          // marks a row that several devices have asked for, or clears the mark
-	entryAddDevice       entryKind = "add-device"       // gives a row the key of an approved device
-	entryRelease         entryKind = "release"          // makes a row unclaimed again, with a Key that nobody knows
-	entryRoster          entryKind = "roster"           // sets the columns of the roster, or removes the roster if Roster is nil
-	entryRosterLine      entryKind = "roster-line"      // sets or clears a student's Line; On marks a new row, which is unclaimed
-	entryClaim           entryKind = "claim"            // gives an unclaimed row the key of its first device
-	entryQuestion        entryKind = "ask"
-	entryAnswer          entryKind = "answer"
-	entryReveal          entryKind = "reveal"
-	entryCloseQuestion   entryKind = "close-question"
-	entrySubmission      entryKind = "submit"
-	entryDeleteClass     entryKind = "close" // deletes the class, so this kind is never stored
-	entryNone            entryKind = ""      // marks a request that changes nothing, so no entry is stored
+	// entryContest marks a row that several devices have asked for, or clears the mark.
+	entryContest   entryKind = "contest"
+	entryAddDevice entryKind = "add-device" // gives a row the key of an approved device
+	entryRelease   entryKind = "release"    // makes a row unclaimed again, with a Key that nobody knows
+	// entryRoster sets the columns of the roster, or removes the roster if Roster is nil.
+	entryRoster entryKind = "roster"
+	// entryRosterLine sets or clears a student's Line; On marks a new row, which is unclaimed.
+	entryRosterLine    entryKind = "roster-line"
+	entryClaim         entryKind = "claim" // gives an unclaimed row the key of its first device
+	entryQuestion      entryKind = "ask"
+	entryAnswer        entryKind = "answer"
+	entryReveal        entryKind = "reveal"
+	entryCloseQuestion entryKind = "close-question"
+	entrySubmission    entryKind = "submit"
+	entryDeleteClass   entryKind = "close" // deletes the class, so this kind is never stored
+	entryNone          entryKind = ""      // marks a request that changes nothing, so no entry is stored
 )
 
 // Entry is one stored change to a class. The JSON keys are a stored format, so they must not change.
 type Entry struct {
-	Do         entryKind   `json:"do"`
-	StudentID  int         `json:"studentId,omitempty"` // student that the change affects
-	Key        string      `json:"key,omitempty"`
-	Name       string      `json:"name,omitempty"` // a nickname, the class title, an assignment's name or a column's ID
-	On         bool        `json:"on,omitempty"`   // On is a flag whose meaning depends on Do. For example, it is true if an entryHand entry raises the hand.
-	Run        *RunRef     `json:"run,omitempty"`
-	JoinPolicy JoinPolicy  `json:"joinPolicy,omitempty"`
-	Question   *Question   `json:"question,omitempty"`
-	Number     int         `json:"number,omitempty"`  // number of the question that the change affects
-	Lecture    int         `json:"lecture,omitempty"` // number of the lecture that the change affects, or in which a question is asked
+	Do        entryKind `json:"do"`
+	StudentID int       `json:"studentId,omitempty"` // student that the change affects
+	Key       string    `json:"key,omitempty"`
+	Name      string    `json:"name,omitempty"` // a nickname, the class title, an assignment's name or a column's ID
+	// On is a flag whose meaning depends on Do. For example, it is true if an entryHand entry raises the hand.
+	On         bool       `json:"on,omitempty"`
+	Run        *RunRef    `json:"run,omitempty"`
+	JoinPolicy JoinPolicy `json:"joinPolicy,omitempty"`
+	Question   *Question  `json:"question,omitempty"`
+	Number     int        `json:"number,omitempty"` // number of the question that the change affects
+	// Lecture is the number of the lecture that the change affects, or in which a question is asked.
+	Lecture    int         `json:"lecture,omitempty"`
 	Adjustment Adjustment  `json:"adjustment,omitzero"`
 	Answer     int         `json:"answer,omitempty"`
 	Submission *Submission `json:"submission,omitempty"`
 	Origin     string      `json:"origin,omitempty"` // pseudonym for the client IP of a student who joins
 	SchoolID   string      `json:"schoolId,omitempty"`
-	Into       int         `json:"into,omitempty"`   // member that takes over a row, or the row that a pending device asks for
+	// Into is the member that takes over a row, or the row that a pending device asks for.
+	Into       int         `json:"into,omitempty"`
 	Device     int         `json:"device,omitempty"` // pending device that the change affects
 	Roster     *Roster     `json:"roster,omitempty"`
 	Line       *rosterLine `json:"line,omitempty"`
 	Assignment *Assignment `json:"assignment,omitempty"`
-	Source     string      `json:"source,omitempty"`    // new text of the assignment, if it is a stored lesson
-	Time       time.Time   `json:"time,omitzero"`       // when the exercises were recorded, the question was asked or the device asked
-	Exercises  []int       `json:"exercises,omitempty"` // see [RecordExercises]
+	Source     string      `json:"source,omitempty"` // new text of the assignment, if it is a stored lesson
+	// Time is when the exercises were recorded, the question was asked or the device asked.
+	Time      time.Time `json:"time,omitzero"`
+	Exercises []int     `json:"exercises,omitempty"` // see [RecordExercises]
 
 	removes []int   // IDs of students whose removal is stored as separate entries before this entry
 	prelude []Entry // entries that are stored before this entry

@@ -21,8 +21,9 @@ type classFrame struct {
 	Students    int              `json:"students"`
 	Online      int              `json:"online"`
 	Question    *questionView    `json:"question,omitempty"`
-	Asked       askedSteps       `json:"asked,omitzero"`       // sent only to the teacher
-	Corruption  string           `json:"corruption,omitempty"` // explanation of why the class is read-only, if its data is corrupted
+	Asked       askedSteps       `json:"asked,omitzero"` // sent only to the teacher
+	// Corruption is the explanation of why the class is read-only, if its data is corrupted.
+	Corruption string `json:"corruption,omitempty"`
 
 	LinkUnsaved     bool `json:"linkUnsaved,omitempty"` // sent only to the teacher, until the teacher link is saved
 	RequireSchoolID bool `json:"requireSchoolId,omitempty"`
@@ -36,7 +37,8 @@ type assignmentView struct {
 	Exercises int       `json:"exercises"`
 	Challenge bool      `json:"challenge,omitempty"`
 	Deadline  time.Time `json:"deadline,omitzero"`
-	Hash      string    `json:"hash"` // changes with the scenario's text, so that a student does not resume an outdated run
+	// Hash changes with the scenario's text, so that a student does not resume an outdated run.
+	Hash string `json:"hash"`
 }
 
 // assignmentViews lists the assignments that accept work.
@@ -44,7 +46,14 @@ func (s *State) assignmentViews() []assignmentView {
 	views := []assignmentView{}
 	for _, a := range s.Assignments {
 		if !a.Unassigned {
-			views = append(views, assignmentView{a.Name, a.Title, a.Exercises, a.Challenge, a.Deadline, a.Hash})
+			views = append(views, assignmentView{
+				Name:      a.Name,
+				Title:     a.Title,
+				Exercises: a.Exercises,
+				Challenge: a.Challenge,
+				Deadline:  a.Deadline,
+				Hash:      a.Hash,
+			})
 		}
 	}
 	return views
@@ -97,7 +106,7 @@ const (
 
 func newBadge(memberID int, p *Student) studentBadge {
 	n := memberID - 1
-	return studentBadge{memberID, p.Name, (n/numColors + n) % numIcons, n % numColors}
+	return studentBadge{StudentID: memberID, Name: p.Name, Icon: (n/numColors + n) % numIcons, Color: n % numColors}
 }
 
 // submissionResult is the verdict on a student's best submission for a challenge.
@@ -136,7 +145,8 @@ type questionView struct {
 	Incorrect        map[int]string `json:"incorrect,omitempty"`
 	IncorrectDefault string         `json:"incorrectDefault,omitempty"`
 
-	Markdown api.MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the question's visible texts.
+	// Markdown holds the parsed form of the question's visible texts.
+	Markdown api.MarkdownTrees `json:"markdown,omitempty"`
 }
 
 type choiceView struct {
@@ -165,32 +175,23 @@ func (c *Class) encodeClassFrame(s *State, memberID int, n *attendanceCounts) []
 		RequireSchoolID: s.RequireSchoolID,
 		HasRoster:       s.Roster != nil,
 	}
+
+	// A pending device or a waiting student sees only a reduced frame.
 	if s.findRequest(memberID) != nil {
-		self := &ownStatus{Waiting: true, Submissions: []submissionResult{}, deviceStatus: s.deviceStatusFor(memberID)}
-		return api.Encode(waitingFrame{f.Type, f.Class, f.Title, f.JoinPolicy, f.Retention, f.Role, self, f.RequireSchoolID})
+		f.Self = &ownStatus{Waiting: true, Submissions: []submissionResult{}, deviceStatus: s.deviceStatusFor(memberID)}
+		return api.Encode(f.reduce())
 	}
 	if p := s.Student(memberID); p != nil {
-		f.Self = &ownStatus{
-			studentBadge:   newBadge(memberID, p),
-			HandRaised:     p.HandRaised,
-			Waiting:        p.Waiting,
-			OwnRun:         p.OwnRun,
-			Submissions:    submissionResults(p),
-			schoolIdentity: p.schoolIdentity,
-			deviceStatus:   s.deviceStatusFor(memberID),
-			MustStay:       s.mustStay(p),
-			Preview:        p.isPreview,
-			HasFixedName:   p.NamedByTeacher,
-			GradesRevision: s.revision + p.revision,
-			Lessons:        s.lessonViews(p),
-		}
+		f.Self = s.ownStatusFor(memberID, p)
 		f.Assignments = s.assignmentViewsFor(p)
 		if p.Waiting {
-			return api.Encode(waitingFrame{f.Type, f.Class, f.Title, f.JoinPolicy, f.Retention, f.Role, f.Self, f.RequireSchoolID})
+			return api.Encode(f.reduce())
 		}
 	}
+
 	if memberID == teacherID {
-		f.Asked, f.LinkUnsaved = s.asked, !s.isTeacherLinkSaved
+		f.Asked = s.asked
+		f.LinkUnsaved = !s.isTeacherLinkSaved
 	}
 	if s.ActiveQuestion != nil {
 		f.Question = s.ActiveQuestion.viewFor(memberID)
@@ -198,6 +199,40 @@ func (c *Class) encodeClassFrame(s *State, memberID int, n *attendanceCounts) []
 	return api.Encode(f)
 }
 
+// reduce returns the part of f that a member may see before being admitted.
+func (f *classFrame) reduce() waitingFrame {
+	return waitingFrame{
+		Type:            f.Type,
+		Class:           f.Class,
+		Title:           f.Title,
+		JoinPolicy:      f.JoinPolicy,
+		Retention:       f.Retention,
+		Role:            f.Role,
+		Self:            f.Self,
+		RequireSchoolID: f.RequireSchoolID,
+	}
+}
+
+// ownStatusFor returns what the student p, who has the given ID, sees about themselves.
+func (s *State) ownStatusFor(memberID int, p *Student) *ownStatus {
+	return &ownStatus{
+		studentBadge:   newBadge(memberID, p),
+		HandRaised:     p.HandRaised,
+		Waiting:        p.Waiting,
+		OwnRun:         p.OwnRun,
+		Submissions:    submissionResults(p),
+		schoolIdentity: p.schoolIdentity,
+		deviceStatus:   s.deviceStatusFor(memberID),
+		MustStay:       s.mustStay(p),
+		Preview:        p.isPreview,
+		HasFixedName:   p.NamedByTeacher,
+		GradesRevision: s.revision + p.revision,
+		Lessons:        s.lessonViews(p),
+	}
+}
+
+// viewFor returns the question as a member may see it. Until the answer is revealed, only the teacher gets the
+// correct answer, the explanations and the counts.
 func (q *ActiveQuestion) viewFor(memberID int) *questionView {
 	showAnswer := q.Revealed || memberID == teacherID
 	view := &questionView{
@@ -211,11 +246,14 @@ func (q *ActiveQuestion) viewFor(memberID int) *questionView {
 		Closed:     q.Closed,
 		Revealed:   q.Revealed,
 	}
+
 	for _, c := range q.Choices {
-		if !showAnswer {
-			c = api.Choice{Text: c.Text}
+		choice := choiceView{Text: c.Text}
+		if showAnswer {
+			choice.Correct = c.Correct
+			choice.Explanation = c.Explanation
 		}
-		view.Choices = append(view.Choices, choiceView{c.Text, c.Correct, c.Explanation})
+		view.Choices = append(view.Choices, choice)
 	}
 	if mine, ok := q.Answers[memberID]; ok {
 		view.OwnAnswer = &mine
@@ -223,6 +261,7 @@ func (q *ActiveQuestion) viewFor(memberID int) *questionView {
 	if !showAnswer {
 		return view.attachMarkdown(q.trees)
 	}
+
 	view.Counts = map[int]int{}
 	for _, answer := range q.Answers {
 		view.Counts[answer]++
@@ -230,7 +269,9 @@ func (q *ActiveQuestion) viewFor(memberID int) *questionView {
 	if right, ok := q.correctAnswer(); ok {
 		view.Correct = &right
 	}
-	view.Explanation, view.Incorrect, view.IncorrectDefault = q.Explanation, q.Incorrect, q.IncorrectDefault
+	view.Explanation = q.Explanation
+	view.Incorrect = q.Incorrect
+	view.IncorrectDefault = q.IncorrectDefault
 	return view.attachMarkdown(q.trees)
 }
 
@@ -257,6 +298,7 @@ type teacherViewFrame struct {
 	*RunRef
 }
 
+// newTeacherView encodes the frames for run, which may be nil. The students' frame omits the edit key.
 func newTeacherView(run *RunRef) *teacherView {
 	v := &teacherView{run: run, teacherFrame: api.Encode(teacherViewFrame{"teacher-view", run}), published: time.Now()}
 	v.studentFrame = v.teacherFrame

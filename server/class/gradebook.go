@@ -40,20 +40,27 @@ type gradebookRow struct {
 func (c *Class) Gradebook(key string, studentID int) (*Gradebook, error) {
 	s := c.state.Load()
 	id, known := s.authenticate(key)
-	s, id = c.stateFor(s, id)
+	s, id = c.stateFor(s, id) // The teacher's preview has a state of its own.
+
 	isWaitingStudent := known && id != teacherID && s.Student(id).Waiting
 	switch {
 	case isWaitingStudent || s.findPendingDevice(key) != 0:
-		return nil, api.Errorf(api.Refused, "you are still waiting for approval; try again when the teacher has admitted you")
+		return nil, api.Errorf(api.Refused,
+			"you are still waiting for approval; try again when the teacher has admitted you")
 	case !known || !canSeeScores(id, studentID):
-		return nil, api.Errorf(api.Forbidden, "only the teacher and the student can see a student's scores; send the header Authorization: Bearer KEY")
+		return nil, api.Errorf(api.Forbidden,
+			"only the teacher and the student can see a student's scores; send the header Authorization: Bearer KEY")
 	case id != teacherID:
 		return newGradebook(s, false, id), nil
 	}
+
+	// Refreshing the assignments can change the state, so load it again.
 	c.refreshAssignments(s.Assignments...)
 	s = c.state.Load()
-	if _, err := findStudent(s, studentID); studentID != 0 && err != nil {
-		return nil, err
+	if studentID != 0 {
+		if _, err := findStudent(s, studentID); err != nil {
+			return nil, err
+		}
 	}
 	return newGradebook(s, true, studentID), nil
 }
@@ -67,6 +74,8 @@ func canSeeScores(memberID, studentID int) bool {
 	return studentID == 0 || studentID == memberID
 }
 
+// newGradebook returns the detailed gradebook of one student, or the overview of all students if studentID is 0.
+// Only the teacher sees the columns that do not count.
 func newGradebook(s *State, forTeacher bool, studentID int) *Gradebook {
 	g := &Gradebook{state: s, forTeacher: forTeacher, studentID: studentID, columns: s.columns(), now: currentTime()}
 	if !forTeacher {
@@ -115,21 +124,24 @@ func (g *Gradebook) countValidSeconds() int64 {
 			next = earlierOf(next, deadline)
 		}
 	}
+
 	for _, c := range g.columns {
 		consider(c.Deadline)
 	}
 	for i := range g.state.Students {
-		if g.studentID != 0 && g.studentID != i+1 {
+		isListed := g.studentID == 0 || g.studentID == i+1
+		if !isListed {
 			continue
 		}
 		for _, a := range g.state.Students[i].adjustments {
 			consider(a.Extension)
 		}
 	}
+
 	if next.IsZero() {
 		return 0
 	}
-	return next.Unix() - g.now.Unix() + 1
+	return next.Unix() - g.now.Unix() + 1 // A deadline has passed only in the second after it.
 }
 
 // rows yields the rows in the order in which the students joined. Each row is valid only until the
@@ -153,14 +165,24 @@ func (g *Gradebook) listStudentIDs() (ids []int) {
 // rowsOf is like [Gradebook.rows], but yields the rows of the given students in the given order.
 func (g *Gradebook) rowsOf(ids []int) iter.Seq[gradebookRow] {
 	return func(yield func(gradebookRow) bool) {
-		answers, scores, cells := make([]int, len(g.state.Questions)+1), make([]score, len(g.columns)), make([]*score, len(g.columns))
+		// All rows share these buffers. Question numbers start at 1.
+		answers := make([]int, len(g.state.Questions)+1)
+		scores := make([]score, len(g.columns))
+		cells := make([]*score, len(g.columns))
 		var idCounts map[string]int
 		if g.forTeacher {
 			idCounts = g.state.countSchoolIDs()
 		}
+
 		for _, id := range ids {
 			p := g.state.Student(id)
-			row := gradebookRow{StudentID: id, Name: p.Name, schoolIdentity: p.schoolIdentity, Scores: cells, answers: answers}
+			row := gradebookRow{
+				StudentID:      id,
+				Name:           p.Name,
+				schoolIdentity: p.schoolIdentity,
+				Scores:         cells,
+				answers:        answers,
+			}
 			row.ExportProblem = g.state.exportProblem(p, idCounts)
 			g.state.collectAnswers(id, answers)
 			g.scoreStudent(p, &row, scores)
@@ -207,17 +229,20 @@ func (g *Gradebook) WriteJSON(out io.Writer) error {
 	if g.forTeacher && g.state.hasCanvasRoster() {
 		roster = `"hasCanvasRoster":true,`
 	}
-	_, err := fmt.Fprintf(out, `{"maxPoints":%d,"validFor":%d,%s"columns":%s,"rows":[`, g.maxPoints, g.countValidSeconds(), roster, api.Encode(g.columns))
+	_, err := fmt.Fprintf(out, `{"maxPoints":%d,"validFor":%d,%s"columns":%s,"rows":[`,
+		g.maxPoints, g.countValidSeconds(), roster, api.Encode(g.columns))
+	if err != nil {
+		return err
+	}
+
 	separator := ""
 	for row := range g.rows() {
-		if err != nil {
+		if _, err := fmt.Fprintf(out, "%s%s", separator, api.Encode(row)); err != nil {
 			return err
 		}
-		_, err = fmt.Fprintf(out, "%s%s", separator, api.Encode(row))
 		separator = ","
 	}
-	if err == nil {
-		_, err = io.WriteString(out, "]}\n")
-	}
+
+	_, err = io.WriteString(out, "]}\n")
 	return err
 }

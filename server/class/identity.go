@@ -18,11 +18,13 @@ var schoolIDPattern = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._@+/-]{0,63}$`)
 
 // normalizeSchoolID removes spaces from id and checks that the result is a valid school ID.
 func normalizeSchoolID(id string) (string, error) {
-	if id = strings.Join(strings.Fields(id), ""); len(id) <= 4*maxIDLength {
+	id = strings.Join(strings.Fields(id), "")
+	if len(id) <= 4*maxIDLength {
 		id = norm.NFKC.String(id) // East Asian keyboards type full-width digits.
 	}
 	if !schoolIDPattern.MatchString(id) {
-		return "", api.Errorf(api.Refused, "a student ID must have 1 to 64 letters (A to Z) and digits, which may be joined by . _ - @ + or /")
+		return "", api.Errorf(api.Refused,
+			"a student ID must have 1 to 64 letters (A to Z) and digits, which may be joined by . _ - @ + or /")
 	}
 	return id, nil
 }
@@ -44,7 +46,8 @@ type RequireSchoolID struct {
 
 func (r RequireSchoolID) buildEntry(s *State, _ int) (Entry, error) {
 	if s.Roster != nil && !r.On {
-		return Entry{}, api.Errorf(api.Refused, "students need an ID to join a class with a roster; stop using the roster first")
+		return Entry{}, api.Errorf(api.Refused,
+			"students need an ID to join a class with a roster; stop using the roster first")
 	}
 	return buildToggleEntry(s.RequireSchoolID, Entry{Do: entryRequireSchoolID, On: r.On})
 }
@@ -61,7 +64,8 @@ func (r SupplySchoolID) buildEntry(s *State, senderID int) (Entry, error) {
 	}
 	id, err := normalizeSchoolID(r.SchoolID)
 	if err == nil && s.findBySchoolID(id) != 0 {
-		err = api.Errorf(api.Stale, "another student has this ID; if it is yours, ask the teacher to merge your two rows in the gradebook")
+		err = api.Errorf(api.Stale,
+			"another student has this ID; if it is yours, ask the teacher to merge your two rows in the gradebook")
 	}
 	return Entry{Do: entrySchoolID, StudentID: senderID, SchoolID: id}, err
 }
@@ -76,13 +80,15 @@ type SetSchoolID struct {
 func (r SetSchoolID) buildEntry(s *State, _ int) (Entry, error) {
 	p, err := findStudent(s, r.StudentID)
 	if err == nil && p.OnRoster {
-		return Entry{}, api.Errorf(api.Refused, "this ID comes from the roster; import a corrected roster, and then merge the student's two rows")
+		return Entry{}, api.Errorf(api.Refused,
+			"this ID comes from the roster; import a corrected roster, and then merge the student's two rows")
 	}
 	if err == nil && r.SchoolID != "" {
 		r.SchoolID, err = normalizeSchoolID(r.SchoolID)
 	}
 	if holder := s.findBySchoolID(r.SchoolID); holder != 0 && holder != r.StudentID {
-		err = api.Errorf(api.Stale, "%s already has this ID; merge the two students, or change that ID first", s.Student(holder).Name)
+		err = api.Errorf(api.Stale, "%s already has this ID; merge the two students, or change that ID first",
+			s.Student(holder).Name)
 	}
 	return Entry{Do: entrySchoolID, StudentID: r.StudentID, SchoolID: r.SchoolID}, err
 }

@@ -9,11 +9,12 @@ import (
 
 // PublicInfo is the information about a class that is visible to anyone who has its code.
 type PublicInfo struct {
-	Class      string       `json:"class"`
-	Title      string       `json:"title"`
-	JoinPolicy JoinPolicy   `json:"joinPolicy"`
-	Students   int          `json:"students"`
-	Retention  api.Duration `json:"retention"` // Retention is how long the class is stored after its last use. 0 means until the server stops.
+	Class      string     `json:"class"`
+	Title      string     `json:"title"`
+	JoinPolicy JoinPolicy `json:"joinPolicy"`
+	Students   int        `json:"students"`
+	// Retention is how long the class is stored after its last use. 0 means until the server stops.
+	Retention api.Duration `json:"retention"`
 
 	RequireSchoolID bool   `json:"requireSchoolId,omitempty"`
 	HasRoster       bool   `json:"hasRoster,omitempty"`
@@ -23,7 +24,15 @@ type PublicInfo struct {
 // PublicInfo returns the information that the join page shows.
 func (c *Class) PublicInfo() PublicInfo {
 	s := c.state.Load()
-	info := PublicInfo{c.Code, s.Title, s.JoinPolicy, s.CountAdmitted(), c.registry.Retention(), s.RequireSchoolID, s.Roster != nil, ""}
+	info := PublicInfo{
+		Class:           c.Code,
+		Title:           s.Title,
+		JoinPolicy:      s.JoinPolicy,
+		Students:        s.CountAdmitted(),
+		Retention:       c.registry.Retention(),
+		RequireSchoolID: s.RequireSchoolID,
+		HasRoster:       s.Roster != nil,
+	}
 	if s.Roster != nil {
 		info.IDColumn = s.Roster.IDColumn
 	}
@@ -53,7 +62,13 @@ func (c *Class) Join(client fairshare.Owner, applicant Applicant) (JoinResult, e
 	if client != fairshare.Local { // Including the code makes the pseudonyms of different classes unrelated.
 		origin = c.registry.Pseudonyms.Of(client + fairshare.Owner(" "+c.Code))
 	}
-	e, err := c.executeRequest(teacherID, joinRequest{applicant, rand.Text(), c.registry.Limits.Students, origin, &c.seating})
+	e, err := c.executeRequest(teacherID, joinRequest{
+		Applicant:   applicant,
+		key:         rand.Text(),
+		maxStudents: c.registry.Limits.Students,
+		origin:      origin,
+		seating:     &c.seating,
+	})
 	if e.Do == entryRequestDevice {
 		return JoinResult{Key: e.Key, Waiting: true}, err
 	}
@@ -105,7 +120,8 @@ func (c *Class) RequireUnlocked() error {
 // Delete deletes the class and its stored data. key must be the teacher's key.
 func (c *Class) Delete(key string) error {
 	if id, known := c.state.Load().authenticate(key); !known || id != teacherID {
-		return api.Errorf(api.Forbidden, "this request needs the teacher's key; send the header Authorization: Bearer KEY")
+		return api.Errorf(api.Forbidden,
+			"this request needs the teacher's key; send the header Authorization: Bearer KEY")
 	}
 	_, err := c.executeRequest(teacherID, DeleteClass{})
 	return err

@@ -23,7 +23,10 @@ func (s *State) lectureFor(now time.Time) int {
 		return last.lecture
 	}
 	isAnswered := s.findAnsweredQuestions()
-	if slices.ContainsFunc(s.Questions, func(q *NumberedQuestion) bool { return q.lecture == last.lecture && isAnswered[q.Number] }) {
+	isAnsweredInLastLecture := func(q *NumberedQuestion) bool {
+		return q.lecture == last.lecture && isAnswered[q.Number]
+	}
+	if slices.ContainsFunc(s.Questions, isAnsweredInLastLecture) {
 		return last.lecture + 1
 	}
 	return last.lecture
@@ -34,7 +37,8 @@ func (s *State) addToLecture(q *NumberedQuestion, e *Entry) {
 	if e.Lecture > len(s.lectures) || len(s.lectures) == 0 {
 		s.lectures = append(slices.Clip(s.lectures), s.latestLectureRule)
 	}
-	q.lecture, q.askedAt = len(s.lectures), e.Time
+	q.lecture = len(s.lectures)
+	q.askedAt = e.Time
 }
 
 // lectureRule determines which answers earn a point in a lecture.
@@ -87,6 +91,7 @@ func (r SetLectureRule) buildEntry(s *State, _ int) (Entry, error) {
 	return Entry{Do: entryLectureRule, Lecture: r.Lecture, On: r.Participation}, nil
 }
 
+// applyLectureRule sets the rule of a lecture and of future ones. It copies the list, which earlier states share.
 func (s *State) applyLectureRule(e *Entry) {
 	if e.Lecture < 1 || e.Lecture > len(s.lectures) {
 		return
@@ -112,7 +117,8 @@ func (r SetCorrectAnswer) buildEntry(s *State, _ int) (Entry, error) {
 	if r.Answer == nil {
 		return e, nil
 	}
-	e.On, e.Answer = true, *r.Answer
+	e.On = true
+	e.Answer = *r.Answer
 	return e, s.Questions[r.Question-1].validateAnswer(r.Answer)
 }
 
@@ -172,14 +178,20 @@ func (q *NumberedQuestion) listOptions(counts map[int]int) []answerOption {
 		}
 	case answerMessage:
 		answers = append(slices.Collect(maps.Keys(counts)), q.Message, q.asAsked.Message)
-		answers = slices.DeleteFunc(answers, func(id int) bool { return id == 0 })
+		answers = slices.DeleteFunc(answers, func(id int) bool { return id == 0 }) // A poll has no correct message.
 		slices.Sort(answers)
 		answers = slices.Compact(answers)
 	}
+
 	correct, hasCorrect := q.correctAnswer()
 	options := make([]answerOption, len(answers))
 	for i, answer := range answers {
-		options[i] = answerOption{answer, q.describeAnswer(answer), counts[answer], hasCorrect && answer == correct}
+		options[i] = answerOption{
+			Answer:   answer,
+			Text:     q.describeAnswer(answer),
+			Students: counts[answer],
+			Correct:  hasCorrect && answer == correct,
+		}
 	}
 	return options
 }

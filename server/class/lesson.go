@@ -51,16 +51,23 @@ type Lesson struct {
 
 // Lessons lists the stored lessons in the order of their first assignment. Only the teacher may see the result.
 func (c *Class) Lessons() []Lesson {
-	s, lessons := c.state.Load(), []Lesson{}
+	s := c.state.Load()
+	lessons := []Lesson{}
 	for _, a := range s.Assignments {
 		if s.lessons.has(a.Name) {
-			lessons = append(lessons, Lesson{a.Name, a.Title, a.Deadline, a.Unassigned})
+			lessons = append(lessons, Lesson{
+				Name:       a.Name,
+				Title:      a.Title,
+				Deadline:   a.Deadline,
+				Unassigned: a.Unassigned,
+			})
 		}
 	}
 	return lessons
 }
 
-var errLessonNotFound = api.Errorf(api.NotFound, "this lesson belongs to a class: open it from your assignments in that class")
+var errLessonNotFound = api.Errorf(api.NotFound,
+	"this lesson belongs to a class: open it from your assignments in that class")
 
 // LoadLesson returns the text of a lesson that is stored with the class of member. A student can load a
 // lesson only while it is assigned. The text includes the solutions, so it must not be sent to a student.
@@ -92,7 +99,12 @@ type LessonUpload struct {
 // AssignLesson stores a lesson, assigns it and returns its name. If it replaces a lesson, students keep their scores.
 // The caller must have authenticated the teacher, and must have obtained summary by checking upload.Source.
 func (c *Class) AssignLesson(upload LessonUpload, summary api.LessonSummary) (name string, err error) {
-	r := lessonRequest{LessonUpload: upload, summary: summary, isNew: upload.Name == "", maxBytes: lessonStorage(&c.registry.Limits)}
+	r := lessonRequest{
+		LessonUpload: upload,
+		summary:      summary,
+		isNew:        upload.Name == "",
+		maxBytes:     lessonStorage(&c.registry.Limits),
+	}
 	if r.isNew {
 		r.Name = api.StoredLessonPrefix + strings.ToLower(rand.Text()[:16])
 	}
@@ -111,33 +123,44 @@ type lessonRequest struct {
 	maxBytes int64
 }
 
+// buildEntry returns the entry that assigns the lesson. It includes the lesson's text only if that has changed.
 func (r lessonRequest) buildEntry(s *State, senderID int) (Entry, error) {
 	title, err := normalizeLine("the lesson's title", r.summary.Title, maxTitleLength)
 	if err != nil {
 		return Entry{}, err
 	}
+
 	hasSameTitle := func(other *Assignment) bool { return other.Name != r.Name && other.Title == title }
 	switch {
 	case !r.isNew && !s.lessons.has(r.Name):
-		return Entry{}, api.Errorf(api.NotFound, "the class has no lesson named %.100q; assign this one as a new lesson", r.Name)
+		return Entry{}, api.Errorf(api.NotFound,
+			"the class has no lesson named %.100q; assign this one as a new lesson", r.Name)
 	case r.isNew && len(s.lessons.sources) >= maxStoredLessons:
-		return Entry{}, api.Errorf(api.Refused, "a class can store at most %d lessons; update one of them, or create a new class", maxStoredLessons)
+		return Entry{}, api.Errorf(api.Refused,
+			"a class can store at most %d lessons; update one of them, or create a new class", maxStoredLessons)
 	case slices.ContainsFunc(s.Assignments, hasSameTitle):
-		return Entry{}, api.Errorf(api.Refused, "another assignment has the title %q; change this lesson's title, so that students can tell them apart", title)
+		return Entry{}, api.Errorf(api.Refused,
+			"another assignment has the title %q; change this lesson's title, so that students can tell them apart",
+			title)
 	}
+
 	r.summary.Title = title
 	content, err := newContent(r.Name, r.summary)
 	if err != nil {
 		return Entry{}, err
 	}
-	e, err := Assign{Name: r.Name, Deadline: r.Deadline, content: content}.buildEntry(s, senderID)
-	if err != nil || s.lessons.sources[r.Name] == r.Source {
+	assign := Assign{Name: r.Name, Deadline: r.Deadline, content: content}
+	e, err := assign.buildEntry(s, senderID)
+	isAlreadyStored := s.lessons.sources[r.Name] == r.Source
+	if err != nil || isAlreadyStored {
 		return e, err
 	}
+
 	e.Source = r.Source
 	if s.lessons.with(&e).bytes > r.maxBytes {
 		return Entry{}, api.Errorf(api.Refused,
-			"the class's lessons and their earlier versions would exceed %d KB; shorten this lesson, or create a new class", r.maxBytes>>10)
+			"the class's lessons and their earlier versions would exceed %d KB; shorten this lesson, or create a new class",
+			r.maxBytes>>10)
 	}
 	return e, nil
 }

@@ -56,32 +56,44 @@ func (reg *Registry) Connect(owner fairshare.Owner, code, key string) (*Member, 
 		return nil, nil, err
 	}
 	c := ref.Class
+
 	memberID, known := c.state.Load().authenticate(key)
 	var pendingOwner *fairshare.Owner
 	if device := c.state.Load().findPendingDevice(key); device != 0 {
-		memberID, known, pendingOwner = device, true, &owner
+		memberID = device
+		known = true
+		pendingOwner = &owner
 	}
 	if !known {
 		reg.releaseClass(ref)
-		if c.state.Load().isFormerTeacherKey(key) {
-			return nil, nil, errTeacherKeyReplaced
-		}
-		if s := c.state.Load(); s.wasMoved(s.findKeyHolder(key)) {
-			return nil, nil, errMoved
-		}
-		return nil, nil, api.Errorf(api.Forbidden,
-			"this key is not valid for the class; you may have been removed, or your request may have expired, so join again with the class code")
+		return nil, nil, c.unknownKeyError(key)
 	}
+
 	if memberID == teacherID { // From now on, the teacher's location decides whether the class is the local user's.
 		c.setQuotaOwner(owner)
 		c.refreshAssignments(c.state.Load().Assignments...)
 	}
+
 	m := &Member{class: c, ref: ref, id: memberID, key: key, pendingOwner: pendingOwner, wake: make(chan struct{}, 1)}
 	c.mu.Lock()
 	c.members[m] = struct{}{}
 	c.mu.Unlock()
 	m.Notify()
-	return m, api.Encode(welcomeFrame{"welcome", api.Version, roleName(memberID)}), nil
+
+	welcome := welcomeFrame{Type: "welcome", Version: api.Version, Role: roleName(memberID)}
+	return m, api.Encode(welcome), nil
+}
+
+// unknownKeyError explains why key does not belong to any member or pending device.
+func (c *Class) unknownKeyError(key string) error {
+	if c.state.Load().isFormerTeacherKey(key) {
+		return errTeacherKeyReplaced
+	}
+	if s := c.state.Load(); s.wasMoved(s.findKeyHolder(key)) {
+		return errMoved
+	}
+	return api.Errorf(api.Forbidden,
+		"this key is not valid for the class; you may have been removed, or your request may have expired, so join again with the class code")
 }
 
 // roleName returns the wire name of a member's role.
@@ -127,7 +139,10 @@ func (m *Member) Notify() {
 func (m *Member) Refresh() {
 	c := m.class
 	m.published = time.Time{}
-	m.state, m.teacherView, m.counts, m.dashboard = c.state.Load(), c.teacherView.Load(), c.counts.Load(), c.dashboard.Load()
+	m.state = c.state.Load()
+	m.teacherView = c.teacherView.Load()
+	m.counts = c.counts.Load()
+	m.dashboard = c.dashboard.Load()
 	m.accessErr = m.checkKey(m.state)
 	m.state, m.idInState = c.stateFor(m.state, m.id)
 }
@@ -172,30 +187,44 @@ func (m *Member) Next() []byte {
 	return frame
 }
 
-func (m *Member) buildNextFrame() []byte {
-	p, request := m.state.Student(m.idInState), m.state.findRequest(m.id)
-	if request != nil {
+// findOwnRevision returns the revision of the member's row in the snapshot, or 0 if the member has no row. It also
+// reports whether the member is waiting for approval.
+func (m *Member) findOwnRevision() (revision int, waiting bool) {
+	p := m.state.Student(m.idInState)
+	if request := m.state.findRequest(m.id); request != nil {
 		p = m.state.Student(request.row) // The row's revision covers its requests.
+		waiting = true
 	}
+	if p == nil {
+		return 0, waiting
+	}
+	return p.revision, waiting || p.Waiting
+}
+
+// buildNextFrame returns the first frame that is out of date, or nil, and records it as sent. The class frame comes
+// first, then the teacher's view, and then the dashboard. A member who waits for approval gets only the class frame.
+func (m *Member) buildNextFrame() []byte {
 	if m.accessErr != nil {
 		return nil // CloseReason reports the error.
 	}
-	studentRevision := 0
-	if p != nil {
-		studentRevision = p.revision
-	}
-	waiting := request != nil || p != nil && p.Waiting
+
+	studentRevision, waiting := m.findOwnRevision()
 	hasNewState := m.sentRevision != m.state.revision || m.sentStudentRevision != studentRevision
 	hasNewCounts := m.sentCounts != m.counts && !waiting
 	if !m.sentClassFrame || hasNewState || hasNewCounts {
-		m.sentClassFrame, m.sentRevision, m.sentStudentRevision, m.sentCounts = true, m.state.revision, studentRevision, m.counts
+		m.sentClassFrame = true
+		m.sentRevision = m.state.revision
+		m.sentStudentRevision = studentRevision
+		m.sentCounts = m.counts
 		return m.class.encodeClassFrame(m.state, m.idInState, m.counts)
 	}
 	if waiting {
 		return nil
 	}
+
 	if m.sentTeacherView != m.teacherView {
-		m.sentTeacherView, m.published = m.teacherView, m.teacherView.published
+		m.sentTeacherView = m.teacherView
+		m.published = m.teacherView.published
 		return m.teacherView.frameFor(m.id)
 	}
 	if m.id == teacherID && m.sentDashboard < m.dashboard.version {
@@ -229,46 +258,70 @@ func (m *Member) ValidateRequest(r Request) error {
 // ExecuteRequest executes r for the member, waiting for the rate limiter if necessary. If the error
 // is nil, the change has been persisted. The exception is the teacher's cursor moves, which a
 // server without replicas does not store.
-func (m *Member) ExecuteRequest(ctx context.Context, r Request) (done Done, err error) {
+func (m *Member) ExecuteRequest(ctx context.Context, r Request) (Done, error) {
 	c := m.class
-	if m.id != teacherID && c.limiter.Wait(ctx, fairshare.Owner(strconv.Itoa(m.id)), 1) != nil {
-		return done, api.Errorf(api.RateLimited, "too many requests; wait a moment")
+	if m.id != teacherID {
+		student := fairshare.Owner(strconv.Itoa(m.id))
+		if err := c.limiter.Wait(ctx, student, 1); err != nil {
+			return Done{}, api.Errorf(api.RateLimited, "too many requests; wait a moment")
+		}
 	}
 	if err := m.checkKey(c.state.Load()); err != nil {
-		return done, err
+		return Done{}, err
 	}
-	if _, ok := r.(SetTeacherView); ok && !c.registry.shared && c.tryMoveCursor(m.id, r) {
-		c.wakeMembers(func(*Member) bool { return true })
-		return Done{Type: "done"}, nil
+
+	if _, setsView := r.(SetTeacherView); setsView && !c.registry.shared {
+		moved := c.tryMoveCursor(m.id, r)
+		if moved {
+			c.wakeMembers(func(*Member) bool { return true })
+			return Done{Type: "done"}, nil
+		}
 	}
 	if m.id == previewID {
 		return Done{Type: "done"}, c.executeInPreview(r)
 	}
+
+	r, err := m.prepareRequest(r)
+	if err != nil {
+		return Done{}, err
+	}
+	entry, err := c.executeRequest(m.id, r)
+	return newDone(r, &entry), err
+}
+
+// prepareRequest does the part of r's work that needs more than the class's state, such as reading a scenario.
+// It returns the request to execute.
+func (m *Member) prepareRequest(r Request) (Request, error) {
+	c := m.class
 	switch req := r.(type) {
 	case StartPreview:
 		if m.id == teacherID {
-			c.updatePreview(func([]Entry) []Entry { return nil })
+			c.updatePreview(func([]Entry) []Entry { return nil }) // Discard the work of the previous preview.
 		}
 	case RecordExercises:
 		c.refreshAssignments(c.state.Load().assignment(req.Name))
 	case ApproveUncontested:
 		local, _ := c.localMembers(0)
 		req.online = c.onlineMembers(local)
-		r = req
+		return req, nil
 	case Assign:
 		if err := m.ValidateRequest(req); err != nil {
-			return done, err
+			return nil, err
 		}
 		// An existing assignment can get a new deadline even if its file is gone.
 		if content, err := c.readScenario(req.Name); err == nil {
 			req.content = content
 		} else if c.state.Load().assignment(req.Name) == nil {
-			return done, err
+			return nil, err
 		}
-		r = req
+		return req, nil
 	}
-	entry, err := c.executeRequest(m.id, r)
-	done.Type = "done"
+	return r, nil
+}
+
+// newDone returns the response to the request r, which has produced entry.
+func newDone(r Request, entry *Entry) Done {
+	done := Done{Type: "done"}
 	switch r.(type) {
 	case GetStudentKey, MoveStudent, StartPreview: // Other entries hold keys that the sender must not learn.
 		done.Key = entry.Key
@@ -276,5 +329,5 @@ func (m *Member) ExecuteRequest(ctx context.Context, r Request) (done Done, err 
 	if entry.Do == entryQuestion {
 		done.Question = entry.Number
 	}
-	return done, err
+	return done
 }

@@ -40,6 +40,7 @@ type MergeStudents struct {
 	Into      int `json:"into"`
 }
 
+// buildEntry returns the entry that merges the rows. If devices have asked for both, the result is contested.
 func (r MergeStudents) buildEntry(s *State, _ int) (Entry, error) {
 	_, errFrom := findStudent(s, r.StudentID)
 	_, errInto := findStudent(s, r.Into)
@@ -50,7 +51,8 @@ func (r MergeStudents) buildEntry(s *State, _ int) (Entry, error) {
 		return Entry{}, api.Errorf(api.Refused, "a student cannot be merged with themselves; choose another student")
 	}
 	if s.Student(r.StudentID).OnRoster && s.Student(r.Into).OnRoster {
-		return Entry{}, api.Errorf(api.Refused, "the roster lists both students, so each needs a row; choose another student, or import a corrected roster")
+		return Entry{}, api.Errorf(api.Refused,
+			"the roster lists both students, so each needs a row; choose another student, or import a corrected roster")
 	}
 	e := Entry{Do: entryMerge, StudentID: r.StudentID, Into: r.Into}
 	if len(s.requestsFor(r.StudentID)) > 0 && len(s.requestsFor(r.Into)) > 0 {
@@ -68,26 +70,34 @@ type MoveStudent struct {
 	DiscardWork bool `json:"discardWork"`
 }
 
+// buildEntry returns the entry that moves the row to a new member, who joins in the entry's prelude. The entry's
+// own key is sent to the teacher, so it is set only if the key is new and not a pending device's.
 func (r MoveStudent) buildEntry(s *State, _ int) (Entry, error) {
 	p, err := findStudent(s, r.StudentID)
 	if err != nil {
 		return Entry{}, err
 	}
+
 	// The entry repeats the name and the school ID, because discarding the work erases the entries that first recorded them.
 	e := Entry{Do: entryMove, StudentID: r.StudentID, Name: p.Name, SchoolID: p.SchoolID, On: r.DiscardWork}
-	e.Into, e.Key = len(s.Students)+1, rand.Text()
-	if r.Device != 0 {
-		request := s.findRequest(r.Device)
-		if request == nil || request.row != r.StudentID {
-			return Entry{}, api.Errorf(api.NotFound, "that device is not waiting for this student's approval")
-		}
-		if r.DiscardWork && !p.NamedByTeacher { // An impostor chose the current name.
-			e.Name = s.uniqueName(request.name, r.StudentID)
-		}
-		e.Key, e.prelude = "", append(s.buildDecisionEntries(request, teacherID), Entry{Do: entryJoin, StudentID: e.Into, Key: request.key, On: true})
+	e.Into = len(s.Students) + 1
+	join := Entry{Do: entryJoin, StudentID: e.Into, On: true} // The new member waits until the move admits them.
+	if r.Device == 0 {
+		e.Key = rand.Text()
+		join.Key = e.Key
+		e.prelude = []Entry{join}
 		return e, nil
 	}
-	e.prelude = []Entry{{Do: entryJoin, StudentID: e.Into, Key: e.Key, On: true}}
+
+	request := s.findRequest(r.Device)
+	if request == nil || request.row != r.StudentID {
+		return Entry{}, api.Errorf(api.NotFound, "that device is not waiting for this student's approval")
+	}
+	if r.DiscardWork && !p.NamedByTeacher { // An impostor chose the current name.
+		e.Name = s.uniqueName(request.name, r.StudentID)
+	}
+	join.Key = request.key
+	e.prelude = append(s.buildDecisionEntries(request, teacherID), join)
 	return e, nil
 }
 
@@ -97,16 +107,23 @@ func (s *State) applySuccession(e *Entry) {
 	if from == nil || into == nil || from == into {
 		return
 	}
+
+	// The former member keeps its keys, so that its devices follow a merge or learn about a move.
 	former := Student{Removed: true, Key: from.Key, deviceKeys: from.deviceKeys, revision: from.revision + 1}
 	if e.Do == entryMove {
-		into.Name, into.skeletons, into.NamedByTeacher = e.Name, nameSkeletons(e.Name), from.NamedByTeacher
-		into.SchoolID, into.Waiting = e.SchoolID, false
+		into.Name = e.Name
+		into.skeletons = nameSkeletons(e.Name)
+		into.NamedByTeacher = from.NamedByTeacher
+		into.SchoolID = e.SchoolID
+		into.Waiting = false
 		into.active = true // The seat must remain until the owner opens the link.
 		former.isMoved = true
 	} else {
-		into.SchoolID, into.Waiting = cmp.Or(into.SchoolID, from.SchoolID), into.Waiting && from.Waiting
+		into.SchoolID = cmp.Or(into.SchoolID, from.SchoolID)
+		into.Waiting = into.Waiting && from.Waiting
 		former.mergedInto = e.Into
 	}
+
 	into.absorbRosterLine(from)
 	s.redirectRequests(e)
 	into.absorbAdjustments(from) // They concern the person, so they outlast an impostor's work.
@@ -117,6 +134,7 @@ func (s *State) applySuccession(e *Entry) {
 		s.absorbWork(into, from)
 		s.absorbActiveAnswer(e.Into, e.StudentID)
 	}
+
 	into.revision++
 	*from = former
 }
@@ -138,21 +156,24 @@ func (e *Entry) discardsWork() bool { return e.Do == entryMove && e.On }
 
 // absorbWork adds the work of from to into, and keeps the better result where both have one.
 func (s *State) absorbWork(into, from *Student) {
-	into.answers = slices.Clone(into.answers)
+	into.answers = slices.Clone(into.answers) // Earlier states share the array.
 	for _, given := range from.answers {
-		i := slices.IndexFunc(into.answers, func(own recordedAnswer) bool { return own.question.Number == given.question.Number })
+		isSameQuestion := func(own recordedAnswer) bool { return own.question.Number == given.question.Number }
+		i := slices.IndexFunc(into.answers, isSameQuestion)
 		if i < 0 {
 			into.answers = append(into.answers, given)
 		} else if s.isCorrect(given) {
 			into.answers[i] = given
 		}
 	}
+
 	for name, progress := range from.lessons {
 		into.addLessonProgress(s.assignment(name), *progress)
 	}
 	for _, submission := range from.Submissions {
 		into.absorbSubmission(submission)
 	}
+
 	into.sessionIDs = slices.Concat(into.sessionIDs, from.sessionIDs)
 	into.active = into.active || from.active
 	into.stored.firstAnswers += from.stored.firstAnswers
@@ -174,7 +195,8 @@ func (s *State) absorbActiveAnswer(intoID, fromID int) {
 		return
 	}
 	q := s.ActiveQuestion
-	if _, hasOwn := q.Answers[intoID]; !hasOwn || q.Closed && s.isCorrect(given) {
+	_, hasOwn := q.Answers[intoID]
+	if !hasOwn || (q.Closed && s.isCorrect(given)) {
 		q.Answers[intoID] = given.value
 	}
 	delete(q.Answers, fromID)
@@ -209,18 +231,21 @@ func erasePredecessors(journal [][]Entry) (erased bool) {
 	for _, entries := range slices.Backward(journal) { // A member's fate is stored after that of its predecessors.
 		for i := range slices.Backward(entries) {
 			e := &entries[i]
-			if e.isSuccession() && removed[e.Into] {
-				*e, erased = Entry{Do: entryRemove, StudentID: e.StudentID}, true
-			}
-			if e.Do == entryRemove {
+			switch {
+			case e.Do == entryRemove:
 				removed[e.StudentID] = true
-			}
-			if e.isSuccession() {
+			case e.isSuccession() && removed[e.Into]:
+				*e = Entry{Do: entryRemove, StudentID: e.StudentID}
+				removed[e.StudentID] = true
+				erased = true
+			case e.isSuccession():
 				discarded[e.StudentID] = e.discardsWork() || discarded[e.Into]
 			}
 		}
 	}
-	return eraseDiscardedWork(journal, discarded) || erased
+
+	erasedWork := eraseDiscardedWork(journal, discarded)
+	return erased || erasedWork
 }
 
 // isSuccession reports whether e merges or moves a row.
@@ -237,11 +262,15 @@ func eraseDiscardedWork(journal [][]Entry, discarded map[int]bool) (erased bool)
 			isMoveToDiscarded := e.Do == entryMove && discarded[e.Into]
 			switch {
 			case isDiscardedJoin || isMoveToDiscarded:
-				erased = erased || e.Name != ""
+				// The entry gives the member a row, so it stays, but without the name and the origin.
+				if e.Name != "" {
+					erased = true
+				}
 				e.Name, e.Origin = "", ""
-			case e.Do == entryTeacherView && e.Run != nil && sessions[e.Run.Session]:
+			case e.presentsAny(sessions):
 				e.Run = e.Run.withoutOwner()
 			case discarded[e.StudentID] && !e.outlastsDiscardedWork():
+				// Drop the entry, but remember its session, which the teacher may present in a later entry.
 				if e.Run != nil {
 					sessions[e.Run.Session] = true
 				}

@@ -18,17 +18,24 @@ const maxExtraNameParts = 2
 var nameParticles = strings.Fields("al bin da das de del della den der di dos du el ibn la las los van von")
 
 // plainLetters spells the letters that Unicode does not decompose into a base letter and an accent, and drops apostrophes.
-var plainLetters = strings.NewReplacer("ø", "o", "ł", "l", "đ", "d", "ð", "d", "ı", "i", "æ", "ae", "œ", "oe", "þ", "th", "'", "", "’", "", "ʻ", "")
+var plainLetters = strings.NewReplacer(
+	"ø", "o", "ł", "l", "đ", "d", "ð", "d", "ı", "i", "æ", "ae", "œ", "oe", "þ", "th",
+	"'", "", "’", "", "ʻ", "",
+)
 
 // splitName returns the words of a name, without case, accents and punctuation.
 func splitName(name string) []string {
-	name = strings.Map(func(r rune) rune {
+	dropAccent := func(r rune) rune {
 		if unicode.Is(unicode.Mn, r) {
 			return -1
 		}
 		return r
-	}, norm.NFKD.String(cases.Fold().String(name)))
-	return strings.FieldsFunc(plainLetters.Replace(name), func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) })
+	}
+	isSeparator := func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) }
+
+	decomposed := norm.NFKD.String(cases.Fold().String(name)) // Each accent becomes a character of its own.
+	plain := plainLetters.Replace(strings.Map(dropAccent, decomposed))
+	return strings.FieldsFunc(plain, isSeparator)
 }
 
 // listIdentifyingWords returns the words of a name on the roster, without initials, suffixes and particles.
@@ -37,6 +44,7 @@ func listIdentifyingWords(listed string) []string {
 	words := slices.DeleteFunc(splitName(listed), isSuffix)
 	beforeComma, _, _ := strings.Cut(listed, ",")
 	wordsBeforeComma := len(slices.DeleteFunc(splitName(beforeComma), isSuffix))
+
 	standsAlone := func(i int) bool {
 		if len(words) <= 2 { // "Du Wei"
 			return true
@@ -46,6 +54,7 @@ func listIdentifyingWords(listed string) []string {
 		}
 		return i == len(words)-1 && !isParticle(words[i-1]) // "Priya Kumari Das", but not "Berg Jan van der"
 	}
+
 	var identifying []string
 	for i, word := range words {
 		isPrefix := isParticle(word) && !standsAlone(i)
@@ -61,40 +70,46 @@ func listIdentifyingWords(listed string) []string {
 // two identifying words. A single word is too easy to guess.
 func matchesRosterName(entered, listed string) bool {
 	enteredWords, listedWords := splitName(entered), splitName(listed)
-	if utf8.RuneCountInString(strings.Join(enteredWords, "")) < 2 {
+	letters := utf8.RuneCountInString(strings.Join(enteredWords, ""))
+	if letters < 2 { // An initial alone is not a name.
 		return false
 	}
 	if spellsName(enteredWords, listedWords) || spellsName(listedWords, enteredWords) {
 		return true
 	}
-	identifying := listIdentifyingWords(listed)
-	shared, extra := 0, []string{}
-	for _, word := range enteredWords {
-		i := slices.Index(listedWords, word)
-		if i < 0 {
-			extra = append(extra, word)
-			continue
-		}
-		listedWords = slices.Delete(listedWords, i, i+1)
-		if j := slices.Index(identifying, word); j >= 0 {
-			identifying = slices.Delete(identifying, j, j+1)
-			shared++
-		}
-	}
+
+	isSame := func(a, b string) bool { return a == b }
+	extra, omitted := removePairs(enteredWords, listedWords, isSame)
 	if len(extra) > maxExtraNameParts {
 		return false
 	}
-	unexplained := 0
-	for _, word := range extra {
-		i := slices.IndexFunc(listedWords, func(other string) bool { return abbreviates(word, other) || abbreviates(other, word) })
-		if i < 0 {
-			unexplained++
-			continue
-		}
-		listedWords = slices.Delete(listedWords, i, i+1)
+
+	// Either name may have words that the other lacks, but if both do, the names conflict.
+	isAbbreviation := func(a, b string) bool { return abbreviates(a, b) || abbreviates(b, a) }
+	extra, omitted = removePairs(extra, omitted, isAbbreviation)
+	if len(extra) > 0 && len(omitted) > 0 {
+		return false
 	}
-	hasConflict := unexplained > 0 && len(listedWords) > 0
-	return shared >= 2 && !hasConflict
+
+	identifying := listIdentifyingWords(listed)
+	_, unshared := removePairs(enteredWords, identifying, isSame)
+	shared := len(identifying) - len(unshared)
+	return shared >= 2
+}
+
+// removePairs pairs each word of a with the first unpaired word of b that matches it, and returns the words of
+// each list that are left over. It modifies neither list.
+func removePairs(a, b []string, matches func(a, b string) bool) (restOfA, restOfB []string) {
+	restOfB = slices.Clone(b)
+	for _, word := range a {
+		i := slices.IndexFunc(restOfB, func(other string) bool { return matches(word, other) })
+		if i < 0 {
+			restOfA = append(restOfA, word)
+		} else {
+			restOfB = slices.Delete(restOfB, i, i+1)
+		}
+	}
+	return restOfA, restOfB
 }
 
 // spellsName reports whether words, starting from any one of them, have the same letters as name. Spaces

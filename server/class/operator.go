@@ -31,23 +31,32 @@ func (reg *Registry) List(ctx context.Context) ([]Summary, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	summaries := []Summary{}
 	for _, p := range pinned {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		summary := Summary{Class: strings.TrimPrefix(p.ID, storeID("")), Bytes: p.Bytes, IdleSeconds: int64(p.Idle.Seconds())}
+		summary := Summary{
+			Class:       strings.TrimPrefix(p.ID, storeID("")),
+			Bytes:       p.Bytes,
+			IdleSeconds: int64(p.Idle.Seconds()),
+		}
 		switch state, err := reg.readState(summary.Class); {
 		case err == errClassNotFound: // The class was deleted in the meantime.
 			continue
 		case err != nil:
 			summary.Error = err.Error()
 		default:
-			summary.Title, summary.Students = state.Title, state.CountAdmitted()
+			summary.Title = state.Title
+			summary.Students = state.CountAdmitted()
 		}
 		summaries = append(summaries, summary)
 	}
-	slices.SortFunc(summaries, func(a, b Summary) int { return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), cmp.Compare(a.Class, b.Class)) })
+
+	slices.SortFunc(summaries, func(a, b Summary) int {
+		return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), cmp.Compare(a.Class, b.Class))
+	})
 	return summaries, nil
 }
 
@@ -55,7 +64,8 @@ func (reg *Registry) List(ctx context.Context) ([]Summary, error) {
 func (reg *Registry) listStored() ([]storage.PinnedSession, error) {
 	pinned, err := reg.Store.ListPinned()
 	if err != nil {
-		return nil, api.Errorf(api.LimitReached, "the server cannot list the classes right now; try again later (%v)", err)
+		return nil, api.Errorf(api.LimitReached, "the server cannot list the classes right now; try again later (%v)",
+			err)
 	}
 	return pinned, nil
 }
@@ -77,7 +87,8 @@ func (reg *Registry) Delete(code string) error {
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(pinned, func(p storage.PinnedSession) bool { return p.ID == storeID(code) }) {
+	hasCode := func(p storage.PinnedSession) bool { return p.ID == storeID(code) }
+	if !slices.ContainsFunc(pinned, hasCode) {
 		return errClassNotFound
 	}
 	if err := reg.Store.Delete(storeID(code)); err != nil {

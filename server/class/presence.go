@@ -48,15 +48,23 @@ func (c *Class) onlineMembers(local map[int]bool) map[int]bool {
 // exchangePresence publishes this replica's presence report and fetches the reports of the other
 // replicas, in the background. Run summaries are included only if hasTeacher is true.
 func (c *Class) exchangePresence(local map[int]bool, hasTeacher bool) {
-	if !c.registry.shared || !c.exchangingPresence.CompareAndSwap(false, true) {
+	if !c.registry.shared {
 		return
 	}
+	started := c.exchangingPresence.CompareAndSwap(false, true)
+	if !started { // The previous exchange is still in progress.
+		return
+	}
+
+	// Build the report here, because only the class's goroutine may read c.summaries.
 	report := presenceReport{Now: time.Now(), Online: slices.Sorted(maps.Keys(local)), Runs: map[int]ownRunReport{}}
 	for i := range c.summaries {
 		if summary := &c.summaries[i]; hasTeacher && summary.local.Cluster != nil {
-			report.Runs[i+1] = ownRunReport{summary.run.Session, summary.local}
+			studentID := i + 1
+			report.Runs[studentID] = ownRunReport{Session: summary.run.Session, SessionSummary: summary.local}
 		}
 	}
+
 	go func() {
 		defer c.exchangingPresence.Store(false)
 		messages, err := c.registry.Store.ExchangePresence(storeID(c.Code), api.Encode(report))
@@ -65,7 +73,8 @@ func (c *Class) exchangePresence(local map[int]bool, hasTeacher bool) {
 		}
 		others := make([]presenceReport, len(messages))
 		for i, text := range messages {
-			_ = json.Unmarshal(text, &others[i]) // A replica with another version may use another format, so decoding is best effort.
+			// A replica with another version may use another format, so decoding is best effort.
+			_ = json.Unmarshal(text, &others[i])
 			others[i].adjustForClockSkew(time.Now())
 		}
 		c.remotePresence.Store(&others)

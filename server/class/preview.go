@@ -44,7 +44,8 @@ func (c *Class) stateFor(s *State, memberID int) (*State, int) {
 	if memberID != previewID {
 		return s, memberID
 	}
-	work, s := c.preview.Load(), s.clone()
+	work := c.preview.Load()
+	s = s.clone()
 	student := Student{Name: "Student preview", NamedByTeacher: true, isPreview: true}
 	if s.RequireSchoolID {
 		student.SchoolID = "preview" // Otherwise the page would ask for one.

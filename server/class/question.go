@@ -20,16 +20,18 @@ type Question struct {
 	Prompt string `json:"prompt"`
 	Puzzle string `json:"puzzle,omitempty"` // Puzzle is the text form of the logs to show with the prompt.
 	// AnswerKind is "choice", "node" or "message". It is needed only if the question has no correct answer.
-	AnswerKind  string       `json:"answerKind,omitempty"`
-	Choices     []api.Choice `json:"choices,omitempty"`
-	Node        int          `json:"node,omitempty"`        // ID of the correct node
-	Message     int          `json:"message,omitempty"`     // ID of the correct message
-	Explanation string       `json:"explanation,omitempty"` // Explanation justifies the correct answer if that answer is a node or a message.
+	AnswerKind string       `json:"answerKind,omitempty"`
+	Choices    []api.Choice `json:"choices,omitempty"`
+	Node       int          `json:"node,omitempty"`    // ID of the correct node
+	Message    int          `json:"message,omitempty"` // ID of the correct message
+	// Explanation justifies the correct answer if that answer is a node or a message.
+	Explanation string `json:"explanation,omitempty"`
 	// Incorrect maps a node ID to the feedback for wrongly picking that node or a message sent to it.
-	Incorrect        map[int]string `json:"incorrect,omitempty"`
-	IncorrectDefault string         `json:"incorrectDefault,omitempty"` // feedback for wrong answers that Incorrect does not cover
-	At               *Anchor        `json:"at,omitempty"`
-	Lesson           *LessonStep    `json:"lesson,omitempty"` // lesson step that the question comes from
+	Incorrect map[int]string `json:"incorrect,omitempty"`
+	// IncorrectDefault is the feedback for wrong answers that Incorrect does not cover.
+	IncorrectDefault string      `json:"incorrectDefault,omitempty"`
+	At               *Anchor     `json:"at,omitempty"`
+	Lesson           *LessonStep `json:"lesson,omitempty"` // lesson step that the question comes from
 }
 
 // NumberedQuestion is a question that was asked in class.
@@ -76,7 +78,8 @@ func (a askedSteps) with(step *LessonStep, view *RunRef) askedSteps {
 	if a.Session != view.Session {
 		a = askedSteps{Session: view.Session}
 	}
-	a.Steps = append(slices.Clip(a.Steps[max(0, len(a.Steps)+1-maxAskedSteps):]), *step)
+	forgotten := max(0, len(a.Steps)+1-maxAskedSteps)
+	a.Steps = append(slices.Clip(a.Steps[forgotten:]), *step) // Clip forces a copy of the shared array.
 	return a
 }
 
@@ -105,7 +108,7 @@ func (q *Question) answerKind() string {
 // answer.
 func (q *Question) correctAnswer() (answer int, ok bool) {
 	if q.Node > 0 || q.Message > 0 {
-		return q.Node + q.Message, true
+		return q.Node + q.Message, true // A valid question sets only one of the two.
 	}
 	for i, c := range q.Choices {
 		if c.Correct {
@@ -153,53 +156,93 @@ const (
 // validate removes invisible characters from the question's texts and returns an error if the
 // question is invalid.
 func (q *Question) validate() error {
-	numKinds := 0
-	for kind, ok := range map[string]bool{answerChoice: len(q.Choices) > 0, answerNode: q.Node != 0, answerMessage: q.Message != 0} {
-		if ok || kind == q.AnswerKind {
-			numKinds++
-		}
-	}
-	numCorrect := 0
-	texts := []*string{&q.Prompt, &q.Explanation, &q.IncorrectDefault}
 	for i := range q.Choices {
 		c := &q.Choices[i]
-		if c.Correct {
-			numCorrect++
-		}
-		if c.Text = sanitize.Clean(c.Text); c.Text == "" {
+		c.Text = sanitize.Clean(c.Text)
+		if c.Text == "" {
 			return api.Errorf(api.Refused, "choice %d has no text", i+1)
 		}
-		texts = append(texts, &c.Text, &c.Explanation)
 	}
-	switch {
-	case numKinds != 1:
-		return api.Errorf(api.Refused, "a question must have exactly one kind of answer: choices, a node or a message")
-	case q.answerKind() == answerChoice && len(q.Choices) < 2 || len(q.Choices) > maxChoices:
-		return api.Errorf(api.Refused, "the question has %d choices, but it must have 2 to %d", len(q.Choices), maxChoices)
-	case numCorrect > 1:
-		return api.Errorf(api.Refused, "%d choices are marked as correct, but at most one can be", numCorrect)
-	case q.Node < 0, q.Node > raft.MaxNodes, q.Message < 0, len(q.Incorrect) > raft.MaxNodes:
-		return api.Errorf(api.Refused, "the question refers to an invalid node or message")
+	if err := q.validatePossibleAnswers(); err != nil {
+		return err
 	}
-	for node, text := range q.Incorrect {
-		text = sanitize.Clean(text)
-		texts = append(texts, &text)
-		q.Incorrect[node] = text
-	}
-	for _, text := range texts {
-		if *text = sanitize.Clean(*text); utf8.RuneCountInString(*text) > maxQuestionText {
-			return api.Errorf(api.Refused, "a text in the question is longer than %d characters: %.40s…", maxQuestionText, *text)
-		}
+
+	if err := q.cleanTexts(); err != nil {
+		return err
 	}
 	if q.Prompt == "" {
 		return api.Errorf(api.Refused, "the question has no text")
 	}
+
 	if q.Puzzle != "" {
 		p, err := puzzle.Parse(q.Puzzle)
 		if err != nil {
 			return api.Errorf(api.Refused, "the question's puzzle is invalid: %v", err)
 		}
 		q.Puzzle = p.String()
+	}
+	return nil
+}
+
+// countAnswerKinds returns how many kinds of answer the question declares or has values for.
+func (q *Question) countAnswerKinds() (n int) {
+	if q.AnswerKind == answerChoice || len(q.Choices) > 0 {
+		n++
+	}
+	if q.AnswerKind == answerNode || q.Node != 0 {
+		n++
+	}
+	if q.AnswerKind == answerMessage || q.Message != 0 {
+		n++
+	}
+	return n
+}
+
+// validatePossibleAnswers returns an error unless the question has one kind of answer, whose values are valid.
+func (q *Question) validatePossibleAnswers() error {
+	numCorrect := 0
+	for _, c := range q.Choices {
+		if c.Correct {
+			numCorrect++
+		}
+	}
+	hasTooFewChoices := q.answerKind() == answerChoice && len(q.Choices) < 2
+	hasInvalidNode := q.Node < 0 || q.Node > raft.MaxNodes || len(q.Incorrect) > raft.MaxNodes
+
+	switch {
+	case q.countAnswerKinds() != 1:
+		return api.Errorf(api.Refused, "a question must have exactly one kind of answer: choices, a node or a message")
+	case hasTooFewChoices || len(q.Choices) > maxChoices:
+		return api.Errorf(api.Refused, "the question has %d choices, but it must have 2 to %d",
+			len(q.Choices), maxChoices)
+	case numCorrect > 1:
+		return api.Errorf(api.Refused, "%d choices are marked as correct, but at most one can be", numCorrect)
+	case hasInvalidNode || q.Message < 0:
+		return api.Errorf(api.Refused, "the question refers to an invalid node or message")
+	}
+	return nil
+}
+
+// cleanTexts removes invisible characters from the question's texts, and returns an error if one is too long.
+func (q *Question) cleanTexts() error {
+	texts := []*string{&q.Prompt, &q.Explanation, &q.IncorrectDefault}
+	for i := range q.Choices {
+		texts = append(texts, &q.Choices[i].Text, &q.Choices[i].Explanation)
+	}
+
+	// A map's values have no address, so clean them here, and check the length of a copy.
+	for node, text := range q.Incorrect {
+		cleaned := sanitize.Clean(text)
+		q.Incorrect[node] = cleaned
+		texts = append(texts, &cleaned)
+	}
+
+	for _, text := range texts {
+		*text = sanitize.Clean(*text)
+		if utf8.RuneCountInString(*text) > maxQuestionText {
+			return api.Errorf(api.Refused, "a text in the question is longer than %d characters: %.40s…",
+				maxQuestionText, *text)
+		}
 	}
 	return nil
 }

@@ -26,38 +26,59 @@ func (teacherOnly) requiresTeacher() {}
 
 // buildAuthorizedEntry checks that the sender is allowed to send r, and returns the entry to store.
 func buildAuthorizedEntry(s *State, senderID int, r Request) (Entry, error) {
-	if s.findRequest(senderID) != nil {
+	isPendingDevice := s.findRequest(senderID) != nil
+	if isPendingDevice {
 		if _, isLeaving := r.(Leave); isLeaving {
 			return Entry{Do: entryWithdrawRequest, Device: senderID}, nil
 		}
 		return Entry{}, api.Errorf(api.Forbidden, "this device is still waiting for approval")
 	}
-	sender := s.Student(senderID)
-	switch r.(type) {
-	case joinRequest, syncRequest: // These internal requests have no sender.
-		return r.buildEntry(s, senderID)
-	case teacherRequest:
-		if senderID != teacherID {
-			return Entry{}, api.Errorf(api.Forbidden, "only the teacher can do that")
-		}
-		return r.buildEntry(s, senderID)
-	case Leave, SetNickname, SupplySchoolID: // Students may leave or identify themselves before they are admitted.
-	default:
-		if sender != nil && sender.Waiting {
-			return Entry{}, api.Errorf(api.Forbidden, "you are still waiting for the teacher to admit you")
-		}
-	}
-	switch r.(type) {
-	case ApproveDevice, RejectDevice: // These requests check the sender themselves.
-		return r.buildEntry(s, senderID)
-	}
-	switch {
-	case senderID == teacherID:
-		return Entry{}, api.Errorf(api.Forbidden, "only students can do that")
-	case sender == nil:
-		return Entry{}, api.Errorf(api.NotFound, "you are not a student in this class")
+
+	if err := s.authorize(senderID, r); err != nil {
+		return Entry{}, err
 	}
 	return r.buildEntry(s, senderID)
+}
+
+// authorize returns an error unless the member senderID may send r. By default, only admitted students may.
+func (s *State) authorize(senderID int, r Request) error {
+	switch r.(type) {
+	case joinRequest, syncRequest: // These internal requests have no sender.
+		return nil
+	case teacherRequest:
+		if senderID != teacherID {
+			return api.Errorf(api.Forbidden, "only the teacher can do that")
+		}
+		return nil
+	case Leave, SetNickname, SupplySchoolID: // Students may leave or identify themselves before they are admitted.
+		return s.checkIsStudent(senderID)
+	case ApproveDevice, RejectDevice: // These requests check the sender's role themselves.
+		return s.checkNotWaiting(senderID)
+	default:
+		if err := s.checkNotWaiting(senderID); err != nil {
+			return err
+		}
+		return s.checkIsStudent(senderID)
+	}
+}
+
+// checkNotWaiting returns an error if the member is a student who has not been admitted yet.
+func (s *State) checkNotWaiting(memberID int) error {
+	if p := s.Student(memberID); p != nil && p.Waiting {
+		return api.Errorf(api.Forbidden, "you are still waiting for the teacher to admit you")
+	}
+	return nil
+}
+
+// checkIsStudent returns an error unless the member is an admitted or waiting student.
+func (s *State) checkIsStudent(memberID int) error {
+	switch {
+	case memberID == teacherID:
+		return api.Errorf(api.Forbidden, "only students can do that")
+	case s.Student(memberID) == nil:
+		return api.Errorf(api.NotFound, "you are not a student in this class")
+	}
+	return nil
 }
 
 // Maximum lengths of a nickname and a title in characters.
@@ -71,7 +92,8 @@ const (
 func normalizeLine(field, text string, maxLen int) (string, error) {
 	text = strings.Join(strings.Fields(text), " ")
 	if n := utf8.RuneCountInString(text); n < 1 || n > maxLen || !sanitize.IsValidLine(text) {
-		return "", api.Errorf(api.Refused, "%s must have 1 to %d printable characters and no invisible characters", field, maxLen)
+		return "", api.Errorf(api.Refused, "%s must have 1 to %d printable characters and no invisible characters",
+			field, maxLen)
 	}
 	return text, nil
 }
@@ -101,23 +123,34 @@ type joinRequest struct {
 	seating     *seating
 }
 
+// buildEntry returns the entry with which the applicant claims a row of the roster, asks to use the row that has
+// their school ID, or becomes a new student.
 func (r joinRequest) buildEntry(s *State, _ int) (Entry, error) {
 	if s.Roster != nil {
 		return r.buildClaimEntry(s)
 	}
+
 	name, err := normalizeLine("a nickname", r.Name, maxNameLength)
 	if err != nil {
 		return Entry{}, err
 	}
 	schoolID := ""
 	if s.RequireSchoolID {
-		if schoolID, err = normalizeSchoolID(r.SchoolID); err != nil {
+		schoolID, err = normalizeSchoolID(r.SchoolID)
+		if err != nil {
 			return Entry{}, err
 		}
 	}
+
 	if row := s.findBySchoolID(schoolID); row != 0 {
 		return r.buildDeviceEntry(s, row, name, false)
 	}
+	return r.buildNewStudentEntry(s, name, schoolID)
+}
+
+// buildNewStudentEntry returns the entry that gives the applicant a new row. If the applicant takes over an unused
+// seat, the entry also removes that seat's student.
+func (r joinRequest) buildNewStudentEntry(s *State, name, schoolID string) (Entry, error) {
 	if s.JoinPolicy == JoinClosed {
 		return Entry{}, errClosed
 	}
@@ -125,12 +158,14 @@ func (r joinRequest) buildEntry(s *State, _ int) (Entry, error) {
 	if err != nil {
 		return Entry{}, err
 	}
+
+	mustWait := overShare || s.JoinPolicy == JoinWithApproval
 	e := Entry{
 		Do:        entryJoin,
 		StudentID: len(s.Students) + 1,
 		Key:       r.key,
 		Name:      s.uniqueName(name, reclaimed),
-		On:        overShare || s.JoinPolicy == JoinWithApproval,
+		On:        mustWait,
 		Origin:    r.origin,
 		SchoolID:  schoolID,
 	}
@@ -156,7 +191,8 @@ func (r SetNickname) buildEntry(s *State, senderID int) (Entry, error) {
 // buildRenameEntry validates name, makes it unique and turns e into a rename entry.
 func buildRenameEntry(s *State, name string, e Entry) (Entry, error) {
 	name, err := normalizeLine("a nickname", name, maxNameLength)
-	e.Do, e.Name = entryRename, s.uniqueName(name, e.StudentID)
+	e.Do = entryRename
+	e.Name = s.uniqueName(name, e.StudentID)
 	return e, err
 }
 
@@ -169,7 +205,8 @@ func (Leave) buildEntry(s *State, senderID int) (Entry, error) {
 		return s.buildReleaseEntry(senderID)
 	}
 	if s.mustStay(s.Student(senderID)) {
-		return Entry{}, api.Errorf(api.Forbidden, "you have a graded answer or an adjusted score, so only the teacher can remove you and your scores")
+		return Entry{}, api.Errorf(api.Forbidden,
+			"you have a graded answer or an adjusted score, so only the teacher can remove you and your scores")
 	}
 	return Entry{Do: entryRemove, StudentID: senderID}, nil
 }
@@ -224,7 +261,8 @@ func currentQuestion(s *State, number int) (*ActiveQuestion, error) {
 	return s.ActiveQuestion, nil
 }
 
-var errLocked = api.Errorf(api.Refused, "the teacher has locked student controls; you can experiment after they are unlocked")
+var errLocked = api.Errorf(api.Refused,
+	"the teacher has locked student controls; you can experiment after they are unlocked")
 
 // SetOwnRun reports that a student has switched to their own run or, if Session is empty, back to
 // the teacher's view.
@@ -236,16 +274,19 @@ type SetOwnRun struct {
 	Scenario string `json:"scenario"`
 }
 
+// buildEntry returns the entry that switches the student's run. It is empty if the run is the same as before.
 func (r SetOwnRun) buildEntry(s *State, senderID int) (Entry, error) {
 	own, err := newRunRef(r.Session, r.ViewKey)
-	previous := s.Student(senderID).OwnRun
-	_, errUnassigned := s.findAssigned(r.Scenario)
-	switch {
-	case err != nil:
+	if err != nil {
 		return Entry{}, err
-	case own != nil && s.Locked && errUnassigned != nil:
+	}
+
+	_, errUnassigned := s.findAssigned(r.Scenario)
+	isLocked := s.Locked && errUnassigned != nil // The lock does not apply to an assigned scenario.
+	switch {
+	case own != nil && isLocked:
 		return Entry{}, errLocked
-	case own.sameSession(previous):
+	case own.sameSession(s.Student(senderID).OwnRun):
 		return Entry{}, nil
 	}
 	return Entry{Do: entryOwnRun, StudentID: senderID, Run: own}, nil

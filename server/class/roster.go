@@ -46,20 +46,24 @@ func (l *rosterLine) equals(other *rosterLine) bool {
 
 // setRosterLine gives p a line of the roster, or takes p off the roster if line is nil.
 func (p *Student) setRosterLine(line *rosterLine) {
-	p.line, p.OnRoster = line, line != nil
+	p.line = line
+	p.OnRoster = line != nil
 	if line == nil {
 		return
 	}
 	p.SchoolID = line.SchoolID
 	if line.Name != "" {
-		p.Name, p.NamedByTeacher, p.skeletons = line.Name, true, nameSkeletons(line.Name)
+		p.Name = line.Name
+		p.NamedByTeacher = true
+		p.skeletons = nameSkeletons(line.Name)
 	}
 }
 
 // maxReleases is the number of times that a row can be given back, each of which the class stores for good.
 const maxReleases = 5
 
-var errNotOnRoster = api.Errorf(api.Refused, "this ID is not on the class's roster; check it, including any leading zeros, or ask the teacher to add you")
+var errNotOnRoster = api.Errorf(api.Refused,
+	"this ID is not on the class's roster; check it, including any leading zeros, or ask the teacher to add you")
 
 // buildClaimEntry returns the entry for an applicant to a class that has a roster. A claim that needs
 // approval becomes a pending device, so that rejecting it leaves the row as it is.
@@ -72,13 +76,17 @@ func (r joinRequest) buildClaimEntry(s *State) (Entry, error) {
 	if err != nil {
 		return Entry{}, err
 	}
+
 	row := s.findBySchoolID(schoolID)
 	p := s.Student(row)
 	isListedByName := p != nil && p.OnRoster && p.line.Name != ""
 	isMatch := isListedByName && matchesRosterName(name, p.line.Name)
-	mayBeGuessed := s.isRowFull(row, true) // Further wrong names are not recorded, so this one may follow any number of them.
+	// Further wrong names are not recorded, so this one may follow any number of them.
+	mayBeGuessed := s.isRowFull(row, true)
+
 	switch {
 	case p != nil && !p.Unclaimed:
+		// Another device for a claimed row always needs approval, and may ask even if the class is closed.
 	case s.JoinPolicy == JoinClosed:
 		return Entry{}, errClosed
 	case p == nil || !p.OnRoster:
@@ -86,15 +94,19 @@ func (r joinRequest) buildClaimEntry(s *State) (Entry, error) {
 	case isMatch && s.JoinPolicy == JoinOpen && !mayBeGuessed:
 		return Entry{Do: entryClaim, StudentID: row, Key: r.key}, nil
 	}
-	return r.buildDeviceEntry(s, row, name, isListedByName && !isMatch)
+
+	isMismatch := isListedByName && !isMatch
+	return r.buildDeviceEntry(s, row, name, isMismatch)
 }
 
-var errReleased = api.Errorf(api.Forbidden, "this row of the roster has been given back; join again with your own ID and name")
+var errReleased = api.Errorf(api.Forbidden,
+	"this row of the roster has been given back; join again with your own ID and name")
 
 // buildReleaseEntry returns the entry with which a student on the roster gives back their row.
 func (s *State) buildReleaseEntry(row int) (Entry, error) {
 	if s.mustStay(s.Student(row)) {
-		return Entry{}, api.Errorf(api.Forbidden, "this row of the roster has work, or was given back too often; ask the teacher to move it to its owner")
+		return Entry{}, api.Errorf(api.Forbidden,
+			"this row of the roster has work, or was given back too often; ask the teacher to move it to its owner")
 	}
 	return Entry{Do: entryRelease, StudentID: row, Key: rand.Text()}, nil
 }
@@ -103,11 +115,15 @@ func (s *State) buildReleaseEntry(row int) (Entry, error) {
 func (s *State) applyRelease(e *Entry) {
 	for i := range s.Students {
 		if s.followMerges(i+1) == e.StudentID {
-			s.Students[i].Key, s.Students[i].deviceKeys = "", nil
+			s.Students[i].Key = ""
+			s.Students[i].deviceKeys = nil
 		}
 	}
 	s.updateStudents(e.StudentID, func(p *Student) {
-		p.Key, p.Unclaimed, p.HandRaised, p.OwnRun = e.Key, true, false, nil
+		p.Key = e.Key
+		p.Unclaimed = true
+		p.HandRaised = false
+		p.OwnRun = nil
 		p.releases++
 	})
 }
@@ -116,7 +132,8 @@ func (s *State) applyRelease(e *Entry) {
 func (p *Student) applyRosterEntry(e *Entry) {
 	p.active = true // The seat must not go to a newcomer.
 	if e.Do == entryClaim {
-		p.Key, p.Unclaimed = e.Key, false
+		p.Key = e.Key
+		p.Unclaimed = false
 		return
 	}
 	p.setRosterLine(e.Line)
@@ -125,7 +142,8 @@ func (p *Student) applyRosterEntry(e *Entry) {
 
 // absorbRosterLine gives p the roster line of from, if any, when from is merged or moved into p.
 func (p *Student) absorbRosterLine(from *Student) {
-	p.Unclaimed, p.hasOtherEntries = p.Unclaimed && from.Unclaimed, true
+	p.Unclaimed = p.Unclaimed && from.Unclaimed
+	p.hasOtherEntries = true
 	if from.OnRoster {
 		p.setRosterLine(from.line)
 	}
@@ -156,13 +174,19 @@ type RosterChanges struct {
 func (c *Class) ImportRoster(key string, r RosterImport) (RosterChanges, error) {
 	s := c.state.Load()
 	if id, known := s.authenticate(key); !known || id != teacherID {
-		return RosterChanges{}, api.Errorf(api.Forbidden, "only the teacher can import a roster; send the header Authorization: Bearer KEY")
+		return RosterChanges{}, api.Errorf(api.Forbidden,
+			"only the teacher can import a roster; send the header Authorization: Bearer KEY")
 	}
 	file, err := parseRoster(r.File, c.registry.Limits.Students)
 	if err != nil {
 		return RosterChanges{}, err
 	}
-	request := replaceRoster{file: file, idColumn: r.IDColumn, maxStudents: c.registry.Limits.Students, changes: &RosterChanges{}}
+	request := replaceRoster{
+		file:        file,
+		idColumn:    r.IDColumn,
+		maxStudents: c.registry.Limits.Students,
+		changes:     &RosterChanges{},
+	}
 	if r.Preview {
 		_, err = request.buildEntry(s, teacherID)
 	} else {
@@ -180,23 +204,53 @@ type replaceRoster struct {
 	changes     *RosterChanges // receives the effect of the entry
 }
 
+// buildEntry returns the entry that replaces the roster, together with the changes to the students' rows. On
+// success, it also describes those changes in r.changes.
 func (r replaceRoster) buildEntry(s *State, _ int) (Entry, error) {
 	columns := r.file.idColumns()
 	column, err := s.chooseIDColumn(columns, r.idColumn)
 	if err != nil {
 		return Entry{}, err
 	}
+
 	e := Entry{Do: entryRoster, Roster: &Roster{IDColumn: column.Heading}}
 	if !r.file.isList {
 		e.Roster.Headings = r.file.headings
 	}
-	changes := RosterChanges{Students: len(column.ids), Headings: e.Roster.Headings, IDColumn: column.Heading, IDColumns: columns, Skipped: r.file.skipped}
-	rows, nextID := s.matchRows(columns, column), len(s.Students)+1
+	changes := RosterChanges{
+		Students:  len(column.ids),
+		Headings:  e.Roster.Headings,
+		IDColumn:  column.Heading,
+		IDColumns: columns,
+		Skipped:   r.file.skipped,
+	}
+
+	lines, err := r.file.buildLines(column.ids)
+	if err != nil {
+		return Entry{}, err
+	}
+	rows := s.matchRows(columns, column)
+	s.assignRosterLines(&e, rows, lines, &changes)
+	s.unlistOtherRows(&e, rows, column.ids, &changes)
+
+	if total := changes.Students + len(changes.Unlisted); total > r.maxStudents {
+		return Entry{}, api.Errorf(api.Refused,
+			"the class would have %d students, but its limit is %d; shorten the roster, or remove students who are not on it",
+			total, r.maxStudents)
+	}
+	if joins := len(s.Students) + len(changes.Added); joins > maxJoins(r.maxStudents) {
+		return Entry{}, api.Errorf(api.Refused, "too many students have joined and left this class; create a new class")
+	}
+	*r.changes = changes
+	return e, nil
+}
+
+// assignRosterLines makes e give lines[i] to the student with the ID rows[i], or to a new, unclaimed row if that
+// ID is 0. It reports the students in changes.
+func (s *State) assignRosterLines(e *Entry, rows []int, lines []*rosterLine, changes *RosterChanges) {
+	nextID := len(s.Students) + 1
 	for i, studentID := range rows {
-		line, err := r.file.buildLine(r.file.lines[i], column.ids[i])
-		if err != nil {
-			return Entry{}, err
-		}
+		line := lines[i]
 		if studentID == 0 {
 			e.prelude = append(e.prelude,
 				Entry{Do: entryJoin, StudentID: nextID, Key: rand.Text(), Name: placeholderName(nextID)},
@@ -205,33 +259,29 @@ func (r replaceRoster) buildEntry(s *State, _ int) (Entry, error) {
 			nextID++
 			continue
 		}
+
 		changes.Matched++
 		if !line.equals(s.Student(studentID).line) {
 			e.prelude = append(e.prelude, Entry{Do: entryRosterLine, StudentID: studentID, Line: line})
 		}
 	}
-	s.unlistOtherRows(&e, rows, column.ids, &changes)
-	if total := changes.Students + len(changes.Unlisted); total > r.maxStudents {
-		return Entry{}, api.Errorf(api.Refused,
-			"the class would have %d students, but its limit is %d; shorten the roster, or remove students who are not on it", total, r.maxStudents)
-	}
-	if nextID-1 > maxJoins(r.maxStudents) {
-		return Entry{}, api.Errorf(api.Refused, "too many students have joined and left this class; create a new class")
-	}
-	*r.changes = changes
-	return e, nil
 }
 
-// buildLine returns the part of a line that is stored.
-func (f *rosterFile) buildLine(from rosterFileLine, schoolID string) (*rosterLine, error) {
-	line := &rosterLine{SchoolID: schoolID, Name: f.name(from)}
-	if !f.isList {
-		line.Cells = from.cells
+// buildLines returns the part of each line that is stored, given the school ID on each line. A name may be
+// missing, but must otherwise be valid.
+func (f *rosterFile) buildLines(schoolIDs []string) ([]*rosterLine, error) {
+	lines := make([]*rosterLine, len(f.lines))
+	for i, from := range f.lines {
+		line := &rosterLine{SchoolID: schoolIDs[i], Name: f.name(from)}
+		if !f.isList {
+			line.Cells = from.cells
+		}
+		if _, err := normalizeLine("a name", line.Name, maxNameLength); err != nil && line.Name != "" {
+			return nil, rosterLineError(from.number, "%v", err)
+		}
+		lines[i] = line
 	}
-	if _, err := normalizeLine("a name", line.Name, maxNameLength); err != nil && line.Name != "" {
-		return nil, rosterLineError(from.number, "%v", err)
-	}
-	return line, nil
+	return lines, nil
 }
 
 // placeholderName returns the name of a student whom the roster does not name. It must not be the
@@ -253,13 +303,15 @@ func (s *State) chooseIDColumn(columns []idColumn, heading string) (idColumn, er
 		columns = slices.DeleteFunc(slices.Clone(columns), func(c idColumn) bool { return c.Heading != heading })
 	}
 	if len(columns) == 0 {
-		return idColumn{}, api.Errorf(api.Refused, "the roster has no IDs under the heading %.70q; give that heading to the column of student IDs",
+		return idColumn{}, api.Errorf(api.Refused,
+			"the roster has no IDs under the heading %.70q; give that heading to the column of student IDs",
 			cmp.Or(heading, "ID"))
 	}
+
 	rowByID := s.indexBySchoolID()
 	countMatches := func(c idColumn) (n int) {
 		if c.Problem != "" {
-			return -1
+			return -1 // An unusable column loses even to one without matches.
 		}
 		for _, id := range c.ids {
 			if rowByID[strings.ToLower(id)] != 0 {
@@ -268,6 +320,7 @@ func (s *State) chooseIDColumn(columns []idColumn, heading string) (idColumn, er
 		}
 		return n
 	}
+
 	best := slices.MaxFunc(columns, func(a, b idColumn) int { return countMatches(a) - countMatches(b) })
 	if best.Problem != "" {
 		return best, api.Errorf(api.Refused, "%s", best.Problem)
@@ -289,9 +342,13 @@ func (s *State) indexBySchoolID() map[string]int {
 
 // matchRows returns the ID of the existing student for each line of a new roster, or 0 for a new student.
 func (s *State) matchRows(columns []idColumn, chosen idColumn) []int {
-	rows, rowByID := s.matchRosterRows(columns, chosen), s.indexBySchoolID()
+	rows := s.matchRosterRows(columns, chosen)
+	rowByID := s.indexBySchoolID()
+
+	// A line without a match can still belong to a student who has its ID but is not on the current roster.
 	for i, id := range chosen.ids {
-		if row := rowByID[strings.ToLower(id)]; rows[i] == 0 && row != 0 && !s.Student(row).OnRoster {
+		row := rowByID[strings.ToLower(id)]
+		if rows[i] == 0 && row != 0 && !s.Student(row).OnRoster {
 			rows[i] = row
 		}
 	}
@@ -302,20 +359,30 @@ func (s *State) matchRows(columns []idColumn, chosen idColumn) []int {
 // column has changed, it uses the column that finds the most of them. A heading alone proves nothing,
 // because Canvas's "ID" column does not hold the IDs of a plain list.
 func (s *State) matchRosterRows(columns []idColumn, chosen idColumn) []int {
-	bySchoolID := s.findRosterRows(chosen.ids, func(p *Student) string { return p.SchoolID })
-	if s.Roster == nil || s.Roster.IDColumn == chosen.Heading && countRows(bySchoolID) > 0 {
+	readSchoolID := func(p *Student) string { return p.SchoolID }
+	bySchoolID := s.findRosterRows(chosen.ids, readSchoolID)
+	if s.Roster == nil {
 		return bySchoolID
 	}
-	var candidates [][]int // The first wins a tie.
+	hasSameIDColumn := s.Roster.IDColumn == chosen.Heading && countRows(bySchoolID) > 0
+	if hasSameIDColumn {
+		return bySchoolID
+	}
+
+	// The first candidate wins a tie. Begin with the columns that both rosters have.
+	var candidates [][]int
 	for _, c := range columns {
 		if cell := slices.Index(s.Roster.Headings, c.Heading); cell >= 0 && c.Problem == "" {
-			candidates = append(candidates, s.findRosterRows(c.ids, func(p *Student) string { return p.line.Cells[cell] }))
+			readCell := func(p *Student) string { return p.line.Cells[cell] }
+			candidates = append(candidates, s.findRosterRows(c.ids, readCell))
 		}
 	}
+
+	// Then look for the current school IDs, first in the chosen column and then in any other.
 	candidates = append(candidates, bySchoolID)
 	for _, c := range columns {
 		if c.Problem == "" {
-			candidates = append(candidates, s.findRosterRows(c.ids, func(p *Student) string { return p.SchoolID }))
+			candidates = append(candidates, s.findRosterRows(c.ids, readSchoolID))
 		}
 	}
 	return slices.MaxFunc(candidates, func(a, b []int) int { return countRows(a) - countRows(b) })
@@ -356,20 +423,27 @@ func countRows(rows []int) (n int) {
 func (s *State) unlistOtherRows(e *Entry, rows []int, schoolIDs []string, changes *RosterChanges) {
 	for i := range s.Students {
 		p := &s.Students[i]
-		if p.Removed || slices.Contains(rows, i+1) {
+		studentID := i + 1
+		if p.Removed || slices.Contains(rows, studentID) {
 			continue
 		}
-		if p.Waiting || p.Unclaimed && !p.hasOtherEntries {
-			e.removes = append(e.removes, i+1)
+
+		holdsOnlyLine := p.Unclaimed && !p.hasOtherEntries
+		if p.Waiting || holdsOnlyLine {
+			e.removes = append(e.removes, studentID)
 			changes.Deleted = append(changes.Deleted, describeStudent(p.Name, p.SchoolID))
 			continue
 		}
+
 		changes.Unlisted = append(changes.Unlisted, describeStudent(p.Name, p.SchoolID))
 		if p.OnRoster {
-			e.prelude = append(e.prelude, Entry{Do: entryRosterLine, StudentID: i + 1})
+			e.prelude = append(e.prelude, Entry{Do: entryRosterLine, StudentID: studentID, Line: nil})
 		}
-		if slices.ContainsFunc(schoolIDs, func(id string) bool { return strings.EqualFold(id, p.SchoolID) }) { // An ID has only one row.
-			e.prelude = append(e.prelude, Entry{Do: entrySchoolID, StudentID: i + 1})
+
+		// An ID has only one row, so the student loses an ID that the new roster gives to another.
+		isOwnID := func(id string) bool { return strings.EqualFold(id, p.SchoolID) }
+		if slices.ContainsFunc(schoolIDs, isOwnID) {
+			e.prelude = append(e.prelude, Entry{Do: entrySchoolID, StudentID: studentID, SchoolID: ""})
 		}
 	}
 }
@@ -440,7 +514,8 @@ func (s *State) identityCells(p *Student) []string {
 	// Canvas matches a row by name if it does not know the ID. Appending the ID keeps it from giving
 	// this row's scores to another student whose name was entered with a wrong ID.
 	name := describeStudent(p.Name, p.SchoolID)
-	name = strings.ReplaceAll(name, "Points Possible", "Points possible") // Canvas would read this row as the maximum scores.
+	// Canvas would read this row as the maximum scores.
+	name = strings.ReplaceAll(name, "Points Possible", "Points possible")
 	return escapeCells([]string{name, "", p.SchoolID, p.SchoolID, ""})
 }
 

@@ -107,11 +107,13 @@ func decodeRosterText(data []byte) (string, error) {
 	if bytes.HasPrefix(data, []byte("\xff\xfe")) || bytes.HasPrefix(data, []byte("\xfe\xff")) {
 		data, _ = utf.UTF16(utf.LittleEndian, utf.UseBOM).NewDecoder().Bytes(data)
 	}
-	if data = bytes.TrimPrefix(data, []byte("\ufeff")); !utf8.Valid(data) {
+	data = bytes.TrimPrefix(data, []byte("\ufeff"))
+	if !utf8.Valid(data) {
 		data, _ = charmap.Windows1252.NewDecoder().Bytes(data)
 	}
 	if bytes.ContainsRune(data, 0) {
-		return "", api.Errorf(api.Refused, "the roster is not a text file; save the spreadsheet as CSV, or copy and paste its cells")
+		return "", api.Errorf(api.Refused,
+			"the roster is not a text file; save the spreadsheet as CSV, or copy and paste its cells")
 	}
 	return strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(data)), nil
 }
@@ -123,11 +125,13 @@ func findSeparator(text string) (separator rune, isTable bool) {
 	most := 0
 	for _, candidate := range ",;\t:" {
 		r := csv.NewReader(strings.NewReader(firstLine))
-		r.Comma, r.LazyQuotes = candidate, true
+		r.Comma = candidate
+		r.LazyQuotes = true
 		headings, _ := r.Read() // An empty line has no headings.
 		known := slices.DeleteFunc(findRoles(headings), func(role columnRole) bool { return role == roleIgnored })
 		if len(known) > most {
-			separator, most = candidate, len(known)
+			separator = candidate
+			most = len(known)
 		}
 	}
 	return separator, most > 0
@@ -182,21 +186,26 @@ func hasTranslatedMoodleHeadings(headings []string) bool {
 	if slices.IndexFunc(headings, isGrade) != len(moodleRoles) || findRole(headings[0]) != roleIgnored {
 		return false
 	}
-	return !slices.ContainsFunc(headings[:len(moodleRoles)], func(heading string) bool { return len(heading) > maxRosterCellBytes })
+	return !slices.ContainsFunc(headings[:len(moodleRoles)], isCellTooLong)
 }
+
+func isCellTooLong(cell string) bool { return len(cell) > maxRosterCellBytes }
 
 // parseRosterTable reads a roster whose first line holds headings.
 func parseRosterTable(text string, separator rune, maxStudents int) (*rosterFile, error) {
 	r := csv.NewReader(strings.NewReader(text))
-	r.Comma, r.FieldsPerRecord = separator, -1
+	r.Comma = separator
+	r.FieldsPerRecord = -1 // Lines may have different numbers of cells.
 	headings, err := r.Read()
 	if err != nil {
 		return nil, describeCSVError(err)
 	}
+
 	roles := findRoles(headings)
 	f := &rosterFile{headings: selectIdentifyingCells(headings, roles)}
 	f.roles = slices.DeleteFunc(slices.Clone(roles), func(role columnRole) bool { return role == roleIgnored })
 	f.hasGuessedRoles = hasTranslatedMoodleHeadings(headings)
+
 	r.ReuseRecord = true
 	for {
 		record, err := r.Read()
@@ -206,11 +215,15 @@ func parseRosterTable(text string, separator rune, maxStudents int) (*rosterFile
 		if err != nil {
 			return nil, describeCSVError(err)
 		}
+
 		number, _ := r.FieldPos(0)
-		if len(record) > len(headings) && !isBlank(record[len(headings):]) {
-			return nil, rosterLineError(number, "there are more cells than headings; put quotation marks around a name that contains %q", separator)
+		hasExtraCells := len(record) > len(headings) && !isBlank(record[len(headings):])
+		if hasExtraCells {
+			return nil, rosterLineError(number,
+				"there are more cells than headings; put quotation marks around a name that contains %q", separator)
 		}
-		if err := f.addLine(rosterFileLine{number, selectIdentifyingCells(record, roles)}, maxStudents); err != nil {
+		line := rosterFileLine{number: number, cells: selectIdentifyingCells(record, roles)}
+		if err := f.addLine(line, maxStudents); err != nil {
 			return nil, err
 		}
 	}
@@ -234,7 +247,8 @@ func isBlank(cells []string) bool { return strings.TrimSpace(strings.Join(cells,
 
 func describeCSVError(err error) error {
 	if parseErr, ok := errors.AsType[*csv.ParseError](err); ok {
-		return rosterLineError(parseErr.StartLine, "a quotation mark is misplaced or is not closed; correct or delete it")
+		return rosterLineError(parseErr.StartLine,
+			"a quotation mark is misplaced or is not closed; correct or delete it")
 	}
 	return err
 }
@@ -248,13 +262,15 @@ func rosterLineError(number int, format string, args ...any) error {
 func (f *rosterFile) addLine(line rosterFileLine, maxStudents int) error {
 	switch {
 	case isBlank(line.cells): // This includes Canvas's line of posting policies.
-	case strings.TrimSpace(line.cells[0]) == "Points Possible":
-	case slices.ContainsFunc(line.cells, func(cell string) bool { return len(cell) > maxRosterCellBytes }):
+	case strings.TrimSpace(line.cells[0]) == "Points Possible": // This is Canvas's line of maximum scores.
+	case slices.ContainsFunc(line.cells, isCellTooLong):
 		return rosterLineError(line.number, "a cell is longer than %d bytes; shorten it", maxRosterCellBytes)
-	case f.hasGuessedRoles && !strings.Contains(f.cell(line, roleEmail), "@"): // The file is not from Moodle, so these columns may hold grades.
+	case f.hasGuessedRoles && !strings.Contains(f.cell(line, roleEmail), "@"):
+		// The file is not from Moodle, so these columns may hold grades.
 		return rosterLineError(line.number, `the columns are not recognized; use the headings "ID" and "Name"`)
 	case len(f.lines)+len(f.skipped) > maxStudents:
-		return rosterLineError(line.number, "a class can have at most %d students; create a class for each section", maxStudents)
+		return rosterLineError(line.number, "a class can have at most %d students; create a class for each section",
+			maxStudents)
 	case f.isCanvasTestStudent(line):
 		f.skipped = append(f.skipped, f.name(line))
 	default:
@@ -295,33 +311,24 @@ func (f *rosterFile) name(line rosterFileLine) string {
 // parseRosterList reads a roster without headings. On each line, a word with "@" is an email address,
 // a word with a digit is an ID, and the other words are the name. If no line has several words, every word is an ID.
 func parseRosterList(text string, maxStudents int) (*rosterFile, error) {
-	f := &rosterFile{headings: []string{"Name", "ID", "Email"}, roles: []columnRole{roleFullName, roleID, roleEmail}, isList: true}
-	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`,;"<>()`, r) }
-	hasOnlyIDs := true
-	for line := range strings.Lines(text) {
-		hasOnlyIDs = hasOnlyIDs && !strings.ContainsFunc(strings.TrimFunc(line, isSeparator), isSeparator)
+	f := &rosterFile{
+		headings: []string{"Name", "ID", "Email"},
+		roles:    []columnRole{roleFullName, roleID, roleEmail},
+		isList:   true,
 	}
+	hasOnlyIDs := !hasLineWithSeveralWords(text)
+
 	number := 0
 	for line := range strings.Lines(text) {
 		number++
-		var name, ids, emails []string
-		for word := range strings.FieldsFuncSeq(line, isSeparator) {
-			switch {
-			case strings.Contains(word, "@"):
-				emails = append(emails, word)
-			case hasOnlyIDs || strings.ContainsFunc(word, unicode.IsDigit):
-				ids = append(ids, word)
-			case len(name) > 0 && strings.Contains(line, name[len(name)-1]+", "+word):
-				name[len(name)-1] += ", " + word // The comma shows which words are the family name.
-			default:
-				name = append(name, word)
-			}
-		}
+		name, ids, emails := classifyWords(line, hasOnlyIDs)
 		isAmbiguous := len(ids) > 1 || len(emails) > 1
 		lacksID := len(name) > 0 && len(ids)+len(emails) == 0
 		if isAmbiguous || lacksID {
-			return nil, rosterLineError(number, `the student's ID is not clear; write each line as "20001 Ada Byron", or start with the headings "ID,Name"`)
+			return nil, rosterLineError(number,
+				`the student's ID is not clear; write each line as "20001 Ada Byron", or start with the headings "ID,Name"`)
 		}
+
 		cells := []string{strings.Join(name, " "), strings.Join(ids, ""), strings.Join(emails, "")}
 		if err := f.addLine(rosterFileLine{number, cells}, maxStudents); err != nil {
 			return nil, err
@@ -330,13 +337,48 @@ func parseRosterList(text string, maxStudents int) (*rosterFile, error) {
 	return f, nil
 }
 
+// isWordSeparator reports whether r separates the words of a roster without headings.
+func isWordSeparator(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`,;"<>()`, r) }
+
+// hasLineWithSeveralWords reports whether any line of text has more than one word.
+func hasLineWithSeveralWords(text string) bool {
+	for line := range strings.Lines(text) {
+		trimmed := strings.TrimFunc(line, isWordSeparator)
+		if strings.ContainsFunc(trimmed, isWordSeparator) {
+			return true
+		}
+	}
+	return false
+}
+
+// classifyWords divides the words of a roster's line into parts of the name, IDs and email addresses. If
+// hasOnlyIDs is true, the roster has no names, so an ID needs no digit.
+func classifyWords(line string, hasOnlyIDs bool) (name, ids, emails []string) {
+	for word := range strings.FieldsFuncSeq(line, isWordSeparator) {
+		last := len(name) - 1
+		switch {
+		case strings.Contains(word, "@"):
+			emails = append(emails, word)
+		case hasOnlyIDs || strings.ContainsFunc(word, unicode.IsDigit):
+			ids = append(ids, word)
+		case last >= 0 && strings.Contains(line, name[last]+", "+word):
+			name[last] += ", " + word // Keep the comma, which shows which words are the family name.
+		default:
+			name = append(name, word)
+		}
+	}
+	return name, ids, emails
+}
+
 // roundedNumber matches a long ID that a spreadsheet has replaced with scientific notation.
 var roundedNumber = regexp.MustCompile(`^\d([.,]\d+)?E\+\d+$`)
 
 // readIDs returns the school ID on each line, taken from the column with the given index. It returns
 // an error unless every line has a valid ID of its own.
 func (f *rosterFile) readIDs(column int) ([]string, error) {
-	heading, ids, lineByID := f.headings[column], make([]string, len(f.lines)), map[string]int{}
+	heading := f.headings[column]
+	ids := make([]string, len(f.lines))
+	lineByID := map[string]int{}
 	for i, line := range f.lines {
 		cell := line.cells[column]
 		id, err := normalizeSchoolID(cell)
@@ -344,13 +386,16 @@ func (f *rosterFile) readIDs(column int) ([]string, error) {
 		case strings.TrimSpace(cell) == "":
 			return nil, rosterLineError(line.number, "%q is empty; fill it in, or delete the line", heading)
 		case roundedNumber.MatchString(cell):
-			return nil, rosterLineError(line.number, "a spreadsheet has rounded %q to %s; use the file as you downloaded it", heading, cell)
+			return nil, rosterLineError(line.number,
+				"a spreadsheet has rounded %q to %s; use the file as you downloaded it", heading, cell)
 		case err != nil:
 			return nil, rosterLineError(line.number, "%q is %.70q, but %v", heading, cell, err)
 		case earlier != 0:
-			return nil, rosterLineError(line.number, "%q is %s, as on line %d; correct or delete one of the lines", heading, id, earlier)
+			return nil, rosterLineError(line.number, "%q is %s, as on line %d; correct or delete one of the lines",
+				heading, id, earlier)
 		}
-		ids[i], lineByID[strings.ToLower(id)] = id, line.number
+		ids[i] = id
+		lineByID[strings.ToLower(id)] = line.number
 	}
 	return ids, nil
 }

@@ -18,13 +18,14 @@ const (
 
 // score is a student's result in one column. web/openapi.yaml describes the fields.
 type score struct {
-	Points       float64     `json:"points"`
-	Status       scoreStatus `json:"status,omitempty"`
-	Computed     *float64    `json:"computed,omitempty"`
-	Extension    time.Time   `json:"extension,omitzero"`
-	Finished     bool        `json:"finished,omitempty"`
-	Late         bool        `json:"late,omitempty"`
-	OnTimePoints *int        `json:"onTimePoints,omitempty"` // points as of the student's deadline; nil unless Late is true
+	Points    float64     `json:"points"`
+	Status    scoreStatus `json:"status,omitempty"`
+	Computed  *float64    `json:"computed,omitempty"`
+	Extension time.Time   `json:"extension,omitzero"`
+	Finished  bool        `json:"finished,omitempty"`
+	Late      bool        `json:"late,omitempty"`
+	// OnTimePoints holds the points as of the student's deadline; nil unless Late is true.
+	OnTimePoints *int `json:"onTimePoints,omitempty"`
 
 	Answers    []answerDetail `json:"answers,omitempty"`
 	Submission *Submission    `json:"submission,omitempty"`
@@ -53,20 +54,28 @@ func (g *Gradebook) scoreColumn(c *column, p *Student, answers []int) (result sc
 	var hasWork, isDue bool
 	if c.Kind == columnLecture {
 		result, hasWork = g.scoreLecture(c, answers)
-		isDue = c.MaxPoints > 0
+		isDue = c.MaxPoints > 0 // A lecture is due as soon as it has a graded question.
 	} else {
 		deadline := adjustment.extend(c.Deadline)
 		result, hasWork = g.scoreAssignment(c, p, deadline)
 		if !deadline.Equal(c.Deadline) {
 			result.Extension = deadline
 		}
-		isDue = isLate(g.now, deadline) || deadline.IsZero() && c.Unassigned
+		endedWithoutDeadline := deadline.IsZero() && c.Unassigned
+		isDue = isLate(g.now, deadline) || endedWithoutDeadline
 	}
-	switch computed := result.Points; {
+
+	// The teacher's adjustment takes precedence, but the computed points remain visible.
+	computed := result.Points
+	switch {
 	case adjustment.Excused:
-		result.Status, result.Points, result.Computed = statusExcused, 0, new(computed)
+		result.Status = statusExcused
+		result.Points = 0
+		result.Computed = new(computed)
 	case adjustment.Points != nil:
-		result.Status, result.Points, result.Computed = statusOverridden, *adjustment.Points, new(computed)
+		result.Status = statusOverridden
+		result.Points = *adjustment.Points
+		result.Computed = new(computed)
 	case !isDue && !result.Finished:
 		result.Status = statusPending
 		return result, !hasWork && result.Extension.IsZero()
@@ -101,12 +110,14 @@ func (c *column) scoreAnswer(q *NumberedQuestion, value int) int {
 	return 0
 }
 
+// explainAnswer describes a student's answer to q, which may be noAnswer. Only the teacher gets the correct one.
 func (g *Gradebook) explainAnswer(c *column, q *NumberedQuestion, value int) answerDetail {
 	detail := answerDetail{Prompt: q.Prompt}
 	if value == noAnswer {
 		return detail
 	}
-	detail.Answer, detail.Points = q.describeAnswer(value), c.scoreAnswer(q, value)
+	detail.Answer = q.describeAnswer(value)
+	detail.Points = c.scoreAnswer(q, value)
 	if correct, hasCorrect := q.correctAnswer(); hasCorrect && g.forTeacher {
 		detail.CorrectAnswer = q.describeAnswer(correct)
 	}
@@ -119,16 +130,19 @@ func (g *Gradebook) scoreAssignment(c *column, p *Student, deadline time.Time) (
 	a := g.state.assignment(c.Name)
 	lesson, hasLesson := scoreLesson(p, a, deadline)
 	challenge, hasChallenge := scoreChallenge(p, a, deadline)
+
 	isLessonDone := a.Exercises == 0 || lesson.Points > 0
 	isChallengeDone := !a.Challenge || hasChallenge && challenge.Submission.Solved
 	hasWork = hasLesson || hasChallenge
 	isFinished := hasWork && isLessonDone && isChallengeDone
+
 	result = score{Points: lesson.Points + challenge.Points, Late: lesson.Late || challenge.Late, Finished: isFinished}
 	if result.Late {
 		result.OnTimePoints = new(lesson.countOnTimePoints() + challenge.countOnTimePoints())
 	}
 	if g.studentID != 0 {
-		result.Lesson, result.Submission = lesson.Lesson, challenge.Submission
+		result.Lesson = lesson.Lesson
+		result.Submission = challenge.Submission
 	}
 	return result, hasWork
 }
@@ -150,6 +164,7 @@ func scoreChallenge(p *Student, a *Assignment, deadline time.Time) (result score
 	}
 	result = score{Points: float64(h.Stars), Late: isLate(h.reached[h.Stars], deadline), Submission: h}
 	if result.Late {
+		// The index in reached is a number of stars, so the student had one fewer than firstLate on time.
 		firstLate := slices.IndexFunc(h.reached[:], func(t time.Time) bool { return isLate(t, deadline) })
 		result.OnTimePoints = new(max(0, firstLate-1))
 	}

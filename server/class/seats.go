@@ -1,7 +1,6 @@
 package class
 
 import (
-	"cmp"
 	"time"
 
 	"raftplay/server/api"
@@ -45,10 +44,12 @@ type attendance struct {
 func (t *seating) recordAttendance(s *State, online map[int]bool) {
 	now := time.Now()
 	for i := range s.Students {
-		if _, known := t.lastSeen[i+1]; s.Students[i].Removed {
-			delete(t.lastSeen, i+1)
-		} else if online[i+1] || !known {
-			t.lastSeen[i+1] = attendance{now, online[i+1]}
+		id := i + 1
+		_, known := t.lastSeen[id]
+		if s.Students[i].Removed {
+			delete(t.lastSeen, id)
+		} else if online[id] || !known {
+			t.lastSeen[id] = attendance{at: now, online: online[id]}
 		}
 	}
 }
@@ -78,25 +79,23 @@ func (t *seating) findSeat(s *State, origin string, maxStudents int) (reclaimed 
 	if err := t.checkJoinsLeft(s, origin, maxStudents); err != nil {
 		return 0, false, err
 	}
-	seats, enrolled, admitted := map[string]int{}, 0, 0
-	for i := range s.Students {
-		if p := &s.Students[i]; !p.Removed {
-			seats[p.origin]++
-			enrolled++
-			if p.origin == origin && !p.Waiting {
-				admitted++
-			}
-		}
-	}
+	seats, enrolled, admitted := s.countSeats(origin)
+
+	// An origin that has its full share can still replace one of its own absent students without approval.
 	share := max(minOriginShare, maxStudents/2)
-	if overShare = origin != "" && admitted >= share; overShare {
-		if id := t.findUnusedSeat(s, seats, func(p *Student, absent bool) bool { return absent && p.origin == origin && !p.Waiting }); id != 0 {
+	overShare = origin != "" && admitted >= share
+	if overShare {
+		isOwnAbsentee := func(p *Student, absent bool) bool { return absent && p.origin == origin && !p.Waiting }
+		if id := t.findUnusedSeat(s, seats, isOwnAbsentee); id != 0 {
 			return id, false, nil
 		}
 	}
 	if enrolled < maxStudents {
 		return 0, overShare, nil
 	}
+
+	// The class is full. An absent student yields to an origin that has no more seats than their own. A waiting
+	// student yields if their origin exceeds its share, and has more seats than the newcomer's would have.
 	reclaimed = t.findUnusedSeat(s, seats, func(p *Student, absent bool) bool {
 		held := seats[p.origin]
 		if absent && held >= seats[origin] {
@@ -106,27 +105,49 @@ func (t *seating) findSeat(s *State, origin string, maxStudents int) (reclaimed 
 	})
 	if reclaimed == 0 {
 		err = api.Errorf(api.LimitReached,
-			"the class has reached its limit of %d students; try again in ten seconds, or ask the teacher to remove absent students", maxStudents)
+			"the class has reached its limit of %d students; try again in ten seconds, or ask the teacher to remove absent students",
+			maxStudents)
 	}
 	return reclaimed, overShare, err
+}
+
+// countSeats returns the number of occupied seats by origin and in total, and the number of admitted students
+// from the given origin.
+func (s *State) countSeats(origin string) (byOrigin map[string]int, total, admitted int) {
+	byOrigin = map[string]int{}
+	for i := range s.Students {
+		p := &s.Students[i]
+		if p.Removed {
+			continue
+		}
+		byOrigin[p.origin]++
+		total++
+		if p.origin == origin && !p.Waiting {
+			admitted++
+		}
+	}
+	return byOrigin, total, admitted
 }
 
 // findUnusedSeat returns the ID of an eligible student who has never acted, or 0 if there is none.
 // It prefers the origin with the most seats, then students who were never online, and then the
 // earliest to join.
-func (t *seating) findUnusedSeat(s *State, seats map[string]int, eligible func(p *Student, absent bool) bool) (best int) {
-	now, bestSeats, bestUnseen := time.Now(), 0, 0
+func (t *seating) findUnusedSeat(s *State, seats map[string]int, eligible func(p *Student, absent bool) bool) int {
+	now := time.Now()
+	var best, bestSeats int
+	var bestUnseen bool
 	for i := range s.Students {
+		id := i + 1
 		p := &s.Students[i]
-		if p.Removed || p.active || !eligible(p, t.isAbsent(i+1, now)) {
+		if p.Removed || p.active || !eligible(p, t.isAbsent(id, now)) {
 			continue
 		}
-		unseen := 1
-		if t.lastSeen[i+1].online {
-			unseen = 0
-		}
-		if cmp.Or(seats[p.origin]-bestSeats, unseen-bestUnseen) > 0 {
-			best, bestSeats, bestUnseen = i+1, seats[p.origin], unseen
+
+		held := seats[p.origin]
+		unseen := !t.lastSeen[id].online
+		winsTie := held == bestSeats && unseen && !bestUnseen
+		if held > bestSeats || winsTie {
+			best, bestSeats, bestUnseen = id, held, unseen
 		}
 	}
 	return best

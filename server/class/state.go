@@ -54,15 +54,17 @@ type Student struct {
 	adjustments map[string]Adjustment      // by column ID; earlier states share the map
 	sessionIDs  []string                   // session IDs of all runs that the student has used
 	origin      string                     // pseudonym for the client IP from which the student joined
-	active      bool                       // whether the student has answered, submitted, raised a hand or used their own run
-	stored      storageUsage
+	// active reports whether the student has answered, submitted, raised a hand or used their own run.
+	active bool
+	stored storageUsage
 
-	deviceKeys  []string // keys of the approved devices, in addition to Key
-	isContested bool     // whether several devices have asked for this row with a matching name since the teacher last decided
-	releases    int      // number of times that the row was given back
-	isPreview   bool     // whether this is the student of the teacher's preview
-	mergedInto  int      // ID of the member that this former member was merged into, or 0
-	isMoved     bool     // whether the teacher has moved this former member's row to another device
+	deviceKeys []string // keys of the approved devices, in addition to Key
+	// isContested reports whether several devices have asked for this row with a matching name since the teacher last decided.
+	isContested bool
+	releases    int  // number of times that the row was given back
+	isPreview   bool // whether this is the student of the teacher's preview
+	mergedInto  int  // ID of the member that this former member was merged into, or 0
+	isMoved     bool // whether the teacher has moved this former member's row to another device
 
 	line            *rosterLine // nil unless OnRoster is true
 	hasOtherEntries bool        // whether the row holds more than a roster line, such as an extension
@@ -88,8 +90,9 @@ func (p *Student) submission(challenge string) *Submission {
 type ActiveQuestion struct {
 	*NumberedQuestion
 	Revealed bool
-	Closed   bool        // Closed means that no more answers are accepted. It stays true after the correct answer is first revealed.
-	Answers  map[int]int // answers by student ID
+	// Closed means that no more answers are accepted. It stays true after the correct answer is first revealed.
+	Closed  bool
+	Answers map[int]int // answers by student ID
 
 	trees api.MarkdownTrees // trees caches the question's parsed Markdown, because every class frame includes it.
 }
@@ -103,7 +106,8 @@ func newState(header Header) *State {
 // grow share their arrays with s, which never reads beyond its own lengths.
 func (s *State) clone() *State {
 	c := *s
-	c.Students, c.requests = slices.Clone(s.Students), slices.Clone(s.requests)
+	c.Students = slices.Clone(s.Students)
+	c.requests = slices.Clone(s.requests)
 	if s.ActiveQuestion != nil {
 		question := *s.ActiveQuestion
 		question.Answers = maps.Clone(question.Answers)
@@ -165,38 +169,66 @@ func (s *State) CountAdmitted() (n int) {
 // because entries are validated before they are stored.
 func (s *State) apply(e *Entry) {
 	s.recordUsage(e)
-	if e.Do != entryTeacherView && e.Do != entryHand && e.Do != entryOwnRun {
+	canAffectGrades := e.Do != entryTeacherView && e.Do != entryHand && e.Do != entryOwnRun
+	if canAffectGrades {
 		s.gradesRevision++
 	}
+
+	isClassWide := s.applyClassWideEntry(e)
+	if isClassWide {
+		s.revision++ // Every member needs a new class frame.
+		return
+	}
+
 	switch e.Do {
 	case entryJoin:
-		s.Students = append(s.Students, Student{
-			Key:       e.Key,
-			Name:      e.Name,
-			Waiting:   e.On,
-			skeletons: nameSkeletons(e.Name),
-			origin:    e.Origin,
-			stored:    storageUsage{}.with(s, e),
-
-			schoolIdentity: schoolIdentity{SchoolID: e.SchoolID},
-		})
+		s.addStudent(e)
 	case entryMerge, entryMove:
 		s.applySuccession(e)
-		return
-	case entryRequestDevice, entryRejectDevice, entryWithdrawRequest, entryEndRequest:
+	case entryRequestDevice:
+		s.addRequest(e)
+	case entryRejectDevice, entryWithdrawRequest, entryEndRequest:
 		s.applyRequestEntry(e)
-		return
 	case entryRelease:
 		s.applyRelease(e)
-		return
 	case entryTeacherView:
 		s.TeacherView = e.Run
+	case entryLessonProgress:
+		s.applyLessonProgress(e)
+	case entryAnswer:
+		s.applyQuestionEntry(e)
+	case entryRemove:
+		s.eraseStudent(e.StudentID) // This comes first, because it reads the record that p.apply clears.
+		s.updateStudents(e.StudentID, func(p *Student) { p.apply(e) })
+	default:
+		s.updateStudents(e.StudentID, func(p *Student) { p.apply(e) })
+	}
+}
+
+// addStudent applies an entry with which a student joins.
+func (s *State) addStudent(e *Entry) {
+	s.Students = append(s.Students, Student{
+		Key:            e.Key,
+		Name:           e.Name,
+		Waiting:        e.On,
+		skeletons:      nameSkeletons(e.Name),
+		origin:         e.Origin,
+		stored:         storageUsage{}.with(s, e),
+		schoolIdentity: schoolIdentity{SchoolID: e.SchoolID},
+	})
+}
+
+// applyClassWideEntry applies e if it changes the class's settings, assignments or questions, and reports whether
+// it is such an entry.
+func (s *State) applyClassWideEntry(e *Entry) bool {
+	switch e.Do {
 	case entryTeacherKey:
 		s.setTeacherKey(e.Key)
 	case entryLinkSaved:
 		s.isTeacherLinkSaved = true
 	case entryRoster:
-		s.Roster, s.RequireSchoolID = e.Roster, true
+		s.Roster = e.Roster
+		s.RequireSchoolID = true
 	case entryTitle:
 		s.Title = e.Name
 	case entryJoinPolicy:
@@ -206,39 +238,43 @@ func (s *State) apply(e *Entry) {
 	case entryAssignment:
 		s.setAssignment(*e.Assignment)
 		s.lessons = s.lessons.with(e)
-	case entryLessonProgress:
-		s.applyLessonProgress(e)
-		return
 	case entryCount:
-		if s.Excluded = slices.DeleteFunc(slices.Clone(s.Excluded), func(id string) bool { return id == e.Name }); !e.On {
-			s.Excluded = append(s.Excluded, e.Name)
-		}
+		s.setCounted(e.Name, e.On)
 	case entryLectureRule:
 		s.applyLectureRule(e)
 	case entryCorrectAnswer:
 		s.applyCorrectAnswer(e)
 	case entryLock:
 		s.Locked = e.On
-		s.updateStudents(0, func(p *Student) { p.OwnRun = nil })
+		s.updateStudents(0, func(p *Student) { p.OwnRun = nil }) // All students return to the teacher's view.
 	case entryQuestion:
-		s.endQuestion()
-		s.asked = s.asked.with(e.Question.Lesson, s.TeacherView)
-		q, trees := &NumberedQuestion{Question: e.Question, Number: len(s.Questions) + 1, asAsked: e.Question}, e.Question.parseMarkdown()
-		s.addToLecture(q, e)
-		s.Questions = append(s.Questions, q)
-		s.ActiveQuestion = &ActiveQuestion{NumberedQuestion: q, Answers: map[int]int{}, trees: trees}
-	case entryReveal, entryCloseQuestion, entryAnswer:
+		s.startQuestion(e)
+	case entryReveal, entryCloseQuestion:
 		s.applyQuestionEntry(e)
 	default:
-		if e.Do == entryRemove {
-			s.eraseStudent(e.StudentID)
-		}
-		s.updateStudents(e.StudentID, func(p *Student) { p.apply(e) })
-		return
+		return false
 	}
-	if e.Do != entryAnswer && e.Do != entryJoin && e.Do != entryTeacherView {
-		s.revision++
+	return true
+}
+
+// setCounted includes the column or question with the given ID in the totals, or excludes it.
+func (s *State) setCounted(id string, counted bool) {
+	excluded := slices.Clone(s.Excluded) // Earlier states share the array.
+	s.Excluded = slices.DeleteFunc(excluded, func(other string) bool { return other == id })
+	if !counted {
+		s.Excluded = append(s.Excluded, id)
 	}
+}
+
+// startQuestion ends the current question, if any, and asks the one in e.
+func (s *State) startQuestion(e *Entry) {
+	s.endQuestion()
+	s.asked = s.asked.with(e.Question.Lesson, s.TeacherView)
+
+	q := &NumberedQuestion{Question: e.Question, Number: len(s.Questions) + 1, asAsked: e.Question}
+	s.addToLecture(q, e)
+	s.Questions = append(s.Questions, q)
+	s.ActiveQuestion = &ActiveQuestion{NumberedQuestion: q, Answers: map[int]int{}, trees: e.Question.parseMarkdown()}
 }
 
 // eraseStudent removes a student's answer, and removes their name from the teacher's view.
@@ -254,13 +290,18 @@ func (s *State) eraseStudent(id int) {
 
 // applyQuestionEntry applies an entry that answers, reveals or closes the current question.
 func (s *State) applyQuestionEntry(e *Entry) {
-	switch {
-	case s.ActiveQuestion == nil || s.ActiveQuestion.Number != e.Number:
-	case e.Do == entryAnswer:
-		s.ActiveQuestion.Answers[e.StudentID] = e.Answer
-		s.updateStudents(e.StudentID, func(*Student) {})
-	case e.Do == entryReveal:
-		s.ActiveQuestion.Revealed, s.ActiveQuestion.Closed = e.On, s.ActiveQuestion.Closed || e.On
+	q := s.ActiveQuestion
+	if q == nil || q.Number != e.Number {
+		return
+	}
+
+	switch e.Do {
+	case entryAnswer:
+		q.Answers[e.StudentID] = e.Answer
+		s.markStudentChanged(e.StudentID)
+	case entryReveal:
+		q.Revealed = e.On
+		q.Closed = q.Closed || e.On // Hiding the answer again does not reopen the question.
 	default:
 		s.endQuestion()
 	}
@@ -305,11 +346,18 @@ func (s *State) updateStudents(id int, change func(*Student)) {
 	}
 }
 
+// markStudentChanged increments a student's revision, so that the student gets a new class frame.
+func (s *State) markStudentChanged(id int) {
+	s.updateStudents(id, func(*Student) {})
+}
+
 // apply updates the student with an entry that concerns them.
 func (p *Student) apply(e *Entry) {
 	switch e.Do {
 	case entryRename:
-		p.Name, p.NamedByTeacher, p.skeletons = e.Name, e.On, nameSkeletons(e.Name)
+		p.Name = e.Name
+		p.NamedByTeacher = e.On
+		p.skeletons = nameSkeletons(e.Name)
 	case entryAdmit:
 		p.Waiting = false
 	case entryContest:
@@ -321,7 +369,8 @@ func (p *Student) apply(e *Entry) {
 	case entryHand:
 		p.HandRaised = e.On
 	case entryOwnRun:
-		if p.OwnRun = e.Run; e.Run != nil {
+		p.OwnRun = e.Run
+		if e.Run != nil {
 			p.sessionIDs = append(p.sessionIDs, e.Run.Session)
 		}
 	case entryRosterLine, entryClaim:
@@ -331,13 +380,24 @@ func (p *Student) apply(e *Entry) {
 	case entryAdjust:
 		p.setAdjustment(e.Name, e.Adjustment)
 	case entrySubmission:
-		best, previous, firstNewStar := *e.Submission, p.submission(e.Submission.Challenge), 0
-		if previous != nil {
-			best.reached, firstNewStar = previous.reached, previous.Stars+1
-		}
-		for stars := firstNewStar; stars <= best.Stars; stars++ {
-			best.reached[stars] = best.Time
-		}
-		p.Submissions = append(slices.DeleteFunc(slices.Clone(p.Submissions), func(h *Submission) bool { return h == previous }), &best)
+		p.setBestSubmission(*e.Submission)
 	}
+}
+
+// setBestSubmission replaces the student's submission for a challenge. The stars that the student already had keep
+// their times, so that a late improvement does not make them late.
+func (p *Student) setBestSubmission(best Submission) {
+	previous := p.submission(best.Challenge)
+	firstNewStar := 0
+	if previous != nil {
+		best.reached = previous.reached
+		firstNewStar = previous.Stars + 1
+	}
+	for stars := firstNewStar; stars <= best.Stars; stars++ {
+		best.reached[stars] = best.Time
+	}
+
+	p.Submissions = slices.Clone(p.Submissions) // Earlier states share the array.
+	p.Submissions = slices.DeleteFunc(p.Submissions, func(other *Submission) bool { return other == previous })
+	p.Submissions = append(p.Submissions, &best)
 }

@@ -12,7 +12,8 @@ import (
 // The teacher link holds the teacher's key, which is the only way to control a class. The class records
 // whether the teacher has saved the link, and the server's operator can replace a key that was lost or stolen.
 
-var errTeacherKeyReplaced = api.Errorf(api.Forbidden, "the server's operator has replaced the teacher link; open the class with the new link")
+var errTeacherKeyReplaced = api.Errorf(api.Forbidden,
+	"the server's operator has replaced the teacher link; open the class with the new link")
 
 // teacherKeyState holds what a class knows about the teacher's key besides its current value.
 type teacherKeyState struct {
@@ -51,7 +52,8 @@ func (reg *Registry) ReplaceTeacherKey(client fairshare.Owner, code string) (key
 // setTeacherKey replaces the teacher's key with one whose link has not been saved yet.
 func (s *State) setTeacherKey(key string) {
 	s.formerTeacherKeys = append(s.formerTeacherKeys, s.Key)
-	s.Key, s.isTeacherLinkSaved = key, false
+	s.Key = key
+	s.isTeacherLinkSaved = false
 }
 
 // isFormerTeacherKey reports whether key was the teacher's key until the operator replaced it.

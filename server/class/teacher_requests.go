@@ -30,7 +30,8 @@ func (r SetJoinPolicy) buildEntry(*State, int) (Entry, error) {
 
 func (d JoinPolicy) validate() error {
 	if d != JoinOpen && d != JoinWithApproval && d != JoinClosed {
-		return api.Errorf(api.Refused, "unknown value %q for \"joinPolicy\" (expected open, approval or closed)", string(d))
+		return api.Errorf(api.Refused, "unknown value %q for \"joinPolicy\" (expected open, approval or closed)",
+			string(d))
 	}
 	return nil
 }
@@ -84,8 +85,9 @@ func (r RenameStudent) buildEntry(s *State, _ int) (Entry, error) {
 // RemoveStudent is the teacher's request to remove one or more students and erase their data.
 type RemoveStudent struct {
 	teacherOnly
-	StudentID  int   `json:"studentId"`
-	StudentIDs []int `json:"studentIds"` // Many lists further students to remove. Those who have already left are ignored.
+	StudentID int `json:"studentId"`
+	// StudentIDs lists further students to remove. Those who have already left are ignored.
+	StudentIDs []int `json:"studentIds"`
 }
 
 func (r RemoveStudent) buildEntry(s *State, _ int) (Entry, error) {
@@ -98,7 +100,8 @@ func (r RemoveStudent) buildEntry(s *State, _ int) (Entry, error) {
 	}
 	ids = slices.DeleteFunc(ids, func(id int) bool { return s.Student(id) == nil })
 	slices.Sort(ids)
-	if ids = slices.Compact(ids); len(ids) == 0 {
+	ids = slices.Compact(ids)
+	if len(ids) == 0 {
 		return Entry{}, nil
 	}
 	return Entry{Do: entryRemove, StudentID: ids[0], removes: ids[1:]}, nil
@@ -131,14 +134,18 @@ type AskQuestion struct {
 
 func (r AskQuestion) buildEntry(s *State, _ int) (Entry, error) {
 	if len(s.Questions) >= maxQuestions {
-		return Entry{}, api.Errorf(api.LimitReached, "the class has reached its limit of %d questions; export the gradebook and create a new class", maxQuestions)
+		return Entry{}, api.Errorf(api.LimitReached,
+			"the class has reached its limit of %d questions; export the gradebook and create a new class",
+			maxQuestions)
 	}
 	q := r.Question
 	if s.isOpenLessonQuestion(&q) {
-		return Entry{}, nil // Two of the teacher's windows asked at once, and the gradebook must count the question only once.
+		// Two of the teacher's windows asked at once, and the gradebook must count the question only once.
+		return Entry{}, nil
 	}
 	now := currentTime()
-	return Entry{Do: entryQuestion, Question: &q, Number: len(s.Questions) + 1, Lecture: s.lectureFor(now), Time: now}, q.validate()
+	e := Entry{Do: entryQuestion, Question: &q, Number: len(s.Questions) + 1, Lecture: s.lectureFor(now), Time: now}
+	return e, q.validate()
 }
 
 // isOpenLessonQuestion reports whether q comes from a lesson and is already accepting answers.
@@ -202,10 +209,13 @@ func (r SetTeacherView) buildEntry(s *State, _ int) (Entry, error) {
 	case len(r.ViewName) > maxIDLength || len(r.Key) > maxIDLength:
 		return Entry{}, api.Errorf(api.Malformed, "the value of \"shows\" or \"key\" is too long")
 	case run.sameSession(s.TeacherView):
-		run.Owner, run.Key = s.TeacherView.Owner, s.TeacherView.Key
+		run.Owner = s.TeacherView.Owner
+		run.Key = s.TeacherView.Key
 	}
 	run.Key = cmp.Or(r.Key, run.Key)
-	run.Branch, run.At, run.ViewName = r.Branch, r.At, r.ViewName
+	run.Branch = r.Branch
+	run.At = r.At
+	run.ViewName = r.ViewName
 	return Entry{Do: entryTeacherView, Run: run}, nil
 }
 

@@ -1,8 +1,6 @@
 package class
 
 import (
-	"slices"
-
 	"raftplay/server/api"
 )
 
@@ -49,7 +47,12 @@ type storagePlan struct {
 
 func planStorage(limits *api.Limits) storagePlan {
 	total := limits.SessionBytes
-	return storagePlan{reserve: total * 3 / 16 / int64(limits.Students), perStudent: total / 64, shared: total / 4, unerased: total / 8}
+	return storagePlan{
+		reserve:    total * 3 / 16 / int64(limits.Students),
+		perStudent: total / 64,
+		shared:     total / 4,
+		unerased:   total / 8,
+	}
 }
 
 // sharedStorageUsed returns the bytes that students use beyond their reserves, plus the bytes of
@@ -70,7 +73,8 @@ func (s *State) checkStudentStorage(plan storagePlan, p *Student, e *Entry) erro
 	case growth == 0:
 	case max(after.answers, after.other) > plan.perStudent:
 		return api.Errorf(api.LimitReached,
-			"this would exceed your %d KB of the class's storage; submit a shorter run, or send its link to the teacher", plan.perStudent>>10)
+			"this would exceed your %d KB of the class's storage; submit a shorter run, or send its link to the teacher",
+			plan.perStudent>>10)
 	case s.sharedStorageUsed(plan)+growth > plan.shared:
 		return api.Errorf(api.LimitReached,
 			"this does not fit in your part of the class's storage, and the shared part is full; submit a shorter run, or tell the teacher")
@@ -89,7 +93,8 @@ func (s *State) recordUsage(e *Entry) {
 		}
 	default:
 		p.stored = p.stored.with(s, e)
-		p.hasOtherEntries = p.hasOtherEntries || !slices.Contains([]entryKind{entryRosterLine, entryClaim, entryRelease}, e.Do)
+		isRosterEntry := e.Do == entryRosterLine || e.Do == entryClaim || e.Do == entryRelease
+		p.hasOtherEntries = p.hasOtherEntries || !isRosterEntry
 		raisesHand := e.Do == entryHand && e.On
 		showsWork := p.stored.firstAnswers+p.stored.lessons > 0 || e.Do == entrySubmission || e.Do == entryOwnRun
 		showsWork = showsWork || e.Do == entryAdjust
