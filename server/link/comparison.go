@@ -26,7 +26,8 @@ type Comparison struct {
 	Digest    trace.Digest `json:"digest"`
 	Recording string       `json:"recording,omitempty"`
 
-	IsOlder   bool   `json:"isOlder,omitempty"` // IsOlder is true if the second branch was created before the link's own run.
+	// IsOlder is true if the second branch was created before the link's own run.
+	IsOlder   bool   `json:"isOlder,omitempty"`
 	OlderName string `json:"olderName"`
 	NewerName string `json:"newerName"`
 	// Shifts aligns the actions of the newer branch with those of the older one, if it replays them.
@@ -53,16 +54,20 @@ func (c *Comparison) RedirectsIn(newer *sim.Run) (redirects []api.Redirect) {
 	previous := 0
 	for _, r := range c.Redirects {
 		if r.Event > previous && matchesFault(r, newer.Journal()) {
-			redirects, previous = append(redirects, r), r.Event
+			redirects = append(redirects, r)
+			previous = r.Event
 		}
 	}
 	return redirects
 }
 
+// matchesFault reports whether r names two different nodes, and an event of journal that can be a fault of r.To.
 func matchesFault(r api.Redirect, journal *trace.Journal) bool {
-	if r.Event > journal.Len() || r.From == r.To || min(r.From, r.To) == raft.None {
+	namesTwoNodes := r.From != r.To && r.From != raft.None && r.To != raft.None
+	if r.Event > journal.Len() || !namesTwoNodes {
 		return false
 	}
+
 	e := journal.Event(r.Event)
 	if e.Kind == trace.Network {
 		return int(r.To) < len(journal.Last().Nodes)
@@ -83,7 +88,13 @@ func (c *Comparison) StopReason() string {
 func (r Run) Branches() (older, newer Run) {
 	c := r.Comparison
 	r.Comparison = nil
-	second := Run{BehaviorVersion: r.BehaviorVersion, Config: c.Config, Actions: c.Actions, Digest: &c.Digest, Recording: c.Recording}
+	second := Run{
+		BehaviorVersion: r.BehaviorVersion,
+		Config:          c.Config,
+		Actions:         c.Actions,
+		Digest:          &c.Digest,
+		Recording:       c.Recording,
+	}
 	if c.IsOlder {
 		return second, r
 	}
@@ -97,12 +108,16 @@ func (r Run) PlayComparison(limits budget.Limits) (older, newer Outcome, err err
 	if older, err = olderRun.PlayLive(limits); err != nil {
 		return Outcome{}, Outcome{}, err
 	}
+
 	limits.Events = max(0, limits.Events-older.Run.Journal().Weight())
 	if newer, err = newerRun.PlayLive(limits); err != nil {
 		return Outcome{}, Outcome{}, fmt.Errorf("cannot play the second branch after the first: %w", err)
 	}
+
 	if withoutBehavior(older.Run.Config()) != withoutBehavior(newer.Run.Config()) {
-		return Outcome{}, Outcome{}, errors.New("the link compares two branches whose settings differ in more than their rules and implementation")
+		return Outcome{}, Outcome{},
+			errors.New(
+				"the link compares two branches whose settings differ in more than their rules and implementation")
 	}
 	return older, newer, nil
 }
@@ -137,94 +152,109 @@ func (c *Comparison) validate() error {
 	if c.Digest.Sum == nil {
 		return errors.New("the compared branch has no digest")
 	}
-	return cmp.Or(validateLine("a branch name", c.OlderName, MaxBranchName), validateLine("a branch name", c.NewerName, MaxBranchName))
+	return cmp.Or(
+		validateLine("a branch name", c.OlderName, MaxBranchName),
+		validateLine("a branch name", c.NewerName, MaxBranchName),
+	)
 }
 
+// writeComparison writes the fields of c. If it returns an error, the output is incomplete and must be discarded.
 func writeComparison(w *fieldWriter, c *Comparison) error {
-	list, listErr := encodeActions(c.Actions)
+	actions, actionsErr := encodeActions(c.Actions)
 	digest, digestErr := c.Digest.AppendBinary(nil)
-	w.putRecord(1, func(w *fieldWriter) { writeSettings(w, c.Config) })
-	w.putBytes(2, list)
-	w.putBytes(3, digest)
-	w.writeString(4, c.Recording)
-	w.writeBool(5, c.IsOlder)
-	w.writeString(6, c.OlderName)
-	w.writeString(7, c.NewerName)
+
+	w.putRecord(fieldComparisonConfig, func(w *fieldWriter) { writeSettings(w, c.Config) })
+	w.putBytes(fieldComparisonActions, actions)
+	w.putBytes(fieldComparisonDigest, digest)
+	w.writeString(fieldComparisonRecording, c.Recording)
+
+	w.writeBool(fieldComparisonIsOlder, c.IsOlder)
+	w.writeString(fieldComparisonOlderName, c.OlderName)
+	w.writeString(fieldComparisonNewerName, c.NewerName)
 	for _, shift := range c.Shifts {
-		w.putRecord(8, func(w *fieldWriter) {
-			w.writeUint(1, uint64(shift[0]))
-			w.writeUint(2, uint64(shift[1]))
+		w.putRecord(fieldComparisonShift, func(w *fieldWriter) {
+			w.writeUint(fieldShiftOlder, uint64(shift[0]))
+			w.writeUint(fieldShiftNewer, uint64(shift[1]))
 		})
 	}
-	w.writeBool(9, c.StoppedEarly)
-	w.writeBool(10, c.IsWhatIf)
-	w.writeBool(11, c.IsReplay)
-	w.writeUint(12, uint64(c.Skipped))
+	w.writeBool(fieldComparisonStoppedEarly, c.StoppedEarly)
+	w.writeBool(fieldComparisonIsWhatIf, c.IsWhatIf)
+	w.writeBool(fieldComparisonIsReplay, c.IsReplay)
+	w.writeUint(fieldComparisonSkipped, uint64(c.Skipped))
 	for _, r := range c.Redirects {
-		w.putRecord(13, func(w *fieldWriter) {
-			w.writeUint(1, uint64(r.Event))
-			w.writeUint(2, uint64(r.From))
-			w.writeUint(3, uint64(r.To))
+		w.putRecord(fieldComparisonRedirect, func(w *fieldWriter) {
+			w.writeUint(fieldRedirectEvent, uint64(r.Event))
+			w.writeUint(fieldRedirectFrom, uint64(r.From))
+			w.writeUint(fieldRedirectTo, uint64(r.To))
 		})
 	}
-	return errors.Join(validateOverrides(c.Config.Overrides), listErr, digestErr)
+
+	return errors.Join(validateOverrides(c.Config.Overrides), actionsErr, digestErr)
 }
 
+// readComparison stores the field f in c, or sets f.err. It leaves an unknown field for [forEachField] to report.
 func readComparison(f *fieldReader, c *Comparison) {
 	switch f.number {
-	case 1:
+	case fieldComparisonConfig:
 		f.readRecord(func(f *fieldReader) { readSettings(f, &c.Config) })
-	case 2:
-		if f.expectType(true); f.err == nil {
-			c.Actions, f.err = decodeActions(f.bytes)
+	case fieldComparisonActions:
+		actions := f.readBytes()
+		if f.err == nil {
+			c.Actions, f.err = decodeActions(actions)
 		}
-	case 3:
-		if f.expectType(true); f.err == nil {
-			f.err = c.Digest.UnmarshalBinary(f.bytes)
+	case fieldComparisonDigest:
+		digest := f.readBytes()
+		if f.err == nil {
+			f.err = c.Digest.UnmarshalBinary(digest)
 		}
-	case 4:
+	case fieldComparisonRecording:
 		c.Recording = f.readString()
-	case 5:
+	case fieldComparisonIsOlder:
 		c.IsOlder = f.readBool()
-	case 6:
+	case fieldComparisonOlderName:
 		c.OlderName = f.readString()
-	case 7:
+	case fieldComparisonNewerName:
 		c.NewerName = f.readString()
-	case 8:
+	case fieldComparisonShift:
 		f.repeats = true
 		c.Shifts = append(c.Shifts, readShift(f))
-	case 9:
+	case fieldComparisonStoppedEarly:
 		c.StoppedEarly = f.readBool()
-	case 10:
+	case fieldComparisonIsWhatIf:
 		c.IsWhatIf = f.readBool()
-	case 11:
+	case fieldComparisonIsReplay:
 		c.IsReplay = f.readBool()
-	case 12:
+	case fieldComparisonSkipped:
 		c.Skipped = int(f.readUintAtMost(MaxActions))
-	case 13:
+	case fieldComparisonRedirect:
 		f.repeats = true
 		c.Redirects = append(c.Redirects, readRedirect(f))
 	}
 }
 
+// readRedirect decodes the record in f as an element of [Comparison.Redirects].
 func readRedirect(f *fieldReader) (r api.Redirect) {
 	f.readRecord(func(f *fieldReader) {
 		switch f.number {
-		case 1:
+		case fieldRedirectEvent:
 			r.Event = int(f.readUintAtMost(math.MaxInt32))
-		case 2:
+		case fieldRedirectFrom:
 			r.From = raft.NodeID(f.readUintAtMost(raft.MaxNodes))
-		case 3:
+		case fieldRedirectTo:
 			r.To = raft.NodeID(f.readUintAtMost(raft.MaxNodes))
 		}
 	})
 	return r
 }
 
+// readShift decodes the record in f as an element of [Comparison.Shifts].
 func readShift(f *fieldReader) (shift [2]int) {
 	f.readRecord(func(f *fieldReader) {
-		if f.number <= 2 {
-			shift[f.number-1] = int(f.readUintAtMost(MaxActions))
+		switch f.number {
+		case fieldShiftOlder:
+			shift[0] = int(f.readUintAtMost(MaxActions))
+		case fieldShiftNewer:
+			shift[1] = int(f.readUintAtMost(MaxActions))
 		}
 	})
 	return shift

@@ -12,254 +12,279 @@ import (
 )
 
 // decodeFields decodes the uncompressed fields of a run. It returns an error if a field is
-// malformed or unknown.
+// malformed or unknown. In that case, r still holds the fields that were read before the error.
 func decodeFields(text []byte) (r Run, err error) {
-	var list []byte
+	var encodedActions []byte
 	rest, err := forEachField(text, func(f *fieldReader) {
 		switch f.number {
-		case 1:
+		case fieldRunBehaviorVersion:
 			r.BehaviorVersion = f.readString()
-		case 2:
+		case fieldRunConfig:
 			f.readRecord(func(f *fieldReader) { readSettings(f, &r.Config) })
-		case 3:
+		case fieldRunScenario:
 			r.Scenario = f.readString()
-		case 4:
+		case fieldRunSource:
 			r.Source = f.readString()
-		case 5:
+		case fieldRunCursor:
 			r.Cursor = int(f.readUintAtMost(math.MaxInt32))
-		case 6:
-			f.expectType(true)
-			list = f.bytes
-		case 7:
+		case fieldRunActions:
+			encodedActions = f.readBytes()
+		case fieldRunRecording:
 			r.Recording = f.readString()
-		case 8:
+		case fieldRunTitle:
 			r.Title = f.readString()
-		case 9:
+		case fieldRunNote:
 			r.Note = f.readString()
-		case 10:
+		case fieldRunView:
 			r.View = f.readString()
-		case 11:
+		case fieldRunComparison:
 			r.Comparison = &Comparison{Actions: []sim.Action{}}
 			f.readRecord(func(f *fieldReader) { readComparison(f, r.Comparison) })
 		}
 	})
-	if err == nil && len(rest) > 0 {
-		err = errors.New("unexpected data after the end of the run")
+	if err != nil {
+		return r, err
 	}
-	if err == nil {
-		r.Actions, err = decodeActions(list)
+	if len(rest) > 0 {
+		return r, errors.New("unexpected data after the end of the run")
 	}
+
+	r.Actions, err = decodeActions(encodedActions)
 	return r, err
 }
 
+// decodeActions is the inverse of [encodeActions].
 func decodeActions(b []byte) ([]sim.Action, error) {
 	actions := []sim.Action{}
-	var last trace.MessageID
+	var last trace.MessageID // Each message ID is relative to the previous one.
 	for len(b) > 0 {
 		if len(actions) == MaxActions {
 			return nil, fmt.Errorf("the run has more than %d actions, which is the limit for a link", MaxActions)
 		}
-		var a sim.Action
-		err := errTruncatedField
-		if verb, n := binary.Uvarint(b); n > 0 {
-			if a.Do, err = decodeEnum(verbCodes, verb); err == nil {
-				b, err = readAction(b[n:], &a, last)
-			}
-		}
+
+		a, rest, err := decodeAction(b, last)
 		if err != nil {
 			return nil, fmt.Errorf("action %d: %w", len(actions)+1, err)
 		}
+		actions = append(actions, a)
+		b = rest
 		if a.Message != 0 {
 			last = a.Message
 		}
-		actions = append(actions, a)
 	}
 	return actions, nil
 }
 
-// decodeEnum returns the value that has the given code in table n.
-func decodeEnum[T ~string](n codeTable[T], number uint64) (T, error) {
-	if number >= uint64(len(n)) {
-		return "", fmt.Errorf("unknown code %d: open the link with a newer raftplay", number)
+// decodeAction decodes the action at the start of b, and returns the remaining bytes. last is the most recent
+// message ID in earlier actions.
+func decodeAction(b []byte, last trace.MessageID) (a sim.Action, rest []byte, err error) {
+	verb, n := binary.Uvarint(b)
+	if n <= 0 {
+		return a, nil, errTruncatedField
 	}
-	return n[number], nil
+	if a.Do, err = decodeEnum(verbCodes, verb); err != nil {
+		return a, nil, err
+	}
+
+	// After is relative to Message, and fields may appear in any order, so both are resolved after the last field.
+	var messageDistance, afterDistance int64
+	rest, err = forEachField(b[n:], func(f *fieldReader) {
+		switch f.number {
+		case fieldActionMessage:
+			messageDistance = f.readInt64()
+		case fieldActionAfter:
+			afterDistance = f.readInt64()
+		default:
+			readActionField(f, &a)
+		}
+	})
+	if err != nil {
+		return a, nil, err
+	}
+
+	if a.Message, err = decodeMessageID(messageDistance, last); err != nil {
+		return a, nil, err
+	}
+	a.After, err = decodeMessageID(afterDistance, a.Message)
+	return a, rest, err
 }
 
-func readEnum[T ~string](f *fieldReader, n codeTable[T]) T {
-	w, err := decodeEnum(n, f.readUintAtMost(math.MaxUint64))
+// decodeEnum returns the value that has the given code in table.
+func decodeEnum[T ~string](table codeTable[T], code uint64) (T, error) {
+	if code >= uint64(len(table)) {
+		return "", fmt.Errorf("unknown code %d: open the link with a newer raftplay", code)
+	}
+	return table[code], nil
+}
+
+func readEnum[T ~string](f *fieldReader, table codeTable[T]) T {
+	value, err := decodeEnum(table, f.readUintAtMost(math.MaxUint64))
 	if f.err == nil {
 		f.err = err
 	}
-	return w
+	return value
 }
 
-// readAction decodes all fields of an action except its verb into a, and returns the remaining
-// bytes.
-func readAction(b []byte, a *sim.Action, last trace.MessageID) (rest []byte, err error) {
-	var message, after int64
-	rest, err = forEachField(b, func(f *fieldReader) {
-		switch f.number {
-		case 1:
-			a.Node = raft.NodeID(f.readUintAtMost(math.MaxUint8))
-		case 2:
-			a.To = raft.NodeID(f.readUintAtMost(math.MaxUint8))
-		case 3:
-			message = f.readInt64()
-		case 4:
-			after = f.readInt64()
-		case 5:
-			a.Ms = f.readInt64()
-		case 6:
-			a.Command = f.readString()
-		case 7:
-			a.Hold = readEnum(f, holdCodes)
-		case 8:
-			a.Keep = f.readBool()
-		case 9:
-			a.Groups = readGroups(f)
-		case 10:
-			a.Running = f.readBool()
-		case 11:
-			a.Network = &sim.NetworkSettings{}
-			f.readRecord(func(f *fieldReader) { readNetwork(f, a.Network) })
-		case 12:
-			a.Edit = &raft.Edit{}
-			f.readRecord(func(f *fieldReader) { readEdit(f, a.Edit) })
-		case 13:
-			a.Clear = readEnum(f, queueCodes)
-		case 14:
-			a.Policy = readEnum(f, policyCodes)
-		case 15:
-			a.Nodes = raft.NodeSet(f.readUintAtMost(math.MaxUint16))
-		case 16:
-			a.Until = &sim.StopCondition{}
-			f.readRecord(func(f *fieldReader) { readStopCondition(f, a.Until) })
-		case 17:
-			a.Count = f.readInt()
-		case 18:
-			a.Title = f.readString()
-		case 19:
-			a.Unrecorded = f.readBool()
-		case 20:
-			f.expectType(true)
-			a.Order = sim.Order{}
-			for _, id := range f.bytes {
-				a.Order = append(a.Order, raft.NodeID(id))
-			}
-		case 21:
-			a.Client = raft.NodeID(f.readUintAtMost(math.MaxUint8))
-		case 22:
-			a.Request = uint32(f.readUintAtMost(math.MaxUint32))
-		case 23:
-			a.FreezeClock = f.readBool()
-		case 40:
-			a.UpTo = raft.Index(f.readUintAtMost(math.MaxUint64))
-		case 24:
-			a.Overrides = &sim.NodeSettings{}
-			f.readRecord(func(f *fieldReader) { readOverride(f, new(raft.NodeID), a.Overrides) })
-		case 25:
-			var t sim.TimerSettings
-			f.readRecord(func(f *fieldReader) { readTimers(f, &t) })
-			a.Timers = &sim.TimerDurations{ElectionTimeout: t.ElectionTimeout, HeartbeatInterval: t.HeartbeatInterval}
+// readActionField stores the field f in a, or sets f.err. It handles every field of an action except the message IDs.
+func readActionField(f *fieldReader, a *sim.Action) {
+	switch f.number {
+	case fieldActionNode:
+		a.Node = raft.NodeID(f.readUintAtMost(math.MaxUint8))
+	case fieldActionTo:
+		a.To = raft.NodeID(f.readUintAtMost(math.MaxUint8))
+	case fieldActionMs:
+		a.Ms = f.readInt64()
+	case fieldActionCommand:
+		a.Command = f.readString()
+	case fieldActionHold:
+		a.Hold = readEnum(f, holdCodes)
+	case fieldActionKeep:
+		a.Keep = f.readBool()
+	case fieldActionGroups:
+		a.Groups = readGroups(f)
+	case fieldActionRunning:
+		a.Running = f.readBool()
+	case fieldActionNetwork:
+		a.Network = &sim.NetworkSettings{}
+		f.readRecord(func(f *fieldReader) { readNetwork(f, a.Network) })
+	case fieldActionEdit:
+		a.Edit = &raft.Edit{}
+		f.readRecord(func(f *fieldReader) { readEdit(f, a.Edit) })
+	case fieldActionClear:
+		a.Clear = readEnum(f, queueCodes)
+	case fieldActionPolicy:
+		a.Policy = readEnum(f, policyCodes)
+	case fieldActionNodes:
+		a.Nodes = raft.NodeSet(f.readUintAtMost(math.MaxUint16))
+	case fieldActionUntil:
+		a.Until = &sim.StopCondition{}
+		f.readRecord(func(f *fieldReader) { readStopCondition(f, a.Until) })
+	case fieldActionCount:
+		a.Count = f.readInt()
+	case fieldActionTitle:
+		a.Title = f.readString()
+	case fieldActionUnrecorded:
+		a.Unrecorded = f.readBool()
+	case fieldActionOrder:
+		a.Order = sim.Order{}
+		for _, id := range f.readBytes() {
+			a.Order = append(a.Order, raft.NodeID(id))
 		}
-	})
-	if err == nil {
-		a.Message, err = decodeMessageID(message, last)
+	case fieldActionClient:
+		a.Client = raft.NodeID(f.readUintAtMost(math.MaxUint8))
+	case fieldActionRequest:
+		a.Request = uint32(f.readUintAtMost(math.MaxUint32))
+	case fieldActionFreezeClock:
+		a.FreezeClock = f.readBool()
+	case fieldActionUpTo:
+		a.UpTo = raft.Index(f.readUintAtMost(math.MaxUint64))
+	case fieldActionOverrides:
+		a.Overrides = &sim.NodeSettings{}
+		var unusedID raft.NodeID // The action itself names the node.
+		f.readRecord(func(f *fieldReader) { readOverride(f, &unusedID, a.Overrides) })
+	case fieldActionTimers:
+		var t sim.TimerSettings
+		f.readRecord(func(f *fieldReader) { readTimers(f, &t) })
+		a.Timers = &sim.TimerDurations{ElectionTimeout: t.ElectionTimeout, HeartbeatInterval: t.HeartbeatInterval}
 	}
-	if err == nil {
-		a.After, err = decodeMessageID(after, a.Message)
-	}
-	return rest, err
 }
 
+// readGroups decodes the groups of a partition, each of which is a uvarint. It sets f.err if one is malformed.
 func readGroups(f *fieldReader) (groups []raft.NodeSet) {
-	f.expectType(true)
-	for b := f.bytes; len(b) > 0; {
+	for b := f.readBytes(); len(b) > 0; {
 		group, n := binary.Uvarint(b)
 		if n <= 0 || group > math.MaxUint16 {
 			f.err = errTruncatedField
 			return nil
 		}
-		groups, b = append(groups, raft.NodeSet(group)), b[n:]
+		groups = append(groups, raft.NodeSet(group))
+		b = b[n:]
 	}
 	return groups
 }
 
-func readStopCondition(f *fieldReader, u *sim.StopCondition) {
+// readStopCondition stores the field f in until, or sets f.err.
+func readStopCondition(f *fieldReader, until *sim.StopCondition) {
 	switch f.number {
-	case 1:
-		u.When = readEnum(f, conditionCodes)
-	case 2:
-		u.Node = raft.NodeID(f.readUintAtMost(math.MaxUint8))
-	case 3:
-		u.AllNodes = f.readBool()
-	case 4:
-		u.Index = raft.Index(f.readUintAtMost(math.MaxUint64))
-	case 5:
-		u.Type = raft.MessageType(f.readUintAtMost(math.MaxUint8))
-	case 6:
-		u.Ms = f.readInt64()
+	case fieldUntilWhen:
+		until.When = readEnum(f, conditionCodes)
+	case fieldUntilNode:
+		until.Node = raft.NodeID(f.readUintAtMost(math.MaxUint8))
+	case fieldUntilAllNodes:
+		until.AllNodes = f.readBool()
+	case fieldUntilIndex:
+		until.Index = raft.Index(f.readUintAtMost(math.MaxUint64))
+	case fieldUntilType:
+		until.Type = raft.MessageType(f.readUintAtMost(math.MaxUint8))
+	case fieldUntilMs:
+		until.Ms = f.readInt64()
 	}
 }
 
+// readEdit stores the field f in e, which is a manual edit of a node's state, or sets f.err.
 func readEdit(f *fieldReader, e *raft.Edit) {
 	switch f.number {
-	case 1:
+	case fieldEditTerm:
 		term := raft.Term(f.readUintAtMost(math.MaxUint32))
 		e.Term = &term
-	case 2:
+	case fieldEditVote:
 		vote := raft.NodeID(f.readUintAtMost(math.MaxUint8))
 		e.Vote = &vote
-	case 3:
+	case fieldEditTruncateFrom:
 		e.TruncateFrom = raft.Index(f.readUintAtMost(math.MaxUint64))
-	case 4:
-		var entry raft.EditedEntry
+	case fieldEditAppend:
 		f.repeats = true
-		f.readRecord(func(f *fieldReader) {
-			switch f.number {
-			case 1:
-				entry.Term = raft.Term(f.readUintAtMost(math.MaxUint32))
-			case 2:
-				entry.Command = f.readString()
-			}
-		})
-		e.Append = append(e.Append, entry)
-	case 5:
+		e.Append = append(e.Append, readEditedEntry(f))
+	case fieldEditCommit:
 		e.Commit = raft.Index(f.readUintAtMost(math.MaxUint64))
 	}
 }
 
+// readEditedEntry decodes the record in f as a log entry that a manual edit appends.
+func readEditedEntry(f *fieldReader) (entry raft.EditedEntry) {
+	f.readRecord(func(f *fieldReader) {
+		switch f.number {
+		case fieldEntryTerm:
+			entry.Term = raft.Term(f.readUintAtMost(math.MaxUint32))
+		case fieldEntryCommand:
+			entry.Command = f.readString()
+		}
+	})
+	return entry
+}
+
+// readSettings stores the field f in s, or sets f.err. It leaves an unknown field for [forEachField] to report.
 func readSettings(f *fieldReader, s *sim.Settings) {
 	switch f.number {
-	case 1:
+	case fieldSettingsProfile:
 		s.Profile = f.readString()
-	case 2, 3:
+	case fieldRuleEnabled, fieldRuleDisabled:
 		readRule(f, &s.Rules)
-	case 4:
+	case fieldSettingsNodes:
 		s.Nodes = readIntPointer(f)
-	case 5, 13, 14, 15, 17, 30:
-		readParam(f, paramFields, &s.Params)
-	case 6:
+	case fieldSettingsSendMode:
 		s.SendMode = f.readString()
-	case 7:
+	case fieldSettingsSeed:
 		seed := f.readUintAtMost(math.MaxUint64)
 		s.Seed = &seed
-	case 8:
+	case fieldSettingsTimers:
 		s.Timers = &sim.TimerSettings{}
 		f.readRecord(func(f *fieldReader) { readTimers(f, s.Timers) })
-	case 9:
+	case fieldSettingsNetwork:
 		s.Network = &sim.NetworkSettings{}
 		f.readRecord(func(f *fieldReader) { readNetwork(f, s.Network) })
-	case 10:
+	case fieldSettingsImplementation:
 		s.Implementation = f.readString()
-	case 11:
+	case fieldSettingsOverride:
 		readNodeOverride(f, &s.Overrides)
-	case 12:
+	case fieldSettingsClients:
 		s.Clients = &sim.ClientSettings{}
 		f.readRecord(func(f *fieldReader) { readClients(f, s.Clients) })
-	case 16:
+	case fieldSettingsDisk:
 		s.Disk = &sim.DiskSettings{}
 		f.readRecord(func(f *fieldReader) { readDisk(f, s.Disk) })
+	default:
+		readParam(f, paramFields, &s.Params)
 	}
 }
 
@@ -281,31 +306,32 @@ func readRangeBound(f *fieldReader, span **[2]int64, i int) {
 	(*span)[i] = f.readInt64()
 }
 
+// readTimers stores the field f in t, or sets f.err.
 func readTimers(f *fieldReader, t *sim.TimerSettings) {
 	switch f.number {
-	case 1:
+	case fieldTimersMode:
 		t.Mode = f.readString()
-	case 2:
+	case fieldTimersElectionMin:
 		readRangeBound(f, &t.ElectionTimeout, 0)
-	case 3:
+	case fieldTimersElectionMax:
 		readRangeBound(f, &t.ElectionTimeout, 1)
-	case 4:
-		v := f.readInt64()
-		t.HeartbeatInterval = &v
+	case fieldTimersHeartbeat:
+		t.HeartbeatInterval = new(f.readInt64())
 	}
 }
 
+// readNetwork stores the field f in n, or sets f.err.
 func readNetwork(f *fieldReader, n *sim.NetworkSettings) {
 	switch f.number {
-	case 1:
+	case fieldNetworkLatencyMin:
 		readRangeBound(f, &n.Latency, 0)
-	case 2:
+	case fieldNetworkLatencyMax:
 		readRangeBound(f, &n.Latency, 1)
-	case 3:
+	case fieldNetworkLoss:
 		n.LossPercent = new(sim.PercentOf(f.readInt()))
-	case 4:
+	case fieldNetworkDuplicate:
 		n.DuplicatePercent = new(sim.PercentOf(f.readInt()))
-	case 5:
+	case fieldNetworkReorder:
 		n.Reorder = readBoolPointer(f)
 	}
 }

@@ -16,15 +16,20 @@ import (
 type codeTable[T ~string] []T
 
 var (
-	verbCodes = codeTable[sim.Verb]{"", sim.Deliver, sim.Send, sim.Drop, sim.Delay, sim.Release, sim.Duplicate, sim.Reorder, sim.Timeout,
-		sim.Campaign, sim.Heartbeat, sim.Request, sim.Crash, sim.Restart, sim.Wipe, sim.Isolate, sim.Rejoin, sim.Partition, sim.Heal,
+	verbCodes = codeTable[sim.Verb]{
+		"", sim.Deliver, sim.Send, sim.Drop, sim.Delay, sim.Release, sim.Duplicate, sim.Reorder, sim.Timeout,
+		sim.Campaign, sim.Heartbeat, sim.Request, sim.Crash, sim.Restart, sim.Wipe,
+		sim.Isolate, sim.Rejoin, sim.Partition, sim.Heal,
 		sim.CutLink, sim.ReconnectLink, sim.SetTimers, sim.SetNetwork, sim.EditNode, sim.RunPolicy, sim.BeginSection,
 		sim.StepDown, sim.Retry, sim.Abandon, sim.Pause, sim.Resume, sim.Override,
-		sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave, sim.ForceConfiguration, sim.Tick}
+		sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave, sim.ForceConfiguration, sim.Tick,
+	}
 	holdCodes      = codeTable[sim.HoldMode]{sim.HoldNone, sim.HoldRequest, sim.HoldResponse, sim.HoldBoth}
 	queueCodes     = codeTable[sim.Queues]{sim.NoQueue, sim.InboxOnly, sim.OutboxOnly, sim.BothQueues}
 	policyCodes    = codeTable[sim.Policy]{"", sim.Drain, sim.RoundRobin, sim.Timed, sim.Random}
-	conditionCodes = codeTable[sim.Condition]{"", sim.Elected, sim.Committed, sim.Applied, sim.Sent, sim.Handled, sim.Responded, sim.Elapsed}
+	conditionCodes = codeTable[sim.Condition]{
+		"", sim.Elected, sim.Committed, sim.Applied, sim.Sent, sim.Handled, sim.Responded, sim.Elapsed,
+	}
 )
 
 // encode returns the code of value, or an error if the table does not contain it.
@@ -38,28 +43,31 @@ func (n codeTable[T]) encode(value T) (uint64, error) {
 
 // encodeFields returns the uncompressed fields of the run, without its digest.
 func (r Run) encodeFields() ([]byte, error) {
+	actions, actionsErr := encodeActions(r.Actions)
+
 	var w fieldWriter
-	w.writeString(1, r.BehaviorVersion)
-	w.putRecord(2, func(w *fieldWriter) { writeSettings(w, r.Config) })
-	w.writeString(3, r.Scenario)
-	w.writeString(4, r.Source)
-	w.writeUint(5, uint64(r.Cursor))
-	list, err := encodeActions(r.Actions)
-	w.putBytes(6, list)
-	w.writeString(7, r.Recording)
-	w.writeString(8, r.Title)
-	w.writeString(9, r.Note)
-	w.writeString(10, r.View)
+	w.writeString(fieldRunBehaviorVersion, r.BehaviorVersion)
+	w.putRecord(fieldRunConfig, func(w *fieldWriter) { writeSettings(w, r.Config) })
+	w.writeString(fieldRunScenario, r.Scenario)
+	w.writeString(fieldRunSource, r.Source)
+	w.writeUint(fieldRunCursor, uint64(r.Cursor))
+	w.putBytes(fieldRunActions, actions)
+	w.writeString(fieldRunRecording, r.Recording)
+	w.writeString(fieldRunTitle, r.Title)
+	w.writeString(fieldRunNote, r.Note)
+	w.writeString(fieldRunView, r.View)
+
+	var comparisonErr error
 	if r.Comparison != nil {
-		w.putRecord(11, func(w *fieldWriter) { err = errors.Join(err, writeComparison(w, r.Comparison)) })
+		w.putRecord(fieldRunComparison, func(w *fieldWriter) { comparisonErr = writeComparison(w, r.Comparison) })
 	}
-	return w.buf, errors.Join(validateOverrides(r.Config.Overrides), err)
+	return w.buf, errors.Join(validateOverrides(r.Config.Overrides), actionsErr, comparisonErr)
 }
 
 // encodeActions encodes each action as its verb code, its other fields and a zero byte.
 func encodeActions(actions []sim.Action) ([]byte, error) {
 	var w fieldWriter
-	var last trace.MessageID
+	var last trace.MessageID // Each message ID is relative to the previous one.
 	for i := range actions {
 		verb, err := verbCodes.encode(actions[i].Do)
 		if err == nil {
@@ -70,6 +78,7 @@ func encodeActions(actions []sim.Action) ([]byte, error) {
 			return nil, fmt.Errorf("action %d: %w", i+1, err)
 		}
 		w.buf = append(w.buf, 0)
+
 		if actions[i].Message != 0 {
 			last = actions[i].Message
 		}
@@ -78,74 +87,85 @@ func encodeActions(actions []sim.Action) ([]byte, error) {
 }
 
 // writeAction writes all fields of a except its verb. The last parameter is the most recent message
-// ID in earlier actions.
+// ID in earlier actions. It returns an error if an enum value has no code, and the output must then be discarded.
 func writeAction(w *fieldWriter, a *sim.Action, last trace.MessageID) error {
-	hold, err1 := holdCodes.encode(a.Hold)
-	clear, err2 := queueCodes.encode(a.Clear)
-	policy, err3 := policyCodes.encode(a.Policy)
-	w.writeUint(1, uint64(a.Node))
-	w.writeUint(2, uint64(a.To))
-	w.writeSigned(3, encodeMessageID(a.Message, last))
-	w.writeSigned(4, encodeMessageID(a.After, a.Message))
-	w.writeSigned(5, a.Ms)
-	w.writeString(6, a.Command)
-	w.writeUint(7, hold)
-	w.writeBool(8, a.Keep)
+	hold, holdErr := holdCodes.encode(a.Hold)
+	queues, queuesErr := queueCodes.encode(a.Clear)
+	policy, policyErr := policyCodes.encode(a.Policy)
+
+	w.writeUint(fieldActionNode, uint64(a.Node))
+	w.writeUint(fieldActionTo, uint64(a.To))
+	w.writeSigned(fieldActionMessage, encodeMessageID(a.Message, last))
+	w.writeSigned(fieldActionAfter, encodeMessageID(a.After, a.Message))
+	w.writeSigned(fieldActionMs, a.Ms)
+	w.writeString(fieldActionCommand, a.Command)
+	w.writeUint(fieldActionHold, hold)
+	w.writeBool(fieldActionKeep, a.Keep)
+
 	if len(a.Groups) > 0 {
-		w.putRecord(9, func(w *fieldWriter) {
-			for _, group := range a.Groups {
-				w.buf = binary.AppendUvarint(w.buf, uint64(group))
-			}
-		})
+		w.putRecord(fieldActionGroups, func(w *fieldWriter) { writeGroups(w, a.Groups) })
 	}
-	w.writeBool(10, a.Running)
+	w.writeBool(fieldActionRunning, a.Running)
 	if a.Network != nil {
-		w.putRecord(11, func(w *fieldWriter) { writeNetwork(w, a.Network) })
+		w.putRecord(fieldActionNetwork, func(w *fieldWriter) { writeNetwork(w, a.Network) })
 	}
 	if a.Edit != nil {
-		w.putRecord(12, func(w *fieldWriter) { writeEdit(w, a.Edit) })
+		w.putRecord(fieldActionEdit, func(w *fieldWriter) { writeEdit(w, a.Edit) })
 	}
-	w.writeUint(13, clear)
-	w.writeUint(14, policy)
-	w.writeUint(15, uint64(a.Nodes))
-	var err4 error
+	w.writeUint(fieldActionClear, queues)
+
+	w.writeUint(fieldActionPolicy, policy)
+	w.writeUint(fieldActionNodes, uint64(a.Nodes))
+	var untilErr error
 	if a.Until != nil {
-		w.putRecord(16, func(w *fieldWriter) { err4 = writeStopCondition(w, a.Until) })
+		w.putRecord(fieldActionUntil, func(w *fieldWriter) { untilErr = writeStopCondition(w, a.Until) })
 	}
-	w.writeSigned(17, int64(a.Count))
-	w.writeString(18, a.Title)
-	w.writeBool(19, a.Unrecorded)
-	w.writeUint(21, uint64(a.Client))
-	w.writeUint(22, uint64(a.Request))
-	w.writeBool(23, a.FreezeClock)
-	w.writeUint(40, uint64(a.UpTo))
+	w.writeSigned(fieldActionCount, int64(a.Count))
+
+	w.writeString(fieldActionTitle, a.Title)
+	w.writeBool(fieldActionUnrecorded, a.Unrecorded)
+	w.writeUint(fieldActionClient, uint64(a.Client))
+	w.writeUint(fieldActionRequest, uint64(a.Request))
+	w.writeBool(fieldActionFreezeClock, a.FreezeClock)
+	w.writeUint(fieldActionUpTo, uint64(a.UpTo))
+
 	if a.Overrides != nil {
-		w.putRecord(24, func(w *fieldWriter) { writeOverride(w, raft.None, a.Overrides) })
+		w.putRecord(fieldActionOverrides, func(w *fieldWriter) { writeOverride(w, raft.None, a.Overrides) })
 	}
 	if t := a.Timers; t != nil {
-		w.putRecord(25, func(w *fieldWriter) {
-			putRange(w, 2, t.ElectionTimeout)
-			putInt(w, 4, t.HeartbeatInterval)
-		})
+		timers := sim.TimerSettings{ElectionTimeout: t.ElectionTimeout, HeartbeatInterval: t.HeartbeatInterval}
+		w.putRecord(fieldActionTimers, func(w *fieldWriter) { writeTimers(w, &timers) })
 	}
 	if a.Order != nil {
-		w.putRecord(20, func(w *fieldWriter) {
-			for _, id := range a.Order {
-				w.buf = append(w.buf, byte(id))
-			}
-		})
+		w.putRecord(fieldActionOrder, func(w *fieldWriter) { writeOrder(w, a.Order) })
 	}
-	return errors.Join(err1, err2, err3, err4)
+
+	return errors.Join(holdErr, queuesErr, policyErr, untilErr)
 }
 
-func writeStopCondition(w *fieldWriter, u *sim.StopCondition) error {
-	when, err := conditionCodes.encode(u.When)
-	w.writeUint(1, when)
-	w.writeUint(2, uint64(u.Node))
-	w.writeBool(3, u.AllNodes)
-	w.writeUint(4, uint64(u.Index))
-	w.writeUint(5, uint64(u.Type))
-	w.writeSigned(6, u.Ms)
+// writeGroups writes each group of a partition as a uvarint without a tag.
+func writeGroups(w *fieldWriter, groups []raft.NodeSet) {
+	for _, group := range groups {
+		w.buf = binary.AppendUvarint(w.buf, uint64(group))
+	}
+}
+
+// writeOrder writes each node ID as one byte without a tag.
+func writeOrder(w *fieldWriter, order sim.Order) {
+	for _, id := range order {
+		w.buf = append(w.buf, byte(id))
+	}
+}
+
+// writeStopCondition writes the fields of until. It returns an error if until.When has no code.
+func writeStopCondition(w *fieldWriter, until *sim.StopCondition) error {
+	when, err := conditionCodes.encode(until.When)
+	w.writeUint(fieldUntilWhen, when)
+	w.writeUint(fieldUntilNode, uint64(until.Node))
+	w.writeBool(fieldUntilAllNodes, until.AllNodes)
+	w.writeUint(fieldUntilIndex, uint64(until.Index))
+	w.writeUint(fieldUntilType, uint64(until.Type))
+	w.writeSigned(fieldUntilMs, until.Ms)
 	return err
 }
 
@@ -153,59 +173,65 @@ func writeStopCondition(w *fieldWriter, u *sim.StopCondition) error {
 // because an omitted field means that the edit leaves the value unchanged.
 func writeEdit(w *fieldWriter, e *raft.Edit) {
 	if e.Term != nil {
-		w.putUint(1, uint64(*e.Term))
+		w.putUint(fieldEditTerm, uint64(*e.Term))
 	}
 	if e.Vote != nil {
-		w.putUint(2, uint64(*e.Vote))
+		w.putUint(fieldEditVote, uint64(*e.Vote))
 	}
-	w.writeUint(3, uint64(e.TruncateFrom))
+	w.writeUint(fieldEditTruncateFrom, uint64(e.TruncateFrom))
 	for _, entry := range e.Append {
-		w.putRecord(4, func(w *fieldWriter) {
-			w.writeUint(1, uint64(entry.Term))
-			w.writeString(2, entry.Command)
+		w.putRecord(fieldEditAppend, func(w *fieldWriter) {
+			w.writeUint(fieldEntryTerm, uint64(entry.Term))
+			w.writeString(fieldEntryCommand, entry.Command)
 		})
 	}
-	w.writeUint(5, uint64(e.Commit))
+	w.writeUint(fieldEditCommit, uint64(e.Commit))
 }
 
 // writeSettings writes the settings that are not nil, including those whose value is 0.
 func writeSettings(w *fieldWriter, s sim.Settings) {
-	w.writeString(1, s.Profile)
+	w.writeString(fieldSettingsProfile, s.Profile)
 	writeRules(w, s.Rules)
-	putInt(w, 4, s.Nodes)
+	putInt(w, fieldSettingsNodes, s.Nodes)
 	writeParams(w, paramFields, &s.Params)
-	w.writeString(6, s.SendMode)
+	w.writeString(fieldSettingsSendMode, s.SendMode)
 	if s.Seed != nil {
-		w.putUint(7, *s.Seed)
+		w.putUint(fieldSettingsSeed, *s.Seed)
 	}
-	if t := s.Timers; t != nil {
-		w.putRecord(8, func(w *fieldWriter) {
-			w.writeString(1, t.Mode)
-			putRange(w, 2, t.ElectionTimeout)
-			putInt(w, 4, t.HeartbeatInterval)
-		})
+
+	if s.Timers != nil {
+		w.putRecord(fieldSettingsTimers, func(w *fieldWriter) { writeTimers(w, s.Timers) })
 	}
 	if s.Network != nil {
-		w.putRecord(9, func(w *fieldWriter) { writeNetwork(w, s.Network) })
+		w.putRecord(fieldSettingsNetwork, func(w *fieldWriter) { writeNetwork(w, s.Network) })
 	}
-	w.writeString(10, s.Implementation)
-	writeOverrides(w, 11, s.Overrides)
+
+	w.writeString(fieldSettingsImplementation, s.Implementation)
+	writeOverrides(w, fieldSettingsOverride, s.Overrides)
 	if s.Clients != nil {
-		w.putRecord(12, func(w *fieldWriter) { writeClients(w, s.Clients) })
+		w.putRecord(fieldSettingsClients, func(w *fieldWriter) { writeClients(w, s.Clients) })
 	}
-	if d := s.Disk; d != nil {
-		w.putRecord(16, func(w *fieldWriter) {
-			w.writeString(1, d.Mode)
-			putRange(w, 2, d.Latency)
-		})
+	if s.Disk != nil {
+		w.putRecord(fieldSettingsDisk, func(w *fieldWriter) { writeDisk(w, s.Disk) })
 	}
 }
 
+func writeTimers(w *fieldWriter, t *sim.TimerSettings) {
+	w.writeString(fieldTimersMode, t.Mode)
+	putRange(w, fieldTimersElectionMin, t.ElectionTimeout)
+	putInt(w, fieldTimersHeartbeat, t.HeartbeatInterval)
+}
+
+func writeDisk(w *fieldWriter, d *sim.DiskSettings) {
+	w.writeString(fieldDiskMode, d.Mode)
+	putRange(w, fieldDiskLatencyMin, d.Latency)
+}
+
 func writeNetwork(w *fieldWriter, n *sim.NetworkSettings) {
-	putRange(w, 1, n.Latency)
-	putPercent(w, 3, n.LossPercent)
-	putPercent(w, 4, n.DuplicatePercent)
-	putBool(w, 5, n.Reorder)
+	putRange(w, fieldNetworkLatencyMin, n.Latency)
+	putPercent(w, fieldNetworkLoss, n.LossPercent)
+	putPercent(w, fieldNetworkDuplicate, n.DuplicatePercent)
+	putBool(w, fieldNetworkReorder, n.Reorder)
 }
 
 // putPercent writes p in thousandths, unless it is nil.
@@ -221,12 +247,14 @@ func putInt[T int | int64](w *fieldWriter, number uint64, v *T) {
 	}
 }
 
+// putBool writes on as 1 or 0, unless it is nil.
 func putBool(w *fieldWriter, number uint64, on *bool) {
-	switch {
-	case on == nil:
-	case *on:
+	if on == nil {
+		return
+	}
+	if *on {
 		w.putUint(number, 1)
-	default:
+	} else {
 		w.putUint(number, 0)
 	}
 }

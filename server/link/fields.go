@@ -71,29 +71,37 @@ func nextField(b []byte) (f field, rest []byte, err error) {
 		return f, nil, errTruncatedField
 	}
 	b = b[n:]
-	f.number, f.isBytes = tag>>1, tag&1 == 1
+
+	// The tag is twice the field number, plus 1 if the value is a byte string.
+	f.number = tag >> 1
+	f.isBytes = tag&1 == 1
 	if f.number == 0 {
 		return f, b, nil
 	}
-	if f.value, n = binary.Uvarint(b); n <= 0 {
+
+	f.value, n = binary.Uvarint(b)
+	if n <= 0 {
 		return f, nil, errTruncatedField
 	}
 	b = b[n:]
 	if !f.isBytes {
 		return f, b, nil
 	}
-	if f.value > uint64(len(b)) {
+
+	length := f.value
+	if length > uint64(len(b)) {
 		return f, nil, errTruncatedField
 	}
-	f.bytes = b[:f.value]
-	return f, b[f.value:], nil
+	f.bytes = b[:length]
+	return f, b[length:], nil
 }
 
 // forEachField calls visit for each field in b, up to the end or a terminator, and returns the
 // remaining bytes. It returns an error if visit does not read a field, or if a field repeats
 // unexpectedly.
 func forEachField(b []byte, visit func(f *fieldReader)) (rest []byte, err error) {
-	var seen uint64
+	const maxFieldNumber = 63
+	var seen uint64 // Bit n is set once field n has been read.
 	for len(b) > 0 {
 		var f field
 		if f, b, err = nextField(b); err != nil {
@@ -102,12 +110,13 @@ func forEachField(b []byte, visit func(f *fieldReader)) (rest []byte, err error)
 		if f.number == 0 {
 			return b, nil
 		}
+
 		r := fieldReader{field: f}
 		visit(&r)
 		switch {
 		case r.err != nil:
 			return nil, r.err
-		case f.number > 63 || !r.known:
+		case f.number > maxFieldNumber || !r.known:
 			return nil, fmt.Errorf("unknown field %d: open the link with a newer raftplay", f.number)
 		case seen&(1<<f.number) != 0 && !r.repeats:
 			return nil, fmt.Errorf("field %d appears twice", f.number)
@@ -159,6 +168,12 @@ func (r *fieldReader) readInt() int {
 
 func (r *fieldReader) readBool() bool { return r.readUintAtMost(1) == 1 }
 
+// readBytes returns the field as a byte string and records an error if it is an integer.
+func (r *fieldReader) readBytes() []byte {
+	r.expectType(true)
+	return r.bytes
+}
+
 func (r *fieldReader) readString() string {
 	r.expectType(true)
 	if !utf8.Valid(r.bytes) && r.err == nil {
@@ -169,8 +184,7 @@ func (r *fieldReader) readString() string {
 
 // readRecord calls visit for each field nested in this field.
 func (r *fieldReader) readRecord(visit func(f *fieldReader)) {
-	r.expectType(true)
-	rest, err := forEachField(r.bytes, visit)
+	rest, err := forEachField(r.readBytes(), visit)
 	if err == nil && len(rest) > 0 {
 		err = errTruncatedField
 	}

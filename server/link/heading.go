@@ -26,7 +26,10 @@ type Heading struct {
 
 // Validate returns an error if a part of h is too long or is not safe to show to other users.
 func (h Heading) Validate() error {
-	if err := cmp.Or(validateLine("the title", h.Title, MaxTitle), validateLine("the note", h.Note, MaxNote)); err != nil {
+	if err := validateLine("the title", h.Title, MaxTitle); err != nil {
+		return err
+	}
+	if err := validateLine("the note", h.Note, MaxNote); err != nil {
 		return err
 	}
 	if len(h.Title) > sim.MaxTitle { // The title must also fit in an exported scenario.

@@ -2,6 +2,7 @@ package link
 
 import (
 	"fmt"
+	"math"
 
 	"raftplay/raft/trace"
 )
@@ -28,9 +29,9 @@ func decodeMessageID(distance int64, last trace.MessageID) (trace.MessageID, err
 	}
 	id := int64(last) + distance
 	if distance < 0 {
-		id++
+		id++ // The encoder subtracted 1, because 0 stands for no message.
 	}
-	if id < 1 || id > 1<<32-1 {
+	if id < 1 || id > math.MaxUint32 {
 		return 0, fmt.Errorf("invalid message ID m%d", id)
 	}
 	return trace.MessageID(id), nil

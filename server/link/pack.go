@@ -20,10 +20,14 @@ import (
 
 // These are the size limits of a link. The two branches of a comparison count toward them together.
 const (
-	MaxSize    = budget.MaxRunBytes   // MaxSize limits the uncompressed run, in bytes.
-	MaxActions = lang.MaxSteps        // MaxActions equals the limit on the steps of a scenario.
-	MaxPayload = budget.MaxLinkLength // MaxPayload limits the payload, in characters. It allows for incompressible runs.
-	MaxView    = 500                  // MaxView limits [Run.View], in bytes.
+	// MaxSize limits the uncompressed run, in bytes.
+	MaxSize = budget.MaxRunBytes
+	// MaxActions equals the limit on the steps of a scenario.
+	MaxActions = lang.MaxSteps
+	// MaxPayload limits the payload, in characters. It allows for incompressible runs.
+	MaxPayload = budget.MaxLinkLength
+	// MaxView limits [Run.View], in bytes.
+	MaxView = 500
 )
 
 // Format is the link format that [Run.Pack] writes and [Unpack] reads. It is the first character of
@@ -42,13 +46,15 @@ func (r Run) Pack() (string, error) {
 	if err := r.validateDisplay(); err != nil {
 		return "", err
 	}
-	text, err := r.encodeFields()
+
+	fields, err := r.encodeFields()
 	if err != nil {
 		return "", fmt.Errorf("cannot pack the run: %w", err)
 	}
-	if len(text) > MaxSize {
-		return "", r.tooLongError("takes %d bytes", len(text), MaxSize)
+	if len(fields) > MaxSize {
+		return "", r.tooLongError("takes %d bytes", len(fields), MaxSize)
 	}
+
 	if r.Digest == nil {
 		return "", errors.New("cannot pack the run: it has no digest")
 	}
@@ -56,35 +62,48 @@ func (r Run) Pack() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	b := make([]byte, crc32.Size)
-	b = append(binary.AppendUvarint(b, uint64(len(digest))), digest...)
-	if b, err = deflate(b, text); err != nil {
+	return encodePayload(digest, fields)
+}
+
+// encodePayload assembles a payload in the format that the package comment describes.
+func encodePayload(digest, fields []byte) (string, error) {
+	b := make([]byte, crc32.Size) // The checksum covers all following bytes, so it is filled in last.
+	b = binary.AppendUvarint(b, uint64(len(digest)))
+	b = append(b, digest...)
+	b, err := deflate(b, fields)
+	if err != nil {
 		return "", err
 	}
+
 	binary.BigEndian.PutUint32(b, crc32.ChecksumIEEE(b[crc32.Size:]))
 	return string(Format) + base64url.EncodeToString(b), nil
 }
 
 // deflate compresses text and appends the result to b.
 func deflate(b, text []byte) ([]byte, error) {
-	to := bytes.NewBuffer(b)
-	z, err := flate.NewWriter(to, flate.BestCompression)
-	if err == nil {
-		_, err = z.Write(text)
+	buf := bytes.NewBuffer(b)
+	compressor, err := flate.NewWriter(buf, flate.BestCompression)
+	if err != nil {
+		return nil, err
 	}
-	if err == nil {
-		err = z.Close()
+	if _, err := compressor.Write(text); err != nil {
+		return nil, err
 	}
-	return to.Bytes(), err
+	if err := compressor.Close(); err != nil {
+		return nil, err
+	}
+	return buf.Bytes(), nil
 }
 
 // tooLongError returns the error for a run that exceeds a limit. The format describes the size and
 // contains one %d.
 func (r Run) tooLongError(format string, size, limit int) error {
 	if r.Comparison != nil {
-		return fmt.Errorf("the comparison "+format+", but the limit for a link is %d: close it and share one branch", size, limit)
+		return fmt.Errorf("the comparison "+format+", but the limit for a link is %d: close it and share one branch",
+			size, limit)
 	}
-	return fmt.Errorf("the run "+format+", but the limit for a link is %d: move the cursor back and share an earlier part", size, limit)
+	return fmt.Errorf("the run "+format+", but the limit for a link is %d: "+
+		"move the cursor back and share an earlier part", size, limit)
 }
 
 // versionPattern matches a well-formed behavior version. Unpack validates the version because it
@@ -108,26 +127,36 @@ func Unpack(payload string) (Run, error) {
 	if err := checkFormat(payload); err != nil {
 		return Run{}, err
 	}
-	b, err := base64url.DecodeString(payload[1:])
+	b, err := base64url.DecodeString(payload[1:]) // The first character is the format.
 	if err != nil {
 		return Run{}, errIncomplete
 	}
+
 	r, err := decodePayload(b)
-	if err == nil {
-		err = r.validate()
+	if err != nil {
+		return Run{}, explainUnpackError(err, r.BehaviorVersion)
 	}
+	if err := r.validate(); err != nil {
+		return Run{}, explainUnpackError(err, r.BehaviorVersion)
+	}
+	return r, nil
+}
+
+// explainUnpackError turns an error from decoding or validating a run into a message for users. version is the
+// link's behavior version, which may be missing or malformed.
+func explainUnpackError(err error, version string) error {
 	var payloadErr payloadError
-	switch {
-	case err == nil:
-		return r, nil
-	case errors.As(err, &payloadErr):
-		return Run{}, payloadErr
-	case versionPattern.MatchString(r.BehaviorVersion) && r.BehaviorVersion != sim.LatestVersion().Version:
-		return Run{}, fmt.Errorf("this run was created with behavior version %s, "+
-			"which this program (behavior version %s) cannot read: open it with the raftplay that created it (%.300w)",
-			r.BehaviorVersion, sim.LatestVersion().Version, err)
+	if errors.As(err, &payloadErr) {
+		return payloadErr
 	}
-	return Run{}, fmt.Errorf("the link does not contain a valid run: %.300w", err)
+
+	latest := sim.LatestVersion().Version
+	if versionPattern.MatchString(version) && version != latest {
+		return fmt.Errorf("this run was created with behavior version %s, "+
+			"which this program (behavior version %s) cannot read: open it with the raftplay that created it (%.300w)",
+			version, latest, err)
+	}
+	return fmt.Errorf("the link does not contain a valid run: %.300w", err)
 }
 
 // checkFormat returns an error unless payload has the length, the alphabet and the first character
@@ -141,9 +170,12 @@ func checkFormat(payload string) error {
 	case !payloadPattern.MatchString(payload):
 		return errors.New("invalid link: it may contain only A-Z, a-z, 0-9, - and _")
 	}
+
 	switch format := payload[0]; {
 	case !isFormat(format):
-		return fmt.Errorf("unknown link format: links start with %c, but this one starts with %c; copy the whole URL again", Format, format)
+		return fmt.Errorf(
+			"unknown link format: links start with %c, but this one starts with %c; copy the whole URL again",
+			Format, format)
 	case format != Format:
 		return fmt.Errorf("the link has an unsupported version (format %c, but this program uses format %c): "+
 			"open it with the version of Raftplay that created it", format, Format)
@@ -193,23 +225,37 @@ func decodePayload(b []byte) (Run, error) {
 		return Run{}, errIncomplete
 	}
 	b = b[crc32.Size:]
-	length, n := binary.Uvarint(b)
-	if n <= 0 || length > uint64(len(b)-n) {
+
+	digestLength, n := binary.Uvarint(b)
+	if n <= 0 || digestLength > uint64(len(b)-n) {
 		return Run{}, errIncomplete
 	}
+	b = b[n:]
 	var digest trace.Digest
-	if err := digest.UnmarshalBinary(b[n : n+int(length)]); err != nil {
+	if err := digest.UnmarshalBinary(b[:digestLength]); err != nil {
 		return Run{}, err
 	}
-	from := bytes.NewReader(b[n+int(length):])
-	text, err := io.ReadAll(io.LimitReader(flate.NewReader(from), MaxSize+1))
-	switch {
-	case len(text) > MaxSize:
-		return Run{}, errTooLarge
-	case err != nil, from.Len() > 0:
-		return Run{}, errIncomplete
+
+	fields, err := inflate(b[digestLength:])
+	if err != nil {
+		return Run{}, err
 	}
-	r, err := decodeFields(text)
+	r, err := decodeFields(fields)
 	r.Digest = &digest
 	return r, err
+}
+
+// inflate decompresses b, which must be exactly one DEFLATE stream that holds at most [MaxSize] bytes.
+func inflate(b []byte) ([]byte, error) {
+	compressed := bytes.NewReader(b)
+
+	// One byte past the limit reveals an oversized run without decompressing all of it.
+	text, err := io.ReadAll(io.LimitReader(flate.NewReader(compressed), MaxSize+1))
+	if len(text) > MaxSize {
+		return nil, errTooLarge
+	}
+	if err != nil || compressed.Len() > 0 {
+		return nil, errIncomplete
+	}
+	return text, nil
 }

@@ -17,14 +17,19 @@ import (
 // Run is the content of a link. It has no events, because replaying the actions from the
 // configuration reproduces them.
 type Run struct {
-	BehaviorVersion string       `json:"behaviorVersion"` // BehaviorVersion is the version that created the run. It defines the profiles and defaults.
-	Config          sim.Settings `json:"config"`          // Config holds only the settings that differ from the profile and the defaults.
+	// BehaviorVersion is the version that created the run. It defines the profiles and defaults.
+	BehaviorVersion string `json:"behaviorVersion"`
+	// Config holds only the settings that differ from the profile and the defaults.
+	Config sim.Settings `json:"config"`
 	// Scenario is the name of the built-in scenario that describes the run, if any. See also [Run.LocalScenario].
-	Scenario string        `json:"scenario,omitempty"`
-	Source   string        `json:"source,omitempty"` // Source is the YAML of a custom scenario. A link has at most one of Scenario and Source.
-	Actions  []sim.Action  `json:"actions"`
-	Cursor   int           `json:"cursor"`           // Cursor is the event to show, or 0 for the state before the first event.
-	Digest   *trace.Digest `json:"digest,omitempty"` // Digest summarizes the original events, so that a replay can detect a divergence.
+	Scenario string `json:"scenario,omitempty"`
+	// Source is the YAML of a custom scenario. A link has at most one of Scenario and Source.
+	Source  string       `json:"source,omitempty"`
+	Actions []sim.Action `json:"actions"`
+	// Cursor is the event to show, or 0 for the state before the first event.
+	Cursor int `json:"cursor"`
+	// Digest summarizes the original events, so that a replay can detect a divergence.
+	Digest *trace.Digest `json:"digest,omitempty"`
 	// Recording holds the replies of nodes that ran another program, so that the run plays without
 	// that program. It is empty for built-in implementations. See [external.Record].
 	Recording string `json:"recording,omitempty"`
@@ -65,7 +70,9 @@ func recordReplies(run *sim.Run) string {
 	if run.Config().Implementation == nil {
 		return ""
 	}
-	nodes := make([]engine.Node, len(run.Journal().Last().Nodes)-1)
+
+	nodeCount := len(run.Journal().Last().Nodes) - 1 // Node IDs start at 1, so element 0 is not a node.
+	nodes := make([]engine.Node, nodeCount)
 	for i := range nodes {
 		nodes[i] = run.Cluster().CloneNode(raft.NodeID(i + 1))
 	}
@@ -76,13 +83,15 @@ func recordReplies(run *sim.Run) string {
 // names a built-in scenario that no longer exists, and an error if Source cannot be parsed.
 func (r Run) LoadScenario() (*lang.Scenario, error) {
 	if r.Source != "" {
-		s, err := lang.ParseStored(r.BehaviorVersion, cmp.Or(r.Scenario, "scenario")+".yaml", []byte(r.Source))
+		fileName := cmp.Or(r.Scenario, "scenario") + ".yaml"
+		s, err := lang.ParseStored(r.BehaviorVersion, fileName, []byte(r.Source))
 		if err == nil {
 			s.Private = r.Private
 		}
 		return s, err
 	}
-	if _, missing := scenarios.Source(r.Scenario); missing != nil {
+
+	if !isLibraryName(r.Scenario) {
 		return nil, nil
 	}
 	return lang.LoadWithVersion(r.BehaviorVersion, r.Scenario)
@@ -104,7 +113,9 @@ const shadowPrefix = "./"
 // SetLocalScenario makes the run refer to the local scenario with the given name, without including
 // its source.
 func (r *Run) SetLocalScenario(name string) {
-	if r.Scenario, r.Source = name, ""; isLibraryName(name) {
+	r.Scenario = name
+	r.Source = ""
+	if isLibraryName(name) {
 		r.Scenario = shadowPrefix + name
 	}
 }

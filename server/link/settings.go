@@ -24,17 +24,21 @@ func writeParams(w *fieldWriter, fields []uint64, s *sim.Params) {
 	}
 }
 
+// readParam stores f in the parameter that has its number in fields. If there is none, it leaves f unread.
 func readParam(f *fieldReader, fields []uint64, s *sim.Params) {
-	*s.Fields()[slices.Index(fields, f.number)] = readIntPointer(f)
+	if i := slices.Index(fields, f.number); i >= 0 {
+		*s.Fields()[i] = readIntPointer(f)
+	}
 }
 
+// readDisk stores the field f in s, or sets f.err.
 func readDisk(f *fieldReader, s *sim.DiskSettings) {
 	switch f.number {
-	case 1:
+	case fieldDiskMode:
 		s.Mode = f.readString()
-	case 2:
+	case fieldDiskLatencyMin:
 		readRangeBound(f, &s.Latency, 0)
-	case 3:
+	case fieldDiskLatencyMax:
 		readRangeBound(f, &s.Latency, 1)
 	}
 }
@@ -42,41 +46,41 @@ func readDisk(f *fieldReader, s *sim.DiskSettings) {
 // writeOverride writes the per-node settings of node id. When the override is part of an action, id
 // is raft.None, because the action already names the node.
 func writeOverride(w *fieldWriter, id raft.NodeID, s *sim.NodeSettings) {
-	w.writeUint(1, uint64(id))
+	w.writeUint(fieldOverrideNode, uint64(id))
 	writeRules(w, s.Rules)
 	writeParams(w, overrideParamFields, &s.Params)
-	putRange(w, 5, s.ElectionTimeout)
-	putInt(w, 7, s.HeartbeatInterval)
+	putRange(w, fieldOverrideElectionMin, s.ElectionTimeout)
+	putInt(w, fieldOverrideHeartbeat, s.HeartbeatInterval)
 	if s.ClockSpeed != nil {
-		w.putSigned(8, s.ClockSpeed.Thousandths())
+		w.putSigned(fieldOverrideClockSpeed, s.ClockSpeed.Thousandths())
 	}
 	if s.Disk != nil {
-		putRange(w, 31, &s.Disk.Latency)
+		putRange(w, fieldOverrideDiskMin, &s.Disk.Latency)
 	}
 }
 
+// readOverride stores the field f of a per-node override in id or s, or sets f.err.
 func readOverride(f *fieldReader, id *raft.NodeID, s *sim.NodeSettings) {
 	switch f.number {
-	case 1:
+	case fieldOverrideNode:
 		*id = raft.NodeID(f.readUintAtMost(math.MaxUint8))
-	case 2, 3:
+	case fieldRuleEnabled, fieldRuleDisabled:
 		readRule(f, &s.Rules)
-	case 4, 9, 10, 11, 12, 30:
-		readParam(f, overrideParamFields, &s.Params)
-	case 5:
+	case fieldOverrideElectionMin:
 		readRangeBound(f, &s.ElectionTimeout, 0)
-	case 6:
+	case fieldOverrideElectionMax:
 		readRangeBound(f, &s.ElectionTimeout, 1)
-	case 7:
-		v := f.readInt64()
-		s.HeartbeatInterval = &v
-	case 8:
+	case fieldOverrideHeartbeat:
+		s.HeartbeatInterval = new(f.readInt64())
+	case fieldOverrideClockSpeed:
 		s.ClockSpeed = new(sim.ClockSpeedOf(f.readInt64()))
-	case 31, 32:
+	case fieldOverrideDiskMin, fieldOverrideDiskMax:
 		if s.Disk == nil {
 			s.Disk = &sim.NodeDiskSettings{}
 		}
-		s.Disk.Latency[f.number-31] = f.readInt64()
+		s.Disk.Latency[f.number-fieldOverrideDiskMin] = f.readInt64()
+	default:
+		readParam(f, overrideParamFields, &s.Params)
 	}
 }
 
@@ -93,17 +97,21 @@ func writeOverrides(w *fieldWriter, number uint64, overrides map[string]*sim.Nod
 func validateOverrides(overrides map[string]*sim.NodeSettings) error {
 	for _, name := range slices.Sorted(maps.Keys(overrides)) {
 		if id, known := raft.ParseNodeID(name); !known || name != id.String() || overrides[name] == nil {
-			return fmt.Errorf("cannot encode the override for %.20q: it must have settings and name a node from N-1 to N-%d", name, raft.MaxNodes)
+			return fmt.Errorf(
+				"cannot encode the override for %.20q: it must have settings and name a node from N-1 to N-%d",
+				name, raft.MaxNodes)
 		}
 	}
 	return nil
 }
 
+// readNodeOverride adds the override in the record f to overrides, allocating the map if necessary.
 func readNodeOverride(f *fieldReader, overrides *map[string]*sim.NodeSettings) {
 	var id raft.NodeID
 	override := &sim.NodeSettings{}
 	f.repeats = true
 	f.readRecord(func(f *fieldReader) { readOverride(f, &id, override) })
+
 	if *overrides == nil {
 		*overrides = map[string]*sim.NodeSettings{}
 	}
@@ -111,27 +119,27 @@ func readNodeOverride(f *fieldReader, overrides *map[string]*sim.NodeSettings) {
 }
 
 func writeClients(w *fieldWriter, s *sim.ClientSettings) {
-	putInt(w, 1, s.Count)
-	putInt(w, 2, s.Timeout)
+	putInt(w, fieldClientsCount, s.Count)
+	putInt(w, fieldClientsTimeout, s.Timeout)
 }
 
+// readClients stores the field f in s, or sets f.err.
 func readClients(f *fieldReader, s *sim.ClientSettings) {
 	switch f.number {
-	case 1:
+	case fieldClientsCount:
 		s.Count = readIntPointer(f)
-	case 2:
-		v := f.readInt64()
-		s.Timeout = &v
+	case fieldClientsTimeout:
+		s.Timeout = new(f.readInt64())
 	}
 }
 
-// writeRules writes the name of each enabled rule as field 2 and of each disabled rule as field 3.
+// writeRules writes the name of each rule, in a field whose number says whether the rule is enabled.
 func writeRules(w *fieldWriter, rules map[string]bool) {
 	for _, name := range slices.Sorted(maps.Keys(rules)) {
 		if rules[name] {
-			w.putBytes(2, []byte(name))
+			w.putBytes(fieldRuleEnabled, []byte(name))
 		} else {
-			w.putBytes(3, []byte(name))
+			w.putBytes(fieldRuleDisabled, []byte(name))
 		}
 	}
 }
@@ -140,6 +148,6 @@ func readRule(f *fieldReader, rules *map[string]bool) {
 	if *rules == nil {
 		*rules = map[string]bool{}
 	}
-	(*rules)[f.readString()] = f.number == 2
+	(*rules)[f.readString()] = f.number == fieldRuleEnabled
 	f.repeats = true
 }

@@ -29,6 +29,7 @@ func (t *SizeCounter) Update(run *sim.Run) {
 	}
 }
 
+// add counts a as the next action of the run.
 func (t *SizeCounter) add(a sim.Action) {
 	var w fieldWriter
 	if err := writeAction(&w, &a, t.last); err != nil {

@@ -57,10 +57,12 @@ func (l *Links) Load(id string) (payload string, err error) {
 	stored, err := l.store.Get(id)
 	switch {
 	case errors.Is(err, storage.ErrNotFound):
-		return "", api.Errorf(api.NotFound, "short link not found: check that it was copied completely and belongs to this server")
+		return "", api.Errorf(api.NotFound,
+			"short link not found: check that it was copied completely and belongs to this server")
 	case errors.As(err, new(*storage.CorruptionError)):
 		l.log.Error("stored short link is corrupted", "link", id)
-		return "", api.Errorf(api.Internal, "the run stored for this short link is corrupted: ask its author for a new link or for the full link")
+		return "", api.Errorf(api.Internal,
+			"the run stored for this short link is corrupted: ask its author for a new link or for the full link")
 	case err != nil:
 		return "", api.Errorf(api.LimitReached, "the server’s storage is unavailable: try again later")
 	}
@@ -78,30 +80,41 @@ func ID(payload string) string {
 // [api.RateLimited] if client has reached its hourly limit, and [api.LimitReached] if the write fails or
 // the client's links would use more storage than remains free for other clients.
 func (l *Links) Save(client fairshare.Owner, payload string) (id string, err error) {
-	if kilobytes := 1 + len(payload)>>10; !l.rate.Allow(client, kilobytes<<10) {
-		return "", api.Errorf(api.RateLimited, "the hourly limit for short links has been reached: share the full link instead")
+	kilobytes := 1 + len(payload)/1024
+	if !l.rate.Allow(client, kilobytes*1024) {
+		return "", api.Errorf(api.RateLimited,
+			"the hourly limit for short links has been reached: share the full link instead")
 	}
+
 	id = ID(payload)
-	_, err, _ = l.writes.Do(string(client)+" "+id, func() (any, error) { return nil, l.write(client, id, payload) })
+	// Concurrent saves of one link by one client share a write, so that the quota is charged once.
+	writeKey := string(client) + " " + id
+	_, err, _ = l.writes.Do(writeKey, func() (any, error) { return nil, l.write(client, id, payload) })
 	return id, err
 }
 
+// write stores payload under id and charges it to the client's quota. A link that is already stored costs nothing.
 func (l *Links) write(client fairshare.Owner, id, payload string) error {
 	if stored, err := l.store.Get(id); err == nil && string(stored) == payload {
 		return nil
 	}
-	if store, err := l.store.Stats(); err == nil { // refresh the free space, because other replicas store links too
-		l.classQuota.SetAvailable(store.FreeBlobBytes)
-		l.publicQuota.SetAvailable(freePublicBytes(store))
+
+	// Refresh the free space, because other replicas store links too.
+	if stats, err := l.store.Stats(); err == nil {
+		l.classQuota.SetAvailable(stats.FreeBlobBytes)
+		l.publicQuota.SetAvailable(freePublicBytes(stats))
 	}
+
 	quota := l.publicQuota
 	if client.ClassCode() != "" || client.IsLocal() {
 		quota = l.classQuota
 	}
 	size := int64(len(payload))
-	if quota.Acquire(client, size) != nil {
-		return api.Errorf(api.LimitReached, "%s storage quota for short links: share the full link instead", client.UsingFull())
+	if err := quota.Acquire(client, size); err != nil {
+		return api.Errorf(api.LimitReached, "%s storage quota for short links: share the full link instead",
+			client.UsingFull())
 	}
+
 	if err := l.store.Put(id, []byte(payload)); err != nil {
 		quota.Add(client, -size)
 		l.log.Warn("failed to store short link", "cause", err)
