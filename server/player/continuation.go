@@ -16,21 +16,25 @@ const MaxContinuationBytes = 3 << 20
 // The result is nil if original is long enough, if its timers are manual, or if its nodes cannot continue.
 func ContinueOriginal(original, replay *sim.Run, checker *invariant.Checker, yield func()) *api.Continuation {
 	end := original.Journal().Last()
-	missing := replay.Journal().Last().Time - end.Time
-	if !end.Running || missing <= 0 {
+	missingMs := replay.Journal().Last().Time - end.Time
+	if !end.Running || missingMs <= 0 {
 		return nil
 	}
-	run, checker := original.ForkWithoutHistory(), checker.Clone()
+
+	run := original.ForkWithoutHistory()
+	checker = checker.Clone()
 	var writer api.EventWriter
 	encodeNewEvents := func() {
-		for seq := end.Seq + writer.Buffer.Len() + 1; seq <= run.Journal().Len(); seq++ {
+		lastEncoded := end.Seq + writer.Buffer.Len()
+		for seq := lastEncoded + 1; seq <= run.Journal().Len(); seq++ {
 			e := run.Journal().Event(seq)
 			checker.Check(e)
 			writer.Add(e)
 		}
 		writer.Flush()
 	}
-	err := run.ApplyWhile(passTime(missing), func() bool {
+
+	err := run.ApplyWhile(passTime(missingMs), func() bool {
 		yield()
 		encodeNewEvents()
 		return writer.Bytes < MaxContinuationBytes
@@ -38,6 +42,12 @@ func ContinueOriginal(original, replay *sim.Run, checker *invariant.Checker, yie
 	if err != nil {
 		return nil
 	}
-	encodeNewEvents()
-	return &api.Continuation{From: end.Seq, Events: writer.Buffer, Violations: api.ViolationsOf(checker), Bytes: writer.Bytes}
+	encodeNewEvents() // ApplyWhile calls back only between moves.
+
+	return &api.Continuation{
+		From:       end.Seq,
+		Events:     writer.Buffer,
+		Violations: api.ViolationsOf(checker),
+		Bytes:      writer.Bytes,
+	}
 }

@@ -20,10 +20,12 @@ func (s *Script) FollowActions(actions []sim.Action) bool {
 		if !same {
 			return len(actions) == 0
 		}
-		if s.playRecordedStep(actions[:n]) != nil {
+		if err := s.playRecordedStep(actions[:n]); err != nil {
 			return false
 		}
-		if actions = actions[n:]; len(actions) == 0 && s.AtQuestion() {
+
+		actions = actions[n:]
+		if len(actions) == 0 && s.AtQuestion() {
 			break
 		}
 	}
@@ -44,6 +46,7 @@ func (s *Script) matchNextStep(actions []sim.Action) (n int, same bool) {
 		}
 		return 1, true
 	}
+
 	if !known || len(next) > len(actions) {
 		return 0, false
 	}
@@ -64,14 +67,18 @@ func equalIgnoringTitle(a, b sim.Action) bool {
 // playRecordedStep plays the next step, given the recorded actions that match it. Where the recording and
 // the scenario begin sections at different steps or with different titles, the run follows the recording.
 func (s *Script) playRecordedStep(recorded []sim.Action) error {
-	switch isRecorded, isScripted := beginsSection(recorded), s.player.AtSectionStart(); {
+	isRecorded := beginsSection(recorded)
+	isScripted := s.player.AtSectionStart()
+	switch {
 	case isRecorded && isScripted:
 		s.player.RetitleNextSection(recorded[0].Title)
 	case isScripted:
 		s.sectionsDiffer = true
 		s.player.OmitNextSection()
 	case isRecorded:
-		s.sectionsDiffer, s.Progress.SectionStarts = true, s.sectionStarts
+		// The scenario has no step for this section, so the script stays where it is.
+		s.sectionsDiffer = true
+		s.Progress.SectionStarts = s.sectionStarts
 		err := s.Run().Apply(recorded[0])
 		s.Progress.Events = s.Run().Journal().Len()
 		return err
@@ -87,6 +94,8 @@ func (s *Script) nextActions() (actions []sim.Action, known bool) {
 	if err != nil {
 		return nil, false
 	}
+
+	// A policy that has nothing to do adds no action to the run. Its first move, tried on a copy, reveals that case.
 	if len(actions) == 1 && actions[0].Do == sim.RunPolicy {
 		first := actions[0]
 		first.Count = 1

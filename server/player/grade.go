@@ -33,31 +33,42 @@ func GradeLink(scenario *lang.Scenario, payload string, limits budget.Limits) (G
 	if err != nil {
 		return Grade{}, api.Errorf(api.Refused, "%v", err)
 	}
-	scenario = scenario.RunOfSection(len(scenario.Sections))
+
+	scenario = scenario.RunOfSection(len(scenario.Sections)) // A challenge continues the last run.
 	setup, err := playSetup(scenario, limits)
 	if err != nil {
 		return Grade{}, err
 	}
+
 	actions, sameSetup := cutSetup(linked.Actions, setup.Run())
 	if !sameSetup {
 		actions = cutOwnSetup(linked, limits)
 	}
-	evaluation, err := playAttempt(setup, actions, limits)
-	linked.Config.BehaviorVersion = linked.BehaviorVersion
-	config, configErr := linked.Config.Config()
-	g := Grade{Evaluation: *evaluation, Explanation: evaluation.String(), StartDiffers: !sameSetup || configErr == nil && config != scenario.Config}
+	evaluation, attemptErr := playAttempt(setup, actions, limits)
+	configDiffers := hasOtherConfig(linked, scenario)
+	grade := Grade{Evaluation: *evaluation, Explanation: evaluation.String(), StartDiffers: !sameSetup || configDiffers}
+
 	switch {
-	case g.SolvedAt > 0:
-		if g.Stars == 0 {
-			g.Explanation += fmt.Sprintf(", because the limit for one star is %d", scenario.Challenge.Stars[2])
+	case grade.SolvedAt > 0:
+		if grade.Stars == 0 {
+			oneStarLimit := scenario.Challenge.Stars[2]
+			grade.Explanation += fmt.Sprintf(", because the limit for one star is %d", oneStarLimit)
 		}
-	case g.StartDiffers:
-		return Grade{}, api.Errorf(api.Refused,
-			"this run does not continue from the start of %q, and its actions do not solve that challenge: open it and solve it there", scenario.Title)
-	case err != nil:
-		return Grade{}, api.Errorf(api.Refused, "%v", err)
+	case grade.StartDiffers:
+		return Grade{}, api.Errorf(api.Refused, "this run does not continue from the start of %q, "+
+			"and its actions do not solve that challenge: open it and solve it there", scenario.Title)
+	case attemptErr != nil:
+		return Grade{}, api.Errorf(api.Refused, "%v", attemptErr)
 	}
-	return g, nil
+	return grade, nil
+}
+
+// hasOtherConfig reports whether linked has a valid configuration that differs from that of scenario.
+func hasOtherConfig(linked link.Run, scenario *lang.Scenario) bool {
+	settings := linked.Config
+	settings.BehaviorVersion = linked.BehaviorVersion
+	config, err := settings.Config()
+	return err == nil && config != scenario.Config
 }
 
 // playSetup returns a script that has played all of the scenario's steps.
@@ -66,6 +77,7 @@ func playSetup(scenario *lang.Scenario, limits budget.Limits) (*Script, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	cost := limits.NewBudget(s.Run())
 	s.ContinueWhile(cost.HasRemaining)
 	for err == nil && !s.Progress.Done {
@@ -81,7 +93,9 @@ func playSetup(scenario *lang.Scenario, limits budget.Limits) (*Script, error) {
 // them. It omits sections, which a teacher may have changed since the link was made.
 func cutSetup(actions []sim.Action, setup *sim.Run) (rest []sim.Action, found bool) {
 	isSection := func(a sim.Action) bool { return a.Do == sim.BeginSection }
-	actions, want := slices.DeleteFunc(slices.Clone(actions), isSection), slices.DeleteFunc(setup.Actions(), isSection)
+	actions = slices.DeleteFunc(slices.Clone(actions), isSection)
+	want := slices.DeleteFunc(setup.Actions(), isSection)
+
 	if len(actions) < len(want) || !slices.EqualFunc(actions[:len(want)], want, equalIgnoringTitle) {
 		return nil, false
 	}
@@ -95,7 +109,8 @@ func cutOwnSetup(linked link.Run, limits budget.Limits) []sim.Action {
 	if err != nil || own == nil || own.Challenge == nil {
 		return nil
 	}
-	own = own.RunOfSection(len(own.Sections))
+
+	own = own.RunOfSection(len(own.Sections)) // A challenge continues the last run.
 	if limits.ValidateConfig(own.Config, own.Actions()...) != nil {
 		return nil
 	}
@@ -103,35 +118,45 @@ func cutOwnSetup(linked link.Run, limits budget.Limits) []sim.Action {
 	if err != nil {
 		return nil
 	}
+
 	actions, _ := cutSetup(linked.Actions, setup.Run())
 	return actions
 }
 
 // playAttempt applies actions to the run of setup until they reach the goal or one is not allowed. If it
 // has to stop before that, it returns the reason along with the evaluation so far.
-func playAttempt(setup *Script, actions []sim.Action, limits budget.Limits) (e *lang.Evaluation, err error) {
-	run, attempt := setup.Run(), setup.StartAttempt()
+func playAttempt(setup *Script, actions []sim.Action, limits budget.Limits) (*lang.Evaluation, error) {
+	run := setup.Run()
+	attempt := setup.StartAttempt()
 	cost := limits.NewBudget(run)
+
+	// An action's error waits for the next evaluation, because an earlier action may have reached the goal.
+	var actionErr error
 	for n := 0; ; n++ {
 		isTooLong := !cost.HasRemaining()
-		mustStop := n == len(actions) || isTooLong || err != nil
+		mustStop := n == len(actions) || isTooLong || actionErr != nil
+
 		// An evaluation reads the whole run, so it happens only when the number of actions has doubled.
-		hasDoubled := n&(n-1) == 0
-		if mustStop || hasDoubled {
+		isZeroOrPowerOfTwo := n&(n-1) == 0
+		if mustStop || isZeroOrPowerOfTwo {
 			attempt.Update(run, invariant.CheckJournal(run.Journal()).Violations())
-			switch e = attempt.Evaluation(); {
+			e := attempt.Evaluation()
+			switch {
 			case e.SolvedAt > 0 || e.DisallowedAt > 0:
 				return e, nil
-			case err != nil:
-				return e, fmt.Errorf("action %d is impossible in this challenge: %.200w", e.ActionCount+1, err)
+			case actionErr != nil:
+				return e, fmt.Errorf("action %d is impossible in this challenge: %.200w", e.ActionCount+1, actionErr)
 			case isTooLong:
-				return e, fmt.Errorf("the run is too long: it has not reached the goal after %d events", run.Journal().Len())
+				return e, fmt.Errorf("the run is too long: it has not reached the goal after %d events",
+					run.Journal().Len())
 			case n == len(actions):
 				return e, nil
 			}
 		}
-		if err = limits.ValidateConfig(run.Config(), actions[n]); err == nil {
-			err = run.ApplyWhile(actions[n], cost.HasRemaining)
+
+		actionErr = limits.ValidateConfig(run.Config(), actions[n])
+		if actionErr == nil {
+			actionErr = run.ApplyWhile(actions[n], cost.HasRemaining)
 		}
 	}
 }

@@ -32,11 +32,19 @@ func (m *nodeMapping) mapSet(nodes raft.NodeSet) (mapped raft.NodeSet) {
 
 // mapAction returns a copy of a that names the nodes of the replay.
 func (m *nodeMapping) mapAction(a sim.Action) sim.Action {
-	a.Node, a.To, a.Nodes = m.mapNode(a.Node), m.mapNode(a.To), m.mapSet(a.Nodes)
-	a.Groups, a.Order = slices.Clone(a.Groups), slices.Clone(a.Order)
+	a.Node = m.mapNode(a.Node)
+	a.To = m.mapNode(a.To)
+	a.Nodes = m.mapSet(a.Nodes)
+	if raft.IsMembershipCommand(a.Command) {
+		a.Command = m.mapCommand(a.Command)
+	}
+
+	// The remaining fields share memory with the caller's action, so they are copied before they change.
+	a.Groups = slices.Clone(a.Groups)
 	for i, group := range a.Groups {
 		a.Groups[i] = m.mapSet(group)
 	}
+	a.Order = slices.Clone(a.Order)
 	for i, id := range a.Order {
 		a.Order[i] = m.mapNode(id)
 	}
@@ -45,16 +53,18 @@ func (m *nodeMapping) mapAction(a sim.Action) sim.Action {
 		until.Node = m.mapNode(until.Node)
 		a.Until = &until
 	}
-	if raft.IsMembershipCommand(a.Command) {
-		words := strings.Split(a.Command, " ")
-		for i, word := range words {
-			if id, isNode := raft.ParseNodeID(word); isNode {
-				words[i] = m.mapNode(id).String()
-			}
-		}
-		a.Command = strings.Join(words, " ")
-	}
 	return a
+}
+
+// mapCommand returns a membership command with each node name replaced by that of the replay's node.
+func (m *nodeMapping) mapCommand(command string) string {
+	words := strings.Split(command, " ")
+	for i, word := range words {
+		if id, isNode := raft.ParseNodeID(word); isNode {
+			words[i] = m.mapNode(id).String()
+		}
+	}
+	return strings.Join(words, " ")
 }
 
 // matchLeaders maps the leader of the original run to the leader of the replay, if both runs have one.
@@ -63,10 +73,14 @@ func (m *nodeMapping) matchLeaders(original, replay *trace.State) {
 	if from == raft.None || to == raft.None {
 		return
 	}
+
+	// Start over from the identity if no later action has to undo an earlier fault or membership change.
 	hasSameMembers := original.Nodes[from].Configuration == replay.Nodes[to].Configuration
-	if hasSameMembers && !hasFault(original) { // No later action has to undo an earlier one.
+	if hasSameMembers && !hasFault(original) {
 		clear(m[:])
 	}
+
+	// Trade places with the node that maps to the replay's leader, so that the mapping stays a permutation.
 	for id := raft.NodeID(1); id <= raft.MaxNodes; id++ {
 		if m.mapNode(id) == to {
 			m[id], m[from] = m.mapNode(from), to
@@ -81,6 +95,7 @@ func (m *nodeMapping) findRedirectedNode(a sim.Action, leader raft.NodeID) raft.
 	if a.Do == sim.Partition {
 		return m.findRegroupedNode(a.Groups, leader)
 	}
+
 	faults := []sim.Verb{sim.Crash, sim.Pause, sim.StepDown, sim.Isolate, sim.CutLink}
 	for _, id := range []raft.NodeID{a.Node, a.To} {
 		if m.mapNode(id) != id && slices.Contains(faults, a.Do) {
@@ -92,8 +107,10 @@ func (m *nodeMapping) findRedirectedNode(a sim.Action, leader raft.NodeID) raft.
 
 // findRegroupedNode returns a node that maps to a node of another group, preferably leader, or else [raft.None].
 func (m *nodeMapping) findRegroupedNode(groups []raft.NodeSet, leader raft.NodeID) raft.NodeID {
-	for _, id := range append([]raft.NodeID{leader}, raft.FirstNodes(raft.MaxNodes).IDs()...) {
-		if slices.ContainsFunc(groups, func(group raft.NodeSet) bool { return group.Has(id) != group.Has(m.mapNode(id)) }) {
+	candidates := append([]raft.NodeID{leader}, raft.FirstNodes(raft.MaxNodes).IDs()...)
+	for _, id := range candidates {
+		separates := func(group raft.NodeSet) bool { return group.Has(id) != group.Has(m.mapNode(id)) }
+		if slices.ContainsFunc(groups, separates) {
 			return id
 		}
 	}
@@ -121,6 +138,8 @@ func findLeader(s *trace.State) raft.NodeID {
 	return raft.None
 }
 
+// canKeepLeading reports whether leader has open links to a quorum of voters, and none to an active voter
+// with a later term.
 func canKeepLeading(s *trace.State, leader *trace.NodeState) bool {
 	var linked raft.NodeSet
 	for i := range s.Nodes {

@@ -21,10 +21,13 @@ func (r *replayer) nextPassesTime() bool {
 // following actions of that kind.
 func (r *replayer) replayPlayback(a sim.Action) error {
 	r.advanceOriginal()
+
 	// Repeating the action itself keeps the runs identical for as long as the rules make no difference.
-	if r.isInStep = r.isInStep && r.staysInStep(a); r.isInStep {
+	if r.isInStep && r.staysInStep(a) {
 		return r.applyWhile(a, func() bool { return true })
 	}
+
+	r.isInStep = false
 	for r.nextPassesTime() {
 		r.advanceOriginal()
 	}
@@ -45,6 +48,7 @@ func (r *replayer) catchUp() error {
 	if err := r.passTimeUntil(end); err != nil {
 		return err
 	}
+
 	undone := countDueMoves(r.state)
 	isBehind := func() bool {
 		for move, count := range countDueMoves(r.now()) {
@@ -57,7 +61,9 @@ func (r *replayer) catchUp() error {
 	if r.now().Time > end || !isBehind() {
 		return nil
 	}
-	return r.applyWhile(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: lang.MaxMoves}, isBehind)
+
+	makeMoves := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: lang.MaxMoves}
+	return r.applyWhile(makeMoves, isBehind)
 }
 
 // postponeSettling gives the latest action of the new run time to take effect.
@@ -102,7 +108,8 @@ const maxPlaybackMoves = lang.MaxMoves / 2
 
 // passTime returns the action that lets ms simulated milliseconds pass, or as many as one action can.
 func passTime(ms int64) sim.Action {
-	return sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: min(ms, sim.MaxElapsedMs)}}
+	until := &sim.StopCondition{When: sim.Elapsed, Ms: min(ms, sim.MaxElapsedMs)}
+	return sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: until}
 }
 
 // dueMove identifies a move of the timed policy in a way that does not depend on message IDs.
@@ -118,23 +125,28 @@ func countDueMoves(s *trace.State) map[dueMove]int {
 	addMessages := func(kind trace.Kind, packets []trace.Packet) {
 		for _, p := range packets {
 			if p.Hold == trace.NotHeld && p.Due <= s.Time {
-				moves[dueMove{kind, p.From, p.To, p.Type}]++
+				moves[dueMove{kind: kind, from: p.From, to: p.To, message: p.Type}]++
 			}
 		}
 	}
+	addTimer := func(kind trace.Kind, node raft.NodeID, due int64) {
+		isRunning := due > 0
+		if isRunning && due <= s.Time {
+			moves[dueMove{kind: kind, to: node}]++
+		}
+	}
+
 	addMessages(trace.Handle, s.Client.All())
 	for i := range s.Nodes {
 		n := &s.Nodes[i]
-		if n.Paused != 0 {
+		if n.Paused != trace.NotPaused {
 			continue
 		}
 		addMessages(trace.Send, n.Outbox.All())
 		addMessages(trace.Handle, n.Inbox.All())
-		for kind, due := range map[trace.Kind]int64{trace.Timeout: n.ElectionDue, trace.Heartbeat: n.HeartbeatDue, trace.Flush: n.DiskDue} {
-			if due > 0 && due <= s.Time {
-				moves[dueMove{kind: kind, to: n.ID}]++
-			}
-		}
+		addTimer(trace.Timeout, n.ID, n.ElectionDue)
+		addTimer(trace.Heartbeat, n.ID, n.HeartbeatDue)
+		addTimer(trace.Flush, n.ID, n.DiskDue)
 	}
 	return moves
 }

@@ -38,13 +38,16 @@ type replayer struct {
 	firstAttributed int             // number of the first action whose section title may be false of the new run
 	changes         []sim.Action    // changes of a what-if
 	lastShared      trace.MessageID // last message that was created before a what-if forked
-	arrival         int             // event of the new run after which the messages that a what-if holds arrive, or 0 for never
+	// arrival is the event of the new run after which the messages that a what-if holds arrive, or 0 for never.
+	arrival int
 
-	nodes        nodeMapping
-	cutLinks     map[[2]raft.NodeID][2]raft.NodeID // for each link that the original run has cut, the link that the new run cut
-	isInStep     bool                              // whether each action so far took the same events and time in both runs
-	lag          int64                             // how much later an action happens in the new run, in simulated ms
-	waitedInVain bool                              // whether a wait for a leader has failed, and only commands have followed
+	nodes nodeMapping
+	// cutLinks maps each link that the original run has cut to the link that the new run cut.
+	cutLinks map[[2]raft.NodeID][2]raft.NodeID
+
+	isInStep     bool  // whether each action so far took the same events and time in both runs
+	lag          int64 // how much later an action happens in the new run, in simulated ms
+	waitedInVain bool  // whether a wait for a leader has failed, and only commands have followed
 
 	originalResults, newResults receivedResults
 
@@ -69,15 +72,18 @@ func (r *replayer) now() *trace.State { return r.run.Journal().Last() }
 // replayRest replays the original run from r.state to its end.
 func (r *replayer) replayRest() error {
 	for r.state.Seq < r.original.Journal().Len() {
-		if !r.state.Running { // Time depends only on how the messages were delivered.
+		// With manual timers, time depends only on how the messages were delivered, so the runs need not catch up.
+		if !r.state.Running {
 			r.lag = r.now().Time - r.state.Time
 		}
+
 		if err := r.replayNext(); err != nil {
 			return err
 		}
 		if err := r.drainMessages(); err != nil {
 			return err
 		}
+
 		r.isInStep = r.isInStep && isSameMoment(r.now(), r.state)
 		r.recordShift(r.original.Journal().Event(r.state.Seq).Action)
 	}
@@ -88,11 +94,14 @@ func isSameMoment(a, b *trace.State) bool { return a.Seq == b.Seq && a.Time == b
 
 // recordShift adds the numbers of actions in both runs to the shifts, if the latest step has changed their difference.
 func (r *replayer) recordShift(originalActions int) {
-	var last [2]int
+	previousDifference := 0
 	if n := len(r.result.Shifts); n > 0 {
-		last = r.result.Shifts[n-1]
+		last := r.result.Shifts[n-1]
+		previousDifference = last[0] - last[1]
 	}
-	if replayed := r.run.ActionCount(); originalActions-replayed != last[0]-last[1] {
+
+	replayed := r.run.ActionCount()
+	if originalActions-replayed != previousDifference {
 		r.result.Shifts = append(r.result.Shifts, [2]int{originalActions, replayed})
 	}
 }
@@ -101,30 +110,38 @@ func (r *replayer) recordShift(originalActions int) {
 func (r *replayer) replayNext() error {
 	next := r.original.Journal().Event(r.state.Seq + 1)
 	a := r.originalAction(next.Action)
-	r.action, r.description = next.Action, lang.StepText(a, r.state)
+	r.action = next.Action
+	r.description = lang.StepText(a, r.state)
 	if r.nextPassesTime() {
 		return r.replayPlayback(a)
 	}
+
+	// The action is interpreted in the state that preceded it, so the original run advances only afterward.
 	defer r.advanceOriginal()
+
 	if changesMessage(r.changes, a.Message) {
-		return nil
+		return nil // The what-if has given this message another outcome.
 	}
 	// A what-if can fork within a policy, whose next move then ended the changed message.
-	if a.Count > 0 && next.Move > 0 && changesMessage(r.changes, next.Message) {
-		if a.Count -= next.Move; a.Count == 0 {
+	isCountedPolicy := a.Count > 0 && next.Move > 0
+	if isCountedPolicy && changesMessage(r.changes, next.Message) {
+		a.Count -= next.Move
+		if a.Count == 0 {
 			return nil
 		}
 	}
+
 	// Skipping an action that an implementation lacks would make that implementation seem to behave differently.
 	config := r.run.Config()
 	if err := config.CheckSupported(a); err != nil {
 		return err
 	}
+
 	err := r.repeatAction(a)
 	if err == nil || stopsReplay(err) {
 		return err
 	}
-	r.result.Skipped++
+	r.result.Skipped++ // Only this action has become impossible.
 	return nil
 }
 
@@ -153,7 +170,8 @@ func (r *replayer) advanceOriginal() {
 	}
 }
 
-// repeatAction applies the equivalent of a, which the user took in r.state.
+// repeatAction applies the equivalent of a, which the user took in r.state. If it returns an error, the caller
+// skips the action or stops the replay; see [stopsReplay].
 func (r *replayer) repeatAction(a sim.Action) error {
 	if r.state.Running && !r.isNeedlessRetry(a) {
 		if err := r.waitForLeader(a); err != nil {
@@ -164,19 +182,23 @@ func (r *replayer) repeatAction(a sim.Action) error {
 	if r.isNeedlessRetry(a) { // The result can also arrive during the wait.
 		return errors.New("the client already has its result")
 	}
+
 	translated, err := r.translateAction(a)
 	if err != nil {
 		return err
 	}
-	event := r.now().Seq + 1
+	firstEvent := r.now().Seq + 1
 	if err := r.apply(translated); err != nil {
 		return err
 	}
+
+	// A later reconnection must restore the same link, even if the mapping has changed by then.
 	if a.Do == sim.CutLink {
 		r.cutLinks[[2]raft.NodeID{a.Node, a.To}] = [2]raft.NodeID{translated.Node, translated.To}
 	}
 	if from := r.nodes.findRedirectedNode(a, findLeader(r.state)); from != raft.None {
-		r.result.Redirects = append(r.result.Redirects, api.Redirect{Event: event, From: from, To: r.nodes.mapNode(from)})
+		redirect := api.Redirect{Event: firstEvent, From: from, To: r.nodes.mapNode(from)}
+		r.result.Redirects = append(r.result.Redirects, redirect)
 	}
 	r.postponeSettling()
 	return nil
@@ -188,6 +210,7 @@ func (r *replayer) translateAction(a sim.Action) (sim.Action, error) {
 	if isCommand(a) && a.Node == findLeader(r.state) {
 		translated.Node = cmp.Or(findLeader(r.now()), translated.Node)
 	}
+
 	// A node with one cut link can still lead, so the mapping may have changed since the cut.
 	if link, wasCut := r.cutLinks[[2]raft.NodeID{a.Node, a.To}]; wasCut && a.Do == sim.ReconnectLink {
 		translated.Node, translated.To = link[0], link[1]
@@ -199,24 +222,31 @@ func isCommand(a sim.Action) bool { return a.Do == sim.Request || a.Do == sim.Re
 
 // waitForLeader lets time pass until the new run has a leader, if a concerns the leader of the original run.
 func (r *replayer) waitForLeader(a sim.Action) error {
-	r.waitedInVain = r.waitedInVain && isCommand(a)
+	// After a failed wait, the commands that follow do not wait again. Any other action allows a new wait.
+	if !isCommand(a) {
+		r.waitedInVain = false
+	}
+
 	leader := findLeader(r.state)
 	concernsLeader := a.Node == leader || a.To == leader || a.Do == sim.Partition
 	if leader == raft.None || !concernsLeader {
 		return nil
 	}
+
 	// A leader rejects a membership change until it has committed the previous one, and an entry of its own term.
 	needsCommit := raft.IsMembershipCommand(a.Command) && hasCommittedLog(&r.state.Nodes[leader])
 	isReady := func() bool {
 		current := findLeader(r.now())
 		return current != raft.None && (!needsCommit || hasCommittedLog(&r.now().Nodes[current]))
 	}
+
 	if !r.waitedInVain {
 		start := r.now().Time
-		if err := r.passTimeUnless(start+leaderWaitTimeouts*r.run.Cluster().Timers().ElectionMax, isReady); err != nil {
+		deadline := start + leaderWaitTimeouts*r.run.Cluster().Timers().ElectionMax
+		if err := r.passTimeUnless(deadline, isReady); err != nil {
 			return err
 		}
-		r.lag += r.now().Time - start
+		r.lag += r.now().Time - start // All later actions happen that much later.
 	}
 	r.waitedInVain = !isReady()
 	return nil
@@ -229,25 +259,40 @@ func (r *replayer) drainMessages() error {
 	if r.state.Running {
 		return nil
 	}
-	nodes := raft.FirstNodes(len(r.now().Nodes) - 1)
-	for i := range r.state.Nodes {
-		if n := &r.state.Nodes[i]; hasWork(n) {
-			if isActive(n) {
-				return nil
-			}
-			nodes = nodes.Without(r.nodes.mapNode(n.ID)) // Its messages wait until it runs again.
-		}
+	nodes, isDrained := r.findNodesToDrain()
+	if !isDrained {
+		return nil
 	}
-	for slices.ContainsFunc(r.now().Nodes, func(n trace.NodeState) bool { return nodes.Has(n.ID) && hasWork(&n) }) {
+
+	// One drain may not be enough, because a late message that arrives after it can cause more work.
+	needsDrain := func(n trace.NodeState) bool { return nodes.Has(n.ID) && hasWork(&n) }
+	for slices.ContainsFunc(r.now().Nodes, needsDrain) {
 		before := r.now().Seq
 		if err := r.apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Nodes: nodes}); err != nil {
 			return err
 		}
-		if r.now().Seq == before { // Only paused nodes have work left. Otherwise, a late message may have caused more.
+		if r.now().Seq == before { // Only paused nodes have work left.
 			break
 		}
 	}
 	return r.drainResponses()
+}
+
+// findNodesToDrain returns the nodes of the new run whose counterparts in the original run have no work left.
+// isDrained is false if an active node of the original run still has work.
+func (r *replayer) findNodesToDrain() (nodes raft.NodeSet, isDrained bool) {
+	nodes = raft.FirstNodes(len(r.now().Nodes) - 1)
+	for i := range r.state.Nodes {
+		n := &r.state.Nodes[i]
+		if !hasWork(n) {
+			continue
+		}
+		if isActive(n) {
+			return 0, false
+		}
+		nodes = nodes.Without(r.nodes.mapNode(n.ID)) // Its messages wait until it runs again.
+	}
+	return nodes, true
 }
 
 // drainResponses delivers the responses that did not exist yet when the user delivered those of the original run.
@@ -255,6 +300,7 @@ func (r *replayer) drainResponses() error {
 	if r.state.Client.Len() > 0 {
 		return nil
 	}
+
 	for _, response := range slices.Clone(r.now().Client.All()) {
 		if changesMessage(r.changes, response.ID) {
 			continue
@@ -275,7 +321,10 @@ func hasWork(n *trace.NodeState) bool {
 // apply applies an action to the new run within its budget. An action that has nothing to do succeeds.
 func (r *replayer) apply(a sim.Action) error {
 	moves := 0
-	err := r.applyWhile(a, func() bool { moves++; return moves < lang.MaxMoves })
+	err := r.applyWhile(a, func() bool {
+		moves++
+		return moves < lang.MaxMoves
+	})
 	if moves >= lang.MaxMoves {
 		return errTooLong
 	}
@@ -288,6 +337,7 @@ func (r *replayer) applyWhile(a sim.Action, shouldContinue func() bool) error {
 	if !hasBudget {
 		return errTooLong
 	}
+
 	err := r.run.ApplyWhile(a, func() bool {
 		hasBudget = r.cost.HasRemaining()
 		return hasBudget && shouldContinue()

@@ -15,14 +15,18 @@ func (r *replayer) isNeedlessRetry(a sim.Action) bool {
 	if a.Do != sim.Retry {
 		return false
 	}
+
 	journal := r.original.Journal()
-	retried := journal.Message(journal.Event(r.state.Seq + 1).Message).Serial
+	retryEvent := journal.Event(r.state.Seq + 1)
+	retried := journal.Message(retryEvent.Message).Serial
 	if r.originalResults.has(retried, journal, r.state.Seq) {
 		return false
 	}
+
 	// A retry without a number is for the latest request, which can have another number in the new run.
 	client := retried.Client()
-	id := raft.NewRequestID(client, cmp.Or(a.Request, uint32(r.run.Cluster().RequestCount(client))))
+	latest := uint32(r.run.Cluster().RequestCount(client))
+	id := raft.NewRequestID(client, cmp.Or(a.Request, latest))
 	return r.newResults.has(id, r.run.Journal(), r.now().Seq) || r.isDeliveringResult(id)
 }
 
@@ -51,6 +55,7 @@ func (c *receivedResults) has(id raft.RequestID, journal *trace.Journal, seq int
 	if c.requests == nil {
 		c.requests = map[raft.RequestID]bool{}
 	}
+
 	for ; c.seq < seq; c.seq++ {
 		e := journal.Event(c.seq + 1)
 		if e.Kind != trace.Handle {

@@ -46,7 +46,13 @@ func NewWithLimit(scenario *lang.Scenario, events int) (*Script, error) {
 	}
 	cost := budget.Limits{Events: events}.NewBudget(player.Run())
 	player.Continue = cost.HasRemaining
-	s := &Script{cost: cost, Progress: api.Progress{Results: []api.ExpectationResult{}, Done: player.Done()}, scenario: scenario, player: player}
+
+	s := &Script{
+		Progress: api.Progress{Results: []api.ExpectationResult{}, Done: player.Done()},
+		scenario: scenario,
+		player:   player,
+		cost:     cost,
+	}
 	s.describeRepeatedStep()
 	return s, nil
 }
@@ -88,7 +94,8 @@ func (s *Script) PlayStep() error {
 	if s.player.InSetup() {
 		return s.playSetupStep(section)
 	}
-	completed := s.player.Completed()
+
+	completedBefore := s.player.Completed()
 	if s.player.AtSectionStart() {
 		s.sectionStarts = append(s.sectionStarts, s.Run().Journal().Len()+1)
 	}
@@ -96,37 +103,78 @@ func (s *Script) PlayStep() error {
 	if err != nil {
 		return err
 	}
+
 	p := &s.Progress
 	if s.sectionsDiffer {
 		p.SectionStarts = s.sectionStarts
 	}
-	step := p.Step + 1
-	if section+1 != p.Section {
-		p.Section, p.Step, step = section+1, 0, 0
-		if s.scenario.Sections[section].Title == "" { // Step 0 stands for a section's title, so an untitled section starts at step 1.
-			step = 1
-		}
-	}
-	if s.player.Completed() > completed { // A repeat step is complete only after its last repetition.
+	step := s.enterStep(section)
+	if s.player.Completed() > completedBefore { // A repeat step is complete only after its last repetition.
 		p.Step = step
 	}
+
 	s.describeRepeatedStep()
-	asked := s.player.AskedQuestions()
-	if s.atQuestion = len(asked) > len(p.Questions); s.atQuestion {
-		q := asked[len(p.Questions)]
-		p.Questions = append(p.Questions, api.AskedQuestion{Section: p.Section, Step: p.Step, Event: q.Event, Message: q.Message})
-	}
-	tasks := s.player.ReachedTasks()
-	if s.atTask = len(tasks) > len(p.Tasks); s.atTask {
-		t := tasks[len(p.Tasks)]
-		p.Tasks = append(p.Tasks, api.ReachedTask{Section: p.Section, Step: step, Event: t.Event, Met: t.Met})
-	} else if last := len(tasks) - 1; last >= 0 && p.Tasks[last].End != tasks[last].End {
-		p.Tasks = slices.Clone(p.Tasks) // Earlier copies of Progress share the array.
-		p.Tasks[last].End, p.Tasks[last].Solved = tasks[last].End, tasks[last].Solved
-	}
+	s.recordQuestion()
+	s.recordTask(step)
 	s.recordResults(p.Section, step, results)
-	p.Done, p.Events = s.player.Done(), s.Run().Journal().Len()
+	p.Done = s.player.Done()
+	p.Events = s.Run().Journal().Len()
 	return nil
+}
+
+// enterStep returns the number of the step that was just played, within the section with the given 0-based index.
+// If the step began that section, enterStep moves Progress to the section's start.
+func (s *Script) enterStep(sectionIndex int) (step int) {
+	section := sectionIndex + 1
+	if section == s.Progress.Section {
+		return s.Progress.Step + 1
+	}
+
+	s.Progress.Section = section
+	s.Progress.Step = 0
+
+	// Step 0 stands for a section's title, so an untitled section starts at step 1.
+	if s.scenario.Sections[sectionIndex].Title == "" {
+		return 1
+	}
+	return 0
+}
+
+// recordQuestion records whether the latest step asked a question, and adds that question to Progress.
+func (s *Script) recordQuestion() {
+	p := &s.Progress
+	asked := s.player.AskedQuestions()
+	s.atQuestion = len(asked) > len(p.Questions)
+	if !s.atQuestion {
+		return
+	}
+
+	question := asked[len(p.Questions)]
+	p.Questions = append(p.Questions, api.AskedQuestion{
+		Section: p.Section,
+		Step:    p.Step,
+		Event:   question.Event,
+		Message: question.Message,
+	})
+}
+
+// recordTask updates Progress if the latest step, which has the given number, began or ended a task.
+func (s *Script) recordTask(step int) {
+	p := &s.Progress
+	tasks := s.player.ReachedTasks()
+	s.atTask = len(tasks) > len(p.Tasks)
+	if s.atTask {
+		task := tasks[len(p.Tasks)]
+		p.Tasks = append(p.Tasks, api.ReachedTask{Section: p.Section, Step: step, Event: task.Event, Met: task.Met})
+		return
+	}
+
+	last := len(tasks) - 1
+	if last >= 0 && p.Tasks[last].End != tasks[last].End {
+		p.Tasks = slices.Clone(p.Tasks) // Earlier copies of Progress share the array.
+		p.Tasks[last].End = tasks[last].End
+		p.Tasks[last].Solved = tasks[last].Solved
+	}
 }
 
 // playSetupStep plays a step that precedes the start of the section with the given index. Its results belong to that start.
@@ -138,9 +186,17 @@ func (s *Script) playSetupStep(section int) error {
 	return err
 }
 
+// recordResults adds the results of one step's expectations to Progress.
 func (s *Script) recordResults(section, step int, results []lang.Result) {
 	for _, r := range results {
-		result := api.ExpectationResult{Section: section, Step: step, Event: r.Event, Text: r.Text, Passed: r.Held, Actual: r.Got}
+		result := api.ExpectationResult{
+			Section: section,
+			Step:    step,
+			Event:   r.Event,
+			Text:    r.Text,
+			Passed:  r.Held,
+			Actual:  r.Got,
+		}
 		s.Progress.Results = append(s.Progress.Results, result)
 	}
 }
@@ -150,7 +206,11 @@ func (s *Script) describeRepeatedStep() {
 	s.Progress.Repeated = nil
 	if repetition := s.player.Repetition(); repetition != "" {
 		step := s.NextStep()
-		s.Progress.Repeated = &api.RepeatedStep{Text: sanitize.Clean(step.Text), Expect: step.Expect != nil, Repetition: repetition}
+		s.Progress.Repeated = &api.RepeatedStep{
+			Text:       sanitize.Clean(step.Text),
+			Expect:     step.Expect != nil,
+			Repetition: repetition,
+		}
 	}
 }
 
