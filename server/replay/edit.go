@@ -22,29 +22,36 @@ type EditResult struct {
 // ctx is done. If the edit fails because of errors in the source, the error is a
 // [lang.ErrorList].
 func EditScenario(ctx context.Context, source string, change *edit.Edit, limits api.Limits) (EditResult, error) {
-	text := []byte(source)
-	if change != nil {
-		e := *change
-		var err error
-		if e.Do == edit.AddExpect {
-			e, err = fillExpectation(ctx, source, e, limits)
-		}
-		if err == nil {
-			text, err = edit.Apply(text, e)
-		}
-		var sourceErrors lang.ErrorList
-		switch {
-		case errors.As(err, &sourceErrors):
-			return EditResult{}, sourceErrors
-		case err != nil:
-			return EditResult{}, api.Errorf(api.Refused, "%v", err)
-		}
+	if change == nil {
+		outline, _ := edit.ParseOutline([]byte(source)) // A source that is not valid YAML has no outline.
+		return EditResult{Source: source, Outline: outline}, nil
 	}
-	outline, err := edit.ParseOutline(text)
-	if err != nil && change != nil {
+
+	edited, err := applyEdit(ctx, source, *change, limits)
+	var sourceErrors lang.ErrorList
+	if errors.As(err, &sourceErrors) {
+		return EditResult{}, sourceErrors
+	}
+	if err != nil {
+		return EditResult{}, api.Errorf(api.Refused, "%v", err)
+	}
+
+	outline, err := edit.ParseOutline(edited)
+	if err != nil {
 		return EditResult{}, err
 	}
-	return EditResult{string(text), outline}, nil
+	return EditResult{Source: string(edited), Outline: outline}, nil
+}
+
+// applyEdit returns source after change. A new expectation describes the state of the run at its position.
+func applyEdit(ctx context.Context, source string, change edit.Edit, limits api.Limits) ([]byte, error) {
+	if change.Do == edit.AddExpect {
+		var err error
+		if change, err = fillExpectation(ctx, source, change, limits); err != nil {
+			return nil, err
+		}
+	}
+	return edit.Apply([]byte(source), change)
 }
 
 // fillExpectation plays the scenario up to the position of e and returns e with an expectation that
@@ -64,17 +71,17 @@ func fillExpectation(ctx context.Context, source string, e edit.Edit, limits api
 // or ctx is done.
 func newPlayer(ctx context.Context, source string, section int, limits api.Limits) (*lang.Player, error) {
 	scenario, err := lang.Parse("scenario.yaml", []byte(source))
-	if err == nil {
-		err = limits.ValidateScenario(scenario)
-	}
 	if err != nil {
 		return nil, err
 	}
+	if err := limits.ValidateScenario(scenario); err != nil {
+		return nil, err
+	}
+
 	player, err := scenario.RunOfSection(section).NewPlayer()
 	if err != nil {
 		return nil, err
 	}
-	cost := limits.Budget().NewBudget(player.Run())
-	player.Continue = func() bool { return cost.HasRemaining() && ctx.Err() == nil }
+	player.Continue = newContinueFunc(ctx, player.Run(), limits)
 	return player, nil
 }

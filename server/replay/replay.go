@@ -11,7 +11,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"slices"
 
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
@@ -27,25 +26,33 @@ import (
 type Replay struct {
 	link.Heading // the sender's title and note, for a shared run
 
-	BehaviorVersion string                  `json:"behaviorVersion"`
-	Config          *sim.Settings           `json:"config"`
-	Scenario        *api.Scenario           `json:"scenario"`
-	Events          api.EventBuffer         `json:"events"`
-	Definitions     api.Definitions         `json:"definitions"`     // event kinds, message types and notes that occur in the events
-	Cursor          int                     `json:"cursor"`          // event at which to place the cursor
-	Divergence      *sim.Divergence         `json:"divergence"`      // how the replay differs from the shared run; nil if it matches
-	Results         []api.ExpectationResult `json:"results"`         // results of the scenario's expectations, if the run follows the scenario
-	Questions       []api.AskedQuestion     `json:"questions"`       // questions that the run reached, if it follows the scenario
-	Tasks           []api.ReachedTask       `json:"tasks,omitempty"` // tasks that the run reached, if it follows the scenario
+	BehaviorVersion string          `json:"behaviorVersion"`
+	Config          *sim.Settings   `json:"config"`
+	Scenario        *api.Scenario   `json:"scenario"`
+	Events          api.EventBuffer `json:"events"`
+
+	// Definitions holds the event kinds, message types and notes that occur in the events.
+	Definitions api.Definitions `json:"definitions"`
+	Cursor      int             `json:"cursor"`     // event at which to place the cursor
+	Divergence  *sim.Divergence `json:"divergence"` // how the replay differs from the shared run; nil if it matches
+
+	// These three fields are filled only if the run follows the scenario.
+	Results   []api.ExpectationResult `json:"results"`         // results of the scenario's expectations
+	Questions []api.AskedQuestion     `json:"questions"`       // questions that the run reached
+	Tasks     []api.ReachedTask       `json:"tasks,omitempty"` // tasks that the run reached
+
 	// Attempt is the progress toward the challenge's goal. It is nil unless the run is an attempt at a challenge.
-	Attempt        *lang.Evaluation          `json:"attempt"`
-	Failures       []string                  `json:"failures"`                 // messages for failed expectations and unexpected violations
-	Violations     []invariant.ViolationJSON `json:"violations"`               // violations of safety invariants
-	Explanations   []violation.Explanation   `json:"explanations"`             // explanation of each violation, in the same order
-	Warnings       []invariant.WarningJSON   `json:"warnings"`                 // conditions that can lead to a violation
-	Steps          []Step                    `json:"steps"`                    // scenario steps that were played
-	Errors         []SourceError             `json:"errors"`                   // errors in the scenario's source
-	SourceWarnings []SourceError             `json:"sourceWarnings,omitempty"` // likely mistakes in the source that do not fail the scenario
+	Attempt  *lang.Evaluation `json:"attempt"`
+	Failures []string         `json:"failures"` // messages for failed expectations and unexpected violations
+
+	Violations   []invariant.ViolationJSON `json:"violations"`   // violations of safety invariants
+	Explanations []violation.Explanation   `json:"explanations"` // explanation of each violation, in the same order
+	Warnings     []invariant.WarningJSON   `json:"warnings"`     // conditions that can lead to a violation
+
+	Steps  []Step        `json:"steps"`  // scenario steps that were played
+	Errors []SourceError `json:"errors"` // errors in the scenario's source
+	// SourceWarnings lists likely mistakes in the source that do not fail the scenario.
+	SourceWarnings []SourceError `json:"sourceWarnings,omitempty"`
 	// Link is a share link to the end of the run, without the lesson text. Only built-in scenarios have one.
 	Link string `json:"link,omitempty"`
 
@@ -55,11 +62,14 @@ type Replay struct {
 	OtherRuns []Replay `json:"otherRuns,omitempty"`
 }
 
-// AddRun adds the replay of another run of the same scenario.
+// AddRun adds the replay of another run of the same scenario, and moves its problems to the lists of p.
 func (p *Replay) AddRun(other Replay) {
-	p.Failures, p.Errors = append(p.Failures, other.Failures...), append(p.Errors, other.Errors...)
+	p.Failures = append(p.Failures, other.Failures...)
+	p.Errors = append(p.Errors, other.Errors...)
 	p.SourceWarnings = append(p.SourceWarnings, other.SourceWarnings...)
-	other.Scenario, other.Failures, other.Errors, other.SourceWarnings = nil, nil, nil, nil
+
+	other.Scenario = nil
+	other.Failures, other.Errors, other.SourceWarnings = nil, nil, nil
 	p.OtherRuns = append(p.OtherRuns, other.withDefaults())
 }
 
@@ -81,6 +91,14 @@ func (p *Replay) setScenario(scenario *lang.Scenario) {
 	if n := scenario.RunNumber(); n > 1 {
 		p.Run = n
 	}
+}
+
+// setProgress records the results, questions, tasks and failures of the steps that script has played.
+func (p *Replay) setProgress(script *player.Script) {
+	p.Results = script.Progress.Results
+	p.Questions = script.Progress.Questions
+	p.Tasks = script.Progress.Tasks
+	p.Failures = script.Failures()
 }
 
 // Step is a scenario step that was played. Step 0 is the start of a section.
@@ -106,11 +124,13 @@ func FromLink(r link.Run, limits api.Limits) (Replay, error) {
 	if err != nil {
 		return Replay{}, api.Errorf(api.Refused, "the link's scenario has errors: %v", err)
 	}
-	if r.HasCustomScenario() {
-		if err := api.ValidateActionTexts(append(scenario.Actions(), r.Actions...)...); err != nil {
+	if r.HasCustomScenario() { // Anyone can write such a scenario, so its text is untrusted.
+		actions := append(scenario.Actions(), r.Actions...)
+		if err := api.ValidateActionTexts(actions...); err != nil {
 			return Replay{}, err
 		}
 	}
+
 	played, err := r.Play(limits.Budget())
 	if err != nil {
 		return Replay{}, api.Errorf(api.Refused, "%v", err)
@@ -118,13 +138,16 @@ func FromLink(r link.Run, limits api.Limits) (Replay, error) {
 	if scenario != nil {
 		scenario = scenario.FindRun(played.Run)
 	}
-	whole := playUnplayed(played.Run, scenario, limits)
-	p, err := fromRun(cmp.Or(whole, played.Run), scenario, limits)
-	p.Cursor, p.Divergence, p.Heading = played.Cursor, played.Divergence, r.Heading
-	if err == nil && whole != nil {
-		err = p.playOtherRuns(context.Background(), scenario.Runs()[1:], limits)
+
+	wholeLesson := playUnplayed(played.Run, scenario, limits) // nil if the lesson was already under way
+	replay, err := fromRun(cmp.Or(wholeLesson, played.Run), scenario, limits)
+	replay.Cursor = played.Cursor
+	replay.Divergence = played.Divergence
+	replay.Heading = r.Heading
+	if err == nil && wholeLesson != nil {
+		err = replay.playOtherRuns(context.Background(), scenario.Runs()[1:], limits)
 	}
-	return p, err
+	return replay, err
 }
 
 // playUnplayed plays scenario to its end or to the limits, if run holds no more than the screen with which
@@ -136,24 +159,44 @@ func playUnplayed(run *sim.Run, scenario *lang.Scenario, limits api.Limits) *sim
 	if scenario.Config != run.Config() || limits.ValidateScenario(scenario) != nil {
 		return nil
 	}
-	sections := slices.DeleteFunc(slices.Clone(run.Actions()), func(a sim.Action) bool { return a.Do != sim.BeginSection })
-	hasIntro := scenario.Description != "" && !scenario.SkipIntro
-	if len(run.Actions()) > 0 && (hasIntro || len(sections) != 1) {
+	if !isAtOpeningScreen(run, scenario) {
 		return nil
 	}
-	s, err := player.New(scenario)
+
+	script, err := player.New(scenario)
 	if err != nil {
 		return nil
 	}
-	cost := limits.Budget().NewBudget(s.Run())
-	s.ContinueWhile(cost.HasRemaining)
-	if !s.FollowActions(run.Actions()) {
+	cost := limits.Budget().NewBudget(script.Run())
+	script.ContinueWhile(cost.HasRemaining)
+	if !script.FollowActions(run.Actions()) {
 		return nil
 	}
-	for err == nil && !s.Progress.Done && cost.HasRemaining() {
-		err = s.PlayStep()
+
+	for !script.Progress.Done && cost.HasRemaining() {
+		if err := script.PlayStep(); err != nil {
+			break // The steps before the failure are still shown.
+		}
 	}
-	return s.Run()
+	return script.Run()
+}
+
+// isAtOpeningScreen reports whether run is empty, or has begun exactly one section of a scenario that opens
+// without an introduction.
+func isAtOpeningScreen(run *sim.Run, scenario *lang.Scenario) bool {
+	actions := run.Actions()
+	if len(actions) == 0 {
+		return true
+	}
+
+	sections := 0
+	for _, a := range actions {
+		if a.Do == sim.BeginSection {
+			sections++
+		}
+	}
+	hasIntro := scenario.Description != "" && !scenario.SkipIntro
+	return !hasIntro && sections == 1
 }
 
 // FromRun returns the replay of a run that has already been played. If scenario is not nil, the
@@ -162,33 +205,37 @@ func FromRun(run *sim.Run, scenario *lang.Scenario) (Replay, error) {
 	return fromRun(run, scenario, api.Limits{})
 }
 
+// fromRun implements [FromRun], and uses limits to yield to other work. A run whose configuration differs from that
+// of scenario has no results and is not an attempt at its challenge.
 func fromRun(run *sim.Run, scenario *lang.Scenario, limits api.Limits) (Replay, error) {
-	p := newReplay(run, limits)
+	replay := newReplay(run, limits)
 	if scenario == nil {
-		return p, nil
+		return replay, nil
 	}
-	p.setScenario(scenario)
-	s, err := player.New(scenario)
+
+	replay.setScenario(scenario)
+	script, err := player.New(scenario)
 	if err != nil {
 		return Replay{}, err
 	}
 	if run.Config() != scenario.Config {
-		return p.withDefaults(), nil
+		return replay.withDefaults(), nil
 	}
-	if s.FollowActions(run.Actions()) {
-		p.Results, p.Questions, p.Tasks, p.Failures = s.Progress.Results, s.Progress.Questions, s.Progress.Tasks, s.Failures()
+
+	if script.FollowActions(run.Actions()) {
+		replay.setProgress(script)
 	}
-	p.Attempt = s.EvaluateAttempt(run)
-	return p.withDefaults(), nil
+	replay.Attempt = script.EvaluateAttempt(run)
+	return replay.withDefaults(), nil
 }
 
 // FromBuiltIn plays a built-in scenario and adds a share link to the resulting run.
 func FromBuiltIn(scenario *lang.Scenario, limits api.Limits) (Replay, error) {
-	p, run, err := playScenario(context.Background(), scenario, limits)
+	replay, run, err := playScenario(context.Background(), scenario, limits)
 	if err == nil {
-		p.Link, err = link.FromRun(run, run.Journal().Len()).Pack()
+		replay.Link, err = link.FromRun(run, run.Journal().Len()).Pack()
 	}
-	return p, err
+	return replay, err
 }
 
 // FromSource parses and plays a scenario. Errors in the source are reported in the replay, along
@@ -199,14 +246,14 @@ func FromSource(ctx context.Context, source string, limits api.Limits) (Replay, 
 	if err != nil {
 		return Replay{}.withSourceErrors(err)
 	}
-	p, _, err := playScenario(ctx, scenario, limits)
-	return p, err
+	replay, _, err := playScenario(ctx, scenario, limits)
+	return replay, err
 }
 
 // FromFile is like [FromSource] for a local file that has been parsed, and keeps the scenario's name.
 func FromFile(ctx context.Context, scenario *lang.Scenario, limits api.Limits) (Replay, error) {
-	p, _, err := playScenario(ctx, scenario, limits)
-	return p, err
+	replay, _, err := playScenario(ctx, scenario, limits)
+	return replay, err
 }
 
 // playScenario plays every run of scenario, and also returns the first run.
@@ -214,59 +261,92 @@ func playScenario(ctx context.Context, scenario *lang.Scenario, limits api.Limit
 	if err := limits.ValidateScenario(scenario); err != nil {
 		return Replay{}, nil, err
 	}
-	p, run, err := playRun(ctx, scenario, limits)
+	replay, run, err := playRun(ctx, scenario, limits)
 	if err == nil {
-		err = p.playOtherRuns(ctx, scenario.Runs()[1:], limits)
+		err = replay.playOtherRuns(ctx, scenario.Runs()[1:], limits)
 	}
-	return p, run, err
+	return replay, run, err
 }
 
-// playRun plays one of the runs of a scenario.
-func playRun(ctx context.Context, scenario *lang.Scenario, limits api.Limits) (p Replay, run *sim.Run, err error) {
-	s, err := player.New(scenario)
+// playRun plays one of the runs of a scenario. A step that fails ends the run, and is reported in the replay as an
+// error in the source. playRun returns a timeout error if ctx is done.
+func playRun(ctx context.Context, scenario *lang.Scenario, limits api.Limits) (Replay, *sim.Run, error) {
+	script, err := player.New(scenario)
 	if err != nil {
 		return Replay{}, nil, err
 	}
-	run = s.Run()
-	steps := []Step{}
-	all, _ := scenario.Steps()
-	cost := limits.Budget().NewBudget(run)
-	s.ContinueWhile(func() bool { return cost.HasRemaining() && ctx.Err() == nil })
-	for err == nil && !s.Progress.Done {
-		step := s.NextStep()
-		if err = s.PlayStep(); err == nil && len(steps) < s.Completed() {
-			written := all[len(steps)] // differs from step if step is inside a repeat step
-			steps = append(steps, Step{s.Progress.Section, s.Progress.Step, written.Line, written.Column, run.Journal().Len()})
-		}
-		switch {
-		case ctx.Err() != nil:
-			return Replay{}, nil, newTimeoutError()
-		case err == nil && !cost.HasRemaining() && !s.Progress.Done:
-			err = lang.ErrorList{{Line: step.Line, Column: step.Column,
-				Text: "the run is too long to be played here"}}
-		}
+	steps, stepErr := playSteps(ctx, script, scenario, limits)
+	if errors.Is(stepErr, errInterrupted) {
+		return Replay{}, nil, newTimeoutError()
 	}
-	p = newReplay(run, limits)
-	p.setScenario(scenario)
-	p.Cursor, p.Steps = run.Journal().Len(), steps
-	p.Results, p.Questions, p.Tasks, p.Failures = s.Progress.Results, s.Progress.Questions, s.Progress.Tasks, s.Failures()
-	for _, w := range s.Warnings() {
-		p.SourceWarnings = append(p.SourceWarnings, SourceError{w.Line, w.Column, w.Text})
+
+	run := script.Run()
+	replay := newReplay(run, limits)
+	replay.setScenario(scenario)
+	replay.setProgress(script)
+	replay.Cursor = run.Journal().Len()
+	replay.Steps = steps
+	for _, w := range script.Warnings() {
+		replay.SourceWarnings = append(replay.SourceWarnings, SourceError{Line: w.Line, Column: w.Column, Text: w.Text})
 	}
-	if err != nil {
-		p, err = p.withSourceErrors(err)
-		return p, run, err
+	if stepErr != nil {
+		replay, err = replay.withSourceErrors(stepErr)
+		return replay, run, err
 	}
-	p.Attempt = s.EvaluateAttempt(run)
-	bound := func(run *sim.Run) func() bool {
-		cost := limits.Budget().NewBudget(run)
-		return func() bool { return cost.HasRemaining() && ctx.Err() == nil }
-	}
-	p.Failures = append(append(p.Failures, scenario.VerifyAttempts(bound)...), scenario.VerifyFix(bound)...)
+
+	replay.Attempt = script.EvaluateAttempt(run)
+	limitTrial := func(trial *sim.Run) func() bool { return newContinueFunc(ctx, trial, limits) }
+	replay.Failures = append(replay.Failures, scenario.VerifyAttempts(limitTrial)...)
+	replay.Failures = append(replay.Failures, scenario.VerifyFix(limitTrial)...)
 	if ctx.Err() != nil { // Some of the checks may have been skipped.
 		return Replay{}, nil, newTimeoutError()
 	}
-	return p.withDefaults(), run, nil
+	return replay.withDefaults(), run, nil
+}
+
+var errInterrupted = errors.New("the scenario was interrupted")
+
+// playSteps plays script, which belongs to scenario, to its end. If a step fails or the run exceeds limits, it
+// returns the completed steps along with the error. It returns errInterrupted if ctx is done.
+func playSteps(ctx context.Context, script *player.Script, scenario *lang.Scenario, limits api.Limits) ([]Step, error) {
+	cost := limits.Budget().NewBudget(script.Run())
+	script.ContinueWhile(func() bool { return cost.HasRemaining() && ctx.Err() == nil })
+
+	sourceSteps, _ := scenario.Steps()
+	steps := []Step{}
+	for !script.Progress.Done {
+		step := script.NextStep()
+		err := script.PlayStep()
+		if ctx.Err() != nil {
+			return nil, errInterrupted
+		}
+		if err != nil {
+			return steps, err
+		}
+
+		if len(steps) < script.Completed() { // A repeat step is complete only after its last repetition.
+			written := sourceSteps[len(steps)] // It differs from step if step is inside a repeat step.
+			steps = append(steps, Step{
+				Section: script.Progress.Section,
+				Step:    script.Progress.Step,
+				Line:    written.Line,
+				Column:  written.Column,
+				Events:  script.Run().Journal().Len(),
+			})
+		}
+
+		if !cost.HasRemaining() && !script.Progress.Done {
+			const text = "the run is too long to be played here"
+			return steps, lang.ErrorList{{Line: step.Line, Column: step.Column, Text: text}}
+		}
+	}
+	return steps, nil
+}
+
+// newContinueFunc returns a function that reports whether run is still within limits and ctx is not done.
+func newContinueFunc(ctx context.Context, run *sim.Run, limits api.Limits) func() bool {
+	cost := limits.Budget().NewBudget(run)
+	return func() bool { return cost.HasRemaining() && ctx.Err() == nil }
 }
 
 func newTimeoutError() error {
@@ -288,17 +368,26 @@ func newReplay(run *sim.Run, limits api.Limits) Replay {
 		limits.Yield()
 	}
 	writer.Flush()
-	p := Replay{Config: &config, Events: writer.Buffer, Definitions: definitions, Violations: api.ViolationsOf(checker), Warnings: api.WarningsOf(checker)}
-	p.Explanations = violation.Explain(violation.RunOf(run), checker.Violations(), limits.Yield)
-	return p.withDefaults()
+
+	replay := Replay{
+		Config:      &config,
+		Events:      writer.Buffer,
+		Definitions: definitions,
+		Violations:  api.ViolationsOf(checker),
+		Warnings:    api.WarningsOf(checker),
+	}
+	replay.Explanations = violation.Explain(violation.RunOf(run), checker.Violations(), limits.Yield)
+	return replay.withDefaults()
 }
 
 // Encode writes the replay as JSON. It streams the events, which are already encoded and make up
 // most of the output.
 func (p Replay) Encode(to io.Writer) error {
+	// Encode the replay without its events, and splice them in where the empty list appears.
 	events := p.Events
 	p.Events = api.EventBuffer{}
 	before, after, _ := bytes.Cut(api.Encode(p), []byte(`"events":[]`))
+
 	w := bufio.NewWriter(to) // It ignores all writes after an error, which Flush returns.
 	_, _ = w.Write(before)
 	_, _ = w.WriteString(`"events":[`)
@@ -321,7 +410,7 @@ func (p Replay) withSourceErrors(err error) (Replay, error) {
 		return Replay{}, err
 	}
 	for _, m := range found {
-		p.Errors = append(p.Errors, SourceError{m.Line, m.Column, m.Text})
+		p.Errors = append(p.Errors, SourceError{Line: m.Line, Column: m.Column, Text: m.Text})
 	}
 	return p.withDefaults(), nil
 }
