@@ -35,45 +35,67 @@ func Clean(text string) string {
 	if isPlainASCII(text) {
 		return text
 	}
-	var out strings.Builder
-	var last, joiner rune // last is the current base character. joiner is a zero-width joiner or non-joiner that has not been written yet.
-	marks := 0
+
+	var c cleaner
 	for _, r := range text {
-		switch {
-		case r == utf8.RuneError, unicode.Is(unicode.Other_Default_Ignorable_Code_Point, r), r == emptyBraille:
-			continue
-		case r == zeroWidthNonJoiner || r == zeroWidthJoiner:
-			joiner = r
-			continue
-		case unicode.Is(unicode.Variation_Selector, r):
-			if !hasVariants(last) || marks > 0 {
-				continue
-			}
-			marks++
-		case unicode.Is(unicode.M, r):
-			if last == 0 || unicode.IsSpace(last) || marks >= maxCombiningMarks {
-				continue
-			}
-			marks++
-			if joiner != 0 && isJoinable(last, last) {
-				out.WriteRune(joiner)
-			}
-			joiner = 0
-		case isTagCharacter(r):
-			if last != blackFlag {
-				continue
-			}
-		case unicode.IsGraphic(r) || strings.ContainsRune(lineControls, r):
-			if joiner != 0 && isJoinable(last, r) {
-				out.WriteRune(joiner)
-			}
-			last, joiner, marks = r, 0, 0
-		default: // Drop control characters, including bidirectional overrides.
-			continue
-		}
-		out.WriteRune(r)
+		c.add(r)
 	}
-	return out.String()
+	return c.out.String()
+}
+
+// cleaner holds the state of [Clean] between characters.
+type cleaner struct {
+	out    strings.Builder
+	base   rune // the latest base character, or 0 before the first one
+	marks  int  // number of combining marks and variation selectors on base
+	joiner rune // a zero-width joiner or non-joiner that has not been written yet, or 0
+}
+
+// add writes r if it has a visible effect. The order of the cases matters, because variation selectors are also
+// marks, and marks and some invisible characters also count as graphic.
+func (c *cleaner) add(r rune) {
+	switch {
+	case r == utf8.RuneError, unicode.Is(unicode.Other_Default_Ignorable_Code_Point, r), r == emptyBraille:
+	// Drop invalid and invisible characters.
+	case r == zeroWidthNonJoiner || r == zeroWidthJoiner:
+		c.joiner = r // Its effect depends on the next character.
+	case unicode.Is(unicode.Variation_Selector, r):
+		if hasVariants(c.base) && c.marks == 0 {
+			c.out.WriteRune(r)
+			c.marks++
+		}
+	case unicode.Is(unicode.M, r):
+		c.addMark(r)
+	case isTagCharacter(r):
+		if c.base == blackFlag { // Tags select the region of this flag emoji.
+			c.out.WriteRune(r)
+		}
+	case unicode.IsGraphic(r) || strings.ContainsRune(lineControls, r):
+		c.flushJoiner(r)
+		c.out.WriteRune(r)
+		c.base = r
+		c.marks = 0
+	default:
+		// Drop control characters, including bidirectional overrides.
+	}
+}
+
+// addMark writes a combining mark, if it has a visible base character with room for another mark.
+func (c *cleaner) addMark(mark rune) {
+	if c.base == 0 || unicode.IsSpace(c.base) || c.marks >= maxCombiningMarks {
+		return
+	}
+	c.flushJoiner(c.base) // The mark belongs to the base character, which therefore decides alone.
+	c.out.WriteRune(mark)
+	c.marks++
+}
+
+// flushJoiner writes the pending joiner if it has an effect between the base character and next, or else drops it.
+func (c *cleaner) flushJoiner(next rune) {
+	if c.joiner != 0 && isJoinable(c.base, next) {
+		c.out.WriteRune(c.joiner)
+	}
+	c.joiner = 0
 }
 
 const (
@@ -98,9 +120,12 @@ func isTagCharacter(r rune) bool { return r >= 0xe0020 && r <= 0xe007f }
 // joiningScripts lists the scripts in which a zero-width joiner or non-joiner changes the shape of
 // letters.
 var joiningScripts = []*unicode.RangeTable{
-	unicode.Adlam, unicode.Arabic, unicode.Balinese, unicode.Bengali, unicode.Chakma, unicode.Devanagari, unicode.Grantha, unicode.Gujarati,
-	unicode.Gurmukhi, unicode.Hanifi_Rohingya, unicode.Javanese, unicode.Kannada, unicode.Khmer, unicode.Malayalam, unicode.Mandaic,
-	unicode.Meetei_Mayek, unicode.Mongolian, unicode.Myanmar, unicode.Newa, unicode.Nko, unicode.Oriya, unicode.Phags_Pa, unicode.Sinhala,
+	unicode.Adlam, unicode.Arabic, unicode.Balinese, unicode.Bengali,
+	unicode.Chakma, unicode.Devanagari, unicode.Grantha, unicode.Gujarati,
+	unicode.Gurmukhi, unicode.Hanifi_Rohingya, unicode.Javanese, unicode.Kannada,
+	unicode.Khmer, unicode.Malayalam, unicode.Mandaic,
+	unicode.Meetei_Mayek, unicode.Mongolian, unicode.Myanmar, unicode.Newa,
+	unicode.Nko, unicode.Oriya, unicode.Phags_Pa, unicode.Sinhala,
 	unicode.Syriac, unicode.Tamil, unicode.Telugu, unicode.Tibetan, unicode.Tirhuta,
 }
 
@@ -117,5 +142,6 @@ func isEmoji(r rune) bool { return unicode.In(r, unicode.So, unicode.Sk) && r > 
 
 // hasVariants reports whether a variation selector can change the appearance of r.
 func hasVariants(r rune) bool {
-	return unicode.In(r, unicode.S, unicode.Han, unicode.Mongolian, unicode.Myanmar, unicode.Phags_Pa) || strings.ContainsRune("0123456789#*‼⁉〰〽", r)
+	return unicode.In(r, unicode.S, unicode.Han, unicode.Mongolian, unicode.Myanmar, unicode.Phags_Pa) ||
+		strings.ContainsRune("0123456789#*‼⁉〰〽", r)
 }
