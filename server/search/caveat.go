@@ -21,9 +21,14 @@ func DescribeCaveat(opts modelcheck.Options) string {
 	if !slices.ContainsFunc(opts.Goals, isViolation) {
 		return describeForbiddenGoal(opts)
 	}
+
 	for _, v := range invariant.CheckJournal(opts.Start.Journal()).Violations() {
-		if slices.ContainsFunc(opts.Goals, func(g modelcheck.Goal) bool { return isViolation(g) && !g.IsLemma() && g.Invariant == v.Invariant }) {
-			return fmt.Sprintf("The starting run already violates %s at event %d, and the search looks only for new violations. "+
+		seeksViolation := func(g modelcheck.Goal) bool {
+			return isViolation(g) && !g.IsLemma() && g.Invariant == v.Invariant
+		}
+		if slices.ContainsFunc(opts.Goals, seeksViolation) {
+			return fmt.Sprintf("The starting run already violates %s at event %d, "+
+				"and the search looks only for new violations. "+
 				"To find a trace to that violation, start from an earlier event.", v.Invariant, v.Event)
 		}
 	}
@@ -36,11 +41,14 @@ func describeDisabledRule(config sim.Config) string {
 	if config.Implementation != nil {
 		return ""
 	}
+
 	for _, rule := range raft.RuleList {
 		if rule.Kind != raft.Safety || rule.IsEnabled(config.Rules) {
 			continue
 		}
-		text := fmt.Sprintf("This does not mean that the rule “%s” is unnecessary. The library scenario %s shows what goes wrong without it",
+
+		text := fmt.Sprintf("This does not mean that the rule “%s” is unnecessary. "+
+			"The library scenario %s shows what goes wrong without it",
 			rule.Title, rule.Name)
 		if missing := describeUnmetNeeds(rule, config); len(missing) > 0 {
 			text += ", using " + english.WordSeries(missing, "and")

@@ -18,30 +18,45 @@ func DefaultBudget(opts modelcheck.Options) modelcheck.Budget {
 // budgetForDisabledRule returns the budget of the shortest library scenario that demonstrates a
 // disabled rule on which the goals depend. It returns the zero budget if there is none.
 func budgetForDisabledRule(opts modelcheck.Options) (budget modelcheck.Budget) {
-	config, shortest := opts.Start.Config(), 0
+	config := opts.Start.Config()
+	if config.Implementation != nil {
+		return modelcheck.Budget{}
+	}
+
+	shortest := 0 // number of actions in the best scenario so far, or 0 if there is none
 	for _, rule := range raft.RuleList {
-		dependsOnRule := func(g modelcheck.Goal) bool {
-			if rule.Kind == raft.Safety && isViolation(g) {
-				return true
-			}
-			return g.Transition != nil && g.Transition.Rule == rule.ID
-		}
-		if config.Implementation != nil || rule.IsEnabled(config.Rules) || !slices.ContainsFunc(opts.Goals, dependsOnRule) {
+		if rule.IsEnabled(config.Rules) || !dependsOnRule(opts.Goals, rule) {
 			continue
 		}
-		bug, err := lang.Load(rule.Name)
-		if err != nil || !hasFeaturesOf(config, bug.Config) {
+		scenario, err := lang.Load(rule.Name)
+		if err != nil || !hasFeaturesOf(config, scenario.Config) {
 			continue
 		}
-		actions := bug.Actions()
-		b, _ := modelcheck.BudgetForActions(actions)
+		actions := scenario.Actions()
+		candidate, _ := modelcheck.BudgetForActions(actions)
+
 		// Membership commands name nodes, so they suit only the cluster that they were written for.
-		suitsCluster := !slices.ContainsFunc(b.Commands, raft.IsMembershipCommand) || bug.Config.Nodes == config.Nodes && opts.Start.ActionCount() == 0
-		if suitsCluster && (shortest == 0 || len(actions) < shortest) {
-			budget, shortest = b, len(actions)
+		isSameCluster := scenario.Config.Nodes == config.Nodes && opts.Start.ActionCount() == 0
+		if slices.ContainsFunc(candidate.Commands, raft.IsMembershipCommand) && !isSameCluster {
+			continue
+		}
+
+		if shortest == 0 || len(actions) < shortest {
+			budget = candidate
+			shortest = len(actions)
 		}
 	}
 	return budget
+}
+
+// dependsOnRule reports whether any of goals depends on rule. Every violation depends on every safety rule.
+func dependsOnRule(goals []modelcheck.Goal, rule raft.Rule) bool {
+	return slices.ContainsFunc(goals, func(g modelcheck.Goal) bool {
+		if rule.Kind == raft.Safety && isViolation(g) {
+			return true
+		}
+		return g.Transition != nil && g.Transition.Rule == rule.ID
+	})
 }
 
 // isViolation reports whether g is the violation of an invariant or a lemma.
@@ -51,7 +66,11 @@ func isViolation(g modelcheck.Goal) bool { return g.Holds == nil && g.Transition
 // safety rule that concerns such a feature makes no difference in a cluster without the feature, so
 // a larger budget would only slow the search down.
 func hasFeaturesOf(c, other sim.Config) bool {
-	return (c.Disk.Buffered || !other.Disk.Buffered) && !slices.ContainsFunc(raft.RuleList, func(r raft.Rule) bool {
+	if other.Disk.Buffered && !c.Disk.Buffered {
+		return false
+	}
+	isMissingOptimization := func(r raft.Rule) bool {
 		return r.Kind == raft.Optimization && r.IsEnabled(other.Rules) && !r.IsEnabled(c.Rules)
-	})
+	}
+	return !slices.ContainsFunc(raft.RuleList, isMissingOptimization)
 }

@@ -25,42 +25,75 @@ func DescribeLiveness(result modelcheck.Result) *Liveness {
 	if result.Liveness == nil {
 		return nil
 	}
-	l, checked, unknown := &Liveness{Verdict: result.LivenessVerdict()}, english.Plural(result.Liveness.Checked, "state", ""), result.Liveness.Unknown
+
+	l := &Liveness{Verdict: result.LivenessVerdict()}
 	switch l.Verdict {
 	case modelcheck.Holds:
-		l.Heading = "Liveness holds within these bounds"
-		l.Detail = fmt.Sprintf("The cluster can still commit a command from every reachable state (%s checked).", checked)
-		if crashed := result.Liveness.MustRestart; crashed != 0 {
-			l.Heading += ", but only because crashed nodes are assumed to restart"
-			names := english.WordSeries(strings.Split(crashed.String(), ", "), "and")
-			l.Detail += fmt.Sprintf(" From at least one of these states, a recovery that leaves %s down commits nothing.", names)
-		}
-		if result.Truncated {
-			l.Detail += " States with higher terms or longer logs were not checked."
-		}
+		l.Heading, l.Detail = describeLivenessHolds(result)
 	case modelcheck.Violated:
-		l.Heading = "Liveness is violated in the initial state"
-		l.Detail = fmt.Sprintf("The check simulated recoveries for up to %d election timeouts, and none committed a command that was sent after the first %d. "+
-			"This does not prove that the cluster can never recover. %s", modelcheck.RecoveryTimeouts, modelcheck.WarmUpTimeouts, result.Liveness.Reason)
-		if steps := result.Counterexamples[0].Steps; steps > 0 {
-			l.Heading = "Liveness is violated after " + english.Plural(steps, "step", "")
-			if unknown == 0 {
-				l.Detail += fmt.Sprintf(" No shorter trace exists (%s checked).", checked)
-			} else {
-				l.Detail += fmt.Sprintf(" A shorter trace may exist, because the check could not decide %s.", english.Plural(unknown, "state", ""))
-			}
-		}
+		l.Heading, l.Detail = describeLivenessViolated(result)
 	case modelcheck.Unknown:
-		l.Heading, l.Detail = "Liveness is unknown", "The search stopped before it had checked every reachable state."
-		if unknown > 0 {
-			undecided := fmt.Sprintf("For %s (%s checked), a recovery committed no command, but the check could not confirm that the cluster is stuck.",
-				english.Plural(unknown, "state", ""), checked)
-			if result.StopReason == "" {
-				l.Detail = undecided
-			} else {
-				l.Detail += " " + undecided
-			}
-		}
+		l.Heading = "Liveness is unknown"
+		l.Detail = explainUnknownLiveness(result)
 	}
 	return l
 }
+
+// describeLivenessHolds describes a check that found no stuck state, and the limits of that result.
+func describeLivenessHolds(result modelcheck.Result) (heading, detail string) {
+	heading = "Liveness holds within these bounds"
+	detail = fmt.Sprintf("The cluster can still commit a command from every reachable state (%s checked).",
+		formatStates(result.Liveness.Checked))
+
+	if crashed := result.Liveness.MustRestart; crashed != 0 {
+		heading += ", but only because crashed nodes are assumed to restart"
+		names := english.WordSeries(strings.Split(crashed.String(), ", "), "and")
+		detail += fmt.Sprintf(" From at least one of these states, a recovery that leaves %s down commits nothing.",
+			names)
+	}
+	if result.Truncated {
+		detail += " States with higher terms or longer logs were not checked."
+	}
+	return heading, detail
+}
+
+// describeLivenessViolated describes a check that found a stuck state. result must have a counterexample.
+func describeLivenessViolated(result modelcheck.Result) (heading, detail string) {
+	report := result.Liveness
+	detail = fmt.Sprintf("The check simulated recoveries for up to %d election timeouts, "+
+		"and none committed a command that was sent after the first %d. "+
+		"This does not prove that the cluster can never recover. %s",
+		modelcheck.RecoveryTimeouts, modelcheck.WarmUpTimeouts, report.Reason)
+
+	steps := result.Counterexamples[0].Steps
+	if steps == 0 {
+		return "Liveness is violated in the initial state", detail
+	}
+
+	if report.Unknown == 0 {
+		detail += fmt.Sprintf(" No shorter trace exists (%s checked).", formatStates(report.Checked))
+	} else {
+		detail += fmt.Sprintf(" A shorter trace may exist, because the check could not decide %s.",
+			formatStates(report.Unknown))
+	}
+	return "Liveness is violated after " + english.Plural(steps, "step", ""), detail
+}
+
+// explainUnknownLiveness says that the check stopped early, that it could not decide some states, or both.
+func explainUnknownLiveness(result modelcheck.Result) string {
+	const stoppedEarly = "The search stopped before it had checked every reachable state."
+	if result.Liveness.Unknown == 0 {
+		return stoppedEarly
+	}
+
+	undecided := fmt.Sprintf("For %s (%s checked), a recovery committed no command, "+
+		"but the check could not confirm that the cluster is stuck.",
+		formatStates(result.Liveness.Unknown), formatStates(result.Liveness.Checked))
+	if result.StopReason == "" {
+		return undecided
+	}
+	return stoppedEarly + " " + undecided
+}
+
+// formatStates returns a count such as "1 state" or "12 states".
+func formatStates(n int) string { return english.Plural(n, "state", "") }

@@ -33,7 +33,9 @@ func describeForbiddenGoal(opts modelcheck.Options) string {
 	if len(opts.Goals) != 1 {
 		return ""
 	}
-	invariant, reason := opts.Goals[0].Requires.FindViolation(len(opts.Start.Journal().Last().Nodes) - 1)
+
+	nodeCount := len(opts.Start.Journal().Last().Nodes) - 1
+	invariant, reason := opts.Goals[0].Requires.FindViolation(nodeCount)
 	if reason == "" {
 		return ""
 	}
@@ -53,17 +55,22 @@ func findIneffectiveRules(opts modelcheck.Options) *modelcheck.Obstacle {
 	if len(off) == 0 || !isOnlyCause {
 		return nil
 	}
+
 	config := opts.Start.Config()
+	preventsBug := func(n bugsettings.Need) bool { return n.IsEssential && !n.IsMetBy(config) }
 	var titles, reasons []string
 	for _, rule := range off {
-		if !slices.ContainsFunc(bugsettings.Of(rule.ID), func(n bugsettings.Need) bool { return n.IsEssential && !n.IsMetBy(config) }) {
-			return nil
+		if !slices.ContainsFunc(bugsettings.Of(rule.ID), preventsBug) {
+			return nil // This rule's bug is possible, so the search is worthwhile.
 		}
 		titles = append(titles, "“"+rule.Title+"”")
-		reasons = append(reasons, fmt.Sprintf("The bug of “%s” needs %s.", rule.Title, english.WordSeries(describeUnmetNeeds(rule, config), "and")))
+		needs := english.WordSeries(describeUnmetNeeds(rule, config), "and")
+		reasons = append(reasons, fmt.Sprintf("The bug of “%s” needs %s.", rule.Title, needs))
 	}
+
+	allTitles := english.WordSeries(titles, "and")
 	return &modelcheck.Obstacle{
-		Heading: fmt.Sprintf("Turning off %s makes no difference with these settings", english.WordSeries(titles, "and")),
+		Heading: fmt.Sprintf("Turning off %s makes no difference with these settings", allTitles),
 		Reason:  strings.Join(reasons, " "),
 		Fix: fmt.Sprintf("Change the settings, or search from the start of the library scenario %s. "+
 			"To search this cluster anyway, choose a fixed budget.", off[0].Name),
@@ -77,12 +84,14 @@ func DescribeNotice(opts modelcheck.Options) string {
 	if config.Implementation != nil || !slices.ContainsFunc(opts.Goals, isViolation) {
 		return ""
 	}
+
 	var sentences []string
 	off, _ := modelcheck.ListUnsafeRules(opts.Start)
 	for _, rule := range off {
 		if missing := describeUnmetNeeds(rule, config); len(missing) > 0 {
-			sentences = append(sentences, fmt.Sprintf("The library scenario %s uses %s, so this search may not find that rule's bug.",
-				rule.Name, english.WordSeries(missing, "and")))
+			sentence := fmt.Sprintf("The library scenario %s uses %s, so this search may not find that rule's bug.",
+				rule.Name, english.WordSeries(missing, "and"))
+			sentences = append(sentences, sentence)
 		}
 	}
 	return strings.Join(sentences, " ")

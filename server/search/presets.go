@@ -7,9 +7,10 @@ import (
 
 // GoalOption is a predefined goal that the page offers in its goal selector.
 type GoalOption struct {
-	Group       string `json:"group"`
-	Label       string `json:"label"`                 // a clause that describes the goal, such as "a leader is elected"
-	Text        string `json:"text"`                  // Text is the goal in the syntax of [ParseGoals]. It may contain placeholders such as <node>.
+	Group string `json:"group"`
+	Label string `json:"label"` // a clause that describes the goal, such as "a leader is elected"
+	// Text is the goal in the syntax of [ParseGoals]. It may contain placeholders such as <node>.
+	Text        string `json:"text"`
 	Description string `json:"description,omitempty"` // an optional longer description
 }
 
@@ -17,28 +18,52 @@ type GoalOption struct {
 // and state conditions.
 func GoalOptions() []GoalOption {
 	const violationGroup, eventGroup, stateGroup = "Invariant violations", "Events", "Conditions"
-	options := []GoalOption{{violationGroup, anyViolationLabel, "", ""}}
-	for _, i := range invariant.Invariants {
-		options = append(options, GoalOption{violationGroup, i.ViolationClause(), i.String(), i.String() + ": " + i.Statement()})
+
+	options := []GoalOption{{Group: violationGroup, Label: anyViolationLabel}}
+	for _, inv := range invariant.Invariants {
+		options = append(options, GoalOption{
+			Group:       violationGroup,
+			Label:       inv.ViolationClause(),
+			Text:        inv.String(),
+			Description: inv.String() + ": " + inv.Statement(),
+		})
 	}
-	for _, h := range modelcheck.TransitionGoals {
-		options = append(options, GoalOption{eventGroup, describeGoal(modelcheck.WrapTransitionGoals(h)[0]), h.Name, h.Description})
+
+	for _, goal := range modelcheck.TransitionGoals {
+		options = append(options, GoalOption{
+			Group:       eventGroup,
+			Label:       describeGoal(modelcheck.WrapTransitionGoals(goal)[0]),
+			Text:        goal.Name,
+			Description: goal.Description,
+		})
 	}
-	return append(options, []GoalOption{
-		{eventGroup, livenessGoal, livenessGoal,
-			"No command is committed for a long time, even though crashed nodes restart, timers fire on time and open links deliver every message."},
-		{stateGroup, "<node> leads", "{roles: {<node>: leader}}", ""},
-		{stateGroup, "<node> leads term <term>", "{roles: {<node>: leader}, term: {<node>: <term>}}", ""},
-		{stateGroup, "<node> has voted for <other>", "{vote: {<node>: <other>}}", ""},
-		{stateGroup, "<node> knows that entry <index> is committed", "{commit: {<node>: <index>}}", ""},
-		{stateGroup, "<key> is <number> at <node>", "{stateMachine: {<node>: {<key>: <number>}}}", ""},
-		{stateGroup, "all nodes are in term <term>", "{term: <term>}", ""},
-		{stateGroup, "a leader has a lower term than another node", "{some: [A, B], roles: {A: leader}, term: {A: less than B}}", ""},
-		{stateGroup, "every other node follows one leader", "{some: A, every: B, roles: {A: leader}, leaderId: {B: A}}", ""},
-		{stateGroup, "two logs have conflicting entries", "{some: [A, B], log: {A: conflicts with B}}", ""},
-		{stateGroup, "a node rejects a candidate whose log is behind", "{notes: vote-log-behind}", ""},
-		{stateGroup, "the client learns that <key> is <number>", "{responses: [result <key> = <number>]}", ""},
-	}...)
+	options = append(options, GoalOption{
+		Group: eventGroup,
+		Label: livenessGoal,
+		Text:  livenessGoal,
+		Description: "No command is committed for a long time, even though crashed nodes restart, " +
+			"timers fire on time and open links deliver every message.",
+	})
+
+	for _, condition := range predefinedConditions {
+		options = append(options, GoalOption{Group: stateGroup, Label: condition.label, Text: condition.text})
+	}
+	return options
+}
+
+// predefinedConditions lists the state conditions of [GoalOptions].
+var predefinedConditions = []struct{ label, text string }{
+	{"<node> leads", "{roles: {<node>: leader}}"},
+	{"<node> leads term <term>", "{roles: {<node>: leader}, term: {<node>: <term>}}"},
+	{"<node> has voted for <other>", "{vote: {<node>: <other>}}"},
+	{"<node> knows that entry <index> is committed", "{commit: {<node>: <index>}}"},
+	{"<key> is <number> at <node>", "{stateMachine: {<node>: {<key>: <number>}}}"},
+	{"all nodes are in term <term>", "{term: <term>}"},
+	{"a leader has a lower term than another node", "{some: [A, B], roles: {A: leader}, term: {A: less than B}}"},
+	{"every other node follows one leader", "{some: A, every: B, roles: {A: leader}, leaderId: {B: A}}"},
+	{"two logs have conflicting entries", "{some: [A, B], log: {A: conflicts with B}}"},
+	{"a node rejects a candidate whose log is behind", "{notes: vote-log-behind}"},
+	{"the client learns that <key> is <number>", "{responses: [result <key> = <number>]}"},
 }
 
 // anyViolationLabel describes the default search goal, which is a violation of any invariant.
@@ -72,13 +97,19 @@ const AutoPreset = "auto"
 // Presets lists the default preset, and then the fixed ones from smallest to largest. A description
 // promises no size or running time, because both vary by orders of magnitude with the rules and the goal.
 var Presets = []Preset{
-	{AutoPreset, "starts small, and allows more timeouts, commands and failures until it finds a trace or time runs out",
-		modelcheck.Budget{Timeouts: 2, Commands: []string{"set x 1"}}, modelcheck.Bounds{Terms: 2, Log: 6}},
-	{"small", "two election timeouts and one command", modelcheck.Budget{Timeouts: 2, Commands: []string{"set x 1"}}, modelcheck.Bounds{Terms: 2, Log: 6}},
+	{AutoPreset,
+		"starts small, and allows more timeouts, commands and failures until it finds a trace or time runs out",
+		modelcheck.Budget{Timeouts: 2, Commands: []string{"set x 1"}},
+		modelcheck.Bounds{Terms: 2, Log: 6}},
+	{"small", "two election timeouts and one command",
+		modelcheck.Budget{Timeouts: 2, Commands: []string{"set x 1"}},
+		modelcheck.Bounds{Terms: 2, Log: 6}},
 	{"medium", "adds a crash and a heartbeat, up to 13 steps",
-		modelcheck.Budget{Timeouts: 2, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1"}}, modelcheck.Bounds{Depth: 13, Terms: 3, Log: 6}},
+		modelcheck.Budget{Timeouts: 2, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1"}},
+		modelcheck.Bounds{Depth: 13, Terms: 3, Log: 6}},
 	{"large", "three election timeouts, two commands, two heartbeats and a crash",
-		modelcheck.Budget{Timeouts: 3, Heartbeats: 2, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}, modelcheck.Bounds{Terms: 4, Log: 8}},
+		modelcheck.Budget{Timeouts: 3, Heartbeats: 2, Crashes: 1, Commands: []string{"set x 1", "set x 2"}},
+		modelcheck.Bounds{Terms: 4, Log: 8}},
 }
 
 // BudgetKind describes one kind of step, such as a crash, whose count [modelcheck.Budget] limits
@@ -91,10 +122,13 @@ type BudgetKind struct {
 
 // BudgetKinds lists the kinds of step whose count a search limits, except client commands.
 var BudgetKinds = []BudgetKind{
-	{"timeouts", "election timeout", "election timeouts"}, {"heartbeats", "heartbeat", "heartbeats"}, {"crashes", "crash", "crashes"},
+	{"timeouts", "election timeout", "election timeouts"},
+	{"heartbeats", "heartbeat", "heartbeats"},
+	{"crashes", "crash", "crashes"},
 	{"drops", "dropped message", "dropped messages"},
 	{"duplicates", "duplicated message", "duplicated messages"},
 	{"snapshots", "snapshot", "snapshots"},
 	{"transfers", "leadership transfer", "leadership transfers"},
-	{"retries", "client retry", "client retries"}, {"waits", "wait", "waits"},
+	{"retries", "client retry", "client retries"},
+	{"waits", "wait", "waits"},
 }

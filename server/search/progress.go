@@ -1,6 +1,7 @@
 package search
 
 import (
+	"slices"
 	"time"
 
 	"raftplay/raft/modelcheck"
@@ -8,13 +9,16 @@ import (
 
 // Progress is a status report of a running or finished search.
 type Progress struct {
-	Depth            int   `json:"depth"` // Depth is the length, in steps, up to which the search has checked every trace.
-	States           int   `json:"states"`
-	Transitions      int   `json:"transitions"`        // number of steps tried, including those that led to a visited state
-	NewStatesByDepth []int `json:"newStatesByDepth"`   // number of states first reached at depth 1, depth 2, and so on
-	Millis           int64 `json:"millis"`             // running time in milliseconds
-	Bytes            int64 `json:"bytes"`              // memory that the search holds
-	Position         int   `json:"position,omitempty"` // Position is the search's place in the queue, counting from 1, or 0 once it has started.
+	// Depth is the length, in steps, up to which the search has checked every trace.
+	Depth  int `json:"depth"`
+	States int `json:"states"`
+	// Transitions is the number of steps tried, including those that led to a visited state.
+	Transitions      int   `json:"transitions"`
+	NewStatesByDepth []int `json:"newStatesByDepth"` // number of states first reached at depth 1, depth 2, and so on
+	Millis           int64 `json:"millis"`           // running time in milliseconds
+	Bytes            int64 `json:"bytes"`            // memory that the search holds
+	// Position is the search's place in the queue, counting from 1, or 0 once it has started.
+	Position int `json:"position,omitempty"`
 	// Random is true once the exhaustive search has hit a limit and random search has taken over.
 	Random bool   `json:"random,omitempty"`
 	Scope  *Scope `json:"scope,omitempty"`  // Scope is nil until the search has started.
@@ -43,10 +47,13 @@ func NewProgressTracker(opts modelcheck.Options) *ProgressTracker {
 func (t *ProgressTracker) StartBudget(opts modelcheck.Options, w modelcheck.Widening) {
 	scope := DescribeScope(opts)
 	scope.Exhausted = DescribeExhausted(w)
+
+	// A widening search can return to an earlier budget, whose state counts then apply again.
 	if t.scope != nil {
 		t.earlier[t.scope.Bounds] = t.statesByDepth
 	}
-	t.scope, t.statesByDepth = &scope, t.earlier[scope.Bounds]
+	t.scope = &scope
+	t.statesByDepth = t.earlier[scope.Bounds]
 }
 
 // Progress returns the report for a partial or final result. Call it on every
@@ -55,30 +62,36 @@ func (t *ProgressTracker) Progress(result modelcheck.Result) Progress {
 	for len(t.statesByDepth) <= result.Depth {
 		t.statesByDepth = append(t.statesByDepth, result.States)
 	}
-	p := Progress{
+
+	return Progress{
 		Depth:            result.Depth,
 		States:           result.States,
 		Transitions:      result.Transitions,
-		NewStatesByDepth: []int{},
+		NewStatesByDepth: t.countNewStatesByDepth(result.States),
 		Millis:           time.Since(t.start).Milliseconds(),
 		Bytes:            result.Bytes,
 		Scope:            t.scope,
 		Notice:           t.notice,
 	}
-	before := t.statesByDepth[0]
-	// result.States covers the current depth, which may not be fully explored yet.
-	for _, states := range append(t.statesByDepth[1:len(t.statesByDepth):len(t.statesByDepth)], result.States) {
-		if states > before {
-			p.NewStatesByDepth = append(p.NewStatesByDepth, states-before)
+}
+
+// countNewStatesByDepth returns the number of states that each depth from 1 on has added, omitting depths that added
+// none. currentTotal includes the states of the current depth, which may not be fully explored yet.
+func (t *ProgressTracker) countNewStatesByDepth(currentTotal int) []int {
+	totals := append(slices.Clone(t.statesByDepth), currentTotal)
+	counts := []int{}
+	for depth := 1; depth < len(totals); depth++ {
+		if added := totals[depth] - totals[depth-1]; added > 0 {
+			counts = append(counts, added)
 		}
-		before = states
 	}
-	return p
+	return counts
 }
 
 // RandomProgress returns a progress report for the random search that follows an exhaustive search.
 // It copies p, the last exhaustive report, sets Random and updates the running time.
 func (t *ProgressTracker) RandomProgress(p Progress) Progress {
-	p.Random, p.Millis = true, time.Since(t.start).Milliseconds()
+	p.Random = true
+	p.Millis = time.Since(t.start).Milliseconds()
 	return p
 }

@@ -26,13 +26,16 @@ import (
 
 // Request asks whether a goal is reachable from the end of a run.
 type Request struct {
-	Goal    string            `json:"goal"` // the goal text; see [ParseGoals]
-	Budget  modelcheck.Budget `json:"budget"`
-	Bounds  modelcheck.Bounds `json:"bounds"`
-	InOrder bool              `json:"inOrder"` // whether messages between each pair of nodes are delivered in FIFO order
-	Auto    bool              `json:"auto"`    // whether to raise Budget and Bounds to what the goal and the rules need, and then widen them
+	Goal   string            `json:"goal"` // the goal text; see [ParseGoals]
+	Budget modelcheck.Budget `json:"budget"`
+	Bounds modelcheck.Bounds `json:"bounds"`
+	// InOrder is true if messages between each pair of nodes are delivered in FIFO order.
+	InOrder bool `json:"inOrder"`
+	// Auto raises Budget and Bounds to what the goal and the rules need, and then widens them.
+	Auto bool `json:"auto"`
 
-	Challenge *lang.Challenge `json:"-"` // Challenge is the run's challenge, or nil. It is needed only to search for a solution to that challenge.
+	// Challenge is the run's challenge, or nil. It is needed only to search for a solution to that challenge.
+	Challenge *lang.Challenge `json:"-"`
 }
 
 // maxGoalBytes limits the length of a goal, which a search evaluates in every state.
@@ -49,34 +52,48 @@ func ParseGoals(text string, nodes int) ([]modelcheck.Goal, error) {
 	if len(text) > maxGoalBytes {
 		return nil, fmt.Errorf("the goal has %d bytes (maximum %d): use fewer conditions", len(text), maxGoalBytes)
 	}
-	if invariant, err := invariant.ByName(text); err == nil {
-		return modelcheck.ViolationGoals(invariant), nil
+
+	if inv, err := invariant.ByName(text); err == nil {
+		return modelcheck.ViolationGoals(inv), nil
 	}
 	if goal, err := modelcheck.TransitionGoalByName(text); err == nil {
 		return modelcheck.WrapTransitionGoals(goal), nil
 	}
-	if !strings.ContainsAny(text, ":{") {
+
+	if !looksLikeCondition(text) {
 		return nil, unknownGoalError(text)
 	}
-	c, err := lang.ParseCondition(text, nodes)
+	condition, err := lang.ParseCondition(text, nodes)
 	if err != nil {
 		return nil, err
 	}
-	return conditionGoals(c), nil
+	return conditionGoals(condition), nil
 }
 
+// looksLikeCondition reports whether goal has the punctuation of a YAML mapping, unlike the name of a goal.
+func looksLikeCondition(goal string) bool { return strings.ContainsAny(goal, ":{") }
+
+// conditionGoals returns a list whose only goal is that c holds.
 func conditionGoals(c lang.Condition) []modelcheck.Goal {
-	return []modelcheck.Goal{{Name: c.Text, Holds: c.Holds, EventCondition: c.EventCondition, IndependentOf: c.IndependentOf, Requires: c.Requires}}
+	return []modelcheck.Goal{{
+		Name:           c.Text,
+		Holds:          c.Holds,
+		EventCondition: c.EventCondition,
+		IndependentOf:  c.IndependentOf,
+		Requires:       c.Requires,
+	}}
 }
 
 // countNodes returns the size of the cluster once every node that the request's commands add has
 // joined.
 func (r Request) countNodes(run *sim.Run) int {
-	if !strings.ContainsAny(r.Goal, ":{") { // Only a condition names nodes, so there is no need to copy the cluster.
+	if !looksLikeCondition(r.Goal) { // Only a condition names nodes, so there is no need to copy the cluster.
 		return len(run.Journal().Last().Nodes) - 1
 	}
+
 	cluster := run.Cluster().Clone()
-	for _, command := range r.Budget.Commands[:min(len(r.Budget.Commands), raft.MaxNodes)] {
+	commands := r.Budget.Commands[:min(len(r.Budget.Commands), raft.MaxNodes)]
+	for _, command := range commands {
 		// The search reports an invalid command, so its error can be ignored here.
 		_ = cluster.Apply(sim.Action{Do: sim.Request, Node: 1, Command: command, Hold: sim.HoldRequest})
 	}
@@ -89,14 +106,16 @@ func unknownGoalError(text string) error {
 	if runes := []rune(text); len(runes) > maxRunes {
 		text = string(runes[:maxRunes]) + "…"
 	}
+
 	names := []string{livenessGoal}
-	for _, i := range invariant.Invariants {
-		names = append(names, i.String())
+	for _, inv := range invariant.Invariants {
+		names = append(names, inv.String())
 	}
-	for _, h := range modelcheck.TransitionGoals {
-		names = append(names, h.Name)
+	for _, goal := range modelcheck.TransitionGoals {
+		names = append(names, goal.Name)
 	}
-	return fmt.Errorf("unknown goal %q%s; use a condition such as {leaders: N-3}, or one of: %s", text, spelling.Suggest(text, names), strings.Join(names, "; "))
+	return fmt.Errorf("unknown goal %q%s; use a condition such as {leaders: N-3}, or one of: %s",
+		text, spelling.Suggest(text, names), strings.Join(names, "; "))
 }
 
 // livenessGoal is the value of Request.Goal that asks whether the cluster can get
@@ -126,6 +145,7 @@ func (r Request) parseGoals(run *sim.Run) ([]modelcheck.Goal, error) {
 	if !r.SolvesChallenge() {
 		return ParseGoals(r.Goal, r.countNodes(run))
 	}
+
 	if r.Challenge == nil {
 		return nil, errors.New("this run has no challenge")
 	}
@@ -143,7 +163,14 @@ func (r Request) parseGoals(run *sim.Run) ([]modelcheck.Goal, error) {
 // soon as it reaches any of the goals. For a liveness request, the list of goals is nil. Options
 // returns an error if the goal text is invalid.
 func (r Request) Options(run *sim.Run) (opts modelcheck.Options, err error) {
-	opts = modelcheck.Options{Start: run, AnyGoal: true, MaxTraces: maxTraces, Budget: r.Budget, Bounds: r.Bounds, InOrder: r.InOrder}
+	opts = modelcheck.Options{
+		Start:     run,
+		AnyGoal:   true,
+		MaxTraces: maxTraces,
+		Budget:    r.Budget,
+		Bounds:    r.Bounds,
+		InOrder:   r.InOrder,
+	}
 	if !r.isLivenessCheck() {
 		opts.Goals, err = r.parseGoals(run)
 	}
@@ -168,10 +195,13 @@ func (r Request) Search(ctx context.Context, opts modelcheck.Options) (modelchec
 
 // SearchWidening is like [Request.Search], but uses [modelcheck.Widening] if r.Auto is set. It tells
 // tracker about each budget, and sets opts to the options that the result belongs to.
-func (r Request) SearchWidening(ctx context.Context, opts *modelcheck.Options, tracker *ProgressTracker) (result modelcheck.Result, err error) {
-	if !r.Auto || FindObstacle(*opts, true) != nil {
+func (r Request) SearchWidening(
+	ctx context.Context, opts *modelcheck.Options, tracker *ProgressTracker,
+) (result modelcheck.Result, err error) {
+	if !r.Auto || FindObstacle(*opts, r.Auto) != nil {
 		return r.Search(ctx, *opts)
 	}
+
 	var w modelcheck.Widening
 	*opts, result, err = w.Search(*opts, func(wider modelcheck.Options) (modelcheck.Result, error) {
 		tracker.StartBudget(wider, w)
@@ -188,10 +218,15 @@ const guidedStates = 200_000
 // [modelcheck.Swarm]. If that finds a trace, BreadthFirst stops after guidedStates states, so that the
 // caller can continue with random search sooner.
 func BreadthFirst(ctx context.Context, opts modelcheck.Options) (modelcheck.Result, error) {
-	if len(opts.Goals) == 1 && opts.Goals[0].Requires.Logs != nil && opts.Bounds.States > guidedStates {
+	requiresLogs := len(opts.Goals) == 1 && opts.Goals[0].Requires.Logs != nil
+	if requiresLogs && opts.Bounds.States > guidedStates {
 		trial := opts
-		trial.Bounds.States, trial.OnProgress = guidedStates, nil
-		if result, err := modelcheck.Swarm(ctx, trial, 1); err == nil && len(result.Counterexamples) > 0 {
+		trial.Bounds.States = guidedStates
+		trial.OnProgress = nil
+
+		const seed = 1
+		result, err := modelcheck.Swarm(ctx, trial, seed)
+		if err == nil && len(result.Counterexamples) > 0 {
 			opts.Bounds.States = guidedStates
 		}
 	}
@@ -211,25 +246,33 @@ func parseEntryRemovedGoal(text string, initial *trace.State) ([]modelcheck.Goal
 	if match == nil {
 		return nil, nil
 	}
+
 	number, _ := strconv.Atoi(match[1]) // The pattern allows only short digit strings, so Atoi cannot fail.
 	id, _ := strconv.Atoi(match[2])
 	index := raft.Index(number)
-	entry := func(state *trace.State) *raft.Entry {
-		log := &state.Nodes[id].Log
-		if index < log.FirstIndex() || index > log.LastIndex() {
-			return nil
-		}
-		return &log.EntriesFrom(index)[0]
+	if id >= len(initial.Nodes) || findEntry(&initial.Nodes[id], index) == nil {
+		return nil, fmt.Errorf("there is no entry %d in the log of N-%d in the initial state; "+
+			"start the search from an event at which the entry exists", index, id)
 	}
-	if id >= len(initial.Nodes) || entry(initial) == nil {
-		return nil, fmt.Errorf("there is no entry %d in the log of N-%d in the initial state; start the search from an event at which the entry exists", index, id)
-	}
-	original := entry(initial).Digest()
-	return []modelcheck.Goal{{Name: text, IndependentOf: invariant.AllAspects &^ invariant.NodeNames, Holds: func(state *trace.State) bool {
-		current := entry(state)
-		if current == nil {
-			return index > state.Nodes[id].Log.SnapshotIndex
+
+	original := findEntry(&initial.Nodes[id], index).Digest()
+	isRemoved := func(state *trace.State) bool {
+		node := &state.Nodes[id]
+		if current := findEntry(node, index); current != nil {
+			return current.Digest() != original
 		}
-		return current.Digest() != original
-	}}}, nil
+		isCompacted := index <= node.Log.SnapshotIndex
+		return !isCompacted
+	}
+
+	independentOf := invariant.AllAspects &^ invariant.NodeNames // The goal names a particular node.
+	return []modelcheck.Goal{{Name: text, IndependentOf: independentOf, Holds: isRemoved}}, nil
+}
+
+// findEntry returns the entry at index in the node's log, or nil if the log does not hold that index.
+func findEntry(node *trace.NodeState, index raft.Index) *raft.Entry {
+	if index < node.Log.FirstIndex() || index > node.Log.LastIndex() {
+		return nil
+	}
+	return &node.Log.EntriesFrom(index)[0]
 }

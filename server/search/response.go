@@ -16,23 +16,29 @@ import (
 type Response struct {
 	Progress
 	// StopReason is why the search stopped early: "depth", "time", "memory", or "busy" if others were waiting.
-	StopReason string               `json:"stopReason,omitempty"`
-	Truncated  bool                 `json:"truncated"` // Truncated is true if the search skipped states that exceed the maximum term or log length.
-	Summary    string               `json:"summary"`   // Summary states the search's question, answer and scope in sentences that the user can share.
-	Trace      *Trace               `json:"trace,omitempty"`
-	Obstacle   *modelcheck.Obstacle `json:"obstacle,omitempty"` // why the goal is out of reach, if that is clear without a search
-	Liveness   *Liveness            `json:"liveness,omitempty"` // the verdict of a liveness check
-	Caveat     string               `json:"caveat,omitempty"`   // a warning against misreading a result without a trace; see [DescribeCaveat]
+	StopReason string `json:"stopReason,omitempty"`
+	// Truncated is true if the search skipped states that exceed the maximum term or log length.
+	Truncated bool `json:"truncated"`
+	// Summary states the search's question, answer and scope in sentences that the user can share.
+	Summary string `json:"summary"`
+	Trace   *Trace `json:"trace,omitempty"`
+	// Obstacle says why the goal is out of reach, if that is clear without a search.
+	Obstacle *modelcheck.Obstacle `json:"obstacle,omitempty"`
+	Liveness *Liveness            `json:"liveness,omitempty"` // the verdict of a liveness check
+	// Caveat warns against misreading a result without a trace; see [DescribeCaveat].
+	Caveat string `json:"caveat,omitempty"`
 	// Alternatives holds further traces that are as short as Trace. The list may be incomplete.
 	Alternatives []*Trace `json:"alternatives,omitempty"`
 }
 
 // Trace is a sequence of steps that reaches the goal, with its explanation.
 type Trace struct {
-	Goal  string `json:"goal"`  // description of the goal that the trace reaches
-	Steps int    `json:"steps"` // Steps is the number of model checker steps. A step that waits for a timer can consist of several actions.
+	Goal string `json:"goal"` // description of the goal that the trace reaches
+	// Steps is the number of model checker steps. A step that waits for a timer can consist of several actions.
+	Steps int `json:"steps"`
 	modelcheck.Explanation
-	Actions   []Action `json:"actions"`   // Actions holds the simulator actions of the trace, including those that start a titled section.
+	// Actions holds the simulator actions of the trace, including those that start a titled section.
+	Actions   []Action `json:"actions"`
 	GoalEvent int      `json:"goalEvent"` // sequence number of the event that reaches the goal
 	Link      string   `json:"link"`      // packed share link of the whole run, with the cursor at GoalEvent
 }
@@ -46,7 +52,9 @@ type Action struct {
 // NewResponse converts the result of a search with the given options. If the search found
 // traces, NewResponse appends the first trace to opts.Start. It returns an error if a trace cannot be
 // replayed. It frequently calls yield, which may be nil.
-func (r Request) NewResponse(opts modelcheck.Options, result modelcheck.Result, p Progress, yield func()) (resp Response, err error) {
+func (r Request) NewResponse(
+	opts modelcheck.Options, result modelcheck.Result, p Progress, yield func(),
+) (resp Response, err error) {
 	resp = Response{
 		Progress:   p,
 		StopReason: result.StopReason,
@@ -54,49 +62,76 @@ func (r Request) NewResponse(opts modelcheck.Options, result modelcheck.Result, 
 		Obstacle:   FindObstacle(opts, r.Auto),
 		Liveness:   DescribeLiveness(result),
 	}
-	scope, run := DescribeScope(opts), opts.Start
-	if p.Scope != nil {
-		scope.Exhausted = p.Scope.Exhausted
-	}
+
 	summary := summarizeResult(opts, result, resp)
 	if len(result.Counterexamples) == 0 && resp.Obstacle == nil {
-		if resp.Caveat = DescribeCaveat(opts); resp.Caveat != "" {
-			summary += " " + resp.Caveat
-		}
+		resp.Caveat = DescribeCaveat(opts)
 	}
-	resp.Scope, resp.Summary = &scope, summary+"\n"+scope.String()
-	for i := len(result.Counterexamples) - 1; i >= 0 && err == nil; i-- {
-		from := run
-		if i > 0 {
-			if from, err = run.Fork(run.Journal().Len()); err != nil {
-				return resp, err
-			}
-		}
-		if resp.Trace, err = newTrace(from, result.Counterexamples[i], yield); i > 0 {
-			resp.Alternatives = append(resp.Alternatives, resp.Trace)
-		}
+	if resp.Caveat != "" {
+		summary += " " + resp.Caveat
 	}
-	slices.Reverse(resp.Alternatives)
+
+	scope := DescribeScope(opts)
+	if p.Scope != nil { // opts describes only the last budget of a widening search.
+		scope.Exhausted = p.Scope.Exhausted
+	}
+	resp.Scope = &scope
+	resp.Summary = summary + "\n" + scope.String()
+
+	err = resp.addTraces(opts.Start, result.Counterexamples, yield)
 	return resp, err
 }
 
+// addTraces sets Trace from the first counterexample, which it appends to run, and Alternatives from the others.
+func (resp *Response) addTraces(run *sim.Run, counterexamples []modelcheck.Counterexample, yield func()) (err error) {
+	if len(counterexamples) == 0 {
+		return nil
+	}
+
+	// The alternatives must fork from run before the first trace extends it.
+	for _, counterexample := range slices.Backward(counterexamples[1:]) {
+		fork, err := run.Fork(run.Journal().Len())
+		if err != nil {
+			return err
+		}
+		alternative, err := newTrace(fork, counterexample, yield)
+		if err != nil {
+			return err
+		}
+		resp.Alternatives = append(resp.Alternatives, alternative)
+	}
+	slices.Reverse(resp.Alternatives)
+
+	resp.Trace, err = newTrace(run, counterexamples[0], yield)
+	return err
+}
+
 // newTrace explains a counterexample and appends its actions to run.
-func newTrace(run *sim.Run, f modelcheck.Counterexample, yield func()) (*Trace, error) {
-	result := Trace{Goal: describeGoal(f.Goal), Steps: f.Steps, Actions: []Action{}, GoalEvent: run.Journal().Len()}
+func newTrace(run *sim.Run, found modelcheck.Counterexample, yield func()) (*Trace, error) {
+	result := Trace{
+		Goal:      describeGoal(found.Goal),
+		Steps:     found.Steps,
+		Actions:   []Action{},
+		GoalEvent: run.Journal().Len(),
+	}
 	var err error
-	if result.Explanation, err = modelcheck.ExplainYielding(run, f, yield); err != nil {
+	if result.Explanation, err = modelcheck.ExplainYielding(run, found, yield); err != nil {
 		return nil, err
 	}
-	for _, action := range result.ActionsWithSections(f) {
-		result.GoalEvent = run.Journal().Len() + 1 // The goal is normally reached at the first event of the last action.
+
+	for _, action := range result.ActionsWithSections(found) {
+		// The goal is normally reached at the first event of the last action.
+		result.GoalEvent = run.Journal().Len() + 1
 		if err := run.Apply(action); err != nil {
 			return nil, fmt.Errorf("cannot replay the trace: %w", err)
 		}
-		result.Actions = append(result.Actions, Action{run.LastAction(), run.Journal().Len()})
+		result.Actions = append(result.Actions, Action{Action: run.LastAction(), Length: run.Journal().Len()})
 	}
-	if len(f.Actions) > 0 && run.LastAction().Do == sim.RunPolicy { // If the trace ends by waiting for a timer, the goal is reached at the very last event.
+	// If the trace ends by waiting for a timer, the goal is reached at the very last event.
+	if len(found.Actions) > 0 && run.LastAction().Do == sim.RunPolicy {
 		result.GoalEvent = run.Journal().Len()
 	}
+
 	result.Link, err = link.FromRun(run, result.GoalEvent).Pack()
 	return &result, err
 }
@@ -106,30 +141,54 @@ func summarizeResult(opts modelcheck.Options, result modelcheck.Result, resp Res
 	if resp.Liveness != nil {
 		return fmt.Sprintf("Is it possible that %s? %s", livenessGoal, resp.Liveness)
 	}
+
 	goal := anyViolationLabel
 	if len(opts.Goals) == 1 {
 		goal = describeGoal(opts.Goals[0])
 	} else if len(result.Counterexamples) > 0 {
 		goal += " (" + describeGoal(result.Counterexamples[0].Goal) + ")"
 	}
-	question, states, depth := fmt.Sprintf("Is it possible that %s?", goal), english.Plural(result.States, "state", ""), english.Plural(result.Depth, "step", "")
+
+	var answer string
 	switch {
 	case resp.Obstacle != nil:
-		return question + " " + DescribeObstacle(resp.Obstacle)
-	case len(result.Counterexamples) > 0 && result.Counterexamples[0].Steps == 0:
-		return question + " Yes, in 0 steps, because it is already true."
-	case len(result.Counterexamples) > 0 && MayHaveShorterTrace(result, result.Counterexamples[0]):
-		return fmt.Sprintf("%s Yes, in %s. %s", question, english.Plural(result.Counterexamples[0].Steps, "step", ""), DescribeShorterTraces(result))
+		answer = DescribeObstacle(resp.Obstacle)
 	case len(result.Counterexamples) > 0:
-		return fmt.Sprintf("%s Yes, in %s. No shorter trace exists within these bounds.", question, english.Plural(result.Counterexamples[0].Steps, "step", ""))
-	case result.StopReason == "":
-		return fmt.Sprintf("%s Not within these bounds. All %s were checked, %s.", question, states, DescribeDepth(result))
-	case resp.Scope != nil && resp.Scope.Exhausted != "":
-		return question + " Not within the exhausted budgets. The search stopped before it could exhaust the last budget."
-	case result.StopReason == "memory":
-		return fmt.Sprintf("%s Not within %s. The search checked %s and ran out of memory before it was complete.", question, depth, states)
+		answer = describeGoalReached(result)
+	default:
+		answer = describeGoalMissed(result, resp.Scope)
 	}
-	return fmt.Sprintf("%s Not within %s. The search checked %s and stopped before it was complete.", question, depth, states)
+	return fmt.Sprintf("Is it possible that %s? %s", goal, answer)
+}
+
+// describeGoalReached says how long the first counterexample of result is, and whether a shorter one may exist.
+func describeGoalReached(result modelcheck.Result) string {
+	found := result.Counterexamples[0]
+	if found.Steps == 0 {
+		return "Yes, in 0 steps, because it is already true."
+	}
+
+	steps := english.Plural(found.Steps, "step", "")
+	if MayHaveShorterTrace(result, found) {
+		return fmt.Sprintf("Yes, in %s. %s", steps, DescribeShorterTraces(result))
+	}
+	return fmt.Sprintf("Yes, in %s. No shorter trace exists within these bounds.", steps)
+}
+
+// describeGoalMissed says what a search that found no counterexample has ruled out. scope may be nil.
+func describeGoalMissed(result modelcheck.Result, scope *Scope) string {
+	states := formatStates(result.States)
+	depth := english.Plural(result.Depth, "step", "")
+	switch {
+	case result.StopReason == "":
+		return fmt.Sprintf("Not within these bounds. All %s were checked, %s.", states, DescribeDepth(result))
+	case scope != nil && scope.Exhausted != "":
+		return "Not within the exhausted budgets. The search stopped before it could exhaust the last budget."
+	case result.StopReason == "memory":
+		return fmt.Sprintf("Not within %s. The search checked %s and ran out of memory before it was complete.",
+			depth, states)
+	}
+	return fmt.Sprintf("Not within %s. The search checked %s and stopped before it was complete.", depth, states)
 }
 
 // MayHaveShorterTrace reports whether a shorter trace than found may exist, given the result of the exhaustive search.

@@ -15,7 +15,8 @@ import (
 
 // Scope says which runs a search covers. The command line and the page show it with every result.
 type Scope struct {
-	Bounds      string `json:"bounds"`      // the cluster size, budget, bounds and starting point, as a list that ends with a period
+	// Bounds gives the cluster size, budget, bounds and starting point, as a list that ends with a period.
+	Bounds      string `json:"bounds"`
 	Assumptions string `json:"assumptions"` // the rules and the fault model, in complete sentences
 	// Exhausted says which smaller budgets have no trace, in complete sentences. It is empty unless the budget was widened.
 	Exhausted string `json:"exhausted,omitempty"`
@@ -43,23 +44,33 @@ func DescribeExhausted(w modelcheck.Widening) string {
 	}
 	initial := w.Exhausted[0]
 	text := "No trace exists with " + english.WordSeries(describeBudget(initial), "and")
+
 	var additions []string
-	for _, b := range w.Exhausted[1:] {
-		for name, n := range b.CountsByName() {
-			*n -= *initial.CountsByName()[name]
-		}
-		b.Commands = b.Commands[len(initial.Commands):]
-		additions = append(additions, english.WordSeries(describeBudget(b), "and"))
+	for _, widened := range w.Exhausted[1:] {
+		added := subtractBudget(widened, initial)
+		additions = append(additions, english.WordSeries(describeBudget(added), "and"))
 	}
 	if len(additions) == 1 {
 		text += ", even with this addition: " + additions[0]
 	} else if len(additions) > 1 {
 		text += ", even with one of these additions: " + strings.Join(additions, "; ")
 	}
+
 	if w.Truncated {
 		text += ". States beyond the term or log bound were not checked"
 	}
 	return text + "."
+}
+
+// subtractBudget returns what widened allows beyond initial, whose commands must be a prefix of those of widened.
+func subtractBudget(widened, initial modelcheck.Budget) modelcheck.Budget {
+	added := widened
+	initialCounts := initial.CountsByName()
+	for name, count := range added.CountsByName() { // Each count points to a field of added.
+		*count -= *initialCounts[name]
+	}
+	added.Commands = widened.Commands[len(initial.Commands):]
+	return added
 }
 
 // describeBudget returns a phrase for each kind of step that b allows.
@@ -71,7 +82,8 @@ func describeBudget(b modelcheck.Budget) (parts []string) {
 		}
 	}
 	if len(b.Commands) > 0 {
-		parts = append(parts, fmt.Sprintf("%s (%s)", english.Plural(len(b.Commands), "client request", ""), strings.Join(b.Commands, "; ")))
+		requests := english.Plural(len(b.Commands), "client request", "")
+		parts = append(parts, fmt.Sprintf("%s (%s)", requests, strings.Join(b.Commands, "; ")))
 	}
 	return parts
 }
@@ -79,17 +91,21 @@ func describeBudget(b modelcheck.Budget) (parts []string) {
 // describeBounds lists the budget and bounds. The term and log bounds are given as absolute values.
 func describeBounds(opts modelcheck.Options) string {
 	initial := opts.Start.Journal().Last()
-	parts := append([]string{english.Plural(len(initial.Nodes)-1, "node", "")}, describeBudget(opts.Budget)...)
-	term, log := modelcheck.MaxTermAndIndex(initial)
+	parts := []string{english.Plural(len(initial.Nodes)-1, "node", "")}
+	parts = append(parts, describeBudget(opts.Budget)...)
+
+	term, index := modelcheck.MaxTermAndIndex(initial)
 	if opts.Bounds.Terms > 0 {
 		parts = append(parts, fmt.Sprintf("terms up to %d", term+opts.Bounds.Terms))
 	}
 	if opts.Bounds.Log > 0 {
-		parts = append(parts, "logs of up to "+english.Plural(min(log+opts.Bounds.Log, modelcheck.MaxLogLength), "entry", ""))
+		maxLength := min(index+opts.Bounds.Log, modelcheck.MaxLogLength)
+		parts = append(parts, "logs of up to "+english.Plural(maxLength, "entry", ""))
 	}
 	if opts.Bounds.Depth > 0 {
 		parts = append(parts, "traces of up to "+english.Plural(opts.Bounds.Depth, "step", ""))
 	}
+
 	start := "from the beginning"
 	if opts.Start.ActionCount() > 0 {
 		start = fmt.Sprintf("after event %d", opts.Start.Journal().Len())
@@ -99,40 +115,52 @@ func describeBounds(opts modelcheck.Options) string {
 
 // describeAssumptions states the rules, and what the search assumes about the network and about faults.
 func describeAssumptions(opts modelcheck.Options) string {
-	config, initial := opts.Start.Config(), opts.Start.Journal().Last()
-	sentences := []string{describeRules(config), "Messages between nodes can be delayed, reordered or lost, but not corrupted."}
+	config := opts.Start.Config()
+	network := "Messages between nodes can be delayed, reordered or lost, but not corrupted."
 	if opts.InOrder {
-		sentences[1] = "Messages between two nodes arrive in order and intact, and can be delayed indefinitely."
+		network = "Messages between two nodes arrive in order and intact, and can be delayed indefinitely."
 	}
-	absent := []string{}
-	for _, fault := range []struct {
-		name  string
-		count int
-	}{{"crashes", opts.Budget.Crashes}, {"duplicated messages", opts.Budget.Duplicates}, {"client requests", len(opts.Budget.Commands)}} {
-		if fault.count == 0 {
-			absent = append(absent, fault.name)
-		}
-	}
-	sentences = append(sentences, "The search adds no "+english.WordSeries(append(absent, "disk failures"), "or")+".")
+	disk := "Disk writes take no time."
 	if config.Disk.Buffered {
-		sentences = append(sentences, "A crash can lose unflushed writes.")
-	} else {
-		sentences = append(sentences, "Disk writes take no time.")
+		disk = "A crash can lose unflushed writes."
 	}
-	sentences = append(sentences, describeTiming(opts.Start))
+	sentences := []string{
+		describeRules(config), network, describeExcludedSteps(opts.Budget), disk, describeTiming(opts.Start),
+	}
+
+	initial := opts.Start.Journal().Last()
 	if hasCutLinks(initial) {
 		sentences = append(sentences, "Links that are cut stay cut.")
 	}
-	if slices.ContainsFunc(initial.Nodes, func(n trace.NodeState) bool { return n.Paused != trace.NotPaused }) {
+	isPaused := func(n trace.NodeState) bool { return n.Paused != trace.NotPaused }
+	if slices.ContainsFunc(initial.Nodes, isPaused) {
 		sentences = append(sentences, "Paused nodes stay paused.")
 	}
-	if opts.Goals == nil {
+
+	isLivenessCheck := opts.Goals == nil
+	if isLivenessCheck {
 		sentences = append(sentences,
-			"To recover from a state, the cluster loses the messages in flight and then runs without new faults: crashed nodes restart, "+
-				"timers fire on time, and leaders keep sending heartbeats.",
+			"To recover from a state, the cluster loses the messages in flight and then runs without new faults: "+
+				"crashed nodes restart, timers fire on time, and leaders keep sending heartbeats.",
 			"The check tries one such recovery for each node that can time out first, not every choice of timeouts.")
 	}
 	return strings.Join(sentences, " ")
+}
+
+// describeExcludedSteps names the faults and requests that a search with budget b never adds.
+func describeExcludedSteps(b modelcheck.Budget) string {
+	var excluded []string
+	if b.Crashes == 0 {
+		excluded = append(excluded, "crashes")
+	}
+	if b.Duplicates == 0 {
+		excluded = append(excluded, "duplicated messages")
+	}
+	if len(b.Commands) == 0 {
+		excluded = append(excluded, "client requests")
+	}
+	excluded = append(excluded, "disk failures")
+	return "The search adds no " + english.WordSeries(excluded, "or") + "."
 }
 
 // describeTiming states what the search assumes about timers and clocks.
@@ -141,12 +169,16 @@ func describeTiming(run *sim.Run) string {
 	if !modelcheck.DependsOnClocks(cluster) {
 		return "Timers can fire at any time."
 	}
+
+	const normalPerMille = 1000
 	var speeds []string
 	for id := raft.NodeID(1); int(id) <= cluster.Size(); id++ {
-		if speed := cluster.NodeConfig(id).ClockPerMille; speed != 1000 {
-			speeds = append(speeds, fmt.Sprintf("%s at %g%%", id, float64(speed)/10))
+		if perMille := cluster.NodeConfig(id).ClockPerMille; perMille != normalPerMille {
+			percent := float64(perMille) / 10
+			speeds = append(speeds, fmt.Sprintf("%s at %g%%", id, percent))
 		}
 	}
+
 	text := "Election timers can fire late but never early, and clocks run at normal speed"
 	if len(speeds) > 0 {
 		text += ", except for " + english.WordSeries(speeds, "and")
@@ -157,6 +189,7 @@ func describeTiming(run *sim.Run) string {
 	return text + "."
 }
 
+// hasCutLinks reports whether any link between two nodes is not open. Node IDs start at 1.
 func hasCutLinks(state *trace.State) bool {
 	for from := 1; from < len(state.Nodes); from++ {
 		for to := 1; to < len(state.Nodes); to++ {
@@ -173,26 +206,33 @@ func describeRules(c sim.Config) string {
 	if c.Implementation != nil {
 		return "The nodes run another implementation, and only the values that it reports are checked."
 	}
+
 	var closest string
 	var fewest []string
 	for _, profile := range raft.Profiles {
-		var changes []string
-		for _, rule := range raft.RuleList {
-			if on := rule.IsEnabled(c.Rules); on != rule.IsEnabled(profile.Rules) {
-				changes = append(changes, fmt.Sprintf("%s=%t", rule.Name, on))
-			}
-		}
-		for _, param := range raft.Params {
-			if n := param.Get(c.Rules); n != param.Get(profile.Rules) {
-				changes = append(changes, fmt.Sprintf("%s=%d", param.Name, n))
-			}
-		}
+		changes := listRuleChanges(profile.Rules, c.Rules)
 		if closest == "" || len(changes) < len(fewest) {
 			closest, fewest = profile.Name, changes
 		}
 	}
+
 	if len(fewest) == 0 {
 		return fmt.Sprintf("The nodes follow the %s profile.", closest)
 	}
 	return fmt.Sprintf("The nodes follow the %s profile with %s.", closest, english.WordSeries(fewest, "and"))
+}
+
+// listRuleChanges returns "name=value" for each rule and parameter whose value in rules differs from that in base.
+func listRuleChanges(base, rules raft.Rules) (changes []string) {
+	for _, rule := range raft.RuleList {
+		if on := rule.IsEnabled(rules); on != rule.IsEnabled(base) {
+			changes = append(changes, fmt.Sprintf("%s=%t", rule.Name, on))
+		}
+	}
+	for _, param := range raft.Params {
+		if n := param.Get(rules); n != param.Get(base) {
+			changes = append(changes, fmt.Sprintf("%s=%d", param.Name, n))
+		}
+	}
+	return changes
 }
