@@ -25,20 +25,29 @@ func (b *branch) markReplayEnd(parent *branch) {
 
 // isUnchangedReplay reports whether b is a replay, and neither b nor its parent has been extended since.
 func (s *Session) isUnchangedReplay(b *branch) bool {
-	return b.parent > 0 && b.replayEnd.length == b.length() && b.replayEnd.parentLength == s.branches[b.parent-1].length()
+	if b.parent == 0 {
+		return false
+	}
+	parent := s.branches[b.parent-1]
+	return b.replayEnd.length == b.length() && b.replayEnd.parentLength == parent.length()
 }
 
 // updateContinuations computes the continuations of new replays, and frees those that no longer apply.
 func (s *Session) updateContinuations(job *Job) {
+	// The newest branches come first, so that the size limit affects the oldest replays.
 	bytes := 0
 	for _, b := range slices.Backward(s.branches) {
-		end, previous := &b.replayEnd, b.replayEnd.continuation
+		end := &b.replayEnd
+		previous := end.continuation
 		if bytes >= maxContinuationsBytes || !s.isUnchangedReplay(b) {
-			end.continuation, end.isComputed = nil, false
+			end.continuation = nil
+			end.isComputed = false
 		} else if !end.isComputed {
 			parent := s.branches[b.parent-1]
-			end.continuation, end.isComputed = player.ContinueOriginal(parent.run, b.run, parent.checker, job.Yield), true
+			end.continuation = player.ContinueOriginal(parent.run, b.run, parent.checker, job.Yield)
+			end.isComputed = true
 		}
+
 		if end.continuation != previous {
 			b.revision++
 		}

@@ -16,10 +16,17 @@ func (h *Hub) Delete(id, key string) error {
 		if err := s.Delete(key); !errors.Is(err, api.ErrUnloaded) {
 			return err
 		}
+		// The session was unloaded in the meantime, so only its stored copy remains.
 	}
-	if strings.HasPrefix(id, storage.AuxiliaryPrefix) {
+	return h.deleteStored(id, key)
+}
+
+// deleteStored deletes a session that is not loaded, if key is the edit key in its stored header.
+func (h *Hub) deleteStored(id, key string) error {
+	if strings.HasPrefix(id, storage.AuxiliaryPrefix) { // Such a record, like a class, is not a session.
 		return access.ReadError(storage.ErrNotFound)
 	}
+
 	head, _, err := h.Store.Read(id, storage.At(0))
 	if head == nil && err != nil { // Corrupt entries do not prevent the deletion.
 		return h.readError(err)
@@ -31,6 +38,7 @@ func (h *Hub) Delete(id, key string) error {
 	if err := stored.AuthorizeDeletion(key); err != nil {
 		return err
 	}
+
 	if err := h.Store.Delete(id); err != nil {
 		return h.deletionError(err)
 	}
@@ -40,5 +48,6 @@ func (h *Hub) Delete(id, key string) error {
 
 func (h *Hub) deletionError(cause error) error {
 	h.Log.Error("failed to delete session", "error", cause)
-	return api.Errorf(api.LimitReached, "the session cannot be deleted right now; try again later (%v)", storage.Redact(cause))
+	return api.Errorf(api.LimitReached, "the session cannot be deleted right now; try again later (%v)",
+		storage.Redact(cause))
 }

@@ -39,8 +39,11 @@ func (s *Session) answerQuestion(job *Job, key string, r ExplainRequest) (frame 
 	var run *sim.Run
 	var isChallenge bool
 	err = s.withBranch(job, key, r.Branch, func(b *branch) error {
-		frame.DoneFrame, isChallenge = api.DoneFrame{Type: "done", Branch: b.id, Length: b.length()}, b.attempt != nil
-		if b.run.Config().Implementation != nil { // Forks of such a run share nodes, so they cannot be used outside the event loop.
+		frame.DoneFrame = api.DoneFrame{Type: "done", Branch: b.id, Length: b.length()}
+		isChallenge = b.attempt != nil
+
+		// Forks of such a run share nodes, so they cannot be used outside the event loop.
+		if b.run.Config().Implementation != nil {
 			return api.Errorf(api.Refused, "%v", checklist.ErrOtherImplementation)
 		}
 		run = b.run.Clone()
@@ -49,14 +52,18 @@ func (s *Session) answerQuestion(job *Job, key string, r ExplainRequest) (frame 
 	if err != nil {
 		return frame, err
 	}
+
 	run.Cluster().SetYield(job.Yield)
 	answer, err := checklist.WhyNot(run, r.At, *r.Question, job.Yield)
 	if err != nil {
 		return frame, api.Errorf(api.Refused, "%v", err)
 	}
-	if frame.Answer = &answer; isChallenge {
-		answer.Cause, answer.Remedy = nil, checklist.Hint{} // They could give away the solution.
+
+	if isChallenge { // The cause and the remedy could give away the solution.
+		answer.Cause = nil
+		answer.Remedy = checklist.Hint{}
 	}
+	frame.Answer = &answer
 	return frame, nil
 }
 
@@ -66,14 +73,17 @@ func (s *Session) explainBranch(job *Job, key string, id int) (frame api.Explana
 	var violations []invariant.Violation
 	err = s.withBranch(job, key, id, func(b *branch) error {
 		frame.DoneFrame = api.DoneFrame{Type: "done", Branch: b.id, Length: b.length()}
-		if violations = slices.Clone(b.checker.Violations()); len(violations) > 0 {
+		violations = slices.Clone(b.checker.Violations())
+		if len(violations) > 0 {
 			run = b.run.Clone()
 		}
 		return nil
 	})
-	if frame.Explanations = []violation.Explanation{}; err != nil || len(violations) == 0 {
+	if err != nil || len(violations) == 0 {
+		frame.Explanations = []violation.Explanation{} // It is encoded as [] instead of null.
 		return frame, err
 	}
+
 	frame.Explanations = violation.Explain(violation.RunOf(run), violations, job.Yield)
 	return frame, nil
 }

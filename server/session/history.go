@@ -39,7 +39,7 @@ func (h history) id(n int) string { return fmt.Sprintf("%d-%x", n, h.checksum(n)
 
 // contains reports whether id is the history ID of a prefix of h.
 func (h history) contains(id string) bool {
-	count, _, _ := strings.Cut(id, "-")
+	count, _, _ := strings.Cut(id, "-") // An ID has the form COUNT-CHECKSUM.
 	n, err := strconv.Atoi(count)
 	if err != nil || n < 0 || n > len(h) {
 		return false
@@ -73,6 +73,7 @@ func (p *Participant) nextHistoryFrame() []byte {
 // unloadAfterRollback unloads a session that has changes that the store has lost. Its participants
 // reconnect, which reloads the session from the store.
 func (s *Session) unloadAfterRollback() {
-	s.hub.Log.Error("the database lost acknowledged changes; reloading the session", "session", s.ID[:min(6, len(s.ID))], "changes_in_memory", s.position.Index)
+	s.hub.Log.Error("the database lost acknowledged changes; reloading the session",
+		"session", abbreviateID(s.ID), "changes_in_memory", s.position.Index)
 	s.closeReason = &api.CloseReason{Code: api.CloseRolledBack, Message: api.ErrRolledBack.Error()}
 }

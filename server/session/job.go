@@ -49,16 +49,20 @@ func (s *Session) runJob(ctx context.Context, owner fairshare.Owner, do func(*Jo
 	if ctx.Err() != nil {
 		return errClientGone
 	}
+
 	finished := make(chan struct{})
 	defer close(finished)
-	defer context.AfterFunc(ctx, func() {
+	stopWatchingClient := context.AfterFunc(ctx, func() {
 		select {
 		case <-finished:
 		case <-time.After(stopGrace):
 			s.cancel(errClientGone)
 		}
-	})()
-	err := runJob(s.ctx, &Job{hub: s.hub, owner: owner, client: ctx, changesSession: true}, do)
+	})
+	defer stopWatchingClient()
+
+	job := &Job{hub: s.hub, owner: owner, client: ctx, changesSession: true}
+	err := runJob(s.ctx, job, do)
 	if s.ctx.Err() != nil {
 		s.closeAfterCancel()
 		return api.ErrUnloaded
@@ -66,23 +70,31 @@ func (s *Session) runJob(ctx context.Context, owner fairshare.Owner, do func(*Jo
 	return err
 }
 
-// runJob calls do with job, which is canceled when parent ends.
+// runJob calls do with job, which is canceled when parent ends. If the job was stopped, the reason takes
+// precedence over the result of do.
 func runJob(parent context.Context, job *Job, do func(*Job) error) (err error) {
 	ctx, cancel := context.WithCancelCause(parent)
 	defer cancel(nil)
-	if job.ctx = ctx; !job.changesSession {
-		defer context.AfterFunc(job.client, func() { cancel(errClientGone) })()
+	job.ctx = ctx
+
+	// A job that changes a session is not aborted when its client leaves; see [Session.runJob].
+	if !job.changesSession {
+		stopWatchingClient := context.AfterFunc(job.client, func() { cancel(errClientGone) })
+		defer stopWatchingClient()
 	}
+
 	defer func() {
 		if job.releaseReplay != nil {
 			job.releaseReplay()
 		}
+		// Yield stops a job by panicking with jobAborted. Any other panic continues.
 		if cause := recover(); cause != nil && cause != (jobAborted{}) {
 			panic(cause)
 		}
 		err = cmp.Or(job.err, err)
 	}()
-	job.Yield()
+
+	job.Yield() // The job may have been canceled already.
 	return do(job)
 }
 
@@ -119,6 +131,7 @@ func (job *Job) Yield() {
 		return
 	}
 	yieldToEventLoop()
+
 	switch {
 	case job.ctx.Err() != nil:
 		job.err = context.Cause(job.ctx)
@@ -143,7 +156,9 @@ func (job *Job) Continue() bool {
 	if job == nil {
 		return true
 	}
-	if job.Yield(); job.client.Err() != nil {
+
+	job.Yield()
+	if job.client.Err() != nil {
 		job.err = errClientGone
 	}
 	return job.err == nil

@@ -49,33 +49,51 @@ type branchPosition struct{ length, revision int }
 //
 // ctx must end when the client disconnects. That stops Join, and later the participant's requests.
 // Join returns an error if key is invalid, the session is full or the session has been unloaded.
-func (s *Session) Join(ctx context.Context, owner fairshare.Owner, key string, have map[int]int) (*Participant, []byte, error) {
+func (s *Session) Join(
+	ctx context.Context, owner fairshare.Owner, key string, have map[int]int,
+) (*Participant, []byte, error) {
 	permission, err := s.effectivePermission(key)
 	if err != nil {
 		return nil, nil, err
 	}
-	p := &Participant{ctx: ctx, session: s, owner: owner, permission: permission, wake: make(chan struct{}, 1), positions: map[int]branchPosition{}}
-	p.hidesAnswers = s.hidesAnswers(key)
+	p := &Participant{
+		ctx:          ctx,
+		session:      s,
+		owner:        owner,
+		permission:   permission,
+		wake:         make(chan struct{}, 1),
+		positions:    map[int]branchPosition{},
+		hidesAnswers: s.hidesAnswers(key),
+	}
+
 	var welcome api.Welcome
 	err = s.hub.RunJob(ctx, owner, func(job *Job) error {
-		return s.runWithReplay(job, func() error {
-			if s.lacksEventsAfter(have) {
-				if err := s.restoreHistory(job); err != nil {
-					return err
-				}
-			}
-			if err := s.addParticipant(p, have); err != nil {
-				return err
-			}
-			welcome, p.passedQuestions = s.buildWelcome(p), s.countPassedQuestions()
-			return nil
+		return s.runWithReplay(job, func() (err error) {
+			welcome, err = s.handleJoin(job, p, have)
+			return err
 		})
 	})
 	if err != nil {
 		return nil, nil, err
 	}
-	p.Notify()
+
+	p.Notify() // The participant has yet to receive the existing events.
 	return p, s.encodeWelcome(welcome, p), nil
+}
+
+// handleJoin is the part of [Session.Join] that runs on the session's goroutine.
+func (s *Session) handleJoin(job *Job, p *Participant, have map[int]int) (api.Welcome, error) {
+	if s.lacksEventsAfter(have) {
+		if err := s.restoreHistory(job); err != nil {
+			return api.Welcome{}, err
+		}
+	}
+	if err := s.addParticipant(p, have); err != nil {
+		return api.Welcome{}, err
+	}
+
+	p.passedQuestions = s.countPassedQuestions()
+	return s.buildWelcome(p), nil
 }
 
 // addParticipant adds p to the session, or returns an error if the session is full. have is as for [Session.Join].
@@ -84,16 +102,19 @@ func (s *Session) addParticipant(p *Participant, have map[int]int) error {
 		return err
 	}
 	s.participants[p] = struct{}{}
-	if s.syncDeferred {
+	if s.syncDeferred { // Without viewers, the session has not applied the changes of other replicas.
 		s.syncFromStore()
 	}
+
 	s.hub.Metrics.Add(metrics.Viewers, 1)
 	s.resetIdleTimer()
 	s.viewerCountTimer.Reset(viewerCountDelay)
 	s.updateViewerCount()
+
+	// The welcome frame gives the participant the current viewer count and metadata.
 	p.viewers = s.view.Load().totalViewers()
 	for _, b := range s.branches {
-		p.positions[b.id] = branchPosition{b.resumePoint(have[b.id]), b.revision}
+		p.positions[b.id] = branchPosition{length: b.resumePoint(have[b.id]), revision: b.revision}
 	}
 	return nil
 }
@@ -105,26 +126,34 @@ const maxMemberConnections = 8
 // acquireConnectionSlot reserves a connection slot for p. Some slots are reserved for editors and
 // the teacher, so that viewers cannot lock them out.
 func (s *Session) acquireConnectionSlot(p *Participant) error {
-	_, isMember := p.owner.MemberID()
-	isMember = isMember && p.owner.ClassCode() == s.Class
-	p.slots, p.slotOwner = s.editorSlots, p.owner.Account()
-	err := fairshare.ErrExhausted
-	if p.permission == api.MayAct || isMember && p.owner.IsTeacher() {
-		err = p.slots.Acquire(p.slotOwner, 1)
-	}
-	if err != nil {
-		p.slots = s.viewerSlots
-		if isMember {
-			err = s.acquireMemberSlot(p)
-		} else {
-			err = p.slots.Acquire(p.slotOwner, 1)
+	_, hasMemberID := p.owner.MemberID()
+	isMember := hasMemberID && p.owner.ClassCode() == s.Class
+	isTeacher := isMember && p.owner.IsTeacher()
+	p.slotOwner = p.owner.Account()
+
+	if p.permission == api.MayAct || isTeacher {
+		if err := s.editorSlots.Acquire(p.slotOwner, 1); err == nil {
+			p.slots = s.editorSlots
+			return nil
 		}
+		// Without a reserved slot, the participant competes with the viewers.
 	}
+
+	p.slots = s.viewerSlots
+	var err error
+	if isMember {
+		err = s.acquireMemberSlot(p)
+	} else {
+		err = s.viewerSlots.Acquire(p.slotOwner, 1)
+	}
+
 	switch {
 	case errors.Is(err, fairshare.ErrOverShare):
-		return api.Errorf(api.LimitReached, "%s share of connections to this session; close some tabs or try again later", p.owner.UsingFull())
+		return api.Errorf(api.LimitReached,
+			"%s share of connections to this session; close some tabs or try again later", p.owner.UsingFull())
 	case err != nil:
-		return api.Errorf(api.LimitReached, "the session has reached its limit of %d viewers; try again later", len(s.participants))
+		return api.Errorf(api.LimitReached, "the session has reached its limit of %d viewers; try again later",
+			len(s.participants))
 	}
 	return nil
 }
@@ -132,19 +161,24 @@ func (s *Session) acquireConnectionSlot(p *Participant) error {
 // acquireMemberSlot reserves a viewer slot for a member of the session's class. A member's first
 // connection may take any free slot. Further connections leave half of the slots free for classmates.
 func (s *Session) acquireMemberSlot(p *Participant) error {
-	own := 0
+	connections := 0
 	for other := range s.participants {
 		if other.owner == p.owner {
-			own++
+			connections++
 		}
 	}
-	if used, _ := s.viewerSlots.Used(p.owner); own >= maxMemberConnections || own > 0 && 2*used >= s.viewerSlots.Capacity() {
+
+	totalUsed, _ := s.viewerSlots.Used(p.owner)
+	isHalfFull := 2*totalUsed >= s.viewerSlots.Capacity()
+	if connections >= maxMemberConnections || (connections > 0 && isHalfFull) {
 		return fairshare.ErrOverShare
 	}
-	p.slotOwner = fairshare.Local
+
+	p.slotOwner = fairshare.Local // This owner has no share in the quota to exceed, so only the rules above apply.
 	return s.viewerSlots.Acquire(p.slotOwner, 1)
 }
 
+// removeParticipant removes p from the session, releases its slot and schedules a broadcast of the viewer count.
 func (s *Session) removeParticipant(p *Participant) {
 	delete(s.participants, p)
 	p.slots.Add(p.slotOwner, -1)
@@ -170,44 +204,56 @@ func (p *Participant) Wake() <-chan struct{} { return p.wake }
 // Refresh takes a snapshot of the session. Subsequent calls of [Participant.Next] return frames up
 // to that snapshot.
 func (p *Participant) Refresh() {
-	p.view, p.branchIndex = p.session.view.Load(), 0
+	p.view = p.session.view.Load()
+	p.branchIndex = 0
 }
 
 // Next returns the next frame that the participant has not received, or nil if the participant has
 // caught up with the last Refresh.
 func (p *Participant) Next() []byte {
+	// A student receives more of the lesson whenever the run continues past a question.
 	if scenario := p.view.studentScenario; p.hidesAnswers && scenario.passed > p.passedQuestions {
 		p.passedQuestions = scenario.passed
 		return scenario.frame()
 	}
-	if f := p.nextHistoryFrame(); f != nil {
-		return f
+
+	// A history ID precedes the frames that depend on it.
+	if frame := p.nextHistoryFrame(); frame != nil {
+		return frame
 	}
+
 	for ; p.branchIndex < len(p.view.branches); p.branchIndex++ {
-		b := &p.view.branches[p.branchIndex]
-		pos, known := p.positions[b.id]
-		if !known {
-			p.positions[b.id] = branchPosition{b.forkPoint, b.revision}
-			return p.infoFrame(b)
-		}
-		if pos.length < b.length() {
-			f, at := b.nextFrame(pos.length)
-			pos.length = at
-			p.positions[b.id] = pos
-			return f
-		}
-		if pos.revision < b.revision {
-			pos.revision = b.revision
-			p.positions[b.id] = pos
-			return p.infoFrame(b)
+		if frame := p.nextBranchFrame(&p.view.branches[p.branchIndex]); frame != nil {
+			return frame
 		}
 	}
-	p.caughtUpTo.Store(p.view.totalLength())
+	p.caughtUpTo.Store(p.view.totalLength()) // This allows the session to release its history.
+
 	if n := p.view.totalViewers(); p.viewers != n {
 		p.viewers = n
 		return api.Encode(api.ViewersFrame{Type: "viewers", Count: p.viewers})
 	}
 	return nil
+}
+
+// nextBranchFrame returns the next frame about b and records it as sent, or returns nil if the participant is up to
+// date. A new branch is announced before its events, whereas changed metadata follows the events that it describes.
+func (p *Participant) nextBranchFrame(b *branchView) (frame []byte) {
+	pos, known := p.positions[b.id]
+	switch {
+	case !known:
+		pos = branchPosition{length: b.forkPoint, revision: b.revision}
+		frame = p.infoFrame(b)
+	case pos.length < b.length():
+		frame, pos.length = b.nextFrame(pos.length)
+	case pos.revision < b.revision:
+		pos.revision = b.revision
+		frame = p.infoFrame(b)
+	default:
+		return nil
+	}
+	p.positions[b.id] = pos
+	return frame
 }
 
 // infoFrame returns the frame with the metadata of b that the participant may see.
@@ -226,7 +272,8 @@ func (p *Participant) Published() time.Time { return p.view.published }
 
 // Leave removes the participant from the session and releases its connection slot.
 func (p *Participant) Leave() {
-	_ = p.session.runInEventLoop(func() { p.session.removeParticipant(p) }) // If the session has already ended, there is nothing to release.
+	// If the session has already ended, there is nothing to release.
+	_ = p.session.runInEventLoop(func() { p.session.removeParticipant(p) })
 }
 
 // Notify makes the channel from [Participant.Wake] ready. It does not block.

@@ -32,23 +32,27 @@ func (h *Hub) presenceLoop() {
 // exchangePresence publishes this replica's viewer counts and updates each watched session with the
 // counts from other replicas.
 func (h *Hub) exchangePresence() {
-	local, sessions := map[string]int{}, []*Session{}
+	local := map[string]int{} // number of viewers by session ID
+	var watched []*Session
 	h.mu.Lock()
 	for id, s := range h.sessions {
 		if n := s.view.Load().viewers; n > 0 {
-			local[id], sessions = n, append(sessions, s)
+			local[id] = n
+			watched = append(watched, s)
 		}
 	}
 	h.mu.Unlock()
 	if len(local) == 0 {
 		return
 	}
+
 	messages, err := h.Store.ExchangePresence(access.PresenceID, api.Encode(local))
 	if err != nil {
 		return // Keep using the previous viewer counts from the other replicas.
 	}
+
 	remote := access.SumViewerCounts(messages)
-	for _, s := range sessions {
+	for _, s := range watched {
 		s.setRemoteViewers(remote[s.ID])
 	}
 }
@@ -59,12 +63,14 @@ func (s *Session) setRemoteViewers(n int) {
 	if s.view.Load().remoteViewers == n {
 		return
 	}
-	select {
-	case s.tasks <- func() {
+
+	update := func() {
 		s.remoteViewers = n
 		s.viewerCountTimer.Reset(viewerCountDelay)
 		s.updateViewerCount()
-	}:
+	}
+	select {
+	case s.tasks <- update:
 	default:
 	}
 }

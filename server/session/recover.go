@@ -34,13 +34,16 @@ func (s *Session) applyChange(job *Job, entry []byte) error {
 	if err != nil {
 		return err
 	}
-	c.BehaviorVersion = cmp.Or(c.BehaviorVersion, s.behaviorVersion)
+	c.BehaviorVersion = cmp.Or(c.BehaviorVersion, s.behaviorVersion) // The session's own version is not stored.
 	s.history.add(entry)
 	s.storedBytes += int64(len(entry))
+
 	if c.Branch < 1 || c.Branch > len(s.branches) {
 		return fmt.Errorf("branch %d does not exist (the session has %d)", c.Branch, len(s.branches))
 	}
 	b := s.branches[c.Branch-1]
+
+	// A change has no type tag. The fields that are set determine its kind.
 	switch {
 	case c.Run != nil:
 		return s.restoreRerun(job, b, c)
@@ -59,9 +62,12 @@ func (s *Session) applyChange(job *Job, entry []byte) error {
 
 var errParentOmitted = errors.New("its parent branch cannot be replayed")
 
-// restoreFork adds the branch that c forks from parent, and applies c to it.
+// restoreFork adds the branch that c forks from parent, and applies c to it. If that branch cannot be recreated,
+// an empty one takes its place.
 func (s *Session) restoreFork(job *Job, parent *branch, c storedChange) error {
 	at := *c.Fork
+
+	// A parent that diverged can be shorter than it was when c was recorded. Otherwise, such a change is invalid.
 	isPastRecording := parent.divergence == nil && at > parent.length()
 	if at < 0 || isPastRecording {
 		return fmt.Errorf("cannot branch at event %d, which does not exist", at)
@@ -69,12 +75,14 @@ func (s *Session) restoreFork(job *Job, parent *branch, c storedChange) error {
 	if parent.replayOutcome == replayOmitted {
 		return s.addOmittedBranch(parent, c, errParentOmitted)
 	}
+
 	parent = s.owningBranch(parent, at)
 	defer job.yieldDuringSteps(parent.run)()
 	b, err := parent.fork(len(s.branches)+1, at)
 	if err != nil {
 		return s.addOmittedBranch(parent, c, err)
 	}
+
 	s.addBranch(b)
 	if c.Task {
 		s.startTask(job, b)
@@ -88,6 +96,7 @@ func (s *Session) restoreWhatIf(job *Job, parent *branch, c storedChange) error 
 	if parent.replayOutcome == replayOmitted {
 		return s.addOmittedBranch(parent, c, errParentOmitted)
 	}
+
 	defer job.yieldDuringSteps(parent.run)()
 	b, err := s.addWhatIf(parent, c)
 	if err != nil {
@@ -107,11 +116,14 @@ func (s *Session) restoreRerun(job *Job, parent *branch, c storedChange) error {
 	if err != nil {
 		return s.addOmittedBranch(parent, c, err)
 	}
+
 	b := parent.newRerunBranch(job, len(s.branches)+1, c, played.Run)
 	b.processNewEvents(job)
 	if played.Divergence != nil {
-		b.divergence, b.replayOutcome = played.Divergence, replayDiffered
+		b.divergence = played.Divergence
+		b.replayOutcome = replayDiffered
 	}
+
 	s.addBranch(b)
 	s.setLastBranch(b)
 	s.keepWhatIfs(b, c)
@@ -125,10 +137,19 @@ func (s *Session) addOmittedBranch(parent *branch, c storedChange, cause error) 
 	if err != nil {
 		return err
 	}
-	b.name, b.attempt, b.replayOutcome = cmp.Or(c.Name, b.name), nil, replayOmitted
-	b.divergence = &sim.Divergence{Version: c.BehaviorVersion, Event: b.length() + 1, Last: b.length() + 1,
-		Text: fmt.Sprintf("The start of this branch cannot be replayed, so its events are omitted: %.300v.", cause)}
-	if b.isWhatIf = c.WhatIf != nil; b.isWhatIf {
+	b.name = cmp.Or(c.Name, b.name)
+	b.attempt = nil
+	b.replayOutcome = replayOmitted
+	b.isWhatIf = c.WhatIf != nil
+	b.divergence = &sim.Divergence{
+		Version: c.BehaviorVersion,
+		Event:   b.length() + 1,
+		Last:    b.length() + 1,
+		Text:    fmt.Sprintf("The start of this branch cannot be replayed, so its events are omitted: %.300v.", cause),
+	}
+
+	// The change still discards or keeps other what-ifs, as it did when it was recorded.
+	if b.isWhatIf {
 		if err := s.discardWhatIfsAfter(parent); err != nil {
 			return err
 		}
@@ -142,34 +163,48 @@ func (s *Session) addOmittedBranch(parent *branch, c storedChange, cause error) 
 func (s *Session) applyToBranch(job *Job, b *branch, c storedChange) {
 	b.revision++
 	s.keepWhatIfs(b, c)
-	if c.Name != "" {
+	if c.Name != "" { // A rename has nothing to replay.
 		b.name = c.Name
 		return
 	}
 	if b.replayOutcome == replayStopped || b.replayOutcome == replayOmitted {
 		return
 	}
+
 	before := b.length()
 	description, err := b.replayChange(job, c)
 	b.processNewEvents(job)
 	if b.length() > before {
 		s.setLastBranch(b)
 	}
+
 	divergence := c.findDivergence(b, before)
 	if err != nil {
-		divergence = sim.RejectedActionDivergence(divergence, c.BehaviorVersion, b.length(), b.run.ActionCount()+1, description, err)
-		b.replayOutcome = replayStopped
-		if b.divergence != nil { // The earlier divergence does not mention this failure.
-			b.stopReason = fmt.Sprintf("The replay stopped at action %d (%.40s): %.300v.", divergence.Action, description, err)
-		}
+		b.stopReplay(divergence, c.BehaviorVersion, description, err)
 	} else if divergence != nil {
 		b.replayOutcome = replayDiffered
+		b.divergence = cmp.Or(b.divergence, divergence) // A branch reports only its first divergence.
 	}
-	b.divergence = cmp.Or(b.divergence, divergence)
+
+	// A stored dead end was proved only for the recorded run and its behavior version.
 	behavesAsRecorded := b.divergence == nil && c.BehaviorVersion == sim.LatestVersion().Version
 	if b.attempt != nil && behavesAsRecorded {
 		b.markDeadEnd(c)
 	}
+}
+
+// stopReplay records that a stored action, which the given behavior version accepted, has failed with cause.
+// earlier is where the events of the same change had already diverged, or nil.
+func (b *branch) stopReplay(earlier *sim.Divergence, version, description string, cause error) {
+	b.replayOutcome = replayStopped
+	rejection := sim.RejectedActionDivergence(earlier, version, b.length(), b.run.ActionCount()+1, description, cause)
+	if b.divergence == nil {
+		b.divergence = rejection
+		return
+	}
+
+	// The branch keeps its first divergence, which does not mention this failure.
+	b.stopReason = fmt.Sprintf("The replay stopped at action %d (%.40s): %.300v.", rejection.Action, description, cause)
 }
 
 // replayChange executes the action or scenario steps of c on the branch's run. It returns a
@@ -182,23 +217,27 @@ func (b *branch) replayChange(job *Job, c storedChange) (description string, err
 	if c.WhatIf != nil {
 		return b.replayActions(job, c.WhatIf.Actions...)
 	}
-	description = "a scenario step"
-	if b.script != nil {
-		b.script.SetContinueFunc(job.Continue)
-		defer b.script.SetContinueFunc(nil)
+	return "a scenario step", b.replaySteps(job, c.Steps)
+}
+
+// replaySteps plays the next count steps of the branch's scenario. count must be positive.
+func (b *branch) replaySteps(job *Job, count int) error {
+	if b.script == nil {
+		return errors.New("this branch does not follow a scenario")
 	}
-	for n := 1; n <= c.Steps; n++ {
-		switch {
-		case b.script == nil:
-			return description, errors.New("this branch does not follow a scenario")
-		case b.script.Progress.Done:
-			return description, errors.New("the scenario has no more steps")
+	b.script.SetContinueFunc(job.Continue)
+	defer b.script.SetContinueFunc(nil)
+
+	for n := 1; n <= count; n++ {
+		if b.script.Progress.Done {
+			return errors.New("the scenario has no more steps")
 		}
-		if err := b.script.PlayStep(); err != nil && n < c.Steps {
-			return description, err
+		// The last step may also have failed when it was recorded, so its error is ignored.
+		if err := b.script.PlayStep(); err != nil && n < count {
+			return err
 		}
 	}
-	return description, nil
+	return nil
 }
 
 // replayActions applies stored actions to the branch's run. If one fails, it returns its verb and the error.
@@ -206,7 +245,11 @@ func (b *branch) replayActions(job *Job, actions ...sim.Action) (description str
 	cost := budget.Limits{Events: math.MaxInt, Continue: job.Continue}.NewBudget(b.run)
 	for _, a := range actions {
 		steps := 0
-		if err := b.run.ApplyWhile(a, func() bool { steps++; return steps != maxPolicySteps && cost.HasRemaining() }); err != nil {
+		shouldContinue := func() bool {
+			steps++
+			return steps != maxPolicySteps && cost.HasRemaining()
+		}
+		if err := b.run.ApplyWhile(a, shouldContinue); err != nil {
 			return string(a.Do), err
 		}
 	}

@@ -33,10 +33,14 @@ func (job *Job) WaitToReplay(r link.Run) error {
 	return job.waitForReplay()
 }
 
+// waitForReplay blocks until [Options.WaitForReplay] admits the job or the job is canceled.
 func (job *Job) waitForReplay() error {
-	ctx, cancel := context.WithCancel(context.WithoutCancel(job.client)) // It has the request's values, but ends with the job.
+	// The context has the request's values, but ends with the job.
+	ctx, cancel := context.WithCancel(context.WithoutCancel(job.client))
 	defer cancel()
-	defer context.AfterFunc(job.ctx, cancel)()
+	stopWatchingJob := context.AfterFunc(job.ctx, cancel)
+	defer stopWatchingJob()
+
 	release, err := job.hub.WaitForReplay(ctx, job.owner)
 	if err == nil {
 		job.releaseReplay = release
@@ -61,8 +65,10 @@ func (s *Session) runWithReplay(job *Job, try func() error) error {
 	s.activeRequests.Add(1)
 	defer s.activeRequests.Add(-1)
 	defer s.markUsed()
+
 	return job.retryAfterWaiting(func() (err error) {
-		if closedErr := s.runInEventLoop(func() { err = try() }); closedErr != nil {
+		closedErr := s.runInEventLoop(func() { err = try() })
+		if closedErr != nil {
 			return closedErr
 		}
 		return err
@@ -81,7 +87,10 @@ func countLinkEvents(r *link.Run) (events int) {
 	if r.Digest != nil {
 		return events + r.Digest.Events
 	}
-	if slices.ContainsFunc(r.Actions, func(a sim.Action) bool { return a.Do == sim.RunPolicy }) {
+
+	// Without a digest, estimate one event for each action.
+	isAutomatic := func(a sim.Action) bool { return a.Do == sim.RunPolicy }
+	if slices.ContainsFunc(r.Actions, isAutomatic) {
 		return longReplayEvents // An automatic run can have any length.
 	}
 	return events + len(r.Actions)
@@ -93,6 +102,7 @@ func isLongReplay(rawHeader []byte, changes [][]byte) bool {
 	var head header
 	_ = json.Unmarshal(rawHeader, &head)
 	events := countLinkEvents(head.Run)
+
 	for i := 0; i < len(changes) && events < longReplayEvents; i++ {
 		var c storedChange
 		_ = json.Unmarshal(changes[i], &c)

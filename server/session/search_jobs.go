@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"raftplay/raft/modelcheck"
-	"raftplay/raft/sim"
 	"raftplay/server/access"
 	"raftplay/server/api"
 	"raftplay/server/search"
@@ -24,55 +23,60 @@ type SearchRequest struct {
 // so key may be the edit key or the view key. If ctx is canceled, Search stops and returns an
 // error. If preempted is closed, Search stops and reports what it has found so far.
 func (s *Session) Search(
-	ctx context.Context, job *Job, key string, request SearchRequest, preempted <-chan struct{}, onProgress func(search.Progress),
+	ctx context.Context, job *Job, key string, request SearchRequest,
+	preempted <-chan struct{}, onProgress func(search.Progress),
 ) (answer search.Response, err error) {
 	if s.hub.Limits.SearchTime <= 0 {
-		return answer, api.Errorf(api.LimitReached, "the model checker is disabled on this server; run raftplay explore on your own machine")
+		return answer, api.Errorf(api.LimitReached,
+			"the model checker is disabled on this server; run raftplay explore on your own machine")
 	}
-	var run *sim.Run
-	err = s.withBranch(job, key, request.Branch, func(b *branch) error {
-		if request.At < 0 || request.At > b.length() {
-			return api.Errorf(api.Stale, "the run has %d events, so event %d does not exist", b.length(), request.At)
-		}
-		run = b.run.Clone()
-		return nil
-	})
+
+	run, err := s.cloneRunWithEvent(job, key, request.Branch, request.At)
 	if err != nil {
 		return answer, err
 	}
 	run.Cluster().SetYield(job.Yield)
-	from, err := run.Fork(request.At)
+	start, err := run.Fork(request.At)
 	if err != nil {
 		return answer, err
 	}
+
 	if s.scenario != nil {
 		request.Challenge = s.scenario.Challenge
 		if request.SolvesChallenge() && s.scenario.Private {
-			return answer, api.Errorf(api.Forbidden, "the solution of this challenge is private, so the model checker does not search for it")
+			return answer, api.Errorf(api.Forbidden,
+				"the solution of this challenge is private, so the model checker does not search for it")
 		}
 	}
-	q, err := request.Options(from)
+
+	opts, err := request.Options(start)
 	if err != nil {
 		return answer, err
 	}
-	return s.hub.runSearch(ctx, job, request.Request, q, preempted, limitProgressRate(onProgress))
+	return s.hub.runSearch(ctx, job, request.Request, opts, preempted, limitProgressRate(onProgress))
 }
 
-// runSearch runs a breadth-first search for up to half of the time
-// limit. If that search runs out of time or memory, it switches to randomized search.
+// runSearch runs a search that stops when ctx ends, the hub is closed, job is canceled or preempted is closed.
+// Only in the last case does it return the partial result instead of an error.
 func (h *Hub) runSearch(
-	ctx context.Context, job *Job, request search.Request, q modelcheck.Options, preempted <-chan struct{}, onProgress func(search.Progress),
+	ctx context.Context, job *Job, request search.Request, opts modelcheck.Options,
+	preempted <-chan struct{}, onProgress func(search.Progress),
 ) (answer search.Response, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	defer context.AfterFunc(h.ctx, func() { cancel(access.ErrRestarting) })()
-	defer context.AfterFunc(job.ctx, func() {
+	stopWatchingHub := context.AfterFunc(h.ctx, func() { cancel(access.ErrRestarting) })
+	defer stopWatchingHub()
+
+	stopWatchingJob := context.AfterFunc(job.ctx, func() {
 		cause := context.Cause(job.ctx)
 		if cause == errClientGone {
-			cause = context.Canceled // The client's departure also cancels ctx, and the error must not depend on which comes first.
+			// The client's departure also cancels ctx, and the error must not depend on which comes first.
+			cause = context.Canceled
 		}
 		cancel(cause)
-	})()
+	})
+	defer stopWatchingJob()
+
 	go func() {
 		select {
 		case <-preempted:
@@ -80,35 +84,55 @@ func (h *Hub) runSearch(
 		case <-ctx.Done():
 		}
 	}()
-	q.Workers = 1
-	q.Yield = yieldToEventLoop // The model checker has its own goroutines, so it stops through ctx.
-	q.Reserve = func(bytes int64) bool { return bytes <= h.Limits.SearchBytes }
-	if q.Bounds.States <= 0 || q.Bounds.States > h.Limits.SearchStates {
-		q.Bounds.States = h.Limits.SearchStates
+
+	return h.searchInPhases(ctx, job, request, h.withSearchLimits(opts), onProgress)
+}
+
+// withSearchLimits returns opts for a search with one worker, within the server's limits on memory and states.
+func (h *Hub) withSearchLimits(opts modelcheck.Options) modelcheck.Options {
+	opts.Workers = 1
+	opts.Yield = yieldToEventLoop // The model checker has its own goroutines, so it stops through ctx.
+	opts.Reserve = func(bytes int64) bool { return bytes <= h.Limits.SearchBytes }
+	if opts.Bounds.States <= 0 || opts.Bounds.States > h.Limits.SearchStates {
+		opts.Bounds.States = h.Limits.SearchStates
 	}
-	watch := search.NewProgressTracker(q)
-	q.OnProgress = func(a modelcheck.Result) { onProgress(watch.Progress(a)) }
+	return opts
+}
+
+// searchInPhases runs a breadth-first search for up to half of the time limit. If that search runs out of time or
+// memory, it switches to randomized search. If ctx ends with errPreempted, it returns what it has found so far.
+func (h *Hub) searchInPhases(
+	ctx context.Context, job *Job, request search.Request, opts modelcheck.Options, onProgress func(search.Progress),
+) (answer search.Response, err error) {
+	tracker := search.NewProgressTracker(opts)
+	opts.OnProgress = func(partial modelcheck.Result) { onProgress(tracker.Progress(partial)) }
 	timeout := time.Duration(h.Limits.SearchTime)
-	found, err := withTimeout(ctx, timeout/2, func(ctx context.Context) (modelcheck.Result, error) { return request.SearchWidening(ctx, &q, watch) })
+	result, err := withTimeout(ctx, timeout/2, func(ctx context.Context) (modelcheck.Result, error) {
+		return request.SearchWidening(ctx, &opts, tracker)
+	})
 	if err != nil {
 		return answer, api.Errorf(api.Refused, "%v", err)
 	}
-	progress := watch.Progress(found)
-	reachedLimit := found.StopReason == "time" || found.StopReason == "memory"
+	progress := tracker.Progress(result)
+
+	reachedLimit := result.StopReason == "time" || result.StopReason == "memory"
+	isLivenessCheck := opts.Goals == nil
 	switch cause := context.Cause(ctx); {
-	case cause == errPreempted && found.StopReason == "time":
-		found.StopReason = "busy"
-	case cause == nil && q.Goals != nil && reachedLimit:
-		q.OnProgress = func(modelcheck.Result) { onProgress(watch.RandomProgress(progress)) }
-		if found.Counterexamples, err = randomSearch(ctx, q, timeout/4); err != nil {
+	case cause == errPreempted && result.StopReason == "time":
+		result.StopReason = "busy" // The model checker cannot tell a preemption from a timeout.
+	case cause == nil && reachedLimit && !isLivenessCheck:
+		opts.OnProgress = func(modelcheck.Result) { onProgress(tracker.RandomProgress(progress)) }
+		// Searching and shrinking each get half of the remaining half.
+		if result.Counterexamples, err = randomSearch(ctx, opts, timeout/4); err != nil {
 			return answer, api.Errorf(api.Internal, "%v", err)
 		}
-		progress = watch.RandomProgress(progress)
+		progress = tracker.RandomProgress(progress)
 	}
+
 	if cause := context.Cause(ctx); cause != nil && cause != errPreempted {
 		return answer, cause
 	}
-	if answer, err = request.NewResponse(q, found, progress, job.Yield); err != nil {
+	if answer, err = request.NewResponse(opts, result, progress, job.Yield); err != nil {
 		return answer, api.Errorf(api.Internal, "%v", err)
 	}
 	return answer, nil
@@ -123,13 +147,19 @@ const maxShrinkStates = 20_000
 
 // randomSearch runs a randomized search for a deep counterexample and then shrinks the
 // counterexample. Each of the two phases runs for at most timeout.
-func randomSearch(ctx context.Context, q modelcheck.Options, timeout time.Duration) ([]modelcheck.Counterexample, error) {
-	result, err := withTimeout(ctx, timeout, func(ctx context.Context) (modelcheck.Result, error) { return modelcheck.Swarm(ctx, q, 1) })
+func randomSearch(
+	ctx context.Context, opts modelcheck.Options, timeout time.Duration,
+) ([]modelcheck.Counterexample, error) {
+	const seed = 1
+	result, err := withTimeout(ctx, timeout, func(ctx context.Context) (modelcheck.Result, error) {
+		return modelcheck.Swarm(ctx, opts, seed)
+	})
 	if err != nil || len(result.Counterexamples) == 0 {
 		return nil, err
 	}
+
 	shrunk, err := withTimeout(ctx, timeout, func(ctx context.Context) (modelcheck.Counterexample, error) {
-		return modelcheck.Shrink(ctx, q, result.Counterexamples[0], maxShrinkStates)
+		return modelcheck.Shrink(ctx, opts, result.Counterexamples[0], maxShrinkStates)
 	})
 	return []modelcheck.Counterexample{shrunk}, err
 }

@@ -33,12 +33,14 @@ func (s *Session) countPassedQuestions() (passed int) {
 		if b.script == nil || b.script.Completed() == 0 {
 			continue
 		}
-		run := s.rootOf(b).id - 1
-		n, _ := slices.BinarySearch(s.questionSteps[run], b.script.Completed())
+
+		// Count the questions among the completed steps of this branch's run, and all those of earlier runs.
+		runIndex := s.rootOf(b).id - 1
+		passedInRun, _ := slices.BinarySearch(s.questionSteps[runIndex], b.script.Completed())
 		if b.script.AtQuestion() {
-			n--
+			passedInRun-- // The latest question has been asked, but not passed.
 		}
-		passed = max(passed, s.countQuestions(run)+n)
+		passed = max(passed, s.countQuestions(runIndex)+passedInRun)
 	}
 	return passed
 }
@@ -64,9 +66,12 @@ func (s *Session) updateStudentScenario(previous *studentScenario) *studentScena
 	if previous != nil && previous.passed == passed {
 		return previous
 	}
-	return &studentScenario{passed, sync.OnceValue(func() []byte {
-		return api.Encode(api.ScenarioFrame{Type: "scenario", Scenario: api.NewScenario(s.scenario.WithoutAnswers(passed)).MarkCustom(s.scenario)})
-	})}
+
+	encodeFrame := func() []byte {
+		scenario := api.NewScenario(s.scenario.WithoutAnswers(passed)).MarkCustom(s.scenario)
+		return api.Encode(api.ScenarioFrame{Type: "scenario", Scenario: scenario})
+	}
+	return &studentScenario{passed: passed, frame: sync.OnceValue(encodeFrame)}
 }
 
 // withoutAnswers returns info without the parts of its progress that can answer a question.
@@ -74,8 +79,11 @@ func withoutAnswers(info api.BranchInfo) api.BranchInfo {
 	if info.Script == nil || len(info.Script.Questions) == 0 {
 		return info
 	}
+
+	// The progress is shared with the caller, so only a copy may change.
 	progress := *info.Script
-	progress.Questions, progress.Repeated = slices.Clone(progress.Questions), nil
+	progress.Repeated = nil
+	progress.Questions = slices.Clone(progress.Questions)
 	for i := range progress.Questions {
 		progress.Questions[i].Message = 0
 	}

@@ -27,7 +27,13 @@ func (h *Hub) TakeChangedSummaries() map[string]api.SessionSummary {
 	return changed
 }
 
+// summarize describes the branch that received the most recent action.
 func (s *Session) summarize() api.SessionSummary {
 	cluster := api.SummarizeCluster(s.lastBranch.run.Journal().Last())
-	return api.SessionSummary{Changes: s.position.Index, LastAction: s.lastAction, Cluster: &cluster, Status: cluster.Describe()}
+	return api.SessionSummary{
+		Changes:    s.position.Index,
+		LastAction: s.lastAction,
+		Cluster:    &cluster,
+		Status:     cluster.Describe(),
+	}
 }

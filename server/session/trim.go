@@ -27,7 +27,10 @@ const (
 	trimInterval = 250 * time.Millisecond
 )
 
-var reasonUnloaded = api.CloseReason{Code: api.CloseRestart, Message: "the session was unloaded to free memory and will reload"}
+var reasonUnloaded = api.CloseReason{
+	Code:    api.CloseRestart,
+	Message: "the session was unloaded to free memory and will reload",
+}
 
 // Trim frees memory until the hub holds at most maxEvents events, and reports whether it freed any.
 // Branches and scenario sources count as a number of events too. Starting with the least recently used
@@ -42,18 +45,33 @@ func (h *Hub) Trim(maxEvents int) (freed bool) {
 		lastUsed[s] = s.lastUsed.Load()
 	}
 	slices.SortFunc(sessions, func(a, b *Session) int { return cmp.Compare(lastUsed[a], lastUsed[b]) })
+
 	for _, s := range sessions {
 		if h.weight.Load() <= int64(maxEvents) {
 			break
 		}
-		result := make(chan bool, 1)
-		select {
-		case s.tasks <- func() { defer close(result); result <- s.freeMemory() }:
-			freed = <-result || freed
-		default:
+		if s.freeMemoryUnlessBusy() {
+			freed = true
 		}
 	}
 	return freed
+}
+
+// freeMemoryUnlessBusy runs [Session.freeMemory] on the session's goroutine, and returns its result. It returns
+// false at once if that goroutine is busy.
+func (s *Session) freeMemoryUnlessBusy() bool {
+	result := make(chan bool, 1)
+	task := func() {
+		defer close(result) // A panic must not leave the caller waiting.
+		result <- s.freeMemory()
+	}
+
+	select {
+	case s.tasks <- task:
+		return <-result
+	default:
+		return false
+	}
 }
 
 // freeMemory releases the session's history, or unloads the session if it is unwatched. It reports whether it did either.
@@ -61,14 +79,20 @@ func (s *Session) freeMemory() bool {
 	if len(s.participants) > 0 {
 		return s.releaseHistory()
 	}
+
 	s.hub.mu.Lock() // [Hub.Session] must either postpone the unloading or learn of it.
-	s.isUnloading = s.activeRequests.Load() == 0 && time.Since(time.Unix(0, s.lastUsed.Load())) >= minResidence
+	s.isUnloading = s.activeRequests.Load() == 0 && s.timeSinceLastUse() >= minResidence
 	s.hub.mu.Unlock()
+
 	if s.isUnloading {
 		s.closeReason = &reasonUnloaded
 		s.setWeight(0, 0)
 	}
 	return s.isUnloading
+}
+
+func (s *Session) timeSinceLastUse() time.Duration {
+	return time.Since(time.Unix(0, s.lastUsed.Load()))
 }
 
 func (h *Hub) exceedsCachedEvents() bool { return h.weight.Load() > int64(h.Limits.CachedEvents) }
@@ -83,13 +107,18 @@ func (h *Hub) requestTrim() {
 // trimToLimit trims the hub until it is within its limit or is closed. One pass may not be enough, because
 // [Hub.Trim] skips sessions that are in use.
 func (h *Hub) trimToLimit() {
-	for h.Trim(h.Limits.CachedEvents); h.exceedsCachedEvents(); h.Trim(h.Limits.CachedEvents) {
+	for {
+		h.Trim(h.Limits.CachedEvents)
+		if !h.exceedsCachedEvents() {
+			break
+		}
 		select {
 		case <-time.After(trimInterval):
 		case <-h.ctx.Done():
 			return
 		}
 	}
+
 	h.isTrimming.Store(false)
 	h.requestTrim() // A session may have grown since the last check.
 }
@@ -103,8 +132,10 @@ func (s *Session) updateWeight() {
 	for _, b := range s.branches {
 		events += b.heldEvents()
 		weight += b.continuationBytes() / bytesPerEvent
-		weight += branchWeight + int((b.run.Cluster().HistoryBytes()-b.sharedHistory)/bytesPerEvent)
+		ownHistoryBytes := b.run.Cluster().HistoryBytes() - b.sharedHistory
+		weight += branchWeight + int(ownHistoryBytes/bytesPerEvent)
 	}
+
 	s.setWeight(weight+events, events)
 	s.hub.requestTrim()
 }
