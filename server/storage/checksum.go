@@ -14,12 +14,13 @@ func FormatChecksum(sum int64) string { return strconv.FormatInt(sum, 16) }
 // earlier entries, so it detects altered, missing, stale and misplaced rows. The algorithm is part
 // of the stored formats and must not change.
 func ChainChecksum(prev int64, id string, index int, entry []byte) int64 {
+	header := make([]byte, 0, 3*8) // three 64-bit integers
+	header = binary.BigEndian.AppendUint64(header, uint64(prev))
+	header = binary.BigEndian.AppendUint64(header, uint64(index))
+	header = binary.BigEndian.AppendUint64(header, uint64(len(id))) // The length separates id from entry.
+
 	h := sha256.New()
-	var header [24]byte
-	binary.BigEndian.PutUint64(header[:], uint64(prev))
-	binary.BigEndian.PutUint64(header[8:], uint64(index))
-	binary.BigEndian.PutUint64(header[16:], uint64(len(id)))
-	h.Write(header[:])
+	h.Write(header)
 	h.Write([]byte(id))
 	h.Write(entry)
 	return int64(binary.BigEndian.Uint64(h.Sum(nil)))

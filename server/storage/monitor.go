@@ -35,7 +35,10 @@ func isWriteFailure(err error) bool {
 	if err == nil || errors.As(err, new(*CorruptionError)) {
 		return false
 	}
-	others := []error{ErrNotFound, ErrExists, ErrConflict, ErrHistoryLost, ErrTooLarge, ErrFull, ErrClosed, ErrUnavailable, ErrAmbiguousCommit}
+	others := []error{
+		ErrNotFound, ErrExists, ErrConflict, ErrHistoryLost, ErrTooLarge, ErrFull,
+		ErrClosed, ErrUnavailable, ErrAmbiguousCommit,
+	}
 	return !slices.ContainsFunc(others, func(other error) bool { return errors.Is(err, other) })
 }
 
@@ -44,7 +47,7 @@ func (s *monitoredStore) observe(err error) error {
 	if err == nil {
 		s.failure.Store(nil)
 	} else if isWriteFailure(err) {
-		s.failure.Store(&writeFailure{err, time.Now()})
+		s.failure.Store(&writeFailure{cause: err, time: time.Now()})
 	}
 	return err
 }
@@ -71,6 +74,7 @@ func (s *monitoredStore) Prune(maxIdle time.Duration) (int, error) {
 	return pruned, nil
 }
 
+// Health implements [Store]. It also reports a recent failure that no successful write has followed.
 func (s *monitoredStore) Health() error {
 	if err := s.Store.Health(); err != nil {
 		return err

@@ -58,14 +58,13 @@ type database struct {
 	lost       error // why the browser or another tab ended the connection
 }
 
-func openDatabase(name string) (*database, error) {
-	var request js.Value
-	if catch(func() {
-		// Reflect.get turns a getter that throws into a recoverable panic, which Value.Get does not.
-		request = js.Global().Get("Reflect").Call("get", js.Global(), "indexedDB").Call("open", name, schemaVersion)
-	}) != nil {
-		return nil, errBlocked
+// openConnection opens or creates the named database, and returns its IDBDatabase. It gives up after openTimeout.
+func openConnection(name string) (js.Value, error) {
+	request, err := requestOpen(name)
+	if err != nil {
+		return js.Undefined(), errBlocked
 	}
+
 	var pending listeners
 	defer pending.removeAll()
 	done := make(chan error, 1)
@@ -77,34 +76,65 @@ func openDatabase(name string) (*database, error) {
 			request.Get("transaction").Call("abort") // The database keeps its version and its data.
 			return
 		}
-		_ = catch(func() { request.Get("result").Call("createObjectStore", objectStore) }) // The first transaction reports a failure.
+		// The first transaction reports a failure.
+		_ = catch(func() { request.Get("result").Call("createObjectStore", objectStore) })
 	})
 	pending.add(request, "success", func(js.Value) { done <- nil })
 	pending.add(request, "error", func(event js.Value) {
 		event.Call("preventDefault") // Firefox otherwise reports an uncaught error in the worker.
 		done <- translateException(request.Get("error"))
 	})
+
 	select {
 	case err := <-done:
 		if isUnsupported {
-			return nil, fmt.Errorf("the browser’s database “%s” has an unsupported version "+
+			return js.Undefined(), fmt.Errorf("the browser’s database “%s” has an unsupported version "+
 				"(to start a new one, delete this site’s data in the browser’s settings)", name)
 		}
 		if err != nil {
-			return nil, err
+			return js.Undefined(), err
 		}
+		return request.Get("result"), nil
 	case <-time.After(openTimeout):
-		// If the request creates the database later, abort it instead of leaving it without its object store.
-		request.Set("onupgradeneeded", js.FuncOf(func(js.Value, []js.Value) any { return request.Get("transaction").Call("abort") }))
-		request.Set("onsuccess", js.FuncOf(func(js.Value, []js.Value) any { return request.Get("result").Call("close") }))
-		return nil, errTimeout
+		abandonOpen(request)
+		return js.Undefined(), errTimeout
+	}
+}
+
+// requestOpen starts to open the named database, and returns the IDBOpenDBRequest.
+func requestOpen(name string) (request js.Value, err error) {
+	err = catch(func() {
+		// Reflect.get turns a getter that throws into a recoverable panic, which Value.Get does not.
+		factory := js.Global().Get("Reflect").Call("get", js.Global(), "indexedDB")
+		request = factory.Call("open", name, schemaVersion)
+	})
+	return request, err
+}
+
+// abandonOpen makes an IDBOpenDBRequest that has timed out clean up after itself if it proceeds later.
+func abandonOpen(request js.Value) {
+	// If the request creates the database, abort it instead of leaving it without its object store.
+	abort := func(js.Value, []js.Value) any { return request.Get("transaction").Call("abort") }
+	request.Set("onupgradeneeded", js.FuncOf(abort))
+
+	disconnect := func(js.Value, []js.Value) any { return request.Get("result").Call("close") }
+	request.Set("onsuccess", js.FuncOf(disconnect))
+}
+
+// openDatabase connects to the named database and to its broadcast channel, and watches for the connection's end.
+func openDatabase(name string) (*database, error) {
+	connection, err := openConnection(name)
+	if err != nil {
+		return nil, err
 	}
 
-	db := &database{connection: request.Get("result")}
-	if err := catch(func() { db.channel = js.Global().Get("BroadcastChannel").New(name) }); err != nil {
+	db := &database{connection: connection}
+	err = catch(func() { db.channel = js.Global().Get("BroadcastChannel").New(name) })
+	if err != nil {
 		db.connection.Call("close")
 		return nil, err
 	}
+
 	db.listeners.add(db.connection, "close", func(js.Value) { db.lost = errDeleted })
 	db.listeners.add(db.connection, "versionchange", func(event js.Value) {
 		db.lost = errUpgraded
@@ -131,12 +161,14 @@ func (db *database) Transact(do func(kv.Scanner) []kv.Write) error {
 	if err != nil {
 		return db.explain(err)
 	}
+
 	var pending listeners
 	defer pending.removeAll()
 	done := make(chan error, 1)
 	pending.add(tx, "complete", func(js.Value) { done <- nil })
 	pending.add(tx, "abort", func(js.Value) { done <- translateException(tx.Get("error")) })
 
+	// A scanner cannot return an error, so the first one is kept in err, and later scans find nothing.
 	writes := do(func(path string) (found []kv.Item) {
 		if err == nil {
 			found, err = scan(items, path)
@@ -163,8 +195,12 @@ func (db *database) explain(err error) error {
 		return nil
 	case db.lost != nil:
 		return db.lost
-	case catch(func() { db.connection.Call("transaction", objectStore) }) != nil:
-		return errDeleted // A browser that closes a connection fails its transactions before it fires the close event.
+	}
+
+	// A browser that closes a connection fails its transactions before it fires the close event.
+	probeErr := catch(func() { db.connection.Call("transaction", objectStore) })
+	if probeErr != nil {
+		return errDeleted
 	}
 	return err
 }
@@ -184,14 +220,17 @@ func scan(store js.Value, path string) ([]kv.Item, error) {
 		}
 		return []kv.Item{{Key: path, Value: copyBytes(value)}}, nil
 	}
+
+	// Only the second request is awaited, because requests finish in order, and a failure aborts all later ones.
 	var keysRequest js.Value
-	values, err := await(func() js.Value { // Requests finish in order, and a failure aborts all later ones.
+	values, err := await(func() js.Value {
 		keysRequest = store.Call("getAllKeys", keyRange(path))
 		return store.Call("getAll", keyRange(path))
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	keys := keysRequest.Get("result")
 	items := make([]kv.Item, keys.Length())
 	for i := range items {
@@ -203,14 +242,17 @@ func scan(store js.Value, path string) ([]kv.Item, error) {
 // await calls start, which must return an IDBRequest, and waits for the request's result.
 func await(start func() js.Value) (js.Value, error) {
 	var request js.Value
-	if err := catch(func() { request = start() }); err != nil {
+	err := catch(func() { request = start() })
+	if err != nil {
 		return js.Undefined(), err
 	}
+
 	var pending listeners
 	defer pending.removeAll()
 	done := make(chan error, 1)
 	pending.add(request, "success", func(js.Value) { done <- nil })
 	pending.add(request, "error", func(js.Value) { done <- translateException(request.Get("error")) })
+
 	if err := <-done; err != nil {
 		return js.Undefined(), err
 	}
@@ -269,6 +311,7 @@ func (db *database) Close() {
 // listeners is a set of JavaScript event listeners. Each element removes one listener.
 type listeners []func()
 
+// add calls handle for each event of the given type on target, until removeAll is called.
 func (l *listeners) add(target js.Value, eventType string, handle func(event js.Value)) {
 	listener := js.FuncOf(func(_ js.Value, args []js.Value) any {
 		handle(args[0])

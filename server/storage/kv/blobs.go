@@ -31,20 +31,24 @@ func (s *store) Put(id string, blob []byte) error {
 	if len(blob) > storage.MaxBlobBytes {
 		return storage.ErrTooLarge
 	}
+
 	return s.transact(func(tx *transaction) error {
-		switch stored, err := tx.loadBlob(id); {
+		stored, err := tx.loadBlob(id)
+		switch {
 		case err == nil && bytes.Equal(stored.data, blob):
-			return nil
+			return nil // Storing the same blob again succeeds.
 		case err == nil:
 			return storage.ErrExists
 		case err != storage.ErrNotFound: // Replace the corrupt copy.
 			tx.totals.Blobs--
 			tx.totals.BlobBytes -= stored.size()
 		}
+
 		v := value{sum: storage.ChainChecksum(0, id, 0, blob), data: blob}
 		if v.size() > tx.freeBlobBytes() {
 			return storage.ErrFull
 		}
+
 		tx.put(key(blobTable, id), v.encode())
 		tx.totals.Blobs++
 		tx.totals.BlobBytes += v.size()
@@ -72,6 +76,7 @@ func (s *store) DeleteBlob(id string) error {
 		if err == storage.ErrNotFound {
 			return nil
 		}
+
 		tx.delete(key(blobTable, id))
 		tx.totals.Blobs--
 		tx.totals.BlobBytes -= stored.size()
@@ -83,13 +88,14 @@ func (s *store) DeleteBlob(id string) error {
 // ListBlobs implements [storage.Store].
 func (s *store) ListBlobs(limit int) (blobs []storage.BlobSize, err error) {
 	err = s.transact(func(tx *transaction) error {
-		blobs = nil
+		blobs = nil // The transaction can run twice.
 		for _, item := range tx.scan(blobTable) {
 			id, _ := hex.DecodeString(strings.TrimPrefix(item.Key, blobTable)) // The store has encoded the ID itself.
 			blobs = append(blobs, storage.BlobSize{ID: string(id), Bytes: int64(len(decodeValue(item).data))})
 		}
 		return nil
 	})
+
 	slices.SortStableFunc(blobs, func(a, b storage.BlobSize) int { return cmp.Compare(b.Bytes, a.Bytes) })
 	return blobs[:min(limit, len(blobs))], err
 }

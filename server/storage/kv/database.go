@@ -52,7 +52,8 @@ func (*memory) Close()                   {}
 
 // search returns the index at which key is or belongs, and whether it is present.
 func (m *memory) search(key string) (int, bool) {
-	return slices.BinarySearchFunc(m.items, key, func(item Item, key string) int { return strings.Compare(item.Key, key) })
+	compareKey := func(item Item, key string) int { return strings.Compare(item.Key, key) }
+	return slices.BinarySearchFunc(m.items, key, compareKey)
 }
 
 // span returns the range of the items that path selects.
@@ -86,6 +87,7 @@ func (m *memory) replace(path string, items []Item) {
 	m.items = slices.Replace(m.items, start, end, items...)
 }
 
+// apply performs writes in order, and keeps the items sorted by key.
 func (m *memory) apply(writes []Write) {
 	for _, w := range writes {
 		switch i, found := m.search(w.Key); {

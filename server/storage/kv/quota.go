@@ -19,7 +19,8 @@ func (tx *transaction) enforceCapacity(keep *record) error {
 		if keep != nil {
 			candidates = slices.DeleteFunc(candidates, func(r record) bool { return r.id == keep.id })
 		}
-		if !tx.evictUntilFits(candidates, keep) {
+		fits := tx.evictUntilFits(candidates, keep)
+		if !fits {
 			return storage.ErrFull
 		}
 	}
@@ -44,7 +45,7 @@ func (tx *transaction) fitsPinned(owner string, bytes int64) bool {
 // ListPinned implements [storage.Store].
 func (s *store) ListPinned() (pinned []storage.PinnedSession, err error) {
 	err = s.transact(func(tx *transaction) error {
-		pinned = nil
+		pinned = nil // The transaction can run twice.
 		for _, r := range tx.allRecords() {
 			if storage.IsPinned(string(r.Owner)) {
 				pinned = append(pinned, storage.PinnedSession{ID: r.id, Bytes: r.Bytes, Idle: tx.totals.Clock - r.Used})
@@ -67,7 +68,10 @@ func (r record) rank() int {
 // whether the totals then fit the capacity. keep, if not nil, counts toward its owner's share.
 func (tx *transaction) evictUntilFits(candidates []record, keep *record) bool {
 	candidates = slices.DeleteFunc(candidates, func(r record) bool { return storage.IsPinned(string(r.Owner)) })
-	slices.SortStableFunc(candidates, func(a, b record) int { return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(a.Used, b.Used)) })
+	slices.SortStableFunc(candidates, func(a, b record) int {
+		return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(a.Used, b.Used))
+	})
+
 	ownerBytes := map[string]int64{}
 	if keep != nil {
 		ownerBytes[string(keep.Owner)] = keep.Bytes
@@ -75,20 +79,32 @@ func (tx *transaction) evictUntilFits(candidates []record, keep *record) bool {
 	for _, r := range candidates {
 		ownerBytes[string(r.Owner)] += r.Bytes
 	}
+
 	for tx.totals.bytes() > tx.maxBytes && len(candidates) > 0 {
-		next, largest := 0, tx.maxBytes/fairShareDivisor
-		for i, r := range candidates {
-			if bytes := ownerBytes[string(r.Owner)]; bytes > largest && r.rank() == candidates[0].rank() {
-				next, largest = i, bytes
-			}
-		}
-		r := candidates[next]
+		next := chooseVictim(candidates, ownerBytes, tx.maxBytes/fairShareDivisor)
+		victim := candidates[next]
 		candidates = slices.Delete(candidates, next, next+1)
-		ownerBytes[string(r.Owner)] -= r.Bytes
-		tx.removeSession(r)
+		ownerBytes[string(victim.Owner)] -= victim.Bytes
+		tx.removeSession(victim)
 		tx.evicted++
 	}
 	return tx.totals.bytes() <= tx.maxBytes
+}
+
+// chooseVictim returns the index of the next session to evict. candidates must be sorted by rank and then by last
+// use. Within the lowest rank, the victim is the first session of the largest owner that has more than fairShare
+// bytes. If there is no such owner, it is the first session.
+func chooseVictim(candidates []record, ownerBytes map[string]int64, fairShare int64) int {
+	lowestRank := candidates[0].rank()
+	victim := 0
+	largest := fairShare
+	for i, r := range candidates {
+		if bytes := ownerBytes[string(r.Owner)]; bytes > largest && r.rank() == lowestRank {
+			victim = i
+			largest = bytes
+		}
+	}
+	return victim
 }
 
 // Prune implements [storage.Store]. It also evicts sessions if the capacity has been lowered.
@@ -103,6 +119,7 @@ func (s *store) Prune(maxIdle time.Duration) (pruned int, err error) {
 				active = append(active, r)
 			}
 		}
+
 		tx.recountSessions(active)
 		tx.evictUntilFits(active, nil)
 		tx.putTotals()
@@ -111,8 +128,11 @@ func (s *store) Prune(maxIdle time.Duration) (pruned int, err error) {
 	if err != nil {
 		return 0, err
 	}
+
+	// The count includes the sessions that writes have evicted since the previous call.
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	pruned, s.evicted = s.evicted, 0
+	pruned = s.evicted
+	s.evicted = 0
 	return pruned, nil
 }

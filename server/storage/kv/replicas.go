@@ -31,18 +31,26 @@ func (s *store) ExchangePresence(id string, data []byte) (others [][]byte, err e
 	prefix := key(presenceTable, id) + "/"
 	ownKey := prefix + s.replicaID
 	err = s.transact(func(tx *transaction) error {
-		others = nil
+		others = nil // The transaction can run twice.
 		now := time.Now()
+
+		// Scan the records of all IDs, so that every invalid or expired one is deleted.
 		for _, item := range tx.scan(presenceTable) {
 			var r presenceRecord
-			switch err := json.Unmarshal(item.Value, &r); {
-			case err != nil || now.Sub(time.UnixMilli(r.PublishedAt)).Abs() >= storage.PresenceTTL:
+			err := json.Unmarshal(item.Value, &r)
+			age := now.Sub(time.UnixMilli(r.PublishedAt))
+			if err != nil || age.Abs() >= storage.PresenceTTL {
 				tx.delete(item.Key)
-			case strings.HasPrefix(item.Key, prefix) && item.Key != ownKey && r.PublishedAt >= s.openedAt.UnixMilli():
+				continue
+			}
+
+			isOtherReplica := strings.HasPrefix(item.Key, prefix) && item.Key != ownKey
+			if isOtherReplica && r.PublishedAt >= s.openedAt.UnixMilli() {
 				others = append(others, r.Data)
 			}
 		}
-		tx.putJSON(ownKey, presenceRecord{now.UnixMilli(), data})
+
+		tx.putJSON(ownKey, presenceRecord{PublishedAt: now.UnixMilli(), Data: data})
 		return nil
 	})
 	return others, err

@@ -8,10 +8,11 @@ import (
 // a [storage.CorruptionError] if the session has entries but no valid record.
 func (tx *transaction) loadRecord(id string) (record, error) {
 	r := record{id: id}
-	switch {
-	case tx.getJSON(key(recordTable, id), &r):
+	found := tx.getJSON(key(recordTable, id), &r)
+	if found {
 		return r, nil
-	case len(tx.scan(entryPrefix(id))) > 0:
+	}
+	if len(tx.scan(entryPrefix(id))) > 0 {
 		return record{id: id}, &storage.CorruptionError{}
 	}
 	return r, storage.ErrNotFound
@@ -28,24 +29,32 @@ func (tx *transaction) loadValues(r record) ([]value, error) {
 		if v.sum != storage.ChainChecksum(sum, r.id, headIndex+i, v.data) {
 			break
 		}
-		values, sum = append(values, v), v.sum
+		values = append(values, v)
+		sum = v.sum
 	}
-	if len(values) != len(items) || len(values) != r.Entries+1 || sum != r.Sum {
-		return values, &storage.CorruptionError{LostEntries: max(r.Entries, len(items)-1) - max(len(values)-1, 0)}
+
+	// Both items and values include the head, which does not count as an entry.
+	matchesRecord := len(values) == r.Entries+1 && sum == r.Sum
+	if len(values) == len(items) && matchesRecord {
+		return values, nil
 	}
-	return values, nil
+	knownEntries := max(r.Entries, len(items)-1)
+	intactEntries := max(len(values)-1, 0)
+	return values, &storage.CorruptionError{LostEntries: knownEntries - intactEntries}
 }
 
 // Create implements [storage.Store].
 func (s *store) Create(id, owner string, head []byte) error {
 	return s.transact(func(tx *transaction) error {
-		switch _, err := tx.loadRecord(id); err {
-		case storage.ErrNotFound:
-		case nil:
+		_, err := tx.loadRecord(id)
+		if err == nil {
 			return storage.ErrExists
-		default:
+		}
+		if err != storage.ErrNotFound {
 			return err
 		}
+
+		// Appending the head advances Entries from headIndex to 0.
 		r := record{id: id, Owner: []byte(owner), Entries: headIndex}
 		tx.appendValue(&r, head, nil)
 		tx.totals.Sessions++
@@ -57,23 +66,29 @@ func (s *store) Create(id, owner string, head []byte) error {
 // that it replaces, or nil.
 func (tx *transaction) appendValue(r *record, data []byte, previous *value) {
 	sum := storage.ChainChecksum(r.Sum, r.id, r.Entries, data)
-	v := value{sum, sum, data}
+	v := value{sum: sum, firstSum: sum, data: data}
 	if previous != nil {
-		v.firstSum = previous.firstSum
+		v.firstSum = previous.firstSum // This keeps earlier positions valid.
 	}
 	tx.put(entryKey(r.id, r.Entries), v.encode())
-	r.Entries, r.Bytes, r.Sum = r.Entries+1, r.Bytes+v.size(), sum
+
+	r.Entries++
+	r.Bytes += v.size()
+	r.Sum = sum
 }
 
 // saveSession writes the record of a session that used to have oldBytes bytes, and evicts other
 // sessions if necessary.
 func (tx *transaction) saveSession(r record, oldBytes int64) error {
-	if r.Bytes > oldBytes && storage.IsPinned(string(r.Owner)) && !tx.fitsPinned(string(r.Owner), r.Bytes-oldBytes) {
+	owner := string(r.Owner)
+	growth := r.Bytes - oldBytes
+	if growth > 0 && storage.IsPinned(owner) && !tx.fitsPinned(owner, growth) {
 		return storage.ErrFull
 	}
+
 	r.Used = tx.totals.Clock
 	tx.putRecord(r)
-	tx.totals.SessionBytes += r.Bytes - oldBytes
+	tx.totals.SessionBytes += growth
 	return tx.enforceCapacity(&r)
 }
 
@@ -85,9 +100,11 @@ func (s *store) writeSession(id string, at *storage.Position, write func(*transa
 		if r, err = tx.loadRecord(id); err != nil {
 			return err
 		}
-		if r.Entries != at.Index || at.Checksum != "" && at.Checksum != storage.FormatChecksum(r.Sum) {
+		hasOtherHistory := at.Checksum != "" && at.Checksum != storage.FormatChecksum(r.Sum)
+		if r.Entries != at.Index || hasOtherHistory {
 			return storage.ErrConflict
 		}
+
 		oldBytes := r.Bytes
 		if err := write(tx, &r); err != nil {
 			return err
@@ -95,10 +112,12 @@ func (s *store) writeSession(id string, at *storage.Position, write func(*transa
 		tx.changed = append(tx.changed, id)
 		return tx.saveSession(r, oldBytes)
 	})
-	if err == nil {
-		*at = storage.Position{Index: r.Entries, Checksum: storage.FormatChecksum(r.Sum)}
+	if err != nil {
+		return err
 	}
-	return err
+
+	*at = storage.Position{Index: r.Entries, Checksum: storage.FormatChecksum(r.Sum)}
+	return nil
 }
 
 // Append implements [storage.Store].
@@ -119,26 +138,42 @@ func (s *store) Rewrite(id string, at *storage.Position, entries [][]byte) error
 		if err != nil {
 			return err
 		}
-		r.Entries, r.Bytes, r.Sum = 0, old[0].size(), old[0].sum
-		for i := range old[1:] {
-			tx.appendValue(r, entries[i], &old[i+1])
+		head, oldEntries := old[0], old[1:]
+
+		// Rewind the record to the head, and rebuild the checksum chain from there.
+		r.Entries = 0
+		r.Bytes = head.size()
+		r.Sum = head.sum
+		for i := range oldEntries {
+			tx.appendValue(r, entries[i], &oldEntries[i])
 		}
 		tx.appendValue(r, entries[len(entries)-1], nil)
 		return nil
 	})
 }
 
-// Read implements [storage.Store].
-func (s *store) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
-	var values []value // the head, followed by the entries
+// readValues returns a session's head followed by its entries. If the session is corrupt, it returns the intact
+// prefix with a [storage.CorruptionError].
+func (s *store) readValues(id string) (values []value, err error) {
 	err = s.transact(func(tx *transaction) error {
-		values = nil
+		values = nil // The transaction can run twice.
 		r, err := tx.loadRecord(id)
-		if err != storage.ErrNotFound {
-			values, err = tx.loadValues(r)
+		if err == storage.ErrNotFound {
+			return err
 		}
+
+		// The values can be intact even if the record is corrupt.
+		values, err = tx.loadValues(r)
 		return err
 	})
+	return values, err
+}
+
+// Read implements [storage.Store]. For a corrupt session, it returns the intact prefix along with the error.
+func (s *store) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
+	values, err := s.readValues(id)
+
+	// The head is values[0], so values[from.Index] is the last value before the caller's position.
 	inRange := 0 <= from.Index && from.Index < len(values)
 	if err == nil && from.Checksum != "" {
 		if !inRange || from.Checksum != storage.FormatChecksum(values[from.Index].firstSum) {
@@ -148,23 +183,27 @@ func (s *store) Read(id string, from *storage.Position) (head []byte, entries []
 	if !inRange {
 		return nil, nil, err
 	}
+
 	if from.Index == 0 {
 		head = values[0].data
 	}
 	for _, v := range values[from.Index+1:] {
 		entries = append(entries, v.data)
 	}
-	*from = storage.Position{Index: len(values) - 1, Checksum: storage.FormatChecksum(values[len(values)-1].sum)}
+	last := len(values) - 1
+	*from = storage.Position{Index: last, Checksum: storage.FormatChecksum(values[last].sum)}
 	return head, entries, err
 }
 
 // ReadHead implements [storage.Store].
 func (s *store) ReadHead(id string) (head []byte, err error) {
 	err = s.transact(func(tx *transaction) error {
-		head = nil
+		head = nil // The transaction can run twice.
 		if _, err := tx.loadRecord(id); err == storage.ErrNotFound {
 			return err
 		}
+
+		// The head can be intact even if the record is corrupt. The scan finds at most one item.
 		for _, item := range tx.scan(entryKey(id, headIndex)) {
 			if v := decodeValue(item); v.sum == storage.ChainChecksum(0, id, headIndex, v.data) {
 				head = v.data
@@ -185,7 +224,7 @@ func (s *store) Touch(ids ...string) error {
 				tx.putRecord(r)
 			}
 		}
-		tx.putTotals()
+		tx.putTotals() // This saves the clock.
 		return nil
 	})
 }
@@ -197,6 +236,7 @@ func (s *store) Delete(id string) error {
 		if err == storage.ErrNotFound {
 			return nil
 		}
+
 		tx.removeSession(r)
 		if err != nil { // The session's size is unknown, so recompute the totals without it.
 			tx.recountSessions(tx.allRecords())

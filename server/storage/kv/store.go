@@ -37,7 +37,14 @@ type store struct {
 // memory. The failed operation and all sessions that the store has read or written carry over.
 // onFailure must not call the store.
 func New(db Database, maxBytes int64, onFailure func(error)) storage.Store {
-	return &store{db: db, backup: new(memory), maxBytes: maxBytes, onFailure: onFailure, replicaID: rand.Text(), openedAt: time.Now()}
+	return &store{
+		db:        db,
+		backup:    new(memory),
+		maxBytes:  maxBytes,
+		onFailure: onFailure,
+		replicaID: rand.Text(),
+		openedAt:  time.Now(),
+	}
 }
 
 // NewMemory returns a store with a capacity of maxBytes whose data lasts until the process exits.
@@ -53,36 +60,47 @@ func (s *store) transact(do func(*transaction) error) error {
 	if s.closed {
 		return storage.ErrClosed
 	}
+
 	for {
 		var tx *transaction
-		var err error
-		scanned := map[string][]Item{}
-		failure := s.db.Transact(func(scan Scanner) []Write {
+		var doErr error
+		scanned := map[string][]Item{} // everything that do has read, by path
+		dbErr := s.db.Transact(func(scan Scanner) []Write {
 			tx = s.begin(func(path string) []Item {
 				scanned[path] = scan(path)
 				return scanned[path]
 			})
-			if err = do(tx); err != nil {
-				*tx = transaction{}
+			doErr = do(tx)
+			if doErr != nil {
+				*tx = transaction{} // Discard the writes, evictions and notifications.
 			}
 			return tx.writes
 		})
-		if failure != nil {
-			s.switchToBackup()
-			s.onFailure(failure)
-			continue
+		if dbErr == nil {
+			s.finishTransaction(tx, scanned)
+			return doErr
 		}
-		if s.backup != nil {
-			for path, items := range scanned {
-				s.backup.replace(path, items)
-			}
-			s.backup.apply(tx.writes)
+
+		// The replacement is in memory and cannot fail, so the next pass is the last.
+		s.switchToBackup()
+		s.onFailure(dbErr)
+	}
+}
+
+// finishTransaction copies what a committed transaction has scanned and written to the backup, counts its evictions,
+// and notifies the other replicas. The caller must hold s.mu.
+func (s *store) finishTransaction(tx *transaction, scanned map[string][]Item) {
+	if s.backup != nil {
+		// The writes come last, because a transaction's reads do not see them.
+		for path, items := range scanned {
+			s.backup.replace(path, items)
 		}
-		s.evicted += tx.evicted
-		for _, id := range tx.changed {
-			s.db.Broadcast(id)
-		}
-		return err
+		s.backup.apply(tx.writes)
+	}
+
+	s.evicted += tx.evicted
+	for _, id := range tx.changed {
+		s.db.Broadcast(id)
 	}
 }
 
@@ -90,20 +108,11 @@ func (s *store) transact(do func(*transaction) error) error {
 // of the backup. The backup's records can be newer than its entries, because eviction reads the
 // records that other tabs have written, so each record is rebuilt from the entries.
 func (s *store) switchToBackup() {
+	// This transaction reads the backup and recounts the totals. Its writes become the new database.
 	tx := s.begin(s.backup.scan)
 	tx.totals = totals{Clock: tx.totals.Clock}
 	for _, r := range tx.allRecords() {
-		values, _ := tx.loadValues(r) // A mismatch with the record is expected.
-		if len(values) == 0 {
-			continue
-		}
-		r.Entries, r.Bytes, r.Sum = headIndex, 0, 0
-		for _, v := range values {
-			tx.appendValue(&r, v.data, &v)
-		}
-		tx.putRecord(r)
-		tx.totals.Sessions++
-		tx.totals.SessionBytes += r.Bytes
+		tx.copyIntactPrefix(r)
 	}
 	for _, item := range tx.scan(blobTable) {
 		tx.totals.Blobs++
@@ -111,18 +120,42 @@ func (s *store) switchToBackup() {
 		tx.put(item.Key, item.Value)
 	}
 	tx.putTotals()
+
 	replacement := new(memory)
 	replacement.apply(tx.writes)
 	s.db.Close()
-	s.db, s.backup = replacement, nil
+	s.db = replacement
+	s.backup = nil
+}
+
+// copyIntactPrefix writes the intact values of the session r again, with a record that matches them, and adds the
+// session to the totals. It does nothing if the session has no intact head.
+func (tx *transaction) copyIntactPrefix(r record) {
+	values, _ := tx.loadValues(r) // A mismatch with the record is expected.
+	if len(values) == 0 {
+		return
+	}
+
+	rebuilt := record{id: r.id, Owner: r.Owner, Used: r.Used, Entries: headIndex}
+	for _, v := range values {
+		tx.appendValue(&rebuilt, v.data, &v)
+	}
+	tx.putRecord(rebuilt)
+	tx.totals.Sessions++
+	tx.totals.SessionBytes += rebuilt.Bytes
 }
 
 // Stats implements [storage.Store].
 func (s *store) Stats() (stats storage.Stats, err error) {
 	err = s.transact(func(tx *transaction) error {
-		t := tx.totals
-		stats = storage.Stats{Sessions: t.Sessions, Blobs: t.Blobs, Bytes: t.bytes(), BlobBytes: tx.totals.BlobBytes,
-			FreeBlobBytes: tx.freeBlobBytes(), InMemory: s.backup == nil}
+		stats = storage.Stats{
+			Sessions:      tx.totals.Sessions,
+			Blobs:         tx.totals.Blobs,
+			Bytes:         tx.totals.bytes(),
+			BlobBytes:     tx.totals.BlobBytes,
+			FreeBlobBytes: tx.freeBlobBytes(),
+			InMemory:      s.backup == nil,
+		}
 		return nil
 	})
 	return stats, err
@@ -137,7 +170,8 @@ func (s *store) Check(context.Context) error {
 			bytes += r.Bytes
 		}
 		if t := tx.totals; t.Sessions != len(records) || t.SessionBytes != bytes {
-			return fmt.Errorf("the store has %d sessions of %d bytes, but its totals are %d sessions of %d bytes", len(records), bytes, t.Sessions, t.SessionBytes)
+			return fmt.Errorf("the store has %d sessions of %d bytes, but its totals are %d sessions of %d bytes",
+				len(records), bytes, t.Sessions, t.SessionBytes)
 		}
 		return nil
 	})

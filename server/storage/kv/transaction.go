@@ -77,7 +77,11 @@ func decodeValue(item Item) value {
 	if len(b) < valueHeaderBytes {
 		return value{}
 	}
-	return value{int64(binary.BigEndian.Uint64(b)), int64(binary.BigEndian.Uint64(b[8:])), bytes.Clone(b[valueHeaderBytes:])}
+	return value{
+		sum:      int64(binary.BigEndian.Uint64(b)),
+		firstSum: int64(binary.BigEndian.Uint64(b[8:])),
+		data:     bytes.Clone(b[valueHeaderBytes:]),
+	}
 }
 
 // transaction collects the writes of one operation. Its reads do not see those writes.
@@ -94,7 +98,9 @@ type transaction struct {
 // the most advanced clock instead of adding up their time.
 func (s *store) begin(scan Scanner) *transaction {
 	tx := &transaction{scan: scan, maxBytes: s.maxBytes}
-	tx.getJSON(totalsKey, &tx.totals)
+	tx.getJSON(totalsKey, &tx.totals) // A new database has no totals, which leaves them at zero.
+
+	// The clock always advances by at least one tick, so that it orders the uses of sessions.
 	elapsed := time.Since(s.openedAt)
 	tx.totals.Clock = max(tx.totals.Clock+1, s.clockOffset+elapsed)
 	s.clockOffset = tx.totals.Clock - elapsed
@@ -128,7 +134,11 @@ func (tx *transaction) delete(path string) {
 func (tx *transaction) allRecords() (records []record) {
 	for _, item := range tx.scan(recordTable) {
 		id, err := hex.DecodeString(item.Key[len(recordTable):])
-		if r := (record{id: string(id)}); err == nil && json.Unmarshal(item.Value, &r) == nil {
+		if err != nil {
+			continue
+		}
+		r := record{id: string(id)}
+		if err := json.Unmarshal(item.Value, &r); err == nil {
 			records = append(records, r)
 		}
 	}

@@ -16,7 +16,8 @@ const dialTimeout = 3 * time.Second
 // connectionParams are set on every connection. The keepalives let PostgreSQL detect a dead replica
 // and release its locks in about ten seconds.
 var connectionParams = map[string]string{
-	"default_transaction_isolation": "read committed", // a writer that waited for the lock must see the previous writer's changes
+	// A writer that waited for the lock must see the previous writer's changes.
+	"default_transaction_isolation": "read committed",
 	"tcp_keepalives_idle":           "5",
 	"tcp_keepalives_interval":       "2",
 	"tcp_keepalives_count":          "3",
@@ -26,17 +27,22 @@ var connectionParams = map[string]string{
 // password, and its errors never reveal a password.
 func parseConfig(address, password string) (*pgxpool.Config, error) {
 	u, err := url.Parse(address)
-	if err != nil || u.Scheme != "postgres" && u.Scheme != "postgresql" {
+	if err != nil || (u.Scheme != "postgres" && u.Scheme != "postgresql") {
 		return nil, errors.New("invalid PostgreSQL URL; use the form postgres://USER@HOST:5432/DATABASE")
 	}
-	if _, has := u.User.Password(); has || u.Query().Has("password") {
-		return nil, errors.New("the PostgreSQL URL contains a password, which other users can see in the process list; " +
+	if _, hasPassword := u.User.Password(); hasPassword || u.Query().Has("password") {
+		return nil, errors.New("the PostgreSQL URL contains a password, " +
+			"which other users can see in the process list; " +
 			"remove it and use PGPASSWORD or --store-password-file instead")
 	}
+
 	config, err := pgxpool.ParseConfig(address)
 	if err != nil {
-		return nil, fmt.Errorf("invalid connection settings in the PostgreSQL URL, the PG* environment variables or the service file: %w", err)
+		return nil, fmt.Errorf(
+			"invalid connection settings in the PostgreSQL URL, the PG* environment variables or the service file: %w",
+			err)
 	}
+
 	if password != "" {
 		config.ConnConfig.Password = password
 	}
@@ -46,6 +52,8 @@ func parseConfig(address, password string) (*pgxpool.Config, error) {
 	for name, value := range connectionParams {
 		config.ConnConfig.RuntimeParams[name] = value
 	}
+
+	// The random name identifies this replica in notifications and presence records.
 	config.ConnConfig.RuntimeParams["application_name"] = "raftplay " + rand.Text()[:10]
 	return config, nil
 }

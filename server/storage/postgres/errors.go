@@ -41,7 +41,9 @@ func explainError(err error) error {
 		}
 	}
 	if errors.As(err, new(*pgconn.ConnectError)) {
-		return withHint("cannot connect to PostgreSQL; check that it is running and listening at the address in the --store URL", err)
+		return withHint(
+			"cannot connect to PostgreSQL; check that it is running and listening at the address in the --store URL",
+			err)
 	}
 	return err
 }
@@ -54,10 +56,14 @@ func withHint(hint string, err error) error {
 // corruption errors become a [storage.CorruptionError], and errors from package storage pass
 // through unchanged.
 func translateError(err error) error {
+	const corruptionPrefix = "XX00" // SQLSTATE prefix of internal_error, data_corrupted and index_corrupted
 	switch {
-	case strings.HasPrefix(sqlState(err), "XX00"):
+	case strings.HasPrefix(sqlState(err), corruptionPrefix):
 		return &storage.CorruptionError{}
-	case err == nil, errors.Is(err, storage.ErrUnavailable), errors.Is(err, storage.ErrAmbiguousCommit), errors.Is(err, storage.ErrClosed):
+	case err == nil,
+		errors.Is(err, storage.ErrUnavailable),
+		errors.Is(err, storage.ErrAmbiguousCommit),
+		errors.Is(err, storage.ErrClosed):
 		return err
 	}
 	return fmt.Errorf("store operation failed: %w", explainError(err))

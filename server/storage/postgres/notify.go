@@ -20,6 +20,7 @@ func (s *store) ExchangePresence(id string, data []byte) (others [][]byte, err e
 	}
 	ctx, cancel := context.WithTimeout(s.lifetime, storage.PresenceTTL)
 	defer cancel()
+
 	rows, err := s.pool.Query(ctx, "SELECT raftplay.exchange_presence($1, $2, $3, $4)",
 		[]byte(id), s.replicaName, emptyIfNil(data), storage.PresenceTTL.Microseconds())
 	if err == nil {
@@ -35,7 +36,9 @@ const pingInterval = 10 * time.Second
 func (s *store) Watch(onChange func(id string)) bool {
 	s.watchersMu.Lock()
 	defer s.watchersMu.Unlock()
-	if s.watchers = append(s.watchers, onChange); len(s.watchers) == 1 {
+
+	s.watchers = append(s.watchers, onChange)
+	if len(s.watchers) == 1 {
 		go s.listenLoop(s.notifyWatchers)
 	} else {
 		go onChange("") // The first subscriber gets this notification when the connection opens.
@@ -43,6 +46,7 @@ func (s *store) Watch(onChange func(id string)) bool {
 	return true
 }
 
+// notifyWatchers passes id to every subscriber, without holding the lock during the calls.
 func (s *store) notifyWatchers(id string) {
 	s.watchersMu.Lock()
 	watchers := s.watchers
@@ -75,21 +79,27 @@ func (s *store) listen(onChange func(id string)) error {
 		return err
 	}
 	defer conn.Close(context.WithoutCancel(s.lifetime))
+
 	if _, err := conn.Exec(s.lifetime, "LISTEN raftplay"); err != nil {
 		return err
 	}
-	s.availability.recordAttempt(nil, time.Time{})
-	onChange("") // notifications may have been missed while there was no connection
+	s.availability.recordAttempt(nil, time.Time{}) // PostgreSQL has responded, which ends any outage.
+
+	// Notifications may have been missed while there was no connection, so any session may have changed.
+	onChange("")
+
 	for {
 		notification, err := waitForNotification(s.lifetime, conn)
 		if err != nil {
 			return err
 		}
-		if notification == nil {
+		if notification == nil { // The connection is idle, but has answered a ping.
 			continue
 		}
-		session, sender, _ := strings.Cut(notification.Payload, " ")
-		if id, err := hex.DecodeString(session); err == nil && sender != s.replicaName {
+
+		// The payload is the session's ID in hexadecimal, followed by the name of the replica that changed it.
+		hexID, sender, _ := strings.Cut(notification.Payload, " ")
+		if id, err := hex.DecodeString(hexID); err == nil && sender != s.replicaName {
 			onChange(string(id))
 		}
 	}
@@ -98,13 +108,14 @@ func (s *store) listen(onChange func(id string)) error {
 // waitForNotification returns the next notification. If none arrives within pingInterval, it pings
 // the server and returns nil. An error means that the connection is lost.
 func waitForNotification(ctx context.Context, conn *pgx.Conn) (*pgconn.Notification, error) {
-	timeoutCtx, cancel := context.WithTimeout(ctx, pingInterval)
+	waitCtx, cancel := context.WithTimeout(ctx, pingInterval)
 	defer cancel()
-	notification, err := conn.WaitForNotification(timeoutCtx)
+	notification, err := conn.WaitForNotification(waitCtx)
 	if ctx.Err() != nil || !pgconn.Timeout(err) {
 		return notification, err
 	}
-	timeoutCtx, cancel = context.WithTimeout(ctx, requestTimeout)
-	defer cancel()
-	return nil, conn.Ping(timeoutCtx)
+
+	pingCtx, cancelPing := context.WithTimeout(ctx, requestTimeout)
+	defer cancelPing()
+	return nil, conn.Ping(pingCtx)
 }

@@ -42,12 +42,14 @@ func Open(address, password string, maxBytes int64) (storage.Store, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	lifetime, stop := context.WithCancel(context.Background())
+	maxLookups := max(1, config.MaxConns/2) // The other connections serve writes and loaded sessions.
 	s := &store{
 		replicaName: config.ConnConfig.RuntimeParams["application_name"],
 		maxBytes:    maxBytes,
 		jobs:        make(chan *writeJob),
-		lookups:     make(chan struct{}, max(1, config.MaxConns/2)),
+		lookups:     make(chan struct{}, maxLookups),
 		lifetime:    lifetime,
 		stop:        stop,
 		writerDone:  make(chan struct{}),
@@ -56,13 +58,16 @@ func Open(address, password string, maxBytes int64) (storage.Store, error) {
 		stop()
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(lifetime, time.Minute)
+
+	const initializeTimeout = time.Minute
+	ctx, cancel := context.WithTimeout(lifetime, initializeTimeout)
 	defer cancel()
 	if err := s.initialize(ctx); err != nil {
 		stop()
 		s.pool.Close()
 		return nil, explainError(err)
 	}
+
 	go s.writeLoop()
 	return s, nil
 }

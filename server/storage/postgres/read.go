@@ -47,28 +47,34 @@ ORDER BY e.entry_index`
 
 // Read implements [storage.Store].
 func (s *store) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
-	var r *sessionReader
 	run := s.runRead
-	if from.Index == 0 {
+	if from.Index == 0 { // This is the first read of a session, which any client can cause.
 		run = s.runLookup
 	}
+
+	var r *sessionReader
 	err = run(func(ctx context.Context) error {
-		r = &sessionReader{from: from.Index, next: from.Index - 1, end: *from} // start one entry early, because the checksum chain needs the preceding checksum
+		// Each attempt starts one entry early, because the checksum chain needs the preceding checksum.
+		r = &sessionReader{from: from.Index, next: from.Index - 1, end: *from}
 		rows, err := s.pool.Query(ctx, readSessionSQL, []byte(id), r.next, from.Index)
 		if err != nil {
 			return err
 		}
-		_, err = pgx.ForEachRow(rows, []any{&r.recordedEntries, &r.recordedSum, &r.index, &r.entry, &r.sum, &r.firstSum, &r.sumValid}, r.addRow)
+		columns := []any{&r.recordedEntries, &r.recordedSum, &r.index, &r.entry, &r.sum, &r.firstSum, &r.sumValid}
+		_, err = pgx.ForEachRow(rows, columns, r.addRow)
 		return err
 	})
 	if err == nil {
 		err = r.finalError()
 	}
-	if errors.As(err, new(*storage.CorruptionError)) || err == nil {
-		*from = r.end
-		return r.head, r.entries, err
+
+	// A corrupt session still yields its intact prefix, along with the error.
+	isCorrupt := errors.As(err, new(*storage.CorruptionError))
+	if err != nil && !isCorrupt {
+		return nil, nil, translateError(err)
 	}
-	return nil, nil, translateError(err)
+	*from = r.end
+	return r.head, r.entries, err
 }
 
 // readHeadSQL selects whether a session exists, its head, and whether the head is intact. It always returns one row.
@@ -98,7 +104,8 @@ func (s *store) ReadHead(id string) (head []byte, err error) {
 
 // ListPinned implements [storage.Store].
 func (s *store) ListPinned() (pinned []storage.PinnedSession, err error) {
-	const query = "SELECT id, bytes, (SELECT clock FROM raftplay.store) - last_used FROM raftplay.sessions WHERE raftplay.is_pinned(owner)"
+	const query = "SELECT id, bytes, (SELECT clock FROM raftplay.store) - last_used " +
+		"FROM raftplay.sessions WHERE raftplay.is_pinned(owner)"
 	err = s.runRead(func(ctx context.Context) error {
 		rows, err := s.pool.Query(ctx, query)
 		if err != nil {
@@ -108,7 +115,8 @@ func (s *store) ListPinned() (pinned []storage.PinnedSession, err error) {
 			var id []byte
 			var size, idleMicroseconds int64
 			err := row.Scan(&id, &size, &idleMicroseconds)
-			return storage.PinnedSession{ID: string(id), Bytes: size, Idle: time.Duration(idleMicroseconds) * time.Microsecond}, err
+			idle := time.Duration(idleMicroseconds) * time.Microsecond
+			return storage.PinnedSession{ID: string(id), Bytes: size, Idle: idle}, err
 		})
 		return err
 	})
@@ -138,34 +146,40 @@ type sessionReader struct {
 }
 
 // addRow verifies the current row and adds its head or entry to the result.
+// After the first corrupt row, it only counts rows. It never fails, because [sessionReader.finalError] reports problems.
 func (r *sessionReader) addRow() error {
-	if r.index == nil {
+	if r.index == nil { // The query returns one row even if it finds no entries.
 		return nil
 	}
 	index := *r.index
 	if index >= r.from {
 		r.rowCount++
 	}
-	first := index == r.from-1
-	// The checksum of the first row depends on a row that the query did not read, unless the first row is the head.
-	isVerifiable := !first || index < 0
-	if index != r.next {
-		r.corrupt = true
-	}
-	if isVerifiable && !*r.sumValid {
+
+	// The query starts with the row before the caller's position. That row's checksum depends on a row that
+	// the query did not read, unless it is the head.
+	precedesStart := index == r.from-1
+	isHead := index < 0
+	isVerifiable := !precedesStart || isHead
+	failsChecksum := isVerifiable && !*r.sumValid
+	if index != r.next || failsChecksum {
 		r.corrupt = true
 	}
 	if r.corrupt {
 		return nil
 	}
-	if first && r.end.Checksum != "" {
+
+	if precedesStart && r.end.Checksum != "" { // r.end is still the caller's position.
 		r.diverged = r.end.Checksum != r.firstSum
 	}
-	r.next, r.prevSum, r.end = index+1, r.sum, storage.Position{Index: index + 1, Checksum: r.firstSum}
+	r.next = index + 1
+	r.prevSum = r.sum
+	r.end = storage.Position{Index: r.next, Checksum: r.firstSum}
+
 	switch {
-	case index < 0:
+	case isHead:
 		r.head = r.entry
-	case !first:
+	case !precedesStart:
 		r.entries = append(r.entries, r.entry)
 	}
 	return nil
@@ -176,7 +190,8 @@ func (r *sessionReader) addRow() error {
 // record, and otherwise nil.
 func (r *sessionReader) finalError() error {
 	hasRows := r.index != nil
-	if r.recordedEntries == nil {
+	hasRecord := r.recordedEntries != nil
+	if !hasRecord {
 		if !hasRows {
 			return storage.ErrNotFound
 		}
@@ -185,13 +200,16 @@ func (r *sessionReader) finalError() error {
 	if r.diverged {
 		return storage.ErrHistoryLost
 	}
+
 	recorded := *r.recordedEntries
 	if recorded < r.from { // The session ends before the caller's position.
+		// Only a position with a checksum proves that the missing entries once existed.
 		if !hasRows && r.end.Checksum != "" {
 			return storage.ErrHistoryLost
 		}
 		return nil
 	}
+
 	matchesRecord := r.next == recorded && bytes.Equal(r.prevSum, r.recordedSum)
 	if r.corrupt || !matchesRecord {
 		return r.corruptionError(recorded)
@@ -202,5 +220,7 @@ func (r *sessionReader) finalError() error {
 // corruptionError counts the entries that follow the intact prefix. recorded is the number of
 // entries according to the session's record.
 func (r *sessionReader) corruptionError(recorded int) error {
-	return &storage.CorruptionError{LostEntries: max(0, max(recorded, r.from+r.rowCount)-max(r.next, r.from))}
+	known := max(recorded, r.from+r.rowCount)
+	intact := max(r.next, r.from)
+	return &storage.CorruptionError{LostEntries: max(0, known-intact)}
 }

@@ -62,26 +62,29 @@ func (s *store) Health() error {
 // the outage exceeds retryWindow, it returns ErrAmbiguousCommit if a request may have reached
 // PostgreSQL, and ErrUnavailable otherwise.
 func (s *store) withRetry(ctx context.Context, do func(context.Context) error) error {
-	for sent := false; ; {
+	outageErr := storage.ErrUnavailable
+	for {
 		attemptCtx, cancel := context.WithTimeout(ctx, requestTimeout)
 		start := time.Now()
 		err := do(attemptCtx)
 		cancel()
-		switch {
-		case !isUnavailable(err):
+
+		if !isUnavailable(err) { // PostgreSQL has responded, even if it rejected the request.
 			s.availability.recordAttempt(nil, start)
 			return err
-		case ctx.Err() != nil:
+		}
+		if ctx.Err() != nil {
 			return storage.ErrClosed
 		}
-		sent = sent || !wasNeverSent(err)
-		if s.availability.recordAttempt(err, start) > retryWindow {
-			sentinel := storage.ErrUnavailable
-			if sent {
-				sentinel = storage.ErrAmbiguousCommit
-			}
-			return fmt.Errorf("%w: %w", sentinel, explainError(err))
+
+		if !wasNeverSent(err) { // One such attempt leaves the outcome unknown, however the later ones fail.
+			outageErr = storage.ErrAmbiguousCommit
 		}
+		outage := s.availability.recordAttempt(err, start)
+		if outage > retryWindow {
+			return fmt.Errorf("%w: %w", outageErr, explainError(err))
+		}
+
 		select {
 		case <-time.After(retryDelay):
 		case <-ctx.Done():

@@ -42,6 +42,7 @@ func (s *store) initialize(ctx context.Context) error {
 		if sqlState(err) != codeCannotConnectNow {
 			return err
 		}
+
 		select {
 		case <-time.After(retryDelay):
 		case <-ctx.Done():
@@ -57,20 +58,27 @@ const codeCannotConnectNow = "57P03"
 func migrate(ctx context.Context, tx pgx.Tx) error {
 	var serverVersion int
 	err := tx.QueryRow(ctx, "SELECT current_setting('server_version_num')::int").Scan(&serverVersion)
-	switch {
-	case err != nil:
-		return err
-	case serverVersion < minServerVersion:
-		return fmt.Errorf("PostgreSQL %d is too old; upgrade to version %d or later", serverVersion/10000, minServerVersion/10000)
-	}
-	if _, err := tx.Exec(ctx, "SELECT pg_advisory_xact_lock($1)", migrationLockID); err != nil {
-		return err
-	}
-	next, err := firstPendingVersion(ctx, tx)
 	if err != nil {
 		return err
 	}
-	for version := next; version <= schemaVersion; version++ {
+	if serverVersion < minServerVersion {
+		// PostgreSQL reports version 14.2 as 140002.
+		major, minMajor := serverVersion/10000, minServerVersion/10000
+		return fmt.Errorf("PostgreSQL %d is too old; upgrade to version %d or later", major, minMajor)
+	}
+
+	// Take the lock before reading the schema's version, or two replicas that start together could
+	// both run the same script. PostgreSQL releases the lock when tx ends.
+	if _, err := tx.Exec(ctx, "SELECT pg_advisory_xact_lock($1)", migrationLockID); err != nil {
+		return err
+	}
+	firstPending, err := firstPendingVersion(ctx, tx)
+	if err != nil {
+		return err
+	}
+
+	// All scripts run in the one transaction, so a failure leaves the schema as it was.
+	for version := firstPending; version <= schemaVersion; version++ {
 		script, err := migrations.ReadFile(fmt.Sprintf("schema%d.sql", version))
 		if err != nil {
 			return err
@@ -97,8 +105,10 @@ func firstPendingVersion(ctx context.Context, tx pgx.Tx) (int, error) {
 		return storage.FirstSchemaVersion, nil
 	}
 	if !hasStoreTable {
-		return 0, errors.New("the database has a schema named raftplay that Raftplay did not create; give Raftplay its own database")
+		return 0, errors.New(
+			"the database has a schema named raftplay that Raftplay did not create; give Raftplay its own database")
 	}
+
 	var version int
 	if err := tx.QueryRow(ctx, "SELECT version FROM raftplay.store").Scan(&version); err != nil {
 		return 0, err

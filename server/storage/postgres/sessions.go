@@ -21,7 +21,8 @@ func emptyIfNil(b []byte) []byte {
 
 // Create implements [storage.Store].
 func (s *store) Create(id, owner string, head []byte) error {
-	return s.callWriteFunction("create_session($1, $2, $3, $4, $5)", []byte(id), []byte(owner), emptyIfNil(head), newRequestToken(), s.maxBytes)
+	return s.callWriteFunction("create_session($1, $2, $3, $4, $5)",
+		[]byte(id), []byte(owner), emptyIfNil(head), newRequestToken(), s.maxBytes)
 }
 
 // Append implements [storage.Store].
@@ -44,14 +45,18 @@ func (s *store) writeAfter(id string, at *storage.Position, entries [][]byte) er
 	for i, entry := range entries {
 		texts[i] = emptyIfNil(entry)
 	}
-	result, err := s.callFunction("write_after($1, $2, $3, $4, $5, $6)", []byte(id), at.Index, at.Checksum, texts, newRequestToken(), s.maxBytes)
-	if err == nil {
-		err = statusErrors[result]
+
+	// The result is either the status of a failure or the checksum of the new entry.
+	result, err := s.callFunction("write_after($1, $2, $3, $4, $5, $6)",
+		[]byte(id), at.Index, at.Checksum, texts, newRequestToken(), s.maxBytes)
+	if err != nil {
+		return err
 	}
-	if err == nil {
-		*at = storage.Position{Index: at.Index + 1, Checksum: result}
+	if err := statusErrors[result]; err != nil {
+		return err
 	}
-	return err
+	*at = storage.Position{Index: at.Index + 1, Checksum: result}
+	return nil
 }
 
 // Touch implements [storage.Store].
@@ -76,9 +81,10 @@ func (s *store) Put(id string, blob []byte) error {
 
 // Get implements [storage.Store].
 func (s *store) Get(id string) (blob []byte, err error) {
+	const query = "SELECT blob, sum = raftplay.chain_checksum('', id, 0, blob) FROM raftplay.blobs WHERE id = $1"
 	var intact bool
 	err = s.runLookup(func(ctx context.Context) error {
-		return s.pool.QueryRow(ctx, "SELECT blob, sum = raftplay.chain_checksum('', id, 0, blob) FROM raftplay.blobs WHERE id = $1", []byte(id)).Scan(&blob, &intact)
+		return s.pool.QueryRow(ctx, query, []byte(id)).Scan(&blob, &intact)
 	})
 	switch {
 	case errors.Is(err, pgx.ErrNoRows):
@@ -96,8 +102,10 @@ func (s *store) DeleteBlob(id string) error {
 
 // ListBlobs implements [storage.Store].
 func (s *store) ListBlobs(limit int) (blobs []storage.BlobSize, err error) {
+	const query = "SELECT encode(id, 'escape'), length(blob)::bigint FROM raftplay.blobs " +
+		"ORDER BY length(blob) DESC, id LIMIT $1"
 	err = s.runRead(func(ctx context.Context) error {
-		rows, err := s.pool.Query(ctx, "SELECT encode(id, 'escape'), length(blob)::bigint FROM raftplay.blobs ORDER BY length(blob) DESC, id LIMIT $1", limit)
+		rows, err := s.pool.Query(ctx, query, limit)
 		if err == nil {
 			blobs, err = pgx.CollectRows(rows, pgx.RowToStructByPos[storage.BlobSize])
 		}
@@ -109,15 +117,21 @@ func (s *store) ListBlobs(limit int) (blobs []storage.BlobSize, err error) {
 // Prune implements [storage.Store]. It also evicts sessions if the capacity has been lowered, and
 // deletes expired presence records.
 func (s *store) Prune(maxIdle time.Duration) (int, error) {
-	for more := "more"; more != ""; {
-		var err error
-		if more, err = s.callFunction("prune($1, $2)", maxIdle.Microseconds(), s.maxBytes); err != nil {
+	// Each call removes one batch of sessions, and returns an empty status once none is left to remove.
+	for {
+		status, err := s.callFunction("prune($1, $2)", maxIdle.Microseconds(), s.maxBytes)
+		if err != nil {
 			return 0, err
 		}
+		if status == "" {
+			break
+		}
 	}
+
 	if _, err := s.callFunction("prune_presence($1)", storage.PresenceTTL.Microseconds()); err != nil {
 		return 0, err
 	}
+
 	removed, err := s.callFunction("take_removed_count()")
 	if err != nil {
 		return 0, err
@@ -127,11 +141,10 @@ func (s *store) Prune(maxIdle time.Duration) (int, error) {
 
 // Stats implements [storage.Store].
 func (s *store) Stats() (stats storage.Stats, err error) {
-	var blobs int64
+	const query = "SELECT sessions, blobs, session_bytes + blob_bytes, blob_bytes FROM raftplay.store"
 	err = s.runRead(func(ctx context.Context) error {
-		return s.pool.QueryRow(ctx, "SELECT sessions, blobs, session_bytes + blob_bytes, blob_bytes FROM raftplay.store").
-			Scan(&stats.Sessions, &stats.Blobs, &stats.Bytes, &blobs)
+		return s.pool.QueryRow(ctx, query).Scan(&stats.Sessions, &stats.Blobs, &stats.Bytes, &stats.BlobBytes)
 	})
-	stats.BlobBytes, stats.FreeBlobBytes = blobs, s.maxBytes/2-blobs
+	stats.FreeBlobBytes = s.maxBytes/2 - stats.BlobBytes // Blobs may use half of the capacity.
 	return stats, translateError(err)
 }

@@ -26,7 +26,11 @@ type writeJob struct {
 // statusErrors maps the status that a database function returns to an error. The empty status means
 // success.
 var statusErrors = map[string]error{
-	"not-found": storage.ErrNotFound, "exists": storage.ErrExists, "conflict": storage.ErrConflict, "full": storage.ErrFull, "corrupt": &storage.CorruptionError{},
+	"not-found": storage.ErrNotFound,
+	"exists":    storage.ErrExists,
+	"conflict":  storage.ErrConflict,
+	"full":      storage.ErrFull,
+	"corrupt":   &storage.CorruptionError{},
 }
 
 // callFunction runs a database function on the writer goroutine, and returns its result after the
@@ -74,7 +78,9 @@ func (s *store) writeLoop() {
 // commitBatch runs a batch of jobs in one transaction. If PostgreSQL rejects the transaction, it
 // retries each job separately, so that one bad job does not fail the others.
 func (s *store) commitBatch(batch []*writeJob) {
-	err := s.withRetry(context.WithoutCancel(s.lifetime), func(ctx context.Context) error { return s.sendBatch(ctx, batch) })
+	ctx := context.WithoutCancel(s.lifetime) // Close waits for a write in progress instead of canceling it.
+	err := s.withRetry(ctx, func(ctx context.Context) error { return s.sendBatch(ctx, batch) })
+
 	isOutage := errors.Is(err, storage.ErrUnavailable) || errors.Is(err, storage.ErrAmbiguousCommit)
 	wasRejected := err != nil && !isOutage
 	if wasRejected && len(batch) > 1 {
@@ -83,6 +89,7 @@ func (s *store) commitBatch(batch []*writeJob) {
 		}
 		return
 	}
+
 	for _, j := range batch {
 		j.err = translateError(err)
 	}

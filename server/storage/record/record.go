@@ -25,7 +25,8 @@ func Decode(data []byte, latest int, v any) error {
 		return err
 	}
 	if stamp.Version < FirstVersion || stamp.Version > latest {
-		return fmt.Errorf("%w (format %d, but this program uses format %d)", ErrUnsupportedVersion, stamp.Version, latest)
+		return fmt.Errorf("%w (format %d, but this program uses format %d)",
+			ErrUnsupportedVersion, stamp.Version, latest)
 	}
 	return json.Unmarshal(data, v)
 }

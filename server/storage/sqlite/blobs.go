@@ -12,10 +12,12 @@ func (s *store) Put(id string, blob []byte) error {
 	if len(blob) > storage.MaxBlobBytes {
 		return storage.ErrTooLarge
 	}
+
 	return s.submitJob(func() error {
-		switch stored, err := s.readBlob(id); {
+		stored, err := s.readBlob(id)
+		switch {
 		case err == nil && bytes.Equal(stored, blob):
-			return nil
+			return nil // Storing the same blob again succeeds.
 		case err == nil:
 			return storage.ErrExists
 		case errors.As(err, new(*storage.CorruptionError)): // replace the corrupt copy
@@ -25,21 +27,28 @@ func (s *store) Put(id string, blob []byte) error {
 		case err != storage.ErrNotFound:
 			return err
 		}
-		size := int64(len(blob)) + itemOverhead
-		if s.usage.blobBytes+size > s.ledger.maxBytes/2 {
-			return storage.ErrFull
-		}
-		if err := s.ensureCapacity(size, ""); err != nil {
-			return err
-		}
-		if err := s.insertBlob(id, blob); err != nil {
-			return err
-		}
-		s.guard.recordWrite(id, markBlob)
-		s.usage.blobs++
-		s.usage.blobBytes += size
-		return nil
+		return s.addBlob(id, blob)
 	})
+}
+
+// addBlob stores a blob under an unused ID, and evicts sessions if it needs their space.
+func (s *store) addBlob(id string, blob []byte) error {
+	size := int64(len(blob)) + itemOverhead
+	maxBlobBytes := s.ledger.maxBytes / 2
+	if s.usage.blobBytes+size > maxBlobBytes {
+		return storage.ErrFull
+	}
+	if err := s.ensureCapacity(size, ""); err != nil {
+		return err
+	}
+
+	if err := s.insertBlob(id, blob); err != nil {
+		return err
+	}
+	s.guard.recordWrite(id, markBlob)
+	s.usage.blobs++
+	s.usage.blobBytes += size
+	return nil
 }
 
 // DeleteBlob implements [storage.Store].
@@ -57,12 +66,13 @@ func (s *store) DeleteBlob(id string) error {
 // ListBlobs implements [storage.Store].
 func (s *store) ListBlobs(limit int) (blobs []storage.BlobSize, err error) {
 	err = s.submitJob(func() error {
-		blobs = nil
+		blobs = nil // The job runs again if its batch fails.
 		rows, err := s.query("SELECT id, length(blob) FROM blobs ORDER BY length(blob) DESC, id LIMIT ?", limit)
 		if err != nil {
 			return err
 		}
 		defer rows.Close()
+
 		for rows.Next() {
 			var b storage.BlobSize
 			if err := rows.Scan(&b.ID, &b.Bytes); err != nil {
@@ -75,6 +85,7 @@ func (s *store) ListBlobs(limit int) (blobs []storage.BlobSize, err error) {
 	return blobs, translateCorruption(err)
 }
 
+// deleteBlob deletes a blob and updates the usage. It returns ErrNotFound if the blob does not exist.
 func (s *store) deleteBlob(id string) error {
 	var bytes int64
 	err := s.scanRow("DELETE FROM blobs WHERE id = ? RETURNING length(blob)", []any{id}, &bytes)
@@ -86,7 +97,8 @@ func (s *store) deleteBlob(id string) error {
 }
 
 func (s *store) insertBlob(id string, blob []byte) error {
-	_, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, ?, ?)", id, storage.ChainChecksum(0, id, 0, blob), emptyIfNil(blob))
+	_, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, ?, ?)",
+		id, storage.ChainChecksum(0, id, 0, blob), emptyIfNil(blob))
 	return err
 }
 
@@ -99,6 +111,7 @@ func (s *store) Get(id string) (blob []byte, err error) {
 	return blob, translateCorruption(err)
 }
 
+// readBlob returns a blob, ErrNotFound, or a [storage.CorruptionError] if the blob fails its checksum.
 func (s *store) readBlob(id string) (blob []byte, err error) {
 	var sum int64
 	if err := s.scanRow("SELECT sum, blob FROM blobs WHERE id = ?", []any{id}, &sum, &blob); err != nil {

@@ -26,16 +26,21 @@ func readHeader(file string) (header fileHeader, ok bool) {
 		writeVersionOffset = 18 // offset of the byte that is 1 in rollback mode and 2 in WAL mode
 		userVersionOffset  = 60
 	)
+
 	f, err := os.Open(file)
 	if err != nil {
 		return fileHeader{}, false
 	}
 	defer f.Close()
+
 	data := make([]byte, headerBytes)
 	if _, err := io.ReadFull(f, data); err != nil || !bytes.HasPrefix(data, []byte(magic)) {
 		return fileHeader{}, false
 	}
-	return fileHeader{selfContained: data[writeVersionOffset] == 1, schemaVersion: int(binary.BigEndian.Uint32(data[userVersionOffset:]))}, true
+	return fileHeader{
+		selfContained: data[writeVersionOffset] == 1,
+		schemaVersion: int(binary.BigEndian.Uint32(data[userVersionOffset:])),
+	}, true
 }
 
 // checkHeader returns an error if the header of a data file shows that this binary cannot open it.

@@ -15,7 +15,8 @@ import (
 var errCorruptRow = errors.New("a database row is corrupt")
 
 // errDataFileLost reports that the data file was deleted or truncated while the server was stopped.
-var errDataFileLost = errors.New("the data file was missing or empty at startup although the data directory had been used, so all stored data is lost; " +
+var errDataFileLost = errors.New("the data file was missing or empty at startup " +
+	"although the data directory had been used, so all stored data is lost; " +
 	"stop the server and restore the file from a backup")
 
 // wrapScanError classifies an error from reading a row. An error that does not come from SQLite
@@ -52,27 +53,36 @@ func translateCorruption(err error) error {
 func (s *store) Check(ctx context.Context) error {
 	s.checkMu.Lock()
 	defer s.checkMu.Unlock()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
+
 	select {
 	case <-s.closing:
 		return storage.ErrClosed
 	default:
-		go func() {
-			select {
-			case <-s.closing:
-				cancel()
-			case <-ctx.Done():
-			}
-		}()
 	}
 	if s.lock == nil { // An in-memory store has no file to check.
 		return nil
 	}
+
+	// Closing the store waits for checkMu, so it must interrupt the check.
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	go func() {
+		select {
+		case <-s.closing:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
+	return s.checkDataFile(ctx)
+}
+
+// checkDataFile returns an error that describes any damage to the data file, or ErrClosed if ctx ends.
+func (s *store) checkDataFile(ctx context.Context) error {
 	problems, err := s.runIntegrityCheck(ctx)
 	if err == nil && len(problems) == 0 {
 		problems, err = s.findIncompleteSessions(ctx)
 	}
+
 	switch {
 	case ctx.Err() != nil:
 		return storage.ErrClosed
@@ -81,7 +91,8 @@ func (s *store) Check(ctx context.Context) error {
 	case err != nil:
 		return fmt.Errorf("cannot check the data file: %w", err)
 	case len(problems) > 0:
-		return fmt.Errorf("the data file is corrupt; restore it from a backup, or continue with the intact data (%s)", strings.Join(problems, "; "))
+		return fmt.Errorf("the data file is corrupt; restore it from a backup, or continue with the intact data (%s)",
+			strings.Join(problems, "; "))
 	}
 	return nil
 }
@@ -96,6 +107,7 @@ func (s *store) runIntegrityCheck(ctx context.Context) (problems []string, err e
 		return nil, err
 	}
 	defer rows.Close()
+
 	for rows.Next() {
 		var message string
 		if err := rows.Scan(&message); err != nil {
@@ -111,10 +123,13 @@ func (s *store) runIntegrityCheck(ctx context.Context) (problems []string, err e
 // findIncompleteSessions returns a problem description if any session has the wrong number of
 // entries, or has entries but no row in the sessions table.
 func (s *store) findIncompleteSessions(ctx context.Context) (problems []string, err error) {
-	var incomplete int
-	err = s.db.QueryRowContext(ctx, `SELECT
+	// A session has one more row than entries, because of its head. Removed sessions may still have rows.
+	const query = `SELECT
 		(SELECT count(*) FROM sessions WHERE entries + 1 <> (SELECT count(*) FROM entries WHERE session = id)) +
-		(SELECT count(DISTINCT session) FROM entries WHERE session NOT IN (SELECT id FROM sessions) AND session NOT IN (SELECT session FROM removed))`).Scan(&incomplete)
+		(SELECT count(DISTINCT session) FROM entries
+			WHERE session NOT IN (SELECT id FROM sessions) AND session NOT IN (SELECT session FROM removed))`
+	var incomplete int
+	err = s.db.QueryRowContext(ctx, query).Scan(&incomplete)
 	if incomplete > 0 {
 		problems = append(problems, fmt.Sprintf("sessions with missing data: %d", incomplete))
 	}

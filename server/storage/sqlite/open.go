@@ -36,10 +36,13 @@ func Open(dir string, maxBytes int64) (storage.Store, error) {
 	if dir == "" {
 		return openDSN(":memory:", dataFiles{}, maxBytes)
 	}
+
+	// The version is checked first, because even locking the directory creates a file in it.
 	file := filepath.Join(dir, dataFileName)
 	if err := checkHeader(file); err != nil {
 		return nil, explainOpenError(file, err)
 	}
+
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("cannot create the data directory: %w", err)
 	}
@@ -47,6 +50,7 @@ func Open(dir string, maxBytes int64) (storage.Store, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	s, err := openFile(dir, dataFiles{lock: lock}, maxBytes)
 	if err != nil {
 		return nil, errors.Join(err, lock.Close())
@@ -54,14 +58,23 @@ func Open(dir string, maxBytes int64) (storage.Store, error) {
 	return s, nil
 }
 
+// openFile opens or creates the data file in dir. files holds the directory's lock, which the caller must release
+// after an error.
 func openFile(dir string, files dataFiles, maxBytes int64) (s *store, err error) {
 	file := filepath.Join(dir, dataFileName)
+
+	// Beside a data file that is not in WAL mode, any WAL or guard file is left over from an older database.
 	if header, ok := readHeader(file); ok && header.selfContained {
 		if err := removeSidecarFiles(dir); err != nil {
 			return nil, err
 		}
 	}
-	files.dataLost = fileSize(file) <= 0 && fileSize(filepath.Join(dir, guardFileName)) >= 0
+
+	// This must be determined before the missing files are created. A missing file has the size -1.
+	hasData := fileSize(file) > 0
+	wasUsed := fileSize(filepath.Join(dir, guardFileName)) >= 0
+	files.dataLost = wasUsed && !hasData
+
 	if err := createPrivateFile(file); err != nil {
 		return nil, err
 	}
@@ -72,6 +85,7 @@ func openFile(dir string, files dataFiles, maxBytes int64) (s *store, err error)
 	if files.guard, err = openWALGuard(dir); err != nil {
 		return nil, err
 	}
+
 	if s, err = openDSN(fileDSN(file), files, maxBytes); err != nil {
 		return nil, errors.Join(explainOpenError(file, err), files.guard.file.Close())
 	}
@@ -117,12 +131,17 @@ func lockDir(dir string) (*sql.DB, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	// The lock is an exclusive transaction that stays open on the only connection.
 	lock.SetMaxOpenConns(1)
-	if _, err = lock.Exec("PRAGMA locking_mode=EXCLUSIVE; BEGIN EXCLUSIVE"); err == nil {
+	_, err = lock.Exec("PRAGMA locking_mode=EXCLUSIVE; BEGIN EXCLUSIVE")
+	if err == nil {
 		return lock, nil
 	}
+
 	if errorCode(err) == sqlite3.SQLITE_BUSY {
-		err = fmt.Errorf("another server is using the data directory %s; stop that server or choose a different directory", dir)
+		err = fmt.Errorf(
+			"another server is using the data directory %s; stop that server or choose a different directory", dir)
 	} else {
 		err = explainOpenError(file, err)
 	}
@@ -141,8 +160,10 @@ func errorCode(err error) int {
 // explainOpenError wraps an error from opening file with its likely cause and fix.
 func explainOpenError(file string, err error) error {
 	switch errorCode(err) {
-	case sqlite3.SQLITE_NOTADB, sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_ERROR: // SQLITE_ERROR means that a table or column is missing
-		return fmt.Errorf("%s is not a Raftplay data file or is corrupt; move it aside or restore it from a backup (%w)", file, err)
+	case sqlite3.SQLITE_NOTADB, sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_ERROR:
+		// SQLITE_ERROR means that a table or column is missing.
+		return fmt.Errorf(
+			"%s is not a Raftplay data file or is corrupt; move it aside or restore it from a backup (%w)", file, err)
 	case sqlite3.SQLITE_CANTOPEN, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_PERM, sqlite3.SQLITE_IOERR:
 		return fmt.Errorf("cannot write to %s; give the server's user write permission (%w)", file, err)
 	case sqlite3.SQLITE_FULL:
@@ -157,23 +178,37 @@ type dataFiles struct {
 	lock     *sql.DB // directory lock, held while the store is open; nil for an in-memory store
 	dataPath string  // path of the data file; empty if the file is not on the real file system
 	dataInfo os.FileInfo
-	dataLost bool // dataLost is true if the data file was missing or empty at startup although the directory had been used before.
+	// dataLost is true if the data file was missing or empty at startup although the directory had been used before.
+	dataLost bool
 	guard    *walGuard
 }
 
+// openDSN opens a store on the database with the given data source name, and starts its writer goroutine.
 func openDSN(name string, files dataFiles, maxBytes int64) (*store, error) {
 	db, err := sql.Open("sqlite", name)
 	if err != nil {
 		return nil, err
 	}
-	s := &store{dataFiles: files, db: db, instanceID: rand.Text(), openedAt: time.Now(), ledger: ownerLedger{maxBytes, map[string]int64{}, map[string]bool{}},
-		recordCache: map[string]sessionRecord{}, jobs: make(chan *job), closing: make(chan struct{}), closed: make(chan struct{})}
-	if s.conn, err = db.Conn(context.Background()); err == nil {
+
+	s := &store{
+		dataFiles:   files,
+		db:          db,
+		instanceID:  rand.Text(),
+		openedAt:    time.Now(),
+		ledger:      ownerLedger{maxBytes: maxBytes, bytesByOwner: map[string]int64{}, overShare: map[string]bool{}},
+		recordCache: map[string]sessionRecord{},
+		jobs:        make(chan *job),
+		closing:     make(chan struct{}),
+		closed:      make(chan struct{}),
+	}
+	s.conn, err = db.Conn(context.Background())
+	if err == nil {
 		err = s.initialize()
 	}
 	if err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
+
 	go s.writeLoop()
 	return s, nil
 }
@@ -185,23 +220,8 @@ const setBusyTimeoutSQL = "PRAGMA busy_timeout=10000"
 // initialize configures the connection, creates or migrates the schema, and loads the store's clock
 // and usage.
 func (s *store) initialize() error {
-	pageSize := 4096
-	if s.lock == nil { // an in-memory commit gets slower with the number of pages, so use larger pages
-		pageSize = 16384
-	}
-	for _, pragma := range []string{
-		fmt.Sprint("PRAGMA page_size=", pageSize), // The page size takes effect only in a new file.
-		setBusyTimeoutSQL,
-		"PRAGMA auto_vacuum=INCREMENTAL",     // The vacuum mode takes effect only in a new file.
-		"PRAGMA synchronous=EXTRA",           // EXTRA also makes the switch to WAL mode durable.
-		"PRAGMA wal_autocheckpoint=4096",     // Checkpoint only every 16 MB, to copy frequently changed pages less often.
-		"PRAGMA journal_size_limit=16777216", // shrink the WAL back to 16 MB after a burst of writes
-		"PRAGMA secure_delete=ON",            // overwrite deleted data; a copy may survive in the unused part of a split page
-		"PRAGMA temp_store=MEMORY",           // Avoid temporary files, because only the data directory may be writable.
-	} {
-		if err := s.exec(pragma); err != nil {
-			return err
-		}
+	if err := s.configureConnection(); err != nil {
+		return err
 	}
 	if err := s.prepareSchema(); err != nil {
 		return err
@@ -209,19 +229,60 @@ func (s *store) initialize() error {
 	if err := s.exec("PRAGMA journal_mode=WAL"); err != nil { // checkHeader requires that the schema is created first.
 		return err
 	}
+
+	// Any other server that still has the file open notices the takeover; see [store.checkOwnership].
 	if _, err := s.execCached("UPDATE store SET owner = ?", s.instanceID); err != nil {
 		return err
 	}
-	var sum, used int64
-	const query = "SELECT clock, sum, (SELECT coalesce(max(last_used), 0) FROM sessions), (SELECT count(*) FROM removed) > 0 FROM store"
-	if err := s.queryRow(query).Scan(&s.clockAtOpen, &sum, &used, &s.hasGarbage); err != nil {
+
+	if err := s.loadClockAndGarbage(); err != nil {
 		return err
-	}
-	if sum != clockChecksum(s.clockAtOpen) { // The stored clock is unset or corrupt, and trusting it could expire every session.
-		s.clockAtOpen = used
 	}
 	if err := s.loadUsage(); err != nil {
 		return err
 	}
 	return s.reconcileWithGuard()
+}
+
+// configureConnection sets the pragmas of the writer's connection. It must run before the schema is created.
+func (s *store) configureConnection() error {
+	pageSize := 4096
+	if s.lock == nil { // an in-memory commit gets slower with the number of pages, so use larger pages
+		pageSize = 16384
+	}
+
+	pragmas := []string{
+		fmt.Sprint("PRAGMA page_size=", pageSize), // The page size takes effect only in a new file.
+		setBusyTimeoutSQL,
+		"PRAGMA auto_vacuum=INCREMENTAL", // The vacuum mode takes effect only in a new file.
+		"PRAGMA synchronous=EXTRA",       // EXTRA also makes the switch to WAL mode durable.
+		// Checkpoint only every 16 MB, to copy frequently changed pages less often.
+		"PRAGMA wal_autocheckpoint=4096",
+		"PRAGMA journal_size_limit=16777216", // shrink the WAL back to 16 MB after a burst of writes
+		// overwrite deleted data; a copy may survive in the unused part of a split page
+		"PRAGMA secure_delete=ON",
+		"PRAGMA temp_store=MEMORY", // Avoid temporary files, because only the data directory may be writable.
+	}
+	for _, pragma := range pragmas {
+		if err := s.exec(pragma); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// loadClockAndGarbage reads the store's clock, and whether any removed session still has entries to delete.
+func (s *store) loadClockAndGarbage() error {
+	const query = "SELECT clock, sum, (SELECT coalesce(max(last_used), 0) FROM sessions), " +
+		"(SELECT count(*) FROM removed) > 0 FROM store"
+	var sum, latestUse int64
+	if err := s.queryRow(query).Scan(&s.clockAtOpen, &sum, &latestUse, &s.hasGarbage); err != nil {
+		return err
+	}
+
+	// Trusting a clock that is unset or corrupt could expire every session.
+	if sum != clockChecksum(s.clockAtOpen) {
+		s.clockAtOpen = latestUse
+	}
+	return nil
 }

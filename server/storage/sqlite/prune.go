@@ -14,21 +14,27 @@ const pruneBatchSize = 64
 // Prune implements [storage.Store]. It also evicts sessions if the capacity has been lowered, and
 // returns the freed space to the file system.
 func (s *store) Prune(maxIdle time.Duration) (pruned int, err error) {
-	for more := true; more && err == nil; {
-		err = s.submitJob(func() error {
+	// Each batch is a separate job, so that other writes can run in between.
+	for more := true; more; {
+		err := s.submitJob(func() (err error) {
 			if err := s.saveClock(); err != nil {
 				return err
 			}
-			more, err = s.pruneBatch(s.lastTick - int64(maxIdle))
+			cutoff := s.lastTick - int64(maxIdle)
+			more, err = s.pruneBatch(cutoff)
 			return err
 		})
+		if err != nil {
+			return 0, err
+		}
 	}
-	if err == nil {
-		err = s.submitJob(func() error {
-			pruned, s.evicted = s.evicted, 0
-			return nil
-		})
-	}
+
+	// The count includes the sessions that writes have evicted since the previous call.
+	err = s.submitJob(func() error {
+		pruned = s.evicted
+		s.evicted = 0
+		return nil
+	})
 	if err == nil && pruned > 0 {
 		err = s.shrinkFile()
 	}
@@ -39,26 +45,34 @@ func (s *store) Prune(maxIdle time.Duration) (pruned int, err error) {
 // the capacity. It reports whether more work remains.
 func (s *store) pruneBatch(cutoff int64) (more bool, err error) {
 	for range pruneBatchSize {
-		var id string
-		var used int64
-		err := s.scanRow("SELECT id, last_used FROM sessions ORDER BY last_used LIMIT 1", nil, &id, &used)
-		if err == nil && used >= cutoff {
-			if s.usage.bytes() <= s.ledger.maxBytes {
-				return s.hasGarbage, nil
-			}
-			id, err = s.nextSessionToEvict("")
-		}
+		id, err := s.nextSessionToPrune(cutoff)
 		if err == storage.ErrNotFound {
-			return s.hasGarbage, nil
-		}
-		if err == nil {
-			err = s.evictSession(id)
+			return s.hasGarbage, nil // Each further transaction deletes some entries of the removed sessions.
 		}
 		if err != nil {
 			return false, err
 		}
+		if err := s.evictSession(id); err != nil {
+			return false, err
+		}
 	}
 	return true, nil
+}
+
+// nextSessionToPrune returns a session that was last used before cutoff, or else one to evict if the store exceeds
+// its capacity. It returns ErrNotFound if there is neither.
+func (s *store) nextSessionToPrune(cutoff int64) (id string, err error) {
+	var lastUsed int64
+	err = s.scanRow("SELECT id, last_used FROM sessions ORDER BY last_used LIMIT 1", nil, &id, &lastUsed)
+	switch {
+	case err != nil:
+		return "", err
+	case lastUsed < cutoff:
+		return id, nil
+	case s.usage.bytes() > s.ledger.maxBytes:
+		return s.nextSessionToEvict("")
+	}
+	return "", storage.ErrNotFound
 }
 
 // evictSession removes a session that must exist, and counts it in the total that Prune returns.
@@ -85,10 +99,12 @@ func (s *store) removeSession(id string) error {
 	if _, err := s.execCached("DELETE FROM sessions WHERE id = ?", id); err != nil {
 		return err
 	}
+
 	delete(s.recordCache, id)
 	s.guard.recordWrite(id, markRemoved)
 	s.usage.sessions--
 	s.addOwnerUsage(r.owner, -r.bytes)
+
 	if r.entries <= deleteBatchSize {
 		return s.deleteEntries(id)
 	}
@@ -111,27 +127,30 @@ func (s *store) deleteEntries(id string) error {
 func (s *store) collectGarbage() error {
 	var id string
 	var entries int
-	switch err := s.scanRow("SELECT session, entries FROM removed LIMIT 1", nil, &id, &entries); {
-	case err == storage.ErrNotFound:
+	err := s.scanRow("SELECT session, entries FROM removed LIMIT 1", nil, &id, &entries)
+	if err == storage.ErrNotFound {
 		s.hasGarbage = false
 		return nil
-	case err != nil:
+	}
+	if err != nil {
 		return err
 	}
-	entries -= deleteBatchSize
-	if entries <= 0 {
+
+	remaining := entries - deleteBatchSize
+	if remaining <= 0 {
 		return s.deleteEntries(id)
 	}
-	_, err := s.execCached("DELETE FROM entries WHERE session = ? AND entry_index >= ?", id, entries)
-	if err == nil {
-		_, err = s.execCached("UPDATE removed SET entries = ? WHERE session = ?", entries, id)
+	if _, err := s.execCached("DELETE FROM entries WHERE session = ? AND entry_index >= ?", id, remaining); err != nil {
+		return err
 	}
+	_, err = s.execCached("UPDATE removed SET entries = ? WHERE session = ?", remaining, id)
 	return err
 }
 
 // shrinkFile returns free pages to the file system, using several short transactions.
 func (s *store) shrinkFile() error {
-	for freePages := -1; ; {
+	freePages := -1 // not known yet
+	for {
 		previous := freePages
 		err := s.submitJob(func() error {
 			if err := s.vacuum(); err != nil {
@@ -139,19 +158,24 @@ func (s *store) shrinkFile() error {
 			}
 			return s.scanRow("PRAGMA freelist_count", nil, &freePages)
 		})
-		if err != nil || freePages == 0 || freePages == previous {
+		if err != nil {
 			return err
+		}
+
+		madeProgress := freePages != previous
+		if freePages == 0 || !madeProgress {
+			return nil
 		}
 	}
 }
 
 // vacuum releases up to 512 free pages (2 MB).
 func (s *store) vacuum() error {
-	p, err := s.prepareCached("PRAGMA incremental_vacuum(512)")
+	stmt, err := s.prepareCached("PRAGMA incremental_vacuum(512)")
 	if err != nil {
 		return err
 	}
-	rows, err := p.Query()
+	rows, err := stmt.Query()
 	if err != nil {
 		return err
 	}

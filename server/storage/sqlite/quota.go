@@ -23,7 +23,8 @@ const fairShareDivisor = 16
 type ownerLedger struct {
 	maxBytes     int64            // capacity of the store
 	bytesByOwner map[string]int64 // total size of each owner's sessions
-	overShare    map[string]bool  // overShare is the set of unpinned owners that use more than their fair share of the capacity.
+	// overShare is the set of unpinned owners that use more than their fair share of the capacity.
+	overShare map[string]bool
 }
 
 // add adjusts an owner's total by bytes, which may be negative.
@@ -41,14 +42,14 @@ func (s *ownerLedger) add(owner string, bytes int64) {
 // largestOverShare returns the preferred or the ordinary owner that stores the most bytes. found is false
 // if no owner of that kind exceeds its fair share.
 func (s *ownerLedger) largestOverShare(isPreferred bool) (owner string, found bool) {
-	for h := range s.overShare {
-		if storage.IsPreferred(h) != isPreferred {
+	for candidate := range s.overShare {
+		if storage.IsPreferred(candidate) != isPreferred {
 			continue
 		}
-		bytes, largest := s.bytesByOwner[h], s.bytesByOwner[owner]
-		winsTie := bytes == largest && h < owner // The result must not depend on the order of the map.
+		bytes, largest := s.bytesByOwner[candidate], s.bytesByOwner[owner]
+		winsTie := bytes == largest && candidate < owner // The result must not depend on the order of the map.
 		if !found || bytes > largest || winsTie {
-			owner, found = h, true
+			owner, found = candidate, true
 		}
 	}
 	return owner, found
@@ -62,7 +63,8 @@ type usageDelta struct {
 
 // addOwnerUsage adds bytes to an owner's usage, and logs the change so that a rollback can undo it.
 func (s *store) addOwnerUsage(owner string, bytes int64) {
-	if s.usage.sessionBytes += bytes; storage.IsPinned(owner) {
+	s.usage.sessionBytes += bytes
+	if storage.IsPinned(owner) {
 		s.usage.pinnedBytes += bytes
 	}
 	s.ledger.add(owner, bytes)
@@ -71,26 +73,32 @@ func (s *store) addOwnerUsage(owner string, bytes int64) {
 
 // exceedsPinnedQuota reports whether owner is pinned and has no room for one more item with the given content.
 func (s *store) exceedsPinnedQuota(owner string, content []byte) bool {
+	if !storage.IsPinned(owner) {
+		return false
+	}
 	bytes := int64(len(content)) + itemOverhead
-	return storage.IsPinned(owner) && !storage.FitsPinned(s.ledger.bytesByOwner[owner]+bytes, s.usage.pinnedBytes+bytes, s.ledger.maxBytes)
+	return !storage.FitsPinned(s.ledger.bytesByOwner[owner]+bytes, s.usage.pinnedBytes+bytes, s.ledger.maxBytes)
 }
 
 // ensureCapacity evicts sessions until the store has room for the given number of additional bytes.
 // It never evicts the session exceptID. It returns ErrFull if eviction cannot free enough space.
 func (s *store) ensureCapacity(bytes int64, exceptID string) error {
-	if s.usage.blobBytes+s.usage.pinnedBytes+bytes > s.ledger.maxBytes {
+	// A write that can never fit must not evict anything.
+	unevictable := s.usage.blobBytes + s.usage.pinnedBytes
+	if unevictable+bytes > s.ledger.maxBytes {
 		return storage.ErrFull
 	}
+
 	for s.usage.bytes()+bytes > s.ledger.maxBytes {
-		switch id, err := s.nextSessionToEvict(exceptID); {
-		case err == storage.ErrNotFound:
+		id, err := s.nextSessionToEvict(exceptID)
+		if err == storage.ErrNotFound {
 			return storage.ErrFull
-		case err != nil:
+		}
+		if err != nil {
 			return err
-		default:
-			if err := s.evictSession(id); err != nil {
-				return err
-			}
+		}
+		if err := s.evictSession(id); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -107,29 +115,34 @@ func (s *store) nextSessionToEvict(exceptID string) (id string, err error) {
 
 // nextSessionOfKind returns the preferred or the ordinary session to evict next, or ErrNotFound.
 func (s *store) nextSessionOfKind(isPreferred bool, exceptID string) (id string, err error) {
-	if owner, large := s.ledger.largestOverShare(isPreferred); large {
-		err = s.scanRow("SELECT id FROM sessions WHERE owner = ? AND id <> ? ORDER BY last_used LIMIT 1", []any{owner, exceptID}, &id)
+	if owner, found := s.ledger.largestOverShare(isPreferred); found {
+		err = s.scanRow("SELECT id FROM sessions WHERE owner = ? AND id <> ? ORDER BY last_used LIMIT 1",
+			[]any{owner, exceptID}, &id)
 		if err != storage.ErrNotFound {
 			return id, err
 		}
 	}
-	kind := "owner NOT GLOB '[+!]*'" // Each condition matches a partial index.
+
+	// Pinned owners start with "+", and preferred ones with "!". Each condition matches a partial index.
+	kind := "owner NOT GLOB '[+!]*'"
 	if isPreferred {
 		kind = "owner NOT GLOB '+*'" // No ordinary session is left.
 	}
-	err = s.scanRow("SELECT id FROM sessions WHERE id <> ? AND "+kind+" ORDER BY last_used LIMIT 1", []any{exceptID}, &id)
+	query := "SELECT id FROM sessions WHERE id <> ? AND " + kind + " ORDER BY last_used LIMIT 1"
+	err = s.scanRow(query, []any{exceptID}, &id)
 	return id, err
 }
 
 // ListPinned implements [storage.Store].
 func (s *store) ListPinned() (pinned []storage.PinnedSession, err error) {
 	err = s.submitJob(func() error {
-		pinned = nil
+		pinned = nil // The job runs again if its batch fails.
 		rows, err := s.query("SELECT id, bytes, ? - last_used FROM sessions WHERE owner GLOB '+*'", s.now())
 		if err != nil {
 			return err
 		}
 		defer rows.Close()
+
 		for rows.Next() {
 			var p storage.PinnedSession
 			if err := rows.Scan(&p.ID, &p.Bytes, &p.Idle); err != nil {
@@ -144,14 +157,17 @@ func (s *store) ListPinned() (pinned []storage.PinnedSession, err error) {
 
 // loadUsage computes the total and per-owner usage from the database.
 func (s *store) loadUsage() error {
-	if err := s.queryRow("SELECT count(*), coalesce(sum(length(blob) + ?), 0) FROM blobs", itemOverhead).Scan(&s.usage.blobs, &s.usage.blobBytes); err != nil {
+	const blobsQuery = "SELECT count(*), coalesce(sum(length(blob) + ?), 0) FROM blobs"
+	if err := s.queryRow(blobsQuery, itemOverhead).Scan(&s.usage.blobs, &s.usage.blobBytes); err != nil {
 		return err
 	}
+
 	rows, err := s.query("SELECT owner, count(*), sum(bytes) FROM sessions NOT INDEXED GROUP BY owner")
 	if err != nil {
 		return err
 	}
 	defer rows.Close()
+
 	for rows.Next() {
 		var owner string
 		var sessions int

@@ -10,23 +10,32 @@ import (
 // block other sessions.
 const readBatchSize = 500
 
-// Read implements [storage.Store].
+// Read implements [storage.Store]. It always verifies the session from its head, in one job for each batch of entries.
 func (s *store) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
 	r := sessionReader{store: s, id: id, from: from.Index, next: sessionHeadEntryIndex}
 	for !r.ended {
+		// The job advances a copy of the reader, because it can run again after a rollback.
 		var after sessionReader
-		if err := s.submitJob(func() error { after = r; return after.readBatch() }); err != nil {
+		err := s.submitJob(func() error {
+			after = r
+			return after.readBatch()
+		})
+		if err != nil {
 			return nil, nil, translateCorruption(err)
 		}
 		r = after
 	}
-	if !r.corrupt && from.Checksum != "" && from.Checksum != r.fromSum {
+
+	hasOtherHistory := from.Checksum != "" && from.Checksum != r.fromSum
+	if hasOtherHistory && !r.corrupt {
 		return nil, nil, storage.ErrHistoryLost
 	}
-	if r.next >= from.Index {
+	if r.next >= from.Index { // The position never moves backward.
 		*from = storage.Position{Index: r.next, Checksum: storage.FormatChecksum(r.sum)}
 	}
-	if _, marked := s.corruptSessions.Load(id); marked || r.corrupt {
+
+	_, writeFoundCorruption := s.corruptSessions.Load(id)
+	if r.corrupt || writeFoundCorruption {
 		return r.head, r.entries, &storage.CorruptionError{LostEntries: r.lostEntries}
 	}
 	return r.head, r.entries, nil
@@ -36,11 +45,14 @@ func (s *store) Read(id string, from *storage.Position) (head []byte, entries []
 func (s *store) ReadHead(id string) (head []byte, err error) {
 	var sum int64
 	err = s.submitJob(func() error {
+		// The head can be intact even if the session's record is lost.
 		if _, err := s.loadRecord(id); err != nil && !errors.As(err, new(*storage.CorruptionError)) {
 			return err
 		}
-		err := s.scanRow("SELECT sum, entry FROM entries WHERE session = ? AND entry_index = ?", []any{id, sessionHeadEntryIndex}, &sum, &head)
-		if err == storage.ErrNotFound {
+
+		const query = "SELECT sum, entry FROM entries WHERE session = ? AND entry_index = ?"
+		err := s.scanRow(query, []any{id, sessionHeadEntryIndex}, &sum, &head)
+		if err == storage.ErrNotFound { // The session exists, so its head was lost.
 			return &storage.CorruptionError{}
 		}
 		return err
@@ -48,6 +60,7 @@ func (s *store) ReadHead(id string) (head []byte, err error) {
 	if err != nil {
 		return nil, translateCorruption(err)
 	}
+
 	if sum != storage.ChainChecksum(0, id, sessionHeadEntryIndex, head) {
 		return nil, &storage.CorruptionError{}
 	}
@@ -76,43 +89,66 @@ type sessionReader struct {
 // result with the session's record.
 func (r *sessionReader) readBatch() error {
 	if r.rewrites != r.store.rewrites { // a rewrite may have changed the checksum chain, so start over
-		*r = sessionReader{store: r.store, id: r.id, from: r.from, next: sessionHeadEntryIndex, rewrites: r.store.rewrites}
+		*r = sessionReader{
+			store:    r.store,
+			id:       r.id,
+			from:     r.from,
+			next:     sessionHeadEntryIndex,
+			rewrites: r.store.rewrites,
+		}
 	}
+
+	// The entries can be intact even if the session's record is lost.
 	stored, err := r.store.loadRecord(r.id)
 	if err != nil && !errors.As(err, new(*storage.CorruptionError)) {
 		return err
 	}
+
 	start := r.next
 	err = r.scanEntries()
-	switch {
-	case err == nil && r.next == start+readBatchSize:
-		return nil
-	case err != nil && !isCorruption(err):
+	if err != nil && !isCorruption(err) {
 		return err
 	}
+	if err == nil && r.next == start+readBatchSize {
+		return nil // The batch was full, so more entries may follow.
+	}
+
 	r.ended = true
 	r.corrupt = err != nil || r.next != stored.entries || r.sum != stored.sum
-	if r.corrupt && r.sum != stored.sum { // If the checksums match, no entry is lost and only the recorded entry count is wrong.
-		var rowCount int // count the rows, because the session's record may be stale
-		_ = r.store.scanRow("SELECT count(*) FROM entries WHERE session = ? AND entry_index >= 0", []any{r.id}, &rowCount)
-		r.lostEntries = max(0, max(stored.entries, rowCount)-max(r.next, 0))
+
+	// If the checksums match, no entry is lost, and at most the recorded entry count is wrong.
+	if r.sum != stored.sum {
+		r.lostEntries = r.countLostEntries(stored.entries)
 	}
 	return nil
+}
+
+// countLostEntries returns the number of entries that follow the intact prefix. recorded is the number of entries
+// according to the session's record.
+func (r *sessionReader) countLostEntries(recorded int) int {
+	// Count the rows too, because the record may be stale. If that fails, the record alone decides.
+	var rowCount int
+	_ = r.store.scanRow("SELECT count(*) FROM entries WHERE session = ? AND entry_index >= 0", []any{r.id}, &rowCount)
+
+	known := max(recorded, rowCount)
+	intact := max(r.next, 0) // r.next is negative if the head is corrupt.
+	return max(0, known-intact)
 }
 
 // scanEntries reads up to readBatchSize entries, and stops early at a gap or a checksum mismatch.
 func (r *sessionReader) scanEntries() error {
 	const query = "SELECT entry_index, sum, CAST(coalesce(first_sum, sum) AS INTEGER), entry " +
 		"FROM entries WHERE session = ? AND entry_index >= ? ORDER BY entry_index LIMIT ?"
-	p, err := r.store.prepareCached(query)
+	stmt, err := r.store.prepareCached(query)
 	if err != nil {
 		return err
 	}
-	rows, err := p.Query(r.id, r.next, readBatchSize)
+	rows, err := stmt.Query(r.id, r.next, readBatchSize)
 	if err != nil {
 		return err
 	}
 	defer rows.Close()
+
 	for rows.Next() {
 		var index int
 		var sum, firstSum int64
@@ -121,12 +157,15 @@ func (r *sessionReader) scanEntries() error {
 			return wrapScanError(err)
 		}
 		if index != r.next || sum != storage.ChainChecksum(r.sum, r.id, index, entry) {
-			return nil
+			return nil // readBatch detects the corruption by comparing the result with the session's record.
 		}
-		r.next, r.sum = index+1, sum
-		if r.next == r.from {
+
+		r.next = index + 1
+		r.sum = sum
+		if r.next == r.from { // The caller's position holds the checksum from before any rewrite.
 			r.fromSum = storage.FormatChecksum(firstSum)
 		}
+
 		switch {
 		case index == sessionHeadEntryIndex && r.from == 0:
 			r.head = entry

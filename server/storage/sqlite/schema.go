@@ -76,25 +76,32 @@ func checkSchemaVersion(version int) error {
 // prepareSchema creates the schema in an empty file, applies any pending migrations, and validates
 // the result.
 func (s *store) prepareSchema() error {
+	const query = "SELECT (SELECT user_version FROM pragma_user_version), (SELECT count(*) FROM sqlite_schema)"
 	var version, tables int
-	if err := s.queryRow("SELECT (SELECT user_version FROM pragma_user_version), (SELECT count(*) FROM sqlite_schema)").Scan(&version, &tables); err != nil {
+	if err := s.queryRow(query).Scan(&version, &tables); err != nil {
 		return err
 	}
 	if err := checkSchemaVersion(version); err != nil {
 		return err
 	}
-	var scripts []string
+
 	switch {
 	case version == schemaVersion:
 		return s.exec(selectAllColumns)
-	case version != 0:
-		scripts = migrations[version-storage.FirstSchemaVersion:]
+	case version != 0: // Version 0 means that Raftplay has not created a schema.
+		return s.runSchemaScripts(migrations[version-storage.FirstSchemaVersion:])
 	case tables > 0:
 		return errors.New("the file belongs to another program; give the server its own data directory")
 	default:
-		scripts = append([]string{schema}, migrations[:]...)
+		return s.runSchemaScripts(append([]string{schema}, migrations[:]...))
 	}
-	err := s.exec(fmt.Sprintf("BEGIN IMMEDIATE; %s; %s; PRAGMA user_version=%d; COMMIT", strings.Join(scripts, ";\n"), selectAllColumns, schemaVersion))
+}
+
+// runSchemaScripts runs scripts, validates the resulting schema and marks it as current, all in one transaction.
+func (s *store) runSchemaScripts(scripts []string) error {
+	transaction := fmt.Sprintf("BEGIN IMMEDIATE; %s; %s; PRAGMA user_version=%d; COMMIT",
+		strings.Join(scripts, ";\n"), selectAllColumns, schemaVersion)
+	err := s.exec(transaction)
 	if err != nil {
 		_ = s.exec("ROLLBACK") // fails harmlessly if SQLite has already rolled back
 	}

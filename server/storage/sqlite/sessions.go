@@ -23,18 +23,23 @@ type sessionRecord struct {
 // loadRecord reads a session's record. It returns ErrNotFound if the session does not exist, and a
 // [storage.CorruptionError] if the session has entries but no record.
 func (s *store) loadRecord(id string) (r sessionRecord, err error) {
-	err = s.scanRow("SELECT owner, entries, bytes, last_used, sum FROM sessions WHERE id = ?", []any{id}, &r.owner, &r.entries, &r.bytes, &r.used, &r.sum)
-	if err == storage.ErrNotFound {
-		var orphaned bool
-		err = s.scanRow("SELECT EXISTS (SELECT * FROM entries WHERE session = ?1) AND NOT EXISTS (SELECT * FROM removed WHERE session = ?1)", []any{id}, &orphaned)
-		switch {
-		case err == nil && orphaned:
-			err = &storage.CorruptionError{}
-		case err == nil:
-			err = storage.ErrNotFound
-		}
+	const recordQuery = "SELECT owner, entries, bytes, last_used, sum FROM sessions WHERE id = ?"
+	err = s.scanRow(recordQuery, []any{id}, &r.owner, &r.entries, &r.bytes, &r.used, &r.sum)
+	if err != storage.ErrNotFound {
+		return r, err
 	}
-	return r, err
+
+	// The entries of a removed session are not orphans, because they only await garbage collection.
+	const orphansQuery = "SELECT EXISTS (SELECT * FROM entries WHERE session = ?1) " +
+		"AND NOT EXISTS (SELECT * FROM removed WHERE session = ?1)"
+	var hasOrphans bool
+	if err := s.scanRow(orphansQuery, []any{id}, &hasOrphans); err != nil {
+		return r, err
+	}
+	if hasOrphans {
+		return r, &storage.CorruptionError{}
+	}
+	return r, storage.ErrNotFound
 }
 
 // maxCachedRecords limits the cache of records for recently written sessions.
@@ -52,37 +57,46 @@ func (s *store) cacheRecord(id string, r sessionRecord) {
 // Create implements [storage.Store].
 func (s *store) Create(id, owner string, head []byte) error {
 	return s.submitJob(func() error {
-		switch _, err := s.loadRecord(id); err {
-		case storage.ErrNotFound:
-		case nil:
+		_, err := s.loadRecord(id)
+		if err == nil {
 			return storage.ErrExists
-		default:
+		}
+		if err != storage.ErrNotFound {
 			return err
 		}
+
 		if s.exceedsPinnedQuota(owner, head) {
 			return storage.ErrFull
 		}
 		if err := s.deleteEntries(id); err != nil { // a removed session with this ID may have left entries behind
 			return err
 		}
-		bytes := int64(len(head)) + itemOverhead
-		if err := s.ensureCapacity(bytes, id); err != nil {
-			return err
-		}
-		sum := storage.ChainChecksum(0, id, sessionHeadEntryIndex, head)
-		_, err := s.execCached("INSERT INTO sessions (id, owner, entries, bytes, last_used, sum) VALUES (?, ?, 0, ?, ?, ?)", id, owner, bytes, s.now(), sum)
-		if err != nil {
-			return err
-		}
-		s.guard.recordWrite(id, 0)
-		s.usage.sessions++
-		s.addOwnerUsage(owner, bytes)
-		return s.insertEntry(id, sessionHeadEntryIndex, sum, head)
+		return s.insertSession(id, owner, head)
 	})
 }
 
+// insertSession stores a session without entries under an unused ID, and evicts others if it needs their space.
+func (s *store) insertSession(id, owner string, head []byte) error {
+	bytes := int64(len(head)) + itemOverhead
+	if err := s.ensureCapacity(bytes, id); err != nil {
+		return err
+	}
+
+	sum := storage.ChainChecksum(0, id, sessionHeadEntryIndex, head)
+	const insert = "INSERT INTO sessions (id, owner, entries, bytes, last_used, sum) VALUES (?, ?, 0, ?, ?, ?)"
+	if _, err := s.execCached(insert, id, owner, bytes, s.now(), sum); err != nil {
+		return err
+	}
+
+	s.guard.recordWrite(id, 0)
+	s.usage.sessions++
+	s.addOwnerUsage(owner, bytes)
+	return s.insertEntry(id, sessionHeadEntryIndex, sum, head)
+}
+
 func (s *store) insertEntry(id string, index int, sum int64, entry []byte) error {
-	_, err := s.execCached("INSERT INTO entries (session, entry_index, sum, entry) VALUES (?, ?, ?, ?)", id, index, sum, emptyIfNil(entry))
+	_, err := s.execCached("INSERT INTO entries (session, entry_index, sum, entry) VALUES (?, ?, ?, ?)",
+		id, index, sum, emptyIfNil(entry))
 	return err
 }
 
@@ -115,37 +129,49 @@ func (s *store) writeSession(id string, at *storage.Position, do func(sessionRec
 	var sum int64
 	err := s.submitJob(func() error {
 		r, err := s.loadRecordEndingAt(id, *at)
-		if err == nil {
-			err = do(r)
-			sum = s.recordCache[id].sum
+		if err != nil {
+			return err
 		}
-		return err
+		if err := do(r); err != nil {
+			return err
+		}
+		sum = s.recordCache[id].sum // Appending the entry has cached the new record.
+		return nil
 	})
-	if err == nil {
-		*at = storage.Position{Index: at.Index + 1, Checksum: storage.FormatChecksum(sum)}
-	}
 	if isCorruption(err) {
 		s.corruptSessions.Store(id, true)
 		return &storage.CorruptionError{}
 	}
-	return err
+	if err != nil {
+		return err
+	}
+
+	*at = storage.Position{Index: at.Index + 1, Checksum: storage.FormatChecksum(sum)}
+	return nil
 }
 
 // appendEntry adds an entry to the session whose record is r, and caches the updated record.
 func (s *store) appendEntry(id string, r sessionRecord, entry []byte) error {
-	index, bytes := r.entries, int64(len(entry))+itemOverhead
+	bytes := int64(len(entry)) + itemOverhead
 	if err := s.ensureCapacity(bytes, id); err != nil {
 		return err
 	}
-	r.entries, r.bytes, r.sum = index+1, r.bytes+bytes, storage.ChainChecksum(r.sum, id, index, entry)
+
+	index := r.entries
+	r.entries++
+	r.bytes += bytes
+	r.sum = storage.ChainChecksum(r.sum, id, index, entry)
 	if err := s.insertEntry(id, index, r.sum, entry); err != nil {
 		return err
 	}
-	if _, err := s.execCached("UPDATE sessions SET entries = ?, bytes = ?, sum = ? WHERE id = ?", r.entries, r.bytes, r.sum, id); err != nil {
+	const update = "UPDATE sessions SET entries = ?, bytes = ?, sum = ? WHERE id = ?"
+	if _, err := s.execCached(update, r.entries, r.bytes, r.sum, id); err != nil {
 		return err
 	}
 	s.guard.recordWrite(id, r.entries)
 	s.addOwnerUsage(r.owner, bytes)
+
+	// The last-used time is indexed, so it is not updated for every entry.
 	if now := s.now(); now-r.used >= touchInterval {
 		if err := s.touch(id); err != nil {
 			return err
@@ -166,6 +192,7 @@ func (s *store) loadRecordEndingAt(id string, at storage.Position) (r sessionRec
 	if err != nil {
 		return r, err
 	}
+
 	hasOtherHistory := at.Checksum != "" && at.Checksum != storage.FormatChecksum(r.sum)
 	if r.entries != at.Index || hasOtherHistory {
 		return r, storage.ErrConflict
@@ -193,16 +220,35 @@ func (s *store) touch(id string) error {
 // Delete implements [storage.Store]. It waits until all of the session's entries are deleted.
 func (s *store) Delete(id string) error {
 	err := s.submitJob(func() error {
-		if err := s.removeSession(id); err != storage.ErrNotFound && !errors.As(err, new(*storage.CorruptionError)) {
+		err := s.removeSession(id)
+		lacksRecord := err == storage.ErrNotFound || errors.As(err, new(*storage.CorruptionError))
+		if !lacksRecord {
 			return err
 		}
+
+		// A session can have entries even without a record.
 		s.guard.recordWrite(id, markRemoved)
 		return s.deleteEntries(id)
 	})
-	for done := err != nil; !done; {
-		if s.submitJob(func() error { done = !s.hasGarbage; s.needsScrub = done; return nil }) != nil {
-			break // garbage collection resumes when the store is reopened
+	if err != nil {
+		return err
+	}
+
+	s.finishGarbageCollection()
+	return nil
+}
+
+// finishGarbageCollection waits until the entries of all removed sessions are deleted, and then scrubs the WAL.
+// Every transaction collects one batch of garbage, so it only has to keep submitting jobs.
+func (s *store) finishGarbageCollection() {
+	for done := false; !done; {
+		err := s.submitJob(func() error {
+			done = !s.hasGarbage
+			s.needsScrub = done
+			return nil
+		})
+		if err != nil {
+			return // Garbage collection resumes when the store is reopened.
 		}
 	}
-	return err
 }

@@ -37,6 +37,7 @@ const (
 	markBlobRemoved = -3
 )
 
+// openWALGuard opens the guard file in dir, and creates it if necessary.
 func openWALGuard(dir string) (*walGuard, error) {
 	file, err := os.OpenFile(filepath.Join(dir, guardFileName), os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
@@ -67,14 +68,15 @@ func (r *walGuard) discardPending() {
 // flushGuard appends the lines of a committed transaction to the guard file. It ignores errors,
 // because the data itself is already durable.
 func (s *store) flushGuard() {
-	r := s.guard
-	if r == nil || len(r.pending) == 0 {
+	guard := s.guard
+	if guard == nil || len(guard.pending) == 0 {
 		return
 	}
-	n, _ := r.file.WriteAt(r.pending, r.size)
-	r.size += int64(n)
-	r.discardPending()
-	if r.size > maxGuardBytes {
+
+	n, _ := guard.file.WriteAt(guard.pending, guard.size)
+	guard.size += int64(n)
+	guard.discardPending()
+	if guard.size > maxGuardBytes {
 		_ = s.checkpoint()
 	}
 }
@@ -94,9 +96,13 @@ func (r *walGuard) readLatestWrites() (map[guardKey]int, error) {
 		var id string
 		var entries int
 		var sum int64
-		if _, err := fmt.Sscanf(string(line), "%q %d %d", &id, &entries, &sum); err == nil && sum == storage.ChainChecksum(0, id, entries, nil) {
-			last[guardKey{id, entries == markBlob || entries == markBlobRemoved}] = entries
+		_, scanErr := fmt.Sscanf(string(line), "%q %d %d", &id, &entries, &sum)
+		if scanErr != nil || sum != storage.ChainChecksum(0, id, entries, nil) {
+			continue
 		}
+
+		isBlob := entries == markBlob || entries == markBlobRemoved
+		last[guardKey{id: id, blob: isBlob}] = entries
 	}
 	return last, err
 }
@@ -107,15 +113,18 @@ func (s *store) reconcileWithGuard() error {
 	if s.guard == nil {
 		return nil
 	}
-	last, err := s.guard.readLatestWrites()
-	if err != nil || len(last) == 0 {
+	latestWrites, err := s.guard.readLatestWrites()
+	if err != nil || len(latestWrites) == 0 {
 		return err
 	}
+
+	// An error needs no rollback, because the caller then closes the database.
 	if err := s.exec("BEGIN IMMEDIATE"); err != nil {
 		return err
 	}
-	for key, entries := range last {
-		if err := s.reconcileItem(key, entries); err != nil && !isCorruption(err) { // corruption is reported later, when the session is read
+	for key, entries := range latestWrites {
+		// Corruption is reported later, when the session is read.
+		if err := s.reconcileItem(key, entries); err != nil && !isCorruption(err) {
 			return err
 		}
 	}
@@ -129,41 +138,61 @@ func (s *store) reconcileWithGuard() error {
 // entries is its last value in the guard file. A lost removal is repeated. Any other lost write
 // gets a row with an invalid checksum, so that reads report corruption.
 func (s *store) reconcileItem(key guardKey, entries int) error {
+	if !key.blob {
+		return s.reconcileSession(key.id, entries)
+	}
+
 	if entries == markBlobRemoved {
 		if err := s.deleteBlob(key.id); err != storage.ErrNotFound {
 			return err
 		}
 		return nil
 	}
-	if key.blob {
-		added, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, 0, x'') ON CONFLICT DO NOTHING", key.id)
-		s.usage.blobs += int(added)
-		s.usage.blobBytes += added * itemOverhead
-		return err
-	}
-	r, err := s.loadRecord(key.id)
+
+	added, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, 0, x'') ON CONFLICT DO NOTHING", key.id)
+	s.usage.blobs += int(added)
+	s.usage.blobBytes += added * itemOverhead
+	return err
+}
+
+// reconcileSession implements [store.reconcileItem] for a session. entries is its last committed number of
+// entries, or markRemoved. The invalid checksum 0 makes reads report the loss.
+func (s *store) reconcileSession(id string, entries int) error {
+	wasRemoved := entries == markRemoved
+	r, err := s.loadRecord(id)
 	switch {
-	case err == nil && entries == markRemoved:
-		return s.removeSession(key.id)
-	case err == nil && r.entries < entries:
-		_, err = s.execCached("UPDATE sessions SET entries = ?, sum = 0 WHERE id = ?", entries, key.id)
-	case err == storage.ErrNotFound && entries != markRemoved:
+	case errors.As(err, new(*storage.CorruptionError)):
+		return nil // Reads already report the session as corrupt.
+	case err == storage.ErrNotFound && wasRemoved:
+		return nil
+	case err == storage.ErrNotFound: // The session's creation was lost.
 		s.usage.sessions++
 		s.addOwnerUsage("", itemOverhead)
-		_, err = s.execCached("INSERT INTO sessions (id, owner, entries, bytes, last_used, sum) VALUES (?, '', ?, ?, ?, 0)", key.id, entries, itemOverhead, s.now())
-	case err == storage.ErrNotFound, errors.As(err, new(*storage.CorruptionError)):
-		return nil
+		const insert = "INSERT INTO sessions (id, owner, entries, bytes, last_used, sum) VALUES (?, '', ?, ?, ?, 0)"
+		_, err = s.execCached(insert, id, entries, itemOverhead, s.now())
+		return err
+	case err != nil:
+		return err
+	case wasRemoved: // The removal was lost.
+		return s.removeSession(id)
+	case r.entries < entries: // The latest entries were lost.
+		_, err = s.execCached("UPDATE sessions SET entries = ?, sum = 0 WHERE id = ?", entries, id)
+		return err
 	}
-	return err
+	return nil
 }
 
 // checkpoint flushes the WAL into the data file and then truncates the guard file. If a reader such
 // as a backup prevents a full checkpoint, the guard file is left unchanged.
 func (s *store) checkpoint() error {
 	var busy, walFrames, checkpointed int
-	if err := s.queryRow("PRAGMA wal_checkpoint").Scan(&busy, &walFrames, &checkpointed); err != nil || checkpointed < walFrames {
+	if err := s.queryRow("PRAGMA wal_checkpoint").Scan(&busy, &walFrames, &checkpointed); err != nil {
 		return err
 	}
+	if checkpointed < walFrames {
+		return nil
+	}
+
 	s.guard.size = 0
 	return s.guard.file.Truncate(0)
 }

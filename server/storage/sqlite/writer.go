@@ -86,7 +86,8 @@ func (s *store) writeLoop() {
 var (
 	// A takeover is possible if the lock file was deleted.
 	errTakenOver        = errors.New("another server has taken over the data directory; stop one of the two servers")
-	errDataFileReplaced = errors.New("the data file was deleted or replaced while the server was running; restart the server")
+	errDataFileReplaced = errors.New(
+		"the data file was deleted or replaced while the server was running; restart the server")
 )
 
 // checkOwnership returns an error if the data file has been deleted or replaced, or if another
@@ -96,10 +97,11 @@ func (s *store) checkOwnership() error {
 		return nil
 	}
 	if s.dataPath != "" {
-		if now, err := os.Stat(s.dataPath); err != nil || !os.SameFile(now, s.dataInfo) {
+		if info, err := os.Stat(s.dataPath); err != nil || !os.SameFile(info, s.dataInfo) {
 			return errDataFileReplaced
 		}
 	}
+
 	var owner string
 	if err := s.scanRow("SELECT owner FROM store", nil, &owner); err != nil {
 		return err
@@ -113,8 +115,10 @@ func (s *store) checkOwnership() error {
 // shutdown closes the database and releases the directory lock. It closes the prepared statements
 // first, because SQLite cannot leave WAL mode while any are open.
 func (s *store) shutdown() (err error) {
-	s.checkMu.Lock()
+	s.checkMu.Lock() // Wait for a running Check, which has its own connection.
 	defer s.checkMu.Unlock()
+
+	// A file that was replaced or taken over by another server must not be written.
 	owned := s.checkOwnership() == nil
 	if owned {
 		err = s.saveClock()
@@ -122,6 +126,7 @@ func (s *store) shutdown() (err error) {
 			err = errors.Join(err, s.checkpoint())
 		}
 	}
+
 	if s.guard != nil {
 		err = errors.Join(err, s.guard.file.Close())
 	}
@@ -131,6 +136,7 @@ func (s *store) shutdown() (err error) {
 	if owned {
 		s.markCleanShutdown()
 	}
+
 	err = errors.Join(err, s.conn.Close(), s.db.Close())
 	if s.lock != nil {
 		err = errors.Join(err, s.lock.Close())
@@ -148,6 +154,7 @@ func (s *store) commitBatch(batch []*job) {
 		}
 		return
 	}
+
 	for _, j := range batch {
 		if err != nil {
 			j.err = fmt.Errorf("store operation failed: %w", err)
@@ -159,29 +166,40 @@ func (s *store) commitBatch(batch []*job) {
 // runTransaction runs a batch of jobs in one transaction. On error, it rolls back both the database
 // and the in-memory accounting.
 func (s *store) runTransaction(batch []*job) error {
-	size, removed := s.usage, s.evicted
+	usageBefore := s.usage
+	evictedBefore := s.evicted
 	s.undoLog = s.undoLog[:0]
-	err := s.exec("BEGIN IMMEDIATE")
-	if err == nil {
-		if err = s.runJobs(batch); err == nil {
-			err = s.exec("COMMIT")
+
+	if err := s.commitJobs(batch); err != nil {
+		s.guard.discardPending()
+		s.usage = usageBefore
+		s.evicted = evictedBefore
+		clear(s.recordCache)
+		for _, delta := range slices.Backward(s.undoLog) {
+			s.ledger.add(delta.owner, -delta.bytes)
 		}
-		if err != nil {
-			_ = s.exec("ROLLBACK") // fails harmlessly if SQLite has already rolled back
-		}
+		return err
 	}
-	if err == nil {
-		s.flushGuard()
-		if s.needsScrub {
-			s.scrubWAL()
-		}
-		return nil
+
+	s.flushGuard()
+	if s.needsScrub {
+		s.scrubWAL()
 	}
-	s.guard.discardPending()
-	s.usage, s.evicted = size, removed
-	clear(s.recordCache)
-	for _, w := range slices.Backward(s.undoLog) {
-		s.ledger.add(w.owner, -w.bytes)
+	return nil
+}
+
+// commitJobs runs a batch of jobs between BEGIN and COMMIT. On error, it rolls back only the database.
+func (s *store) commitJobs(batch []*job) error {
+	if err := s.exec("BEGIN IMMEDIATE"); err != nil {
+		return err
+	}
+
+	err := s.runJobs(batch)
+	if err == nil {
+		err = s.exec("COMMIT")
+	}
+	if err != nil {
+		_ = s.exec("ROLLBACK") // This fails harmlessly if SQLite has already rolled back.
 	}
 	return err
 }
@@ -192,11 +210,14 @@ func (s *store) runJobs(batch []*job) error {
 	if err := s.checkOwnership(); err != nil {
 		return err
 	}
+
 	for _, j := range batch {
-		if j.err = j.do(); j.err != nil && !isExpectedError(j.err) {
+		j.err = j.do()
+		if j.err != nil && !isExpectedError(j.err) {
 			return j.err
 		}
 	}
+
 	if s.hasGarbage {
 		return s.collectGarbage()
 	}
@@ -205,8 +226,11 @@ func (s *store) runJobs(batch []*job) error {
 
 // isExpectedError reports whether err is a normal result of a job that does not require a rollback.
 func isExpectedError(err error) bool {
-	return errors.As(err, new(*storage.CorruptionError)) ||
-		slices.Contains([]error{storage.ErrNotFound, storage.ErrExists, storage.ErrConflict, storage.ErrTooLarge, storage.ErrFull}, err)
+	switch err {
+	case storage.ErrNotFound, storage.ErrExists, storage.ErrConflict, storage.ErrTooLarge, storage.ErrFull:
+		return true
+	}
+	return errors.As(err, new(*storage.CorruptionError))
 }
 
 // prepareCached returns the prepared statement for the given SQL, preparing it on first use.
@@ -214,6 +238,7 @@ func (s *store) prepareCached(text string) (*sql.Stmt, error) {
 	if stmt, known := s.statements[text]; known {
 		return stmt, nil
 	}
+
 	stmt, err := s.conn.PrepareContext(context.Background(), text)
 	if err != nil {
 		return nil, err

@@ -31,6 +31,7 @@ func expectErr(want, got error) error {
 	return nil
 }
 
+// expectSession returns an error unless Read and ReadHead find exactly the given head and entries.
 func expectSession(s storage.Store, id, head string, entries ...string) error {
 	gotHead, got, err := s.Read(id, storage.At(0))
 	text := make([]string, len(got))
@@ -38,7 +39,8 @@ func expectSession(s storage.Store, id, head string, entries ...string) error {
 		text[i] = string(e)
 	}
 	if err != nil || string(gotHead) != head || !slices.Equal(text, entries) {
-		return fmt.Errorf("session %q has head %q and entries %q, want %q and %q: %v", id, gotHead, text, head, entries, err)
+		return fmt.Errorf("session %q has head %q and entries %q, want %q and %q: %v",
+			id, gotHead, text, head, entries, err)
 	}
 	return expectHead(s, id, head)
 }
@@ -62,6 +64,7 @@ func expectBlob(s storage.Store, id, want string) error {
 	return nil
 }
 
+// expectCounts returns an error unless Stats reports the given counts, and a size of 0 exactly if both are 0.
 func expectCounts(s storage.Store, sessions, blobs int) error {
 	stats, err := s.Stats()
 	countsMatch := stats.Sessions == sessions && stats.Blobs == blobs
@@ -80,7 +83,8 @@ func expectPresence(s storage.Store, id, data string, want ...string) error {
 	for i, record := range others {
 		got[i] = string(record)
 	}
-	if slices.Sort(got); err != nil || !slices.Equal(got, want) {
+	slices.Sort(got)
+	if err != nil || !slices.Equal(got, want) {
 		return fmt.Errorf("presence records for %s are %q, want %q: %v", id, got, want, err)
 	}
 	return nil
@@ -107,37 +111,66 @@ func expectWithinCapacity(s storage.Store, maxBytes int64) error {
 // lost, and that a second session is unaffected. A nil intact means that the session's head is lost
 // too.
 func expectCorruptionDetected(b Backend, id string, kind Corruption, lost int, intact []string) error {
-	err := withStore(func(s storage.Store) error {
-		errs := []error{s.Create(id, "", []byte("head")), s.Create(id+" control", "", []byte("head"))}
+	controlID := id + " control"
+	fill := withStore(func(s storage.Store) error {
+		errs := []error{s.Create(id, "", []byte("head")), s.Create(controlID, "", []byte("head"))}
 		for i, entry := range []string{"one", "two", "three", "four"} {
 			errs = append(errs, s.Append(id, storage.At(i), []byte(entry)))
 		}
 		return errors.Join(errs...)
-	})(b)
-	if err != nil {
+	})
+	if err := fill(b); err != nil {
 		return err
 	}
+
 	if err := b.Corrupt(id, kind); err != nil {
 		return err
 	}
-	return withStore(func(s storage.Store) error {
-		head, entries, err := s.Read(id, storage.At(0))
-		var corruption *storage.CorruptionError
-		if !errors.As(err, &corruption) || corruption.LostEntries != lost {
-			return fmt.Errorf("the read returned %v, want a CorruptionError with %d lost entries", err, lost)
+
+	verify := withStore(func(s storage.Store) error {
+		if err := expectIntactPrefix(s, id, lost, intact); err != nil {
+			return err
 		}
-		if (string(head) == "head") != (intact != nil) || string(bytes.Join(entries, []byte(" "))) != strings.Join(intact, " ") {
-			return fmt.Errorf("the read returned head %q and entries %q, want entries %q", head, entries, intact)
-		}
-		if intact != nil {
-			err = expectHead(s, id, "head")
-		} else if head, err = s.ReadHead(id); head == nil && errors.As(err, &corruption) {
-			err = nil
-		} else {
-			err = fmt.Errorf("ReadHead returned %q and %v, want a CorruptionError", head, err)
-		}
-		return firstError(err, expectSession(s, id+" control", "head"), expectErr(nil, s.Delete(id)), expectErr(nil, s.Create(id, "", nil)), expectSession(s, id, ""))
-	})(b)
+		return firstError(
+			expectHeadAfterCorruption(s, id, intact != nil),
+			expectSession(s, controlID, "head"),
+			// The corrupt session can be deleted, and its ID can be used again.
+			expectErr(nil, s.Delete(id)),
+			expectErr(nil, s.Create(id, "", nil)),
+			expectSession(s, id, ""),
+		)
+	})
+	return verify(b)
+}
+
+// expectIntactPrefix returns an error unless Read reports lost entries, and returns the head "head" and the entries
+// intact. A nil intact means that the head is lost too.
+func expectIntactPrefix(s storage.Store, id string, lost int, intact []string) error {
+	head, entries, err := s.Read(id, storage.At(0))
+	var corruption *storage.CorruptionError
+	if !errors.As(err, &corruption) || corruption.LostEntries != lost {
+		return fmt.Errorf("the read returned %v, want a CorruptionError with %d lost entries", err, lost)
+	}
+
+	gotHead := string(head) == "head"
+	wantHead := intact != nil
+	entriesMatch := string(bytes.Join(entries, []byte(" "))) == strings.Join(intact, " ")
+	if gotHead != wantHead || !entriesMatch {
+		return fmt.Errorf("the read returned head %q and entries %q, want entries %q", head, entries, intact)
+	}
+	return nil
+}
+
+// expectHeadAfterCorruption checks that ReadHead returns "head" if isIntact is true, and otherwise reports corruption.
+func expectHeadAfterCorruption(s storage.Store, id string, isIntact bool) error {
+	if isIntact {
+		return expectHead(s, id, "head")
+	}
+	head, err := s.ReadHead(id)
+	if head != nil || !errors.As(err, new(*storage.CorruptionError)) {
+		return fmt.Errorf("ReadHead returned %q and %v, want a CorruptionError", head, err)
+	}
+	return nil
 }
 
 // runConcurrently calls do(0) through do(n-1) in separate goroutines and returns their errors.

@@ -14,14 +14,17 @@ func BenchmarkAppend(b *testing.B, sessions int, stores ...storage.Store) {
 	b.Helper()
 	entry := bytes.Repeat([]byte{'x'}, 120)
 	b.ResetTimer()
-	for _, err := range runConcurrently(sessions, func(i int) error {
-		s, id := stores[i%len(stores)], fmt.Sprint(i)
+
+	errs := runConcurrently(sessions, func(i int) error {
+		s := stores[i%len(stores)]
+		id := fmt.Sprint(i)
 		err := s.Create(id, "", nil)
 		for n := 0; n < b.N/sessions && err == nil; n++ {
 			err = s.Append(id, storage.At(n), entry)
 		}
 		return err
-	}) {
+	})
+	for _, err := range errs {
 		if err != nil {
 			b.Error(err)
 		}

@@ -59,7 +59,8 @@ var historyCases = []Case{
 	})},
 	{"a position covers the head", anyBackend, withStore(func(s storage.Store) error {
 		var lost storage.Position
-		return firstError(s.Create("a", "", []byte("head")), readError(s, &lost), s.Delete("a"), s.Create("a", "", []byte("other")),
+		return firstError(s.Create("a", "", []byte("head")), readError(s, &lost),
+			s.Delete("a"), s.Create("a", "", []byte("other")),
 			expectErr(storage.ErrConflict, appendAll(s, &lost, "one")),
 			expectErr(storage.ErrHistoryLost, readError(s, &lost)))
 	})},

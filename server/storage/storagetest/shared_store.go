@@ -59,30 +59,35 @@ func (m *replica) Delete(id string) error {
 	return err
 }
 
+// ExchangePresence implements [storage.Store] with records that the shared store keeps in memory.
 func (m *replica) ExchangePresence(id string, data []byte) (others [][]byte, err error) {
 	m.shared.mu.Lock()
 	defer m.shared.mu.Unlock()
+
 	if m.shared.presence == nil {
 		m.shared.presence = map[string]map[*replica]presenceRecord{}
 	}
 	if m.shared.presence[id] == nil {
 		m.shared.presence[id] = map[*replica]presenceRecord{}
 	}
-	m.shared.presence[id][m] = presenceRecord{data, time.Now()}
-	for sender, n := range m.shared.presence[id] {
-		if sender != m && time.Since(n.publishedAt) < storage.PresenceTTL {
-			others = append(others, n.data)
+	m.shared.presence[id][m] = presenceRecord{data: data, publishedAt: time.Now()}
+
+	for sender, record := range m.shared.presence[id] {
+		if sender != m && time.Since(record.publishedAt) < storage.PresenceTTL {
+			others = append(others, record.data)
 		}
 	}
 	return others, nil
 }
 
+// notifyOthers tells the subscribers of every replica except sender that session id has changed. It does so before
+// it returns, unless s.Delay is set.
 func (s *SharedStore) notifyOthers(sender *replica, id string) {
 	deliver := func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		for m, callbacks := range s.watchers {
-			if m == sender {
+		for receiver, callbacks := range s.watchers {
+			if receiver == sender {
 				continue
 			}
 			for _, onChange := range callbacks {
@@ -90,6 +95,7 @@ func (s *SharedStore) notifyOthers(sender *replica, id string) {
 			}
 		}
 	}
+
 	if s.Delay == nil {
 		deliver()
 		return
@@ -100,6 +106,7 @@ func (s *SharedStore) notifyOthers(sender *replica, id string) {
 	}()
 }
 
+// Watch implements [storage.Store]. It subscribes to the other replicas' changes, and reports that the store is shared.
 func (m *replica) Watch(onChange func(id string)) bool {
 	m.shared.mu.Lock()
 	defer m.shared.mu.Unlock()

@@ -10,16 +10,21 @@ import (
 
 // spaceCases describe how a store frees space.
 var spaceCases = []Case{
-	{"preferred sessions are evicted last", func(Backend) bool { return true }, withCapacity(100_000, checkPreferredEviction)},
-	{"blobs can be listed and deleted", func(Backend) bool { return true }, withStore(checkBlobDeletion)},
+	{"preferred sessions are evicted last", anyBackend, withCapacity(100_000, checkPreferredEviction)},
+	{"blobs can be listed and deleted", anyBackend, withStore(checkBlobDeletion)},
 }
 
+// checkPreferredEviction checks that a preferred session is evicted only after all ordinary ones. s must have a
+// capacity of 100,000 bytes.
 func checkPreferredEviction(s storage.Store) error {
 	const preferred = storage.PreferredPrefix + "class"
+
 	// The first session is the oldest, and its owner is the largest.
 	if err := s.Create("first", preferred, make([]byte, 40_000)); err != nil {
 		return err
 	}
+
+	// Ordinary sessions that add up to more than the capacity evict only each other.
 	for i := range 50 {
 		if err := s.Create(fmt.Sprint("flood", i), fmt.Sprint("stranger", i), make([]byte, 3000)); err != nil {
 			return err
@@ -28,6 +33,8 @@ func checkPreferredEviction(s storage.Store) error {
 	if _, err := s.ReadHead("first"); err != nil {
 		return fmt.Errorf("reading the preferred session after a flood: %w", err)
 	}
+
+	// The two preferred sessions do not fit together, so the first one is evicted after all.
 	if err := s.Create("second", preferred, make([]byte, 70_000)); err != nil {
 		return err
 	}
@@ -35,6 +42,8 @@ func checkPreferredEviction(s storage.Store) error {
 	return expectErr(storage.ErrNotFound, err)
 }
 
+// checkBlobDeletion checks that ListBlobs starts with the largest blobs, and that DeleteBlob frees their space and
+// ignores a blob that does not exist.
 func checkBlobDeletion(s storage.Store) error {
 	if err := errors.Join(s.Put("a", []byte("1")), s.Put("b", []byte("123")), s.Put("c", []byte("12"))); err != nil {
 		return err
@@ -43,6 +52,7 @@ func checkBlobDeletion(s storage.Store) error {
 	if got, err := s.ListBlobs(2); err != nil || !slices.Equal(got, want) {
 		return fmt.Errorf("ListBlobs returned %v and the error %v, want %v", got, err, want)
 	}
+
 	if err := errors.Join(s.DeleteBlob("a"), s.DeleteBlob("b"), s.DeleteBlob("c"), s.DeleteBlob("c")); err != nil {
 		return err
 	}

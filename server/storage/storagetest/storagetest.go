@@ -162,14 +162,18 @@ var Cases = []Case{
 		}
 		const rounds, writers = 20, 16
 		for round := range rounds {
-			errs := runConcurrently(writers, func(i int) error { return s.Append("a", storage.At(round), fmt.Append(nil, i)) })
+			errs := runConcurrently(writers, func(i int) error {
+				return s.Append("a", storage.At(round), fmt.Append(nil, i))
+			})
 			winner := -1
 			for i, err := range errs {
 				switch {
 				case err == nil && winner < 0:
 					winner = i
 				case !errors.Is(err, storage.ErrConflict):
-					return fmt.Errorf("round %d: the winner is writer %d, but writer %d returned %v instead of ErrConflict", round, winner, i, err)
+					return fmt.Errorf(
+						"round %d: the winner is writer %d, but writer %d returned %v instead of ErrConflict",
+						round, winner, i, err)
 				}
 			}
 			if winner < 0 {
@@ -177,7 +181,8 @@ var Cases = []Case{
 			}
 			_, entries, err := s.Read("a", storage.At(round))
 			if err != nil || len(entries) != 1 || string(entries[0]) != fmt.Sprint(winner) {
-				return fmt.Errorf("round %d: writer %d won, but the stored entries are %q: %v", round, winner, entries, err)
+				return fmt.Errorf("round %d: writer %d won, but the stored entries are %q: %v",
+					round, winner, entries, err)
 			}
 		}
 		return nil
@@ -209,7 +214,11 @@ var Cases = []Case{
 	})},
 	{"the store does not alias the caller's buffers", anyBackend, withStore(func(s storage.Store) error {
 		head, entry, blob := []byte("head"), []byte("entry"), []byte("blob")
-		err := firstError(expectErr(nil, s.Create("a", "", head)), expectErr(nil, s.Append("a", storage.At(0), entry)), expectErr(nil, s.Put("b", blob)))
+		err := firstError(
+			expectErr(nil, s.Create("a", "", head)),
+			expectErr(nil, s.Append("a", storage.At(0), entry)),
+			expectErr(nil, s.Put("b", blob)),
+		)
 		for _, buffer := range [][]byte{head, entry, blob} {
 			clear(buffer)
 		}
@@ -268,7 +277,8 @@ var Cases = []Case{
 		both, _ := s.Stats()
 		err = firstError(err, expectErr(nil, s.Delete("b")))
 		if single, _ := s.Stats(); err == nil && both.Bytes != 2*single.Bytes {
-			err = fmt.Errorf("the rewritten session uses %d bytes, but an identical appended session uses %d", single.Bytes, both.Bytes-single.Bytes)
+			err = fmt.Errorf("the rewritten session uses %d bytes, but an identical appended session uses %d",
+				single.Bytes, both.Bytes-single.Bytes)
 		}
 		return err
 	})},
@@ -292,7 +302,8 @@ var Cases = []Case{
 				}
 				_, entries, err := s.Read("a", storage.At(0))
 				if err != nil || len(entries) < long || !bytes.Equal(entries[0], entries[len(entries)-1]) {
-					return fmt.Errorf("the read returned %d entries, with first %s and last %s: %w", len(entries), entries[0], entries[len(entries)-1], err)
+					return fmt.Errorf("the read returned %d entries, with first %s and last %s: %w",
+						len(entries), entries[0], entries[len(entries)-1], err)
 				}
 			}
 			return nil
@@ -317,25 +328,26 @@ var Cases = []Case{
 			expectBlob(s, "a", maxBytes),
 		)
 	})},
-	{"a store full of blobs rejects new blobs and evicts none", anyBackend, withCapacity(100_000, func(s storage.Store) error {
-		stored := 0
-		for s.Put(fmt.Sprint(stored), bytes.Repeat([]byte{'x'}, 5000)) == nil {
-			if stored++; stored > 100 {
-				return errors.New("the store never reported that it was full")
+	{"a store full of blobs rejects new blobs and evicts none", anyBackend,
+		withCapacity(100_000, func(s storage.Store) error {
+			stored := 0
+			for s.Put(fmt.Sprint(stored), bytes.Repeat([]byte{'x'}, 5000)) == nil {
+				if stored++; stored > 100 {
+					return errors.New("the store never reported that it was full")
+				}
 			}
-		}
-		if stored < 5 {
-			return fmt.Errorf("the store is full after %d blobs of 5000 bytes, want at least 5", stored)
-		}
-		_, pruned := s.Prune(0)
-		return firstError(
-			expectErr(storage.ErrFull, s.Put("another", bytes.Repeat([]byte{'x'}, 5000))),
-			expectErr(nil, s.Put("0", bytes.Repeat([]byte{'x'}, 5000))),
-			expectErr(nil, s.Create("a", "", bytes.Repeat([]byte{'x'}, 5000))),
-			pruned,
-			expectCounts(s, 1, stored),
-		)
-	})},
+			if stored < 5 {
+				return fmt.Errorf("the store is full after %d blobs of 5000 bytes, want at least 5", stored)
+			}
+			_, pruned := s.Prune(0)
+			return firstError(
+				expectErr(storage.ErrFull, s.Put("another", bytes.Repeat([]byte{'x'}, 5000))),
+				expectErr(nil, s.Put("0", bytes.Repeat([]byte{'x'}, 5000))),
+				expectErr(nil, s.Create("a", "", bytes.Repeat([]byte{'x'}, 5000))),
+				pruned,
+				expectCounts(s, 1, stored),
+			)
+		})},
 	{"Prune removes only idle sessions", anyBackend, withStore(func(s storage.Store) error {
 		if err := firstError(expectErr(nil, s.Create("a", "", nil)), expectErr(nil, s.Put("a", nil))); err != nil {
 			return err
@@ -348,30 +360,38 @@ var Cases = []Case{
 			expectCounts(s, 0, 1),
 		)
 	})},
-	{"the least recently used sessions are evicted at capacity", anyBackend, withCapacity(100_000, func(s storage.Store) error {
-		for i := range 30 {
-			id := fmt.Sprint(i)
-			err := firstError(expectErr(nil, s.Create(id, id, bytes.Repeat([]byte{'x'}, 4000))),
-				expectErr(nil, s.Touch()), expectErr(nil, s.Touch("none", "0", "2")), expectWithinCapacity(s, 100_000))
-			if err != nil {
-				return err
+	{"the least recently used sessions are evicted at capacity", anyBackend,
+		withCapacity(100_000, func(s storage.Store) error {
+			for i := range 30 {
+				id := fmt.Sprint(i)
+				err := firstError(expectErr(nil, s.Create(id, id, bytes.Repeat([]byte{'x'}, 4000))),
+					expectErr(nil, s.Touch()), expectErr(nil, s.Touch("none", "0", "2")),
+					expectWithinCapacity(s, 100_000))
+				if err != nil {
+					return err
+				}
 			}
-		}
-		evicted := 0
-		for i := range 30 {
-			_, _, err := s.Read(fmt.Sprint(i), storage.At(0))
-			if err != nil {
-				evicted++
+			evicted := 0
+			for i := range 30 {
+				_, _, err := s.Read(fmt.Sprint(i), storage.At(0))
+				if err != nil {
+					evicted++
+				}
+				if stored := i == 0 || i == 2 || i >= 2+evicted; stored != (err == nil) {
+					return fmt.Errorf(
+						"session %d of 30 violates the eviction order after %d evictions: Read returned %v",
+						i, evicted, err)
+				}
 			}
-			if stored := i == 0 || i == 2 || i >= 2+evicted; stored != (err == nil) {
-				return fmt.Errorf("session %d of 30 violates the eviction order after %d evictions: Read returned %v", i, evicted, err)
+			if evicted < 6 || evicted > 10 {
+				return fmt.Errorf("%d of 30 sessions were evicted, want 6 to 10", evicted)
 			}
-		}
-		if evicted < 6 || evicted > 10 {
-			return fmt.Errorf("%d of 30 sessions were evicted, want 6 to 10", evicted)
-		}
-		return firstError(expectPruned(s, time.Hour, evicted), expectCounts(s, 30-evicted, 0), expectWithinCapacity(s, 100_000))
-	})},
+			return firstError(
+				expectPruned(s, time.Hour, evicted),
+				expectCounts(s, 30-evicted, 0),
+				expectWithinCapacity(s, 100_000),
+			)
+		})},
 	{"storing a blob evicts sessions", anyBackend, withCapacity(100_000, func(s storage.Store) error {
 		for i := range 30 {
 			if err := s.Create(fmt.Sprint(i), "", bytes.Repeat([]byte{'x'}, 4000)); err != nil {
@@ -381,64 +401,75 @@ var Cases = []Case{
 		return firstError(expectErr(nil, s.Put("a", bytes.Repeat([]byte{'x'}, 40_000))),
 			expectWithinCapacity(s, 100_000), expectBlob(s, "a", strings.Repeat("x", 40_000)))
 	})},
-	{"an owner that fills the store evicts only its own sessions", anyBackend, withCapacity(1_000_000, func(s storage.Store) error {
-		const classroomSessions = 30 // sessions that share one owner
-		for i := range classroomSessions {
-			if err := s.Create(fmt.Sprint("classroom ", i), "classroom", bytes.Repeat([]byte{'x'}, 900)); err != nil {
+	{"an owner that fills the store evicts only its own sessions", anyBackend,
+		withCapacity(1_000_000, func(s storage.Store) error {
+			const classroomSessions = 30 // sessions that share one owner
+			for i := range classroomSessions {
+				id := fmt.Sprint("classroom ", i)
+				if err := s.Create(id, "classroom", bytes.Repeat([]byte{'x'}, 900)); err != nil {
+					return err
+				}
+			}
+			for i := range 10 {
+				id := fmt.Sprint("attacker ", i)
+				err := s.Create(id, "attacker", nil)
+				for at := 0; at < 10 && err == nil; at++ {
+					err = s.Append(id, storage.At(at), bytes.Repeat([]byte{'x'}, 15_000))
+				}
+				if err != nil && !errors.Is(err, storage.ErrFull) {
+					return err
+				}
+			}
+			for i := range 300 {
+				if err := s.Create(fmt.Sprint("flood ", i), "flood", bytes.Repeat([]byte{'x'}, 5000)); err != nil {
+					return err
+				}
+			}
+			for i := range classroomSessions {
+				if err := expectSession(s, fmt.Sprint("classroom ", i), strings.Repeat("x", 900)); err != nil {
+					return err
+				}
+			}
+			return expectWithinCapacity(s, 1_000_000)
+		})},
+	{"pinned sessions are never evicted and never fill the store", anyBackend,
+		withCapacity(1_000_000, func(s storage.Store) error {
+			data := bytes.Repeat([]byte{'x'}, 10_000)
+			if err := s.Create("grades", storage.PinnedPrefix+"teacher", []byte("head")); err != nil {
 				return err
 			}
-		}
-		for i := range 10 {
-			id := fmt.Sprint("attacker ", i)
-			err := s.Create(id, "attacker", nil)
-			for at := 0; at < 10 && err == nil; at++ {
-				err = s.Append(id, storage.At(at), bytes.Repeat([]byte{'x'}, 15_000))
+			for stranger := range 5 { // Each one takes all the pinned space that it can get.
+				id := fmt.Sprint("stranger ", stranger)
+				err := s.Create(id, storage.PinnedPrefix+id, nil)
+				for at := storage.At(0); err == nil; {
+					err = s.Append(id, at, data)
+				}
+				createErr := s.Create(id+" again", storage.PinnedPrefix+id, data)
+				err = firstError(expectErr(storage.ErrFull, err), expectErr(storage.ErrFull, createErr))
+				if err != nil {
+					return err
+				}
 			}
-			if err != nil && !errors.Is(err, storage.ErrFull) {
-				return err
+			for i := range 100 { // No owner exceeds its share, so the least recently used session is evicted.
+				_ = s.Put(fmt.Sprint(i), data) // Half of the blobs fit.
+				if err := s.Create(fmt.Sprint(i), fmt.Sprint(i), data); err != nil {
+					return err
+				}
 			}
-		}
-		for i := range 300 {
-			if err := s.Create(fmt.Sprint("flood ", i), "flood", bytes.Repeat([]byte{'x'}, 5000)); err != nil {
-				return err
-			}
-		}
-		for i := range classroomSessions {
-			if err := expectSession(s, fmt.Sprint("classroom ", i), strings.Repeat("x", 900)); err != nil {
-				return err
-			}
-		}
-		return expectWithinCapacity(s, 1_000_000)
-	})},
-	{"pinned sessions are never evicted and never fill the store", anyBackend, withCapacity(1_000_000, func(s storage.Store) error {
-		data := bytes.Repeat([]byte{'x'}, 10_000)
-		if err := s.Create("grades", storage.PinnedPrefix+"teacher", []byte("head")); err != nil {
-			return err
-		}
-		for stranger := range 5 { // Each one takes all the pinned space that it can get.
-			id := fmt.Sprint("stranger ", stranger)
-			err := s.Create(id, storage.PinnedPrefix+id, nil)
-			for at := storage.At(0); err == nil; {
-				err = s.Append(id, at, data)
-			}
-			if err = firstError(expectErr(storage.ErrFull, err), expectErr(storage.ErrFull, s.Create(id+" again", storage.PinnedPrefix+id, data))); err != nil {
-				return err
-			}
-		}
-		for i := range 100 { // No owner exceeds its share, so the least recently used session is evicted.
-			_ = s.Put(fmt.Sprint(i), data) // Half of the blobs fit.
-			if err := s.Create(fmt.Sprint(i), fmt.Sprint(i), data); err != nil {
-				return err
-			}
-		}
-		_, pruneErr := s.Prune(time.Hour)
-		return firstError(pruneErr, expectErr(nil, s.Append("grades", storage.At(0), data)), expectSession(s, "grades", "head", string(data)),
-			expectErr(storage.ErrConflict, s.Append("stranger 0", storage.At(0), nil)), expectWithinCapacity(s, 1_000_000),
-			expectErr(storage.ErrFull, s.Create("large", "", bytes.Repeat(data, 20))), expectSession(s, "99", string(data)),
-			expectErr(nil, s.Delete("stranger 0")), expectErr(nil, s.Create("new", storage.PinnedPrefix+"new", bytes.Repeat(data, 5))))
-	})},
+			_, pruneErr := s.Prune(time.Hour)
+			return firstError(pruneErr,
+				expectErr(nil, s.Append("grades", storage.At(0), data)),
+				expectSession(s, "grades", "head", string(data)),
+				expectErr(storage.ErrConflict, s.Append("stranger 0", storage.At(0), nil)),
+				expectWithinCapacity(s, 1_000_000),
+				expectErr(storage.ErrFull, s.Create("large", "", bytes.Repeat(data, 20))),
+				expectSession(s, "99", string(data)),
+				expectErr(nil, s.Delete("stranger 0")),
+				expectErr(nil, s.Create("new", storage.PinnedPrefix+"new", bytes.Repeat(data, 5))))
+		})},
 	{"only the pinned sessions are listed", anyBackend, withCapacity(1_000_000, func(s storage.Store) error {
-		err := firstError(s.Create("older", storage.PinnedPrefix+"a", []byte("head")), s.Append("older", storage.At(0), []byte("entry")),
+		err := firstError(s.Create("older", storage.PinnedPrefix+"a", []byte("head")),
+			s.Append("older", storage.At(0), []byte("entry")),
 			s.Create("newer", storage.PinnedPrefix+"b", nil), s.Create("unpinned", "c", nil),
 			s.Create("deleted", storage.PinnedPrefix+"d", nil), s.Delete("deleted"))
 		pinned, listErr := s.ListPinned()
@@ -451,7 +482,8 @@ var Cases = []Case{
 			got = append(got, fmt.Sprint(p.ID, " ", p.Bytes))
 		}
 		if want := []string{"older 137", "newer 64"}; !slices.Equal(got, want) {
-			return fmt.Errorf("the IDs and sizes are %q, from the longest idle time to the shortest; want %q", got, want)
+			return fmt.Errorf("the IDs and sizes are %q, from the longest idle time to the shortest; want %q",
+				got, want)
 		}
 		return nil
 	})},
@@ -480,7 +512,10 @@ var Cases = []Case{
 			expectErr(storage.ErrClosed, s.Touch("a")),
 			expectErr(storage.ErrClosed, s.Delete("a")),
 			expectErr(storage.ErrClosed, s.Put("a", nil)),
-			expectErr(storage.ErrClosed, read), expectErr(storage.ErrClosed, got), expectErr(storage.ErrClosed, pruned), expectErr(storage.ErrClosed, stats),
+			expectErr(storage.ErrClosed, read),
+			expectErr(storage.ErrClosed, got),
+			expectErr(storage.ErrClosed, pruned),
+			expectErr(storage.ErrClosed, stats),
 			expectErr(storage.ErrClosed, s.Check(context.Background())),
 			expectErr(nil, s.Close()),
 		)

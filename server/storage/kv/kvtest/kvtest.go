@@ -24,7 +24,8 @@ func Backend(t *testing.T, connect func() (kv.Database, error)) storagetest.Back
 			if err != nil {
 				return nil, err
 			}
-			return kv.New(db, maxBytes, func(err error) { t.Errorf("the store fell back to memory: %v", err) }), nil
+			onFailure := func(err error) { t.Errorf("the store fell back to memory: %v", err) }
+			return kv.New(db, maxBytes, onFailure), nil
 		},
 		Corrupt: func(session string, kind storagetest.Corruption) error {
 			db, err := connect()
@@ -43,15 +44,17 @@ func corrupt(scan kv.Scanner, session string, kind storagetest.Corruption) []kv.
 	id := hex.EncodeToString([]byte(session))
 	record := scan("session/" + id)[0]
 	values := scan("entry/" + id + "/") // the head, followed by four entries
+	head, entries := values[0], values[1:]
+
 	switch kind {
 	case storagetest.FlippedBit:
-		return flipBit(values[2])
+		return flipBit(entries[1])
 	case storagetest.FlippedHeadBit:
-		return flipBit(values[0])
+		return flipBit(head)
 	case storagetest.LostEntry:
-		return remove(values[2])
+		return remove(entries[1])
 	case storagetest.LostTail:
-		return remove(values[3:]...)
+		return remove(entries[2:]...)
 	case storagetest.LostEntries:
 		return remove(values...)
 	case storagetest.LostRecord:
@@ -59,7 +62,7 @@ func corrupt(scan kv.Scanner, session string, kind storagetest.Corruption) []kv.
 	case storagetest.StaleRecord:
 		var fields map[string]json.RawMessage
 		_ = json.Unmarshal(record.Value, &fields) // If this fails, the assignment below panics.
-		fields["entries"] = json.RawMessage("3")
+		fields["entries"] = json.RawMessage("3")  // The record predates the fourth entry.
 		record.Value, _ = json.Marshal(fields)
 		return []kv.Write{{Item: record}}
 	}

@@ -68,7 +68,8 @@ func Open() (*Server, error) {
 	}
 	s := &Server{dir: dir}
 	if err := s.initCluster(); err != nil {
-		return nil, errors.Join(fmt.Errorf("cannot start PostgreSQL for testing (apt-get install postgresql): %w", err), s.Close())
+		err = fmt.Errorf("cannot start PostgreSQL for testing (apt-get install postgresql): %w", err)
+		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
 }
@@ -81,6 +82,7 @@ func (s *Server) Close() error {
 	return os.RemoveAll(s.dir)
 }
 
+// initCluster creates a database cluster in the server's directory, and starts the server on it.
 func (s *Server) initCluster() error {
 	passwordFile := filepath.Join(s.dir, "password")
 	if err := os.WriteFile(passwordFile, []byte(Password), 0o600); err != nil {
@@ -91,6 +93,7 @@ func (s *Server) initCluster() error {
 			return err
 		}
 	}
+
 	initdb, err := s.command("initdb", "-D", s.dataDir(), "-U", "raftplay", "-A", "scram-sha-256",
 		"--pwfile="+passwordFile, "-E", "UTF8", "--locale=C", "--no-sync", "--no-instructions")
 	if err != nil {
@@ -127,7 +130,9 @@ func (s *Server) command(name string, args ...string) (*exec.Cmd, error) {
 		return nil, err
 	}
 	cmd := exec.Command(program, args...)
-	cmd.Dir, cmd.SysProcAttr, cmd.Env = s.dir, s.procAttr, append(os.Environ(), "LC_ALL=C")
+	cmd.Dir = s.dir
+	cmd.SysProcAttr = s.procAttr
+	cmd.Env = append(os.Environ(), "LC_ALL=C")
 	return cmd, nil
 }
 
@@ -148,17 +153,27 @@ func findProgram(name string) (string, error) {
 // Run starts the server on its existing data. Extra settings have the form "-c", "name=value". By
 // default fsync is off, because no test simulates a power failure.
 func (s *Server) Run(settings ...string) error {
-	cmd, err := s.command("postgres", append([]string{"-D", s.dataDir(), "-k", s.dir, "-c", "listen_addresses=",
-		"-c", "max_connections=60", "-c", "fsync=off", "-c", "full_page_writes=off"}, settings...)...)
+	args := []string{
+		"-D", s.dataDir(),
+		"-k", s.dir, // the directory of the Unix socket
+		"-c", "listen_addresses=", // no TCP
+		"-c", "max_connections=60",
+		"-c", "fsync=off",
+		"-c", "full_page_writes=off",
+	}
+	cmd, err := s.command("postgres", append(args, settings...)...)
 	if err != nil {
 		return err
 	}
+
 	s.stderr.Reset()
 	cmd.Stderr = &s.stderr
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	s.cmd, s.exited = cmd, make(chan struct{})
+
+	s.cmd = cmd
+	s.exited = make(chan struct{})
 	go func() {
 		_ = cmd.Wait() // the exit status does not matter
 		close(s.exited)
@@ -222,6 +237,7 @@ func (s *Server) Exec(t testing.TB, address, sql string, args ...any) {
 	}
 }
 
+// execSQL executes sql on a new connection to the database at address.
 func execSQL(address, sql string, args ...any) error {
 	conn, err := connect(address)
 	if err != nil {
@@ -231,6 +247,7 @@ func execSQL(address, sql string, args ...any) error {
 	return errors.Join(err, conn.Close(context.Background()))
 }
 
+// connect opens a connection to the database at address, using [Password].
 func connect(address string) (*pgx.Conn, error) {
 	config, err := pgx.ParseConfig(address)
 	if err != nil {
