@@ -139,6 +139,8 @@ const messageHeader = `    Message:
         type: {$ref: "#/components/schemas/MessageType"}
 `
 
+// writeMessage writes the schema of a message, with a property for each field. It panics if a field's unit has no
+// schema.
 func (w *openAPIWriter) writeMessage() {
 	w.WriteString(messageHeader)
 	for _, f := range raft.MessageFields {
@@ -151,6 +153,7 @@ func (w *openAPIWriter) writeMessage() {
 	}
 }
 
+// writeMessageTypes writes the enumeration of message types, with the fields that each one uses.
 func (w *openAPIWriter) writeMessageTypes() {
 	var rows [][]string
 	for _, k := range raft.MessageKinds {
@@ -168,6 +171,7 @@ func describeMessageField(f raft.MessageFieldRef) string {
 	return fmt.Sprintf("`%s` (%s)", f.Key, f.Name)
 }
 
+// writeEntryKinds writes the enumeration of the entry kinds that the journal encodes by name.
 func (w *openAPIWriter) writeEntryKinds() {
 	var rows [][]string
 	for _, k := range raft.EntryKinds {
