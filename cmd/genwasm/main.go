@@ -27,6 +27,7 @@ func main() {
 	}
 }
 
+// generate compiles the modules, and writes them and their support script to outputDir.
 func generate(outputDir string) error {
 	if err := os.Mkdir(outputDir, 0o755); err != nil && !errors.Is(err, fs.ErrExist) {
 		return fmt.Errorf("%w; run this command in the root of the repository", err)
@@ -35,6 +36,7 @@ func generate(outputDir string) error {
 	if err != nil {
 		return err
 	}
+
 	return errors.Join(
 		os.WriteFile(outputDir+"/worker.wasm.gz", wasm.Module, 0o644),
 		os.WriteFile(outputDir+"/etcd.wasm.gz", wasm.Etcd, 0o644),
