@@ -37,7 +37,8 @@ func (h reportHandler) rerunCheck(w http.ResponseWriter, r *http.Request) {
 	case http.NewCrossOriginProtection().Check(r) != nil:
 		httpio.WriteError(w, api.Errorf(api.Forbidden, "cross-origin requests are not allowed"))
 	case h.checker == nil:
-		httpio.WriteError(w, api.Errorf(api.NotFound, `this server has no check to run: start it with "raftplay check --open"`))
+		httpio.WriteError(w, api.Errorf(api.NotFound,
+			`this server has no check to run: start it with "raftplay check --open"`))
 	default:
 		h.checker.Rerun()
 		httpio.WriteJSON(w, http.StatusAccepted, h.checker.Status())
