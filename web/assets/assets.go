@@ -53,11 +53,14 @@ func New(from fs.FS, reload, localOnly bool, site api.Site, siteURL string) *Ser
 	return a
 }
 
+// buildFiles bundles the front end and returns its files by name. Unless localOnly is true, it also starts to compress
+// them with Brotli in the background.
 func (a *Server) buildFiles(from fs.FS, localOnly bool) (map[string]*httpio.Asset, error) {
 	bundled, err := bundle.Build(from)
 	if err != nil {
 		return nil, fmt.Errorf("cannot bundle the front end: %w", err)
 	}
+
 	files := map[string]*httpio.Asset{}
 	for name, content := range bundled {
 		content := a.insertSite(name, content)
@@ -67,12 +70,14 @@ func (a *Server) buildFiles(from fs.FS, localOnly bool) (map[string]*httpio.Asse
 		}
 		files[name] = file
 	}
+
 	if !localOnly {
 		go precompress(files)
 	}
 	return files, nil
 }
 
+// buildGuides renders the guides and returns their files by name.
 func (a *Server) buildGuides() (map[string]*httpio.Asset, error) {
 	rendered, err := guides.Build(a.siteURL)
 	if err != nil {
@@ -102,7 +107,9 @@ func (a *Server) insertSite(name string, content []byte) []byte {
 		return content
 	}
 	content = opengraph.InsertInto(content, a.siteURL)
-	return bytes.Replace(a.site.InsertInto(content), []byte("<title>"), []byte("<script>"+TrailingSlashScript+"</script>\n<title>"), 1)
+	content = a.site.InsertInto(content)
+	const script = "<script>" + TrailingSlashScript + "</script>\n"
+	return bytes.Replace(content, []byte("<title>"), []byte(script+"<title>"), 1)
 }
 
 // precompress compresses all files except source maps with Brotli, so that the first requests do
@@ -124,13 +131,17 @@ const brotliWindowGap = 16
 
 // compressBrotli returns plain compressed with Brotli, or nil if the result is not smaller.
 func compressBrotli(plain []byte) []byte {
-	var buf bytes.Buffer
 	// Fit the window to the content, because allocating a larger window takes a third of the total
 	// time.
-	window := min(max(bits.Len(uint(len(plain)+brotliWindowGap)), 16), 22)
-	b := brotli.NewWriterOptions(&buf, brotli.WriterOptions{Quality: brotli.BestCompression, LGWin: window})
-	_, err := b.Write(plain)
-	if b.Close() != nil || err != nil || buf.Len() >= len(plain) {
+	const minWindowBits, maxWindowBits = 16, 22
+	neededBits := bits.Len(uint(len(plain) + brotliWindowGap))
+	windowBits := min(max(neededBits, minWindowBits), maxWindowBits)
+
+	var buf bytes.Buffer
+	writer := brotli.NewWriterOptions(&buf, brotli.WriterOptions{Quality: brotli.BestCompression, LGWin: windowBits})
+	_, writeErr := writer.Write(plain)
+	closeErr := writer.Close()
+	if writeErr != nil || closeErr != nil || buf.Len() >= len(plain) {
 		return nil
 	}
 	return buf.Bytes()
@@ -166,6 +177,8 @@ func contentTypeOf(name string) string {
 // bundlingError distinguishes a failure to bundle the front end or to render the guides from a failure to find one file.
 type bundlingError struct{ error }
 
+// lookup returns the named file of the guides or of the front end. A server that does not bundle its sources reads the
+// front end's file again on every call.
 func (a *Server) lookup(name string) (*httpio.Asset, error) {
 	if strings.HasPrefix(name, guides.Prefix) {
 		return lookupBuilt(a.guides, name)
@@ -222,6 +235,7 @@ func (a *Server) serveFile(w http.ResponseWriter, r *http.Request, name string) 
 		httpio.WriteErrorStatus(w, http.StatusNotFound, api.NotFound, "the file could not be read")
 		return
 	}
+
 	if a.sources == nil && strings.HasPrefix(name, bundle.HashedPrefix) {
 		w.Header().Set("Cache-Control", httpio.CacheForever)
 	}
@@ -244,11 +258,13 @@ func setDocumentHeaders(w http.ResponseWriter, r *http.Request, framable bool) {
 	// List the WebSocket URLs explicitly, because older browsers do not match them against 'self'.
 	// guard.Hosts.CheckOrigin has already validated r.Host.
 	sockets := "ws://" + r.Host + " wss://" + r.Host
-	policy := "default-src 'none'; script-src 'self' " + bundle.HashSource([]byte(TrailingSlashScript)) + "; style-src 'self'; connect-src 'self' " + sockets +
-		"; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'"
+	scriptHash := bundle.HashSource([]byte(TrailingSlashScript))
+	policy := fmt.Sprintf("default-src 'none'; script-src 'self' %s; style-src 'self'; connect-src 'self' %s; "+
+		"img-src 'self' data: blob:; base-uri 'none'; form-action 'none'", scriptHash, sockets)
 	if !framable { // a framable page omits the directive, because "*" does not match file: URLs
 		policy += "; frame-ancestors 'none'"
 	}
+
 	h := w.Header()
 	h.Set("Content-Security-Policy", policy)
 	h.Set("Referrer-Policy", "no-referrer")
