@@ -21,7 +21,7 @@ func ParseCredentials(token string) Credentials {
 		return Credentials{Key: token}
 	}
 	memberKey, key, _ := strings.Cut(rest, ".")
-	return Credentials{code, memberKey, key}
+	return Credentials{Class: code, MemberKey: memberKey, Key: key}
 }
 
 // RequestCredentials returns the credentials in the Authorization header of r.

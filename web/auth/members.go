@@ -35,7 +35,8 @@ func NewMembers(classes *class.Registry) *Members {
 // reveal whether the class exists until it returns.
 func (m *Members) WaitForLookup(ctx context.Context) error {
 	if m.lookupRate.Wait(ctx, guard.Owner(ctx), 1) != nil {
-		return api.Errorf(api.RateLimited, "too many class codes have been tried from your IP address: try again in a moment")
+		return api.Errorf(api.RateLimited,
+			"too many class codes have been tried from your IP address: try again in a moment")
 	}
 	return nil
 }
@@ -68,15 +69,19 @@ func (m *Members) WithMember(ctx context.Context, c Credentials) (context.Contex
 	if c.Class == "" {
 		return ctx, nil
 	}
+
 	var member fairshare.Owner
 	err := m.WithClassByKey(ctx, c.Class, func(joined *class.Class) error {
-		var ok bool
-		if member, ok = joined.MemberOwner(c.MemberKey); !ok {
+		var isMember bool
+		member, isMember = joined.MemberOwner(c.MemberKey)
+		if !isMember {
 			return api.Errorf(api.Forbidden, "invalid class key: you may have been removed, so join the class again")
 		}
 		return nil
 	})
-	return context.WithValue(guard.WithOwner(ctx, member), memberKeyContextKey{}, c.MemberKey), err
+
+	owned := guard.WithOwner(ctx, member)
+	return context.WithValue(owned, memberKeyContextKey{}, c.MemberKey), err
 }
 
 type memberKeyContextKey struct{}
@@ -98,6 +103,7 @@ func (m *Members) Identify(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
+
 		ctx, err := m.WithMember(r.Context(), c)
 		if err != nil {
 			httpio.WriteError(w, err)
