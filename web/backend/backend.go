@@ -158,6 +158,7 @@ func CloseReasonFor(err error) api.CloseReason {
 	return api.CloseReason{Code: closeCodeFor(err), Message: err.Error()}
 }
 
+// closeCodeFor returns the WebSocket close code for err. It treats any error that it does not know as temporary.
 func closeCodeFor(err error) int {
 	switch {
 	case errors.Is(err, api.ErrRolledBack):
