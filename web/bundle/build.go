@@ -25,18 +25,16 @@ func Build(from fs.FS) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var documents []*htmlDocument
 	for _, name := range names {
-		text, err := fs.ReadFile(from, name)
-		if err != nil {
-			return nil, err
-		}
-		d, err := parseDocument(name, text)
+		d, err := readDocument(from, name)
 		if err != nil {
 			return nil, err
 		}
 		documents = append(documents, d)
 	}
+
 	// Bundle each document separately, because esbuild would split code shared between documents
 	// into many small chunks.
 	bundles := make([]*bundle, len(documents))
@@ -50,6 +48,7 @@ func Build(from fs.FS) (map[string][]byte, error) {
 	if err := group.Wait(); err != nil {
 		return nil, err
 	}
+
 	files := map[string][]byte{}
 	for i, d := range documents {
 		maps.Copy(files, bundles[i].files) // names contain a content hash, so duplicates are identical

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -54,21 +55,32 @@ func (p *documentPart) outputName(d *htmlDocument) string {
 	return strings.TrimSuffix(name, path.Ext(name))
 }
 
+// readDocument reads the named HTML file and splits it into parts.
+func readDocument(from fs.FS, name string) (*htmlDocument, error) {
+	text, err := fs.ReadFile(from, name)
+	if err != nil {
+		return nil, err
+	}
+	return parseDocument(name, text)
+}
+
 // parseDocument splits an HTML file into parts.
 func parseDocument(name string, text []byte) (*htmlDocument, error) {
 	d := &htmlDocument{name: name}
 	tokens := html.NewTokenizer(bytes.NewReader(text))
 	for {
 		kind := tokens.Next()
-		raw := bytes.Clone(tokens.Raw())
+		raw := bytes.Clone(tokens.Raw()) // Both Token and Next may overwrite the tokenizer's buffer.
 		if kind == html.ErrorToken {
 			if err := tokens.Err(); !errors.Is(err, io.EOF) {
 				return nil, fmt.Errorf("%s: %w", name, err)
 			}
 			return d, nil
 		}
+
 		if kind == html.StartTagToken {
-			if tag := tokens.Token(); d.addSourceTag(tag) {
+			wasAdded := d.addSourceTag(tokens.Token())
+			if wasAdded {
 				continue
 			}
 		}
@@ -79,23 +91,31 @@ func parseDocument(name string, text []byte) (*htmlDocument, error) {
 // addSourceTag appends tag to the document if it references a source file, and reports whether it
 // does.
 func (d *htmlDocument) addSourceTag(tag html.Token) bool {
+	src := attributeValue(tag, "src")
+	href := attributeValue(tag, "href")
+	rel := attributeValue(tag, "rel")
+
 	switch {
-	case tag.Data == "script" && attributeValue(tag, "type") == "module" && attributeValue(tag, "src") != "":
-		d.parts = append(d.parts, documentPart{tag: tag, sources: []string{attributeValue(tag, "src")}})
-	case tag.Data == "link" && attributeValue(tag, "rel") == "stylesheet" && attributeValue(tag, "href") != "":
-		source := attributeValue(tag, "href")
-		if i := d.trailingStyleSheet(); i >= 0 && canMerge(d.parts[i].tag, tag) {
-			d.parts = d.parts[:i+1] // drop the white space between the two tags
-			d.parts[i].sources = append(d.parts[i].sources, source)
-			return true
-		}
-		d.parts = append(d.parts, documentPart{tag: tag, sources: []string{source}})
-	case tag.Data == "link" && attributeValue(tag, "rel") == "icon":
-		d.parts = append(d.parts, documentPart{tag: tag, sources: []string{attributeValue(tag, "href")}})
+	case tag.Data == "script" && attributeValue(tag, "type") == "module" && src != "":
+		d.parts = append(d.parts, documentPart{tag: tag, sources: []string{src}})
+	case tag.Data == "link" && rel == "stylesheet" && href != "":
+		d.addStyleSheet(tag, href)
+	case tag.Data == "link" && rel == "icon":
+		d.parts = append(d.parts, documentPart{tag: tag, sources: []string{href}})
 	default:
 		return false
 	}
 	return true
+}
+
+// addStyleSheet appends a link to the style sheet source, or merges it into a compatible link just before it.
+func (d *htmlDocument) addStyleSheet(tag html.Token, source string) {
+	if i := d.trailingStyleSheet(); i >= 0 && canMerge(d.parts[i].tag, tag) {
+		d.parts = d.parts[:i+1] // drop the white space between the two tags
+		d.parts[i].sources = append(d.parts[i].sources, source)
+		return
+	}
+	d.parts = append(d.parts, documentPart{tag: tag, sources: []string{source}})
 }
 
 // trailingStyleSheet returns the index of the last part if that part links to style sheets, and
@@ -129,22 +149,28 @@ func (d *htmlDocument) rewrite(b *bundle) []byte {
 			to.Write(p.text)
 			continue
 		}
+
 		file := b.entries[i]
 		for _, chunk := range b.chunks[file] {
 			fmt.Fprintf(&to, `<link rel="modulepreload" href="%s">`+"\n", chunk)
 		}
-		tag := p.tag
-		tag.Attr = slices.Clone(tag.Attr)
-		for i, a := range tag.Attr {
-			if a.Key == "src" || a.Key == "href" {
-				tag.Attr[i].Val = file
-			}
-		}
-		to.WriteString(tag.String())
+		to.WriteString(withURL(p.tag, file).String())
 	}
 	return to.Bytes()
 }
 
+// withURL returns a copy of tag whose src or href attribute is url.
+func withURL(tag html.Token, url string) html.Token {
+	tag.Attr = slices.Clone(tag.Attr)
+	for i, attr := range tag.Attr {
+		if attr.Key == "src" || attr.Key == "href" {
+			tag.Attr[i].Val = url
+		}
+	}
+	return tag
+}
+
+// attributeValue returns the value of an attribute of tag, or "" if tag does not have it.
 func attributeValue(tag html.Token, key string) string {
 	for _, a := range tag.Attr {
 		if a.Key == key {

@@ -19,11 +19,12 @@ func Inline(from fs.FS, module, sheet string) (script, style string, err error) 
 	if err := buildError(module, append(result.Errors, result.Warnings...)); err != nil {
 		return "", "", err
 	}
+
 	texts := map[string]string{}
 	for _, file := range result.OutputFiles {
 		texts[filepath.Ext(file.Path)] += string(file.Contents)
 	}
-	if len(result.OutputFiles) != 2 {
+	if len(result.OutputFiles) != 2 { // There must be only the script and the style sheet.
 		return "", "", fmt.Errorf("cannot inline %s and %s because they reference other files", module, sheet)
 	}
 	return texts[".js"], texts[".css"], nil

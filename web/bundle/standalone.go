@@ -1,7 +1,6 @@
 package bundle
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"encoding/base64"
 	"fmt"
@@ -19,6 +18,7 @@ func Script(from fs.FS, module string) ([]byte, error) {
 }
 
 // bundleOneFile bundles an entry point and its imports, including dynamic ones, into one file.
+// sheets holds generated style sheets by path, and may be nil.
 func bundleOneFile(from fs.FS, sheets map[string]string, entry string, format api.Format) ([]byte, error) {
 	result := api.Build(withCommonOptions(from, sheets, api.BuildOptions{EntryPoints: []string{entry}, Format: format}))
 	if err := buildError(entry, slices.Concat(result.Errors, result.Warnings)); err != nil {
@@ -42,45 +42,75 @@ type InlinedDocument struct {
 // it. Lazily loaded modules still run only when they are imported, but their style sheets are
 // enabled from the start. Errors include the source position.
 func InlineDocument(from fs.FS, name string) (InlinedDocument, error) {
-	text, err := fs.ReadFile(from, name)
+	d, err := readDocument(from, name)
 	if err != nil {
 		return InlinedDocument{}, err
 	}
-	d, err := parseDocument(name, text)
-	if err != nil {
-		return InlinedDocument{}, err
-	}
+
 	var result InlinedDocument
-	var out bytes.Buffer
-	for _, p := range d.parts {
-		tag := p.tag
-		tag.Attr = slices.DeleteFunc(slices.Clone(tag.Attr), func(a html.Attribute) bool {
-			return slices.Contains([]string{"src", "href", "rel", "disabled"}, a.Key)
-		})
-		var content []byte
+	for _, part := range d.parts {
 		switch {
-		case p.sources == nil:
-			out.Write(p.text)
-		case p.isStyleSheet():
-			entry := virtualRoot + name + ".css"
-			content, err = bundleOneFile(from, map[string]string{entry: p.importRules()}, entry, api.FormatDefault)
-			tag.Data = "style"
-			fmt.Fprintf(&out, "%s%s</style>", tag, content)
-			result.StyleHashes = append(result.StyleHashes, HashSource(content))
-		case tag.Data == "script":
-			content, err = bundleOneFile(from, nil, virtualRoot+p.sources[0], api.FormatESModule)
-			fmt.Fprintf(&out, "%s%s</script>", tag, content)
-			result.ScriptHashes = append(result.ScriptHashes, HashSource(content))
+		case part.sources == nil:
+			result.HTML = append(result.HTML, part.text...)
+		case part.isStyleSheet():
+			err = result.appendStyle(from, name, part)
+		case part.tag.Data == "script":
+			err = result.appendScript(from, part)
 		default:
-			content, err = fs.ReadFile(from, p.sources[0])
-			fmt.Fprintf(&out, `<link rel="icon" href="data:image/svg+xml;base64,%s">`, base64.StdEncoding.EncodeToString(content))
+			err = result.appendIcon(from, part)
 		}
 		if err != nil {
 			return InlinedDocument{}, err
 		}
 	}
-	result.HTML = out.Bytes()
 	return result, nil
+}
+
+// appendStyle bundles the style sheets that part links to, and appends them as one style element.
+func (d *InlinedDocument) appendStyle(from fs.FS, documentName string, part documentPart) error {
+	entry := virtualRoot + documentName + ".css"
+	content, err := bundleOneFile(from, map[string]string{entry: part.importRules()}, entry, api.FormatDefault)
+	if err != nil {
+		return err
+	}
+
+	tag := withoutLinkAttributes(part.tag)
+	tag.Data = "style"
+	d.HTML = fmt.Appendf(d.HTML, "%s%s</style>", tag, content)
+	d.StyleHashes = append(d.StyleHashes, HashSource(content))
+	return nil
+}
+
+// appendScript bundles the module that part references, and appends it as an inline script.
+func (d *InlinedDocument) appendScript(from fs.FS, part documentPart) error {
+	content, err := bundleOneFile(from, nil, virtualRoot+part.sources[0], api.FormatESModule)
+	if err != nil {
+		return err
+	}
+
+	d.HTML = fmt.Appendf(d.HTML, "%s%s</script>", withoutLinkAttributes(part.tag), content)
+	d.ScriptHashes = append(d.ScriptHashes, HashSource(content))
+	return nil
+}
+
+// appendIcon appends a link whose data URL holds the SVG icon that part references.
+func (d *InlinedDocument) appendIcon(from fs.FS, part documentPart) error {
+	content, err := fs.ReadFile(from, part.sources[0])
+	if err != nil {
+		return err
+	}
+
+	encoded := base64.StdEncoding.EncodeToString(content)
+	d.HTML = fmt.Appendf(d.HTML, `<link rel="icon" href="data:image/svg+xml;base64,%s">`, encoded)
+	return nil
+}
+
+// withoutLinkAttributes returns a copy of tag without the attributes that apply only to an external file.
+func withoutLinkAttributes(tag html.Token) html.Token {
+	tag.Attr = slices.DeleteFunc(slices.Clone(tag.Attr), func(a html.Attribute) bool {
+		return slices.Contains([]string{"src", "href", "rel", "disabled"}, a.Key)
+	})
+	return tag
 }
 
 // HashSource returns the quoted Content Security Policy source that allows an inline script or
