@@ -70,13 +70,18 @@ func (a *API) AddRoutes(r chi.Router) {
 	r.Post("/classes/{code}/students", a.joinClass)
 	r.With(a.Guard.AllowLargeBody).Post("/classes/{code}/roster", a.importRoster)
 	r.Get("/classes/{code}/live", a.connect)
+
+	const csvType = "text/csv; charset=utf-8"
 	downloads := r.With(a.Guard.ReserveResponseBody)
 	downloads.Get("/classes/{code}/gradebook", a.serveGradebook("application/json", (*class.Gradebook).WriteJSON))
-	downloads.Get("/classes/{code}/gradebook.csv", a.serveGradebook("text/csv; charset=utf-8", (*class.Gradebook).WriteCSV))
-	downloads.Get("/classes/{code}/gradebook-details.csv", a.serveGradebook("text/csv; charset=utf-8", (*class.Gradebook).WriteDetailedCSV))
+	downloads.Get("/classes/{code}/gradebook.csv", a.serveGradebook(csvType, (*class.Gradebook).WriteCSV))
+	downloads.Get("/classes/{code}/gradebook-details.csv",
+		a.serveGradebook(csvType, (*class.Gradebook).WriteDetailedCSV))
+
 	downloads.Get("/classes/{code}/lessons", a.serveLessons(listLessons))
 	downloads.Get("/classes/{code}/lessons/{lesson}", a.serveLessons(a.getLesson))
 	r.With(a.Guard.AllowLargeBody).Post("/classes/{code}/lessons", a.serveLessons(a.assignLesson))
+
 	operator := r.With(a.RequireOperator)
 	operator.Get("/operator/classes", a.listClasses)
 	operator.Delete("/operator/classes/{code}", a.deleteClassAsOperator)
@@ -98,6 +103,7 @@ type classKeys struct {
 	Key   string `json:"key"`
 }
 
+// createClass creates a class if the client may do so, and responds with its code and the teacher's key.
 func (a *API) createClass(w http.ResponseWriter, r *http.Request) {
 	if err := a.checkMayCreateClass(r); err != nil {
 		httpio.WriteError(w, err)
@@ -108,6 +114,7 @@ func (a *API) createClass(w http.ResponseWriter, r *http.Request) {
 		httpio.WriteError(w, err)
 		return
 	}
+
 	keys, err := a.create(r.Context(), req)
 	if err != nil {
 		httpio.WriteError(w, err)
@@ -119,17 +126,25 @@ func (a *API) createClass(w http.ResponseWriter, r *http.Request) {
 // create creates the class that req describes, within the client's rate limit.
 func (a *API) create(ctx context.Context, req createClassRequest) (classKeys, error) {
 	if a.CreationRate.Wait(ctx, guard.Owner(ctx), 1) != nil {
-		return classKeys{}, api.Errorf(api.RateLimited, "too many classes are being created from your IP address: try again in a moment")
+		return classKeys{}, api.Errorf(api.RateLimited,
+			"too many classes are being created from your IP address: try again in a moment")
 	}
 	if req.Scenario != "" {
 		if _, err := a.LoadScenario(req.Scenario); err != nil {
 			return classKeys{}, err
 		}
 	}
-	code, key, err := a.Classes.Create(class.Header{Title: req.Title, JoinPolicy: req.JoinPolicy, Scenario: req.Scenario, RequireSchoolID: req.RequireSchoolID})
-	return classKeys{code, key}, err
+
+	code, key, err := a.Classes.Create(class.Header{
+		Title:           req.Title,
+		JoinPolicy:      req.JoinPolicy,
+		Scenario:        req.Scenario,
+		RequireSchoolID: req.RequireSchoolID,
+	})
+	return classKeys{Class: code, Key: key}, err
 }
 
+// getClassInfo responds with what any client who knows the code of a class may see.
 func (a *API) getClassInfo(w http.ResponseWriter, r *http.Request) {
 	var info class.PublicInfo
 	err := a.Members.WithClassByCode(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) error {
@@ -143,12 +158,14 @@ func (a *API) getClassInfo(w http.ResponseWriter, r *http.Request) {
 	httpio.WriteJSON(w, http.StatusOK, info)
 }
 
+// joinClass handles a student's request to join the class that the URL names.
 func (a *API) joinClass(w http.ResponseWriter, r *http.Request) {
 	var req class.Applicant
 	if err := httpio.ReadJSON(r, &req); err != nil {
 		httpio.WriteError(w, err)
 		return
 	}
+
 	var joined class.JoinResult
 	err := a.Members.WithClassByCode(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) (err error) {
 		joined, err = c.Join(guard.IPOwner(r.Context()), req)
@@ -161,8 +178,11 @@ func (a *API) joinClass(w http.ResponseWriter, r *http.Request) {
 	httpio.WriteJSON(w, http.StatusCreated, joined)
 }
 
+// deleteClass deletes the class that the URL names, if the request has the teacher's key.
 func (a *API) deleteClass(w http.ResponseWriter, r *http.Request) {
-	err := a.Members.WithClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) error { return c.Delete(auth.RequestCredentials(r).Key) })
+	err := a.Members.WithClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) error {
+		return c.Delete(auth.RequestCredentials(r).Key)
+	})
 	if err != nil {
 		httpio.WriteError(w, err)
 		return
@@ -172,19 +192,25 @@ func (a *API) deleteClass(w http.ResponseWriter, r *http.Request) {
 
 // connect upgrades the request to a WebSocket connection to a class.
 func (a *API) connect(w http.ResponseWriter, r *http.Request) {
-	code, client := class.NormalizeCode(chi.URLParam(r, "code")), context.WithoutCancel(r.Context())
-	a.Sockets.Upgrade(w, r, "class", true, func(c *socket.Conn) {
+	code := class.NormalizeCode(chi.URLParam(r, "code"))
+	client := context.WithoutCancel(r.Context()) // The connection outlives this handler.
+
+	const mayBeMember = true
+	a.Sockets.Upgrade(w, r, "class", mayBeMember, func(c *socket.Conn) {
 		c.Serve(func(ctx context.Context, key string, _ map[int]int) (socket.Participant, []byte, error) {
-			m, welcome, err := a.Classes.Connect(c.Owner(), code, key)
+			member, welcome, err := a.Classes.Connect(c.Owner(), code, key)
 			if err != nil {
-				return nil, nil, cmp.Or(a.Members.WaitForLookup(client), err)
+				// A failure counts as a guess. A client over the limit must not learn whether the class exists.
+				limitErr := a.Members.WaitForLookup(client)
+				return nil, nil, cmp.Or(limitErr, err)
 			}
-			if err := c.ChargeTo(m.Owner()); err != nil {
-				m.Leave()
+			if err := c.ChargeTo(member.Owner()); err != nil {
+				member.Leave()
 				return nil, nil, err
 			}
+
 			grade := func(attempt backend.Attempt) (backend.Grade, error) { return a.Grade(ctx, c.Owner(), attempt) }
-			return participant{m, grade}, welcome, nil
+			return participant{Member: member, grade: grade}, welcome, nil
 		})
 	})
 }

@@ -19,7 +19,7 @@ type participant struct {
 	grade func(backend.Attempt) (backend.Grade, error)
 }
 
-// Handle implements [socket.Participant].
+// Handle implements [socket.Participant]. It decodes and executes a request, and returns a done or rejected frame.
 func (p participant) Handle(text []byte) backend.Response {
 	e, err := httpio.DecodeEnvelope(text)
 	if err != nil {
@@ -29,11 +29,13 @@ func (p participant) Handle(text []byte) backend.Response {
 	if err != nil {
 		return e.Reject(err)
 	}
+
 	done, err := p.ExecuteRequest(context.Background(), req)
 	if err != nil {
 		return e.Reject(err)
 	}
-	done.ID, done.Verdict = e.RequestID(), verdict
+	done.ID = e.RequestID()
+	done.Verdict = verdict
 	return backend.Response{Frame: api.Encode(done)}
 }
 
@@ -94,8 +96,10 @@ func (p participant) decodeRequest(do string, text []byte) (req class.Request, v
 		return p.decodeSubmission(text)
 	}
 	if len(text) > maxStudentFrameBytes && !p.Owner().IsTeacher() {
-		return nil, nil, httpio.BadRequest("the request has %d bytes, but the limit for a student is %d", len(text), maxStudentFrameBytes)
+		return nil, nil, httpio.BadRequest("the request has %d bytes, but the limit for a student is %d",
+			len(text), maxStudentFrameBytes)
 	}
+
 	decode, known := classRequestDecoders[do]
 	if !known {
 		names := append(slices.Sorted(maps.Keys(classRequestDecoders)), "submit")
@@ -113,23 +117,41 @@ type submissionFrame struct {
 	Challenge string  `json:"challenge"`
 }
 
+// decodeSubmission decodes a "submit" frame and grades its run. It returns the request that records the result, and the
+// verdict for the student.
 func (p participant) decodeSubmission(text []byte) (class.Request, *class.Verdict, error) {
-	f, err := httpio.DecodeFrame[submissionFrame](text)
+	frame, err := httpio.DecodeFrame[submissionFrame](text)
 	if err != nil {
 		return nil, nil, err
 	}
-	if (f.Link == nil) == (f.Run == nil) {
+	if (frame.Link == nil) == (frame.Run == nil) {
 		return nil, nil, httpio.BadRequest("specify exactly one of link and run")
 	}
-	if err := p.ValidateRequest(class.RecordSubmission{Submission: class.Submission{Challenge: f.Challenge}}); err != nil {
+
+	// Grading replays the run, so first check that the class would accept a submission for this challenge.
+	ungraded := class.Submission{Challenge: frame.Challenge}
+	if err := p.ValidateRequest(class.RecordSubmission{Submission: ungraded}); err != nil {
 		return nil, nil, err
 	}
-	g, err := p.grade(backend.Attempt{Challenge: f.Challenge, Link: f.Link, Run: f.Run})
+	grade, err := p.grade(backend.Attempt{Challenge: frame.Challenge, Link: frame.Link, Run: frame.Run})
 	if err != nil {
 		return nil, nil, err
 	}
-	submission := class.Submission{Challenge: f.Challenge, Link: g.Link, Time: time.Now().UTC().Truncate(time.Second),
-		Solved: g.Solved, Stars: g.Stars, Actions: g.Actions, Explanation: g.Explanation}
-	verdict := &class.Verdict{Solved: g.Solved, Stars: g.Stars, Actions: g.Actions, Explanation: g.Explanation}
+
+	submission := class.Submission{
+		Challenge:   frame.Challenge,
+		Link:        grade.Link,
+		Time:        time.Now().UTC().Truncate(time.Second),
+		Solved:      grade.Solved,
+		Stars:       grade.Stars,
+		Actions:     grade.Actions,
+		Explanation: grade.Explanation,
+	}
+	verdict := &class.Verdict{
+		Solved:      grade.Solved,
+		Stars:       grade.Stars,
+		Actions:     grade.Actions,
+		Explanation: grade.Explanation,
+	}
 	return class.RecordSubmission{Submission: submission}, verdict, nil
 }

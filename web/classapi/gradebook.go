@@ -41,14 +41,19 @@ func (a *API) serveGradebook(contentType string, write func(*class.Gradebook, io
 
 // loadGradebook returns the gradebook that r asks for, within the member's rate limit.
 func (a *API) loadGradebook(r *http.Request) (gradebook *class.Gradebook, err error) {
+	// The ID 0 selects every row that the key may see.
 	studentID, err := strconv.Atoi(cmp.Or(r.URL.Query().Get("studentId"), "0"))
 	if err != nil {
 		return nil, httpio.BadRequest("studentId must be an integer")
 	}
+
 	key := auth.RequestCredentials(r).Key
 	err = a.Members.WithClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) (err error) {
-		if member, isMember := c.MemberOwner(key); isMember && a.gradebookRate.Wait(r.Context(), member, 1) != nil {
-			return api.Errorf(api.RateLimited, "you are downloading the gradebook too often: try again in a moment")
+		// Gradebook itself rejects a key that is not a member's.
+		if member, isMember := c.MemberOwner(key); isMember {
+			if err := a.gradebookRate.Wait(r.Context(), member, 1); err != nil {
+				return api.Errorf(api.RateLimited, "you are downloading the gradebook too often: try again in a moment")
+			}
 		}
 		gradebook, err = c.Gradebook(key, studentID)
 		return err

@@ -35,24 +35,35 @@ type lessonHandler func(r *http.Request, c *class.Class, teacher fairshare.Owner
 func (a *API) serveLessons(handle lessonHandler) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var body any
-		err := a.Members.WithClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) (err error) {
-			member, isMember := c.MemberOwner(auth.RequestCredentials(r).Key)
-			if !isMember || !member.IsTeacher() {
-				return api.Errorf(api.Forbidden, "only the teacher can manage the class's lessons: open your teacher link in this browser")
+		err := a.Members.WithClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) error {
+			teacher, err := a.admitLessonRequest(r, c)
+			if err != nil {
+				return err
 			}
-			if a.lessonRate.Wait(r.Context(), member, 1) != nil {
-				return api.Errorf(api.RateLimited, "you are sending too many requests for lessons: try again in a moment")
-			}
-			body, err = handle(r, c, member)
+			body, err = handle(r, c, teacher)
 			return err
 		})
 		if err != nil {
 			httpio.WriteError(w, err)
 			return
 		}
+
 		w.Header().Set("Cache-Control", "no-store")
 		httpio.WriteJSON(w, http.StatusOK, body)
 	}
+}
+
+// admitLessonRequest checks that r has the key of the teacher of c, and waits for that teacher's rate limit.
+func (a *API) admitLessonRequest(r *http.Request, c *class.Class) (teacher fairshare.Owner, err error) {
+	member, isMember := c.MemberOwner(auth.RequestCredentials(r).Key)
+	if !isMember || !member.IsTeacher() {
+		return "", api.Errorf(api.Forbidden,
+			"only the teacher can manage the class's lessons: open your teacher link in this browser")
+	}
+	if err := a.lessonRate.Wait(r.Context(), member, 1); err != nil {
+		return "", api.Errorf(api.RateLimited, "you are sending too many requests for lessons: try again in a moment")
+	}
+	return member, nil
 }
 
 func listLessons(_ *http.Request, c *class.Class, _ fairshare.Owner) (any, error) {
@@ -64,6 +75,7 @@ func (a *API) getLesson(r *http.Request, _ *class.Class, teacher fairshare.Owner
 	return lessonSource{source}, err
 }
 
+// assignLesson is a [lessonHandler] that checks the uploaded lesson, assigns it to c, and returns its name.
 func (a *API) assignLesson(r *http.Request, c *class.Class, teacher fairshare.Owner) (any, error) {
 	var upload class.LessonUpload
 	if err := httpio.ReadJSON(r, &upload); err != nil {

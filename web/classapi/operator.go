@@ -30,7 +30,8 @@ func (a *API) checkMayCreateClass(r *http.Request) error {
 	case a.OperatorSecret != "":
 		return a.checkCredential(r, a.OperatorSecret)
 	case !a.TrustOwnMachine:
-		return api.Errorf(api.Forbidden, "classes are turned off on this server until its operator sets %s", OperatorSecretVariable)
+		return api.Errorf(api.Forbidden,
+			"classes are turned off on this server until its operator sets %s", OperatorSecretVariable)
 	case !a.Hosts.IsFromOwnMachine(r):
 		return api.Errorf(api.Forbidden, "a class can be created only on the computer that runs this server, "+
 			`at the address that the server printed, unless its operator runs "raftplay serve" with %s set`,
@@ -44,18 +45,27 @@ func (a *API) checkMayCreateClass(r *http.Request) error {
 func (a *API) checkCredential(r *http.Request, accepted ...string) error {
 	token := httpio.BearerToken(r)
 	if token == "" {
-		return api.Errorf(api.Forbidden, "this request needs the operator's secret; ask the person who runs this server for it")
+		return api.Errorf(api.Forbidden,
+			"this request needs the operator's secret; ask the person who runs this server for it")
 	}
+
 	matches := func(credential string) bool {
-		got, want := sha256.Sum256([]byte(token)), sha256.Sum256([]byte(credential)) // Comparing hashes also hides the credential's length.
+		// Comparing hashes also hides the credential's length.
+		got := sha256.Sum256([]byte(token))
+		want := sha256.Sum256([]byte(credential))
 		return subtle.ConstantTimeCompare(got[:], want[:]) == 1
 	}
-	isCorrect, err := a.secretGuessRate.Attempt(guard.IPOwner(r.Context()), func() bool { return slices.ContainsFunc(accepted, matches) })
+	isCorrect, err := a.secretGuessRate.Attempt(guard.IPOwner(r.Context()), func() bool {
+		return slices.ContainsFunc(accepted, matches)
+	})
+
 	switch {
 	case err != nil:
-		return api.Errorf(api.RateLimited, "too many wrong secrets have been tried from your IP address: try again in a moment")
+		return api.Errorf(api.RateLimited,
+			"too many wrong secrets have been tried from your IP address: try again in a moment")
 	case !isCorrect:
-		return api.Errorf(api.Forbidden, "the operator's secret is wrong; check it for typos, or ask the person who runs this server")
+		return api.Errorf(api.Forbidden,
+			"the operator's secret is wrong; check it for typos, or ask the person who runs this server")
 	}
 	return nil
 }
@@ -76,13 +86,17 @@ func (a *API) RequireOperator(next http.Handler) http.Handler {
 func (a *API) checkIsOperator(r *http.Request) error {
 	switch {
 	case !a.Hosts.IsFromOwnMachine(r):
-		return api.Errorf(api.Forbidden, "the server can be managed only from its own machine or container, and not through a proxy")
-	case r.Header.Get("Origin") != "": // An allowed origin is not enough, because an old --host address may now belong to another machine.
+		return api.Errorf(api.Forbidden,
+			"the server can be managed only from its own machine or container, and not through a proxy")
+	case r.Header.Get("Origin") != "":
+		// An allowed origin is not enough, because an old --host address may now belong to another machine.
 		return api.Errorf(api.Forbidden, `web pages cannot manage the server; run "raftplay classes"`)
 	case a.OperatorSecret == "" && a.OperatorToken == "":
-		return api.Errorf(api.Forbidden, "this server cannot be managed, because it was started with neither --data nor %s", OperatorSecretVariable)
+		return api.Errorf(api.Forbidden,
+			"this server cannot be managed, because it was started with neither --data nor %s", OperatorSecretVariable)
 	case httpio.BearerToken(r) == "":
-		return api.Errorf(api.Forbidden, "this request needs the operator's secret, or the token in the server's data directory")
+		return api.Errorf(api.Forbidden,
+			"this request needs the operator's secret, or the token in the server's data directory")
 	}
 	return a.checkCredential(r, a.OperatorSecret, a.OperatorToken)
 }
@@ -101,6 +115,7 @@ type teacherLink struct {
 	Link string `json:"link"`
 }
 
+// replaceTeacherLink gives the teacher of a class a new key, and responds with the link that holds it.
 func (a *API) replaceTeacherLink(w http.ResponseWriter, r *http.Request) {
 	code := class.NormalizeCode(chi.URLParam(r, "code"))
 	key, err := a.Classes.ReplaceTeacherKey(guard.Owner(r.Context()), code)
@@ -108,6 +123,7 @@ func (a *API) replaceTeacherLink(w http.ResponseWriter, r *http.Request) {
 		httpio.WriteError(w, err)
 		return
 	}
+
 	a.Log.Info("the operator replaced a teacher link")
 	httpio.WriteJSON(w, http.StatusOK, teacherLink{a.SiteURL + "/#/class/" + code + "/" + key})
 }

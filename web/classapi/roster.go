@@ -19,11 +19,15 @@ func (a *API) importRoster(w http.ResponseWriter, r *http.Request) {
 		httpio.WriteError(w, err)
 		return
 	}
+
 	var changes class.RosterChanges
 	key := auth.RequestCredentials(r).Key
 	err := a.Members.WithClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) (err error) {
-		if member, isMember := c.MemberOwner(key); isMember && a.gradebookRate.Wait(r.Context(), member, rosterCost) != nil {
-			return api.Errorf(api.RateLimited, "you are importing rosters too often: try again in a moment")
+		// ImportRoster itself rejects every key but the teacher's.
+		if member, isMember := c.MemberOwner(key); isMember {
+			if err := a.gradebookRate.Wait(r.Context(), member, rosterCost); err != nil {
+				return api.Errorf(api.RateLimited, "you are importing rosters too often: try again in a moment")
+			}
 		}
 		changes, err = c.ImportRoster(key, req)
 		return err
