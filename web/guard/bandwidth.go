@@ -33,31 +33,45 @@ func (g *Guard) LimitRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if fields := countFields(r.Header); fields > maxHeaderFields {
 			closeAfterResponse(w)
-			writeError(w, http.StatusRequestHeaderFieldsTooLarge,
-				api.Errorf(api.Malformed, "the request has %d header fields, but the limit is %d", fields, maxHeaderFields))
+			writeError(w, http.StatusRequestHeaderFieldsTooLarge, api.Errorf(api.Malformed,
+				"the request has %d header fields, but the limit is %d", fields, maxHeaderFields))
 			return
 		}
-		client, cost := Owner(r.Context()), requestCostBytes
-		if g.Requests.Acquire(client, 1) != nil {
+
+		client := Owner(r.Context())
+		if err := g.Requests.Acquire(client, 1); err != nil {
 			closeAfterResponse(w)
-			writeError(w, http.StatusServiceUnavailable,
-				api.Errorf(api.LimitReached, "%s sending too many concurrent requests: wait for some to finish", client.Subject()))
+			writeError(w, http.StatusServiceUnavailable, api.Errorf(api.LimitReached,
+				"%s sending too many concurrent requests: wait for some to finish", client.Subject()))
 			return
 		}
 		defer g.Requests.Add(client, -1)
-		if r.Header.Get("Upgrade") != "" {
-			cost = upgradeCostBytes
-		}
-		if g.httpBandwidth.Wait(r.Context(), client, cost) == fairshare.ErrRateLimited {
-			w.Header().Set("Retry-After", "10")
-			writeError(w, http.StatusTooManyRequests, api.Errorf(api.RateLimited, "%s sending too many requests: try again in a moment", client.Subject()))
-			return
-		}
-		wait := func(bytes int) { _ = g.httpBandwidth.Wait(r.Context(), client, bytes) } // ignore a rate limiter timeout, so that a transfer in progress can finish
-		r.Body = rateLimitedBody{r.Body, wait}
-		delayRejection := func() { _ = g.retryRate.Wait(r.Context(), client, 1) } // ignore the error, because the call is made only to delay the response
-		next.ServeHTTP(rateLimitedWriter{w, wait, delayRejection}, r)
+
+		g.serveThrottled(w, r, client, next)
 	})
+}
+
+// serveThrottled charges the fixed cost of r to the bandwidth of client, and responds with status 429 if that would
+// take too long. Otherwise it calls next, whose reads and writes are charged too.
+func (g *Guard) serveThrottled(w http.ResponseWriter, r *http.Request, client fairshare.Owner, next http.Handler) {
+	cost := requestCostBytes
+	if r.Header.Get("Upgrade") != "" {
+		cost = upgradeCostBytes
+	}
+	if err := g.httpBandwidth.Wait(r.Context(), client, cost); err == fairshare.ErrRateLimited {
+		w.Header().Set("Retry-After", "10")
+		writeError(w, http.StatusTooManyRequests,
+			api.Errorf(api.RateLimited, "%s sending too many requests: try again in a moment", client.Subject()))
+		return
+	}
+
+	// Ignore a rate limiter timeout, so that a transfer in progress can finish.
+	wait := func(bytes int) { _ = g.httpBandwidth.Wait(r.Context(), client, bytes) }
+	// Ignore the error, because the call is made only to delay the response.
+	delayRejection := func() { _ = g.retryRate.Wait(r.Context(), client, 1) }
+
+	r.Body = rateLimitedBody{ReadCloser: r.Body, wait: wait}
+	next.ServeHTTP(rateLimitedWriter{ResponseWriter: w, wait: wait, delayRejection: delayRejection}, r)
 }
 
 // rateLimitedBody is a request body whose reads count toward the client's bandwidth limit.
@@ -117,7 +131,8 @@ type throttledConn struct {
 // read.
 func (c throttledConn) Read(b []byte) (int, error) {
 	n, err := c.TCPConn.Read(b)
-	_ = c.limiter.WaitN(context.Background(), min(n, readBytesBurst)) // cannot fail, because the count never exceeds the burst
+	// WaitN cannot fail, because the count never exceeds the burst.
+	_ = c.limiter.WaitN(context.Background(), min(n, readBytesBurst))
 	c.wait(inboundByteCost * n)
 	return n, err
 }
@@ -127,7 +142,8 @@ func (c throttledConn) Read(b []byte) (int, error) {
 // the owner that client returns, which may change after the handshake.
 func (g *Guard) ThrottleWebSocket(w http.ResponseWriter, client func() fairshare.Owner) http.ResponseWriter {
 	return throttlingHijacker{w, func(bytes int) {
-		_ = g.FrameBandwidth.Wait(context.Background(), client(), bytes) // ignore a rate limiter timeout, because the bytes have already been read
+		// Ignore a rate limiter timeout, because the bytes have already been read.
+		_ = g.FrameBandwidth.Wait(context.Background(), client(), bytes)
 	}}
 }
 
@@ -140,11 +156,13 @@ type throttlingHijacker struct {
 // Hijack takes over the connection, releases it from admission control and limits its read rate.
 func (w throttlingHijacker) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	conn, buffered, err := http.NewResponseController(w.ResponseWriter).Hijack()
+
+	// After an error, conn is nil and matches neither type.
 	if tracked, ok := conn.(*trackedConn); ok {
 		conn = tracked.release()
 	}
 	if tcp, ok := conn.(*net.TCPConn); ok {
-		conn = throttledConn{tcp, rate.NewLimiter(readBytesPerSecond, readBytesBurst), w.wait}
+		conn = throttledConn{TCPConn: tcp, limiter: rate.NewLimiter(readBytesPerSecond, readBytesBurst), wait: w.wait}
 	}
 	return conn, buffered, err
 }

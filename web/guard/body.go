@@ -29,10 +29,15 @@ type bodyContextKey struct{}
 func (g *Guard) LimitBody(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body := &limitedBody{
-			ReadCloser: r.Body, response: w, quota: g.Bodies, owner: Owner(r.Context()),
-			length: r.ContentLength, limit: min(DefaultBodyBytes, g.maxBodyBytes),
+			ReadCloser: r.Body,
+			response:   w,
+			quota:      g.Bodies,
+			owner:      Owner(r.Context()),
+			length:     r.ContentLength,
+			limit:      min(DefaultBodyBytes, g.maxBodyBytes),
 		}
 		defer func() { g.Bodies.Add(body.owner, -body.reservedBytes) }()
+
 		r = r.WithContext(context.WithValue(r.Context(), bodyContextKey{}, body))
 		r.Body = body
 		next.ServeHTTP(w, r)
@@ -75,22 +80,26 @@ func (b *limitedBody) admit() error {
 	if size > b.limit {
 		return &http.MaxBytesError{Limit: b.limit}
 	}
-	if size < 0 {
+	if size < 0 { // The length is unknown.
 		size = b.limit
 	}
+
 	if size <= DefaultBodyBytes {
-		b.quota.Add(b.owner, size)
-	} else if b.quota.Acquire(b.owner, size) != nil {
+		b.quota.Add(b.owner, size) // A small body is accepted even if the quota is exhausted.
+	} else if err := b.quota.Acquire(b.owner, size); err != nil {
 		closeAfterResponse(b.response)
 		return transferQuotaError(b.owner)
 	}
-	b.isAdmitted, b.reservedBytes = true, size
+
+	b.isAdmitted = true
+	b.reservedBytes = size
 	b.ReadCloser = http.MaxBytesReader(b.response, b.ReadCloser, b.limit)
 	return nil
 }
 
 func transferQuotaError(owner fairshare.Owner) error {
-	return api.Errorf(api.LimitReached, "%s share of memory for large transfers: let them finish or try again in a minute", owner.UsingFull())
+	return api.Errorf(api.LimitReached,
+		"%s share of memory for large transfers: let them finish or try again in a minute", owner.UsingFull())
 }
 
 // ReserveResponseBody is middleware that charges the Content-Length of the response to the request's
@@ -114,12 +123,16 @@ type reservingWriter struct {
 	isRejected    bool
 }
 
+// WriteHeader reserves memory for the declared Content-Length. If the quota is exhausted, it sends status 503 instead
+// of status.
 func (w *reservingWriter) WriteHeader(status int) {
 	if w.wroteHeader {
 		return
 	}
 	w.wroteHeader = true
-	size, _ := strconv.ParseInt(w.Header().Get("Content-Length"), 10, 64) // A stream has no length, and is not held in memory.
+
+	// A stream has no length, and is not held in memory.
+	size, _ := strconv.ParseInt(w.Header().Get("Content-Length"), 10, 64)
 	if !w.guard.reserveResponse(w.ResponseWriter, w.owner, size) {
 		w.isRejected = true
 		return
@@ -142,13 +155,15 @@ func (w *reservingWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter
 // 503 and returns false.
 func (g *Guard) reserveResponse(w http.ResponseWriter, owner fairshare.Owner, size int64) bool {
 	if size <= SmallBodyBytes {
-		g.Bodies.Add(owner, size)
+		g.Bodies.Add(owner, size) // A small response is sent even if the quota is exhausted.
 		return true
 	}
-	if g.Bodies.Acquire(owner, size) == nil {
+	if err := g.Bodies.Acquire(owner, size); err == nil {
 		return true
 	}
-	for _, name := range []string{"Content-Length", "Content-Encoding", "Content-Disposition", "ETag"} { // They describe the rejected response.
+
+	// These headers describe the rejected response.
+	for _, name := range []string{"Content-Length", "Content-Encoding", "Content-Disposition", "ETag"} {
 		w.Header().Del(name)
 	}
 	closeAfterResponse(w)

@@ -20,29 +20,44 @@ type Hosts struct {
 // form NAME:PORT, NAME:* for any port, or NAME for ports 80 and 443.
 func NewHosts(addr net.Addr, extra []string) Hosts {
 	h := Hosts{exact: map[string]bool{}, anyPort: map[string]bool{}}
-	if at, err := netip.ParseAddrPort(addr.String()); err == nil {
-		_, port, _ := net.SplitHostPort(addr.String())
-		if ip := at.Addr(); ip.IsLoopback() || ip.IsUnspecified() {
-			for _, name := range []string{"localhost", "127.0.0.1", "::1"} {
-				h.add(name, port)
-			}
-		}
-		h.add(at.Addr().String(), port)
-	}
-	for _, name := range extra {
-		name = strings.ToLower(name)
-		switch host, port, err := net.SplitHostPort(name); {
-		case err != nil:
-			host = strings.Trim(name, "[]") // an IPv6 address may be given with or without brackets
-			h.add(host, "80")
-			h.add(host, "443")
-		case port == "*":
-			h.anyPort[host] = true
-		default:
-			h.add(host, port)
-		}
+	h.addListenAddress(addr)
+	for _, entry := range extra {
+		h.addEntry(strings.ToLower(entry))
 	}
 	return h
+}
+
+// addListenAddress allows addr, and the loopback names if they lead to it. It does nothing unless addr is an IP address
+// with a port.
+func (h Hosts) addListenAddress(addr net.Addr) {
+	parsed, err := netip.ParseAddrPort(addr.String())
+	if err != nil {
+		return
+	}
+	ip := parsed.Addr()
+	_, port, _ := net.SplitHostPort(addr.String()) // The address has just been validated.
+
+	if ip.IsLoopback() || ip.IsUnspecified() {
+		for _, name := range []string{"localhost", "127.0.0.1", "::1"} {
+			h.add(name, port)
+		}
+	}
+	h.add(ip.String(), port)
+}
+
+// addEntry allows a lowercase entry of the form NAME:PORT, NAME:* for any port, or NAME for ports 80 and 443.
+func (h Hosts) addEntry(entry string) {
+	host, port, err := net.SplitHostPort(entry)
+	switch {
+	case err != nil: // The entry has no port.
+		host = strings.Trim(entry, "[]") // an IPv6 address may be given with or without brackets
+		h.add(host, "80")
+		h.add(host, "443")
+	case port == "*":
+		h.anyPort[host] = true
+	default:
+		h.add(host, port)
+	}
 }
 
 // AllHosts returns an allowlist that contains every host. It is for a static site, which does not

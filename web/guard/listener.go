@@ -28,10 +28,11 @@ import (
 // These constants limit the HTTP connections of one client IP. WebSocket connections are not
 // counted.
 const (
-	maxConnsPerIP          = 1024
-	maxKeepAliveConnsPerIP = maxConnsPerIP / 2 // Connections beyond this number close after one response, so idle connections cannot fill all slots.
-	admissionsPerSecond    = 1000              // rate at which queued connections are admitted
-	admissionTimeout       = 30 * time.Second  // maximum time that a connection waits for a slot
+	maxConnsPerIP = 1024
+	// Connections beyond this number close after one response, so idle connections cannot fill all slots.
+	maxKeepAliveConnsPerIP = maxConnsPerIP / 2
+	admissionsPerSecond    = 1000             // rate at which queued connections are admitted
+	admissionTimeout       = 30 * time.Second // maximum time that a connection waits for a slot
 )
 
 // MaxHeaderBytes and ReadHeaderTimeout limit the size of a request's header and the time allowed to
@@ -130,16 +131,28 @@ func (l *admissionListener) acceptLoop() {
 // Behind a proxy, the client IP comes from that header. The proxy may later reuse the connection
 // for other clients, but it opened the connection because of this client's load.
 func (l *admissionListener) enqueue(c *trackedConn) {
-	switch {
-	case !l.behindProxy && !c.chargeTo(lastAddress(c.RemoteAddr().String())):
-		l.deferRejection(c)
-	case c.bufferHeader() != nil:
-		c.Close()
-	case l.behindProxy && !c.chargeTo(parseForwardedFor(c.header)):
-		l.deferRejection(c)
-	default:
-		l.queue.Enqueue(c.client, c)
+	// A direct client is known at once, so its connection counts even while it sends nothing.
+	if !l.behindProxy {
+		isWithinQuota := c.chargeTo(lastAddress(c.RemoteAddr().String()))
+		if !isWithinQuota {
+			l.deferRejection(c)
+			return
+		}
 	}
+
+	if err := c.bufferHeader(); err != nil {
+		c.Close()
+		return
+	}
+
+	if l.behindProxy {
+		isWithinQuota := c.chargeTo(parseForwardedFor(c.header))
+		if !isWithinQuota {
+			l.deferRejection(c)
+			return
+		}
+	}
+	l.queue.Enqueue(c.client, c)
 }
 
 // excessConn is a connection over its client's quota. Its rejection is delayed, because a client
@@ -161,14 +174,18 @@ func (l *admissionListener) deferRejection(c *trackedConn) {
 	if tcp, ok := c.Conn.(*net.TCPConn); ok {
 		_ = tcp.SetReadBuffer(1) // the kernel rounds this up to its minimum size
 	}
+
 	_ = c.SetReadDeadline(time.Now().Add(time.Millisecond)) // drain only the data that has already arrived
-	if _, err := io.CopyN(io.Discard, c, 2*SmallBodyBytes); err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
+	const maxDrainBytes = 2 * SmallBodyBytes
+	_, err := io.CopyN(io.Discard, c, maxDrainBytes)
+	if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
 		c.Close()
 		return
 	}
+
 	select {
-	case l.excess <- excessConn{c, time.Now().Add(MaxHTTPDelay)}:
-	default:
+	case l.excess <- excessConn{trackedConn: c, deadline: time.Now().Add(MaxHTTPDelay)}:
+	default: // The rejection queue is full.
 		c.Reject()
 	}
 }
@@ -176,9 +193,12 @@ func (l *admissionListener) deferRejection(c *trackedConn) {
 // reserveFile counts a new connection against the open file limit. If the limit is exceeded, it
 // rejects the oldest over-quota connection to free a file descriptor.
 func (l *admissionListener) reserveFile() {
-	if live, _ := l.webSocketQuota.Used(""); int(live+l.openConns.Add(1)) <= l.maxFiles {
+	webSockets, _ := l.webSocketQuota.Used("") // The first result is the total of all owners.
+	httpConns := l.openConns.Add(1)
+	if int(webSockets+httpConns) <= l.maxFiles {
 		return
 	}
+
 	select {
 	case oldest := <-l.excess:
 		oldest.Reject()
@@ -192,8 +212,9 @@ func (l *admissionListener) rejectLoop() {
 	for l.ctx.Err() == nil || len(l.excess) > 0 {
 		select {
 		case oldest := <-l.excess:
+			delay := max(time.Until(oldest.deadline), time.Second/admissionsPerSecond)
 			select {
-			case <-time.After(max(time.Until(oldest.deadline), time.Second/admissionsPerSecond)):
+			case <-time.After(delay):
 			case <-l.ctx.Done():
 			}
 			oldest.Reject()
@@ -227,16 +248,21 @@ func (c *trackedConn) chargeTo(address netip.Addr) bool {
 // bufferHeader reads up to the first empty line or about MaxHeaderBytes bytes. It leaves validating
 // the header to the HTTP server.
 func (c *trackedConn) bufferHeader() error {
+	const minReadBytes = 256
+
 	_ = c.SetReadDeadline(time.Now().Add(ReadHeaderTimeout)) // ignore the error, because the next read would fail too
 	for len(c.header) < MaxHeaderBytes {
-		had := len(c.header)
-		c.header = slices.Grow(c.header, 256)
-		n, err := c.Conn.Read(c.header[had:cap(c.header)])
+		start := len(c.header)
+		c.header = slices.Grow(c.header, minReadBytes)
+		n, err := c.Conn.Read(c.header[start:cap(c.header)])
 		if err != nil {
 			return err
 		}
-		c.header = c.header[:had+n]
-		if tail := c.header[max(0, had-2):]; bytes.Contains(tail, []byte("\n\r\n")) || bytes.Contains(tail, []byte("\n\n")) {
+		c.header = c.header[:start+n]
+
+		// Up to two bytes of the terminator may have arrived in earlier reads.
+		tail := c.header[max(0, start-2):]
+		if bytes.Contains(tail, []byte("\n\r\n")) || bytes.Contains(tail, []byte("\n\n")) {
 			break
 		}
 	}
@@ -246,7 +272,8 @@ func (c *trackedConn) bufferHeader() error {
 // Admit hands the connection to the HTTP server. The active argument is the client's number of
 // admitted connections, and releaseSlot frees this connection's admission slot.
 func (c *trackedConn) Admit(active int, releaseSlot func()) {
-	c.keepAlive, c.releaseSlot = active <= maxKeepAliveConnsPerIP, releaseSlot
+	c.keepAlive = active <= maxKeepAliveConnsPerIP
+	c.releaseSlot = releaseSlot
 	select {
 	case c.listener.admitted <- c:
 	case <-c.listener.ctx.Done():
@@ -266,9 +293,17 @@ func (c *trackedConn) Reject() {
 
 // overloadResponse returns the raw HTTP response for a connection that the listener rejects.
 var overloadResponse = sync.OnceValue(func() []byte {
-	body := encodeError(api.Errorf(api.LimitReached, "too many concurrent requests from your IP address: wait for some to finish"))
-	resp := http.Response{StatusCode: http.StatusServiceUnavailable, ProtoMajor: 1, ProtoMinor: 1, Close: true,
-		Header: http.Header{"Content-Type": {"application/json"}}, ContentLength: int64(len(body)), Body: io.NopCloser(bytes.NewReader(body))}
+	body := encodeError(api.Errorf(api.LimitReached,
+		"too many concurrent requests from your IP address: wait for some to finish"))
+	resp := http.Response{
+		StatusCode:    http.StatusServiceUnavailable,
+		ProtoMajor:    1,
+		ProtoMinor:    1,
+		Close:         true,
+		Header:        http.Header{"Content-Type": {"application/json"}},
+		ContentLength: int64(len(body)),
+		Body:          io.NopCloser(bytes.NewReader(body)),
+	}
 	SetCommonHeaders(resp.Header)
 	var buf bytes.Buffer
 	_ = resp.Write(&buf) // writing to a bytes.Buffer cannot fail

@@ -39,6 +39,7 @@ func (h Hosts) IsFromOwnMachine(r *http.Request) bool {
 	if err != nil {
 		return false
 	}
+
 	isOwnAddress := peer.Addr().IsLoopback() || peer.Addr() == local.Addr()
 	return isOwnAddress && hostNamesSocket(r.Context(), r.Host, local)
 }
@@ -63,9 +64,13 @@ func hostNamesSocket(ctx context.Context, host string, socket netip.AddrPort) bo
 	if port != strconv.Itoa(int(socket.Port())) {
 		return false
 	}
+
 	if strings.EqualFold(u.Hostname(), "localhost") { // Browsers resolve this name without asking the system.
 		return socket.Addr().IsLoopback()
 	}
-	addresses, _ := net.DefaultResolver.LookupNetIP(ctx, "ip", u.Hostname()) // A name that does not resolve matches nothing.
-	return slices.ContainsFunc(addresses, func(a netip.Addr) bool { return a.Unmap().WithZone("") == socket.Addr().WithZone("") })
+	// A name that does not resolve matches nothing.
+	addresses, _ := net.DefaultResolver.LookupNetIP(ctx, "ip", u.Hostname())
+	return slices.ContainsFunc(addresses, func(a netip.Addr) bool {
+		return a.Unmap().WithZone("") == socket.Addr().WithZone("")
+	})
 }

@@ -27,15 +27,22 @@ func RequireToken(token string) func(http.Handler) http.Handler {
 	return func(next http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			hasToken := subtle.ConstantTimeCompare([]byte(r.URL.Query().Get("token")), []byte(token)) == 1
-			switch site := r.Header.Get("Sec-Fetch-Site"); {
+			site := r.Header.Get("Sec-Fetch-Site")
+			isFromOtherSite := site != "" && site != "none" && site != "same-origin"
+			// The page loads a QR code as an image, without the token.
+			needsToken := strings.HasPrefix(r.URL.Path, "/api/") && r.URL.Path != "/api/qr.svg"
+
+			switch {
 			case hasToken && r.URL.Path == "/":
 				w.Header().Set("Cache-Control", "no-store")
 				fmt.Fprintf(w, tokenPage, token)
-			case site != "" && site != "none" && site != "same-origin":
+			case isFromOtherSite:
 				writeError(w, http.StatusForbidden, api.Errorf(api.Forbidden,
-					"this server runs a program, so it rejects requests from other sites: if you trust the link, paste it into the address bar"))
-			case !hasToken && strings.HasPrefix(r.URL.Path, "/api/") && r.URL.Path != "/api/qr.svg": // The page loads a QR code as an image, without the token.
-				writeError(w, http.StatusForbidden, api.Errorf(api.Forbidden, "this server is private: open the link with the token that Raftplay printed in the terminal"))
+					"this server runs a program, so it rejects requests from other sites: "+
+						"if you trust the link, paste it into the address bar"))
+			case needsToken && !hasToken:
+				writeError(w, http.StatusForbidden, api.Errorf(api.Forbidden,
+					"this server is private: open the link with the token that Raftplay printed in the terminal"))
 			default:
 				next.ServeHTTP(w, r)
 			}
