@@ -56,34 +56,60 @@ func render(repo fs.FS, sourceURL, siteURL string) (map[string][]byte, error) {
 	if err := r.copyFile(opengraph.ImagePath); err != nil {
 		return nil, err
 	}
+
 	readme := r.pageFor(readmeFile)
 	for i := 0; i < len(r.pages); i++ { // Rendering a page appends the pages that it links to.
 		if err := r.renderPage(r.pages[i]); err != nil {
 			return nil, fmt.Errorf("%s: %w", r.pages[i].source, err)
 		}
 	}
-	layout, err := template.New("page").Parse(pageTemplate)
-	if err != nil {
+
+	if err := r.addDocuments(readme, siteURL); err != nil {
 		return nil, err
-	}
-	index := &page{Path: "index.html", Title: "Guides", Summary: "How to learn and teach Raft with Raftplay, debug your own Raft, and host Raftplay."}
-	for _, p := range append(r.pages, index) {
-		var out bytes.Buffer
-		if err := layout.Execute(&out, map[string]any{"Page": p, "Menu": r.menu, "Index": index, "Readme": readme}); err != nil {
-			return nil, err
-		}
-		r.files[Prefix+p.Path] = opengraph.InsertInto(out.Bytes(), cmp.Or(siteURL, p.Root()+"../"))
 	}
 	return r.files, nil
 }
 
+// addDocuments adds a complete HTML document to the output for each rendered page and for the index. siteURL is the
+// absolute address of the main page, or "" if that is unknown.
+func (r *renderer) addDocuments(readme *page, siteURL string) error {
+	layout, err := template.New("page").Parse(pageTemplate)
+	if err != nil {
+		return err
+	}
+	index := &page{
+		Path:    "index.html",
+		Title:   "Guides",
+		Summary: "How to learn and teach Raft with Raftplay, debug your own Raft, and host Raftplay.",
+	}
+
+	for _, p := range append(r.pages, index) {
+		var out bytes.Buffer
+		data := map[string]any{"Page": p, "Menu": r.menu, "Index": index, "Readme": readme}
+		if err := layout.Execute(&out, data); err != nil {
+			return err
+		}
+		mainPageURL := cmp.Or(siteURL, p.Root()+"../")
+		r.files[Prefix+p.Path] = opengraph.InsertInto(out.Bytes(), mainPageURL)
+	}
+	return nil
+}
+
 // addFrontEndFiles adds the script, the style sheets and the icon, which give the pages the front end's look.
 func (r *renderer) addFrontEndFiles() (err error) {
-	for name, source := range map[string]string{"guides.css": "css/tokens.css", "dark.css": "css/dark.css", "favicon.svg": "favicon.svg"} {
-		if r.files[Prefix+name], err = fs.ReadFile(static.Files, source); err != nil {
+	sourceByName := map[string]string{
+		"guides.css":  "css/tokens.css",
+		"dark.css":    "css/dark.css",
+		"favicon.svg": "favicon.svg",
+	}
+	for name, source := range sourceByName {
+		r.files[Prefix+name], err = fs.ReadFile(static.Files, source)
+		if err != nil {
 			return err
 		}
 	}
+
+	// The guides' own rules follow the front end's design tokens in one file.
 	r.files[Prefix+"guides.css"] = slices.Concat(r.files[Prefix+"guides.css"], styleSheet)
 	r.files[Prefix+"guides.js"], err = bundle.Script(static.Files, "js/guide-page.js")
 	return err

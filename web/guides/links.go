@@ -25,24 +25,29 @@ func (r *renderer) rewriteLinks(p *page, n *html.Node) error {
 		if !slices.Contains(urlAttributes, attr.Key) {
 			continue
 		}
+
+		// A link to a screen of a local server leads to the same screen of the site that publishes the guides.
 		if route, found := strings.CutPrefix(attr.Val, localServer); found {
 			n.Attr[i].Val = p.Root() + "../#" + route
 			continue
 		}
+
 		link, err := url.Parse(attr.Val)
 		if err != nil {
 			return err
 		}
-		if link.IsAbs() || link.Path == "" {
+		namesRepositoryFile := !link.IsAbs() && link.Path != ""
+		if !namesRepositoryFile {
 			continue
 		}
+
 		source := path.Join(path.Dir(p.source), link.Path)
 		target, err := r.publish(p, source)
 		if err != nil {
 			return err
 		}
-		if target == "" {
-			n.Data, n.DataAtom, n.Attr = "span", atom.Span, []html.Attribute{{Key: "title", Val: source + " in the source code"}}
+		if target == "" { // The file is not published.
+			replaceWithSpan(n, source+" in the source code")
 			return nil
 		}
 		if link.Fragment != "" {
@@ -53,9 +58,16 @@ func (r *renderer) rewriteLinks(p *page, n *html.Node) error {
 	return nil
 }
 
+// replaceWithSpan turns n into a span that has the same children and the given tooltip.
+func replaceWithSpan(n *html.Node, tooltip string) {
+	n.Data, n.DataAtom = "span", atom.Span
+	n.Attr = []html.Attribute{{Key: "title", Val: tooltip}}
+}
+
 // publish adds a file of the repository to the output if it is part of the documentation. It returns the file's URL for use
 // in the given page, or "" if the file has none.
 func (r *renderer) publish(from *page, source string) (string, error) {
+	// r.repo holds only the documentation, so a file that it lacks counts as source code.
 	info, err := fs.Stat(r.repo, source)
 	isSourceCode := err != nil || info.IsDir()
 	switch {

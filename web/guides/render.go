@@ -66,10 +66,14 @@ type renderer struct {
 
 // pageFor returns the page of a Markdown file, and queues the page for rendering if it is new.
 func (r *renderer) pageFor(source string) *page {
-	if i := slices.IndexFunc(r.pages, func(p *page) bool { return p.source == source }); i >= 0 {
-		return r.pages[i]
+	for _, p := range r.pages {
+		if p.source == source {
+			return p
+		}
 	}
-	p := &page{source: source, Path: strings.ToLower(strings.TrimSuffix(publishedPath(source), ".md")) + ".html"}
+
+	name := strings.TrimSuffix(publishedPath(source), ".md")
+	p := &page{source: source, Path: strings.ToLower(name) + ".html"}
 	r.pages = append(r.pages, p)
 	return p
 }
@@ -84,10 +88,12 @@ func publishedPath(source string) string {
 func parseMarkdown(text []byte) (*html.Node, error) {
 	// The Content Security Policy forbids the style attributes that align cells by default.
 	tables := extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
+	converter := goldmark.New(goldmark.WithExtensions(tables), goldmark.WithRendererOptions(markdownhtml.WithUnsafe()))
 	var converted bytes.Buffer
-	if err := goldmark.New(goldmark.WithExtensions(tables), goldmark.WithRendererOptions(markdownhtml.WithUnsafe())).Convert(text, &converted); err != nil {
+	if err := converter.Convert(text, &converted); err != nil {
 		return nil, err
 	}
+
 	root := &html.Node{Type: html.ElementNode, Data: "main", DataAtom: atom.Main}
 	nodes, err := html.ParseFragment(&converted, root)
 	for _, n := range nodes {
@@ -106,10 +112,20 @@ func (r *renderer) renderPage(p *page) error {
 	if err != nil {
 		return err
 	}
+
+	// The menu needs the original links, so it is read before they are rewritten.
 	if p.source == readmeFile {
 		r.readMenu(root)
 	}
 	p.readOutline(root)
+	if err := r.rewriteElements(p, root); err != nil {
+		return err
+	}
+	return p.renderBody(root)
+}
+
+// rewriteElements prepares the elements below root, which is the content of p, for publication.
+func (r *renderer) rewriteElements(p *page, root *html.Node) error {
 	for n := range root.Descendants() {
 		switch n.DataAtom {
 		case atom.Pre, atom.Table: // These can scroll sideways, which must work by keyboard.
@@ -120,6 +136,11 @@ func (r *renderer) renderPage(p *page) error {
 			}
 		}
 	}
+	return nil
+}
+
+// renderBody sets p.Body to the HTML of the children of root.
+func (p *page) renderBody(root *html.Node) error {
 	var body strings.Builder
 	for n := range root.ChildNodes() {
 		if n.DataAtom == atom.H1 { // The template shows the title.
@@ -134,6 +155,7 @@ func (r *renderer) renderPage(p *page) error {
 }
 
 // readMenu reads the menu from the content of readmeFile.
+// Each table row under menuHeading becomes a group, which is named by its first cell.
 func (r *renderer) readMenu(readme *html.Node) {
 	var heading string
 	for n := range readme.Descendants() {
@@ -143,6 +165,7 @@ func (r *renderer) readMenu(readme *html.Node) {
 		if heading != menuHeading {
 			continue
 		}
+
 		isFirstCell := n.DataAtom == atom.Td && n == findFirst(n.Parent, atom.Td)
 		if isFirstCell {
 			r.menu = append(r.menu, group{Name: textOf(n), Pages: r.linkedPages(n.Parent)})
@@ -165,30 +188,42 @@ func (r *renderer) linkedPages(row *html.Node) (pages []*page) {
 // firstSentence matches a paragraph up to the end of its first sentence.
 var firstSentence = regexp.MustCompile(`^.*?[.?!]( |$)|^.*`)
 
+var headingAtoms = []atom.Atom{atom.H1, atom.H2, atom.H3, atom.H4, atom.H5, atom.H6}
+
 // readOutline sets the title, summary and contents of p from its content, and gives each heading an anchor.
 func (p *page) readOutline(root *html.Node) {
 	if paragraph := findFirst(root, atom.P); paragraph != nil {
-		p.Summary = strings.TrimSpace(firstSentence.FindString(strings.Join(strings.Fields(textOf(paragraph)), " ")))
+		oneLine := strings.Join(strings.Fields(textOf(paragraph)), " ")
+		p.Summary = strings.TrimSpace(firstSentence.FindString(oneLine))
 	}
+
 	anchorCounts := map[string]int{}
 	for n := range root.Descendants() {
-		if !slices.Contains([]atom.Atom{atom.H1, atom.H2, atom.H3, atom.H4, atom.H5, atom.H6}, n.DataAtom) {
-			continue
-		}
-		s := &section{Title: textOf(n), Anchor: headingAnchor(textOf(n), anchorCounts)}
-		n.Attr = append(n.Attr, html.Attribute{Key: "id", Val: s.Anchor})
-		switch {
-		case n.DataAtom == atom.H1:
-			p.Title, p.Anchor = s.Title, s.Anchor
-		case n.DataAtom == atom.H2:
-			p.Contents = append(p.Contents, s)
-		case n.DataAtom == atom.H3 && len(p.Contents) > 0:
-			parent := p.Contents[len(p.Contents)-1]
-			parent.Subsections = append(parent.Subsections, s)
+		if slices.Contains(headingAtoms, n.DataAtom) {
+			p.addHeading(n, headingAnchor(textOf(n), anchorCounts))
 		}
 	}
+
+	// A short page gets no table of contents.
 	if len(p.Contents) < minContentsSections || len(strings.Fields(textOf(root))) < minContentsWords {
 		p.Contents = nil
+	}
+}
+
+// addHeading gives heading the anchor as its ID. Depending on its level, the heading also becomes the title of p, a
+// section or a subsection.
+func (p *page) addHeading(heading *html.Node, anchor string) {
+	heading.Attr = append(heading.Attr, html.Attribute{Key: "id", Val: anchor})
+
+	s := &section{Title: textOf(heading), Anchor: anchor}
+	switch {
+	case heading.DataAtom == atom.H1:
+		p.Title, p.Anchor = s.Title, s.Anchor
+	case heading.DataAtom == atom.H2:
+		p.Contents = append(p.Contents, s)
+	case heading.DataAtom == atom.H3 && len(p.Contents) > 0:
+		parent := p.Contents[len(p.Contents)-1]
+		parent.Subsections = append(parent.Subsections, s)
 	}
 }
 
@@ -204,8 +239,11 @@ func headingAnchor(heading string, counts map[string]int) string {
 		}
 		return -1
 	}, heading)
-	if counts[anchor]++; counts[anchor] > 1 {
-		return fmt.Sprintf("%s-%d", anchor, counts[anchor]-1)
+
+	earlierUses := counts[anchor]
+	counts[anchor]++
+	if earlierUses > 0 {
+		return fmt.Sprintf("%s-%d", anchor, earlierUses)
 	}
 	return anchor
 }
