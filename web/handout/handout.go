@@ -36,7 +36,7 @@ func FromTemplate(page []byte) (*Generator, error) {
 	if !found {
 		return nil, errors.New("the file is not the template of the HTML export")
 	}
-	return &Generator{page[:len(before)+len(runStartTag)], after}, nil
+	return &Generator{beforeRun: page[:len(before)+len(runStartTag)], afterRun: after}, nil
 }
 
 // Write writes run as an HTML document that opens at the run's cursor.
@@ -45,9 +45,12 @@ func (m *Generator) Write(to io.Writer, run replay.Replay) error {
 	if run.Scenario != nil {
 		title = run.Scenario.Title
 	}
+	title = html.EscapeString(cmp.Or(run.Title, title))
+	head := bytes.ReplaceAll(m.beforeRun, []byte(titlePlaceholder), []byte(title))
+
 	run.Steps = nil // the player derives the steps from the events
-	_, err := to.Write(bytes.ReplaceAll(m.beforeRun, []byte(titlePlaceholder), []byte(html.EscapeString(cmp.Or(run.Title, title)))))
-	err = cmp.Or(err, run.Encode(to))
-	_, writeErr := to.Write(m.afterRun)
-	return cmp.Or(err, writeErr)
+	_, headErr := to.Write(head)
+	runErr := run.Encode(to)
+	_, tailErr := to.Write(m.afterRun)
+	return cmp.Or(headErr, runErr, tailErr)
 }

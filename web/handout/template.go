@@ -40,16 +40,20 @@ func Template(assets fs.FS) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	// The policy blocks all network requests and all scripts except the bundled one, even if
+	// markup is injected into the document.
+	policy := fmt.Sprintf(
+		"default-src 'none'; script-src %s; style-src %s; img-src data:; base-uri 'none'; form-action 'none'",
+		bundle.HashSource([]byte(script)), bundle.HashSource([]byte(style)))
+
 	var page bytes.Buffer
 	err = pageTemplate.Execute(&page, map[string]any{
 		"Title":  titlePlaceholder,
 		"Script": template.JS(script),
 		"Style":  template.CSS(style),
 		"Icon":   template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(icon)),
-		// The policy blocks all network requests and all scripts except the bundled one, even if
-		// markup is injected into the document.
-		"Policy": fmt.Sprintf("default-src 'none'; script-src %s; style-src %s; img-src data:; base-uri 'none'; form-action 'none'",
-			bundle.HashSource([]byte(script)), bundle.HashSource([]byte(style))),
+		"Policy": policy,
 	})
 	return page.Bytes(), err
 }
