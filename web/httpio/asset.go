@@ -43,33 +43,44 @@ func compressGzip(plain []byte) []byte {
 	if err != nil {
 		return nil
 	}
-	_, err = z.Write(plain)
-	if z.Close() != nil || err != nil || buf.Len() >= len(plain) {
+
+	_, writeErr := z.Write(plain)
+	closeErr := z.Close()
+	if writeErr != nil || closeErr != nil || buf.Len() >= len(plain) {
 		return nil
 	}
 	return buf.Bytes()
+}
+
+// chooseEncoding returns the body in the best encoding that the Accept-Encoding header accepted allows. It also returns
+// the name of that encoding and the suffix for its ETag, which are both empty for the uncompressed body.
+func (a *Asset) chooseEncoding(accepted string) (content []byte, encoding, etagSuffix string) {
+	if a.BrotliBody != nil && strings.Contains(accepted, "br") {
+		if compressed := a.BrotliBody(); compressed != nil {
+			return compressed, "br", "-br"
+		}
+	}
+	if a.gzipBody != nil && strings.Contains(accepted, "gzip") {
+		if compressed := a.gzipBody(); compressed != nil {
+			return compressed, "gzip", "-gz"
+		}
+	}
+	return a.body, "", ""
 }
 
 // ServeHTTP writes the asset in the best encoding that the client accepts, or responds with status
 // 304 if the client's cached copy is current.
 func (a *Asset) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
-	content, tag := a.body, `"`+a.etag+`"`
 	h.Set("Vary", "Accept-Encoding")
-	for _, encoding := range []struct {
-		name, etagSuffix string
-		compressed       func() []byte
-	}{{"br", "-br", a.BrotliBody}, {"gzip", "-gz", a.gzipBody}} {
-		if encoding.compressed == nil || !strings.Contains(r.Header.Get("Accept-Encoding"), encoding.name) {
-			continue
-		}
-		if compressed := encoding.compressed(); compressed != nil {
-			h.Set("Content-Encoding", encoding.name)
-			content, tag = compressed, `"`+a.etag+encoding.etagSuffix+`"`
-			break
-		}
+	content, encoding, etagSuffix := a.chooseEncoding(r.Header.Get("Accept-Encoding"))
+	if encoding != "" {
+		h.Set("Content-Encoding", encoding)
 	}
+
+	// A response that the caller has marked as immutable is not revalidated, so it needs no ETag.
 	if h.Get("Cache-Control") != CacheForever {
+		tag := `"` + a.etag + etagSuffix + `"`
 		h.Set("ETag", tag)
 		if strings.Contains(r.Header.Get("If-None-Match"), tag) {
 			h.Del("Content-Encoding")
@@ -77,6 +88,7 @@ func (a *Asset) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
+
 	h.Set("Content-Type", a.contentType)
 	h.Set("Content-Length", strconv.Itoa(len(content)))
 	_, _ = w.Write(content) // a write error only means that the client disconnected

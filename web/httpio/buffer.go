@@ -32,14 +32,27 @@ const (
 func (b *Buffer) Write(text []byte) (int, error) {
 	b.size += len(text)
 	for rest := text; len(rest) > 0; {
-		if last := len(b.pages) - 1; last < 0 || len(b.pages[last]) == cap(b.pages[last]) {
-			b.pages = append(b.pages, make([]byte, 0, min(max(len(rest), 4<<10), bufferPageBytes)))
-		}
-		last := &b.pages[len(b.pages)-1]
-		n := min(len(rest), cap(*last)-len(*last))
-		*last, rest = append(*last, rest[:n]...), rest[n:]
+		page := b.pageWithRoom(len(rest))
+		n := min(len(rest), cap(*page)-len(*page))
+		*page = append(*page, rest[:n]...)
+		rest = rest[n:]
 	}
 	return len(text), nil
+}
+
+// pageWithRoom returns the last page if it is not full. Otherwise it adds a page, whose capacity is as close to
+// wantedBytes as the limits allow.
+func (b *Buffer) pageWithRoom(wantedBytes int) *[]byte {
+	if len(b.pages) > 0 {
+		if last := &b.pages[len(b.pages)-1]; len(*last) < cap(*last) {
+			return last
+		}
+	}
+
+	const minPageBytes = 4 << 10
+	capacity := min(max(wantedBytes, minPageBytes), bufferPageBytes)
+	b.pages = append(b.pages, make([]byte, 0, capacity))
+	return &b.pages[len(b.pages)-1]
 }
 
 // NewBuffer collects the output of write, compressed with gzip if the client of r accepts that. It calls
@@ -49,10 +62,12 @@ func NewBuffer(r *http.Request, yield func(), write func(io.Writer) error) (*Buf
 	if !b.gzipped {
 		return b, writeYielding(b, yield, write)
 	}
+
 	z := gzipWriters.Get().(*gzip.Writer)
 	defer gzipWriters.Put(z)
 	z.Reset(b)
-	return b, errors.Join(writeYielding(z, yield, write), z.Close())
+	writeErr := writeYielding(z, yield, write)
+	return b, errors.Join(writeErr, z.Close())
 }
 
 // Send responds with status 200 and the buffer's content.
@@ -65,6 +80,7 @@ func (b *Buffer) Send(w http.ResponseWriter, contentType string) {
 		h.Set("Content-Encoding", "gzip")
 	}
 	w.WriteHeader(http.StatusOK)
+
 	for _, page := range b.pages {
 		if _, err := w.Write(page); err != nil {
 			return // the client disconnected

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"reflect"
 	"slices"
 	"strings"
@@ -14,27 +15,40 @@ import (
 
 // describeJSONError explains a decoding error in terms of JSON keys and types instead of Go types.
 func describeJSONError(err error) string {
-	var typeErr *json.UnmarshalTypeError
 	if err == io.EOF {
 		return "the input is empty"
 	}
 	if err == io.ErrUnexpectedEOF {
 		return "the input ends in the middle of a value"
 	}
+
+	var typeErr *json.UnmarshalTypeError
 	if !errors.As(err, &typeErr) {
 		return strings.TrimPrefix(err.Error(), "json: ")
 	}
-	got := "a " + typeErr.Value
-	switch kind, value, _ := strings.Cut(typeErr.Value, " "); {
-	case value != "":
-		got = value
+	return fmt.Sprintf("%s is %s, but must be %s",
+		describeJSONField(typeErr.Field), describeJSONValue(typeErr.Value), expectedJSON(typeErr.Type))
+}
+
+// describeJSONField turns [json.UnmarshalTypeError.Field] into a path of JSON keys. It omits the names of embedded Go
+// structs, which are not keys.
+func describeJSONField(field string) string {
+	isGoName := func(name string) bool { return name != "" && unicode.IsUpper(rune(name[0])) }
+	keys := slices.DeleteFunc(strings.Split(field, "."), isGoName)
+	return cmp.Or(strings.Join(keys, "."), "the top-level value")
+}
+
+// describeJSONValue turns [json.UnmarshalTypeError.Value] into a phrase. For example, "array" becomes "an array", and
+// "number -5" becomes "-5".
+func describeJSONValue(value string) string {
+	kind, literal, _ := strings.Cut(value, " ")
+	switch {
+	case literal != "":
+		return literal
 	case kind == "array" || kind == "object":
-		got = "an " + kind
+		return "an " + kind
 	}
-	keys := slices.DeleteFunc(strings.Split(typeErr.Field, "."), func(name string) bool { // omit the names of embedded Go structs, which are not JSON keys
-		return name != "" && unicode.IsUpper(rune(name[0]))
-	})
-	return fmt.Sprintf("%s is %s, but must be %s", cmp.Or(strings.Join(keys, "."), "the top-level value"), got, expectedJSON(typeErr.Type))
+	return "a " + value
 }
 
 // expectedJSON describes the JSON values that decode into t.
@@ -53,7 +67,8 @@ func expectedJSON(t reflect.Type) string {
 	case reflect.Float32, reflect.Float64:
 		return "a number"
 	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64:
-		return fmt.Sprintf("an integer from 0 to %d", ^uint64(0)>>(64-t.Bits()))
+		largest := uint64(math.MaxUint64) >> (64 - t.Bits())
+		return fmt.Sprintf("an integer from 0 to %d", largest)
 	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
 		return "an integer"
 	}

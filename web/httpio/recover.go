@@ -18,16 +18,19 @@ func RecoverPanics(log *slog.Logger) func(http.Handler) http.Handler {
 	}
 }
 
+// recoverPanic logs a panic in the handler of r, and responds with status 500. It must be deferred.
 func recoverPanic(log *slog.Logger, w http.ResponseWriter, r *http.Request) {
 	cause := recover()
 	if cause == nil {
 		return
 	}
 	if cause == http.ErrAbortHandler {
-		panic(cause)
+		panic(cause) // The HTTP server handles this value by aborting the response.
 	}
-	log.Error("panic in HTTP handler", "method", r.Method, "route", LoggedRoute(r), "cause", cause, "stack", string(debug.Stack()))
-	if r.Header.Get("Connection") != "Upgrade" {
+
+	log.Error("panic in HTTP handler",
+		"method", r.Method, "route", LoggedRoute(r), "cause", cause, "stack", string(debug.Stack()))
+	if r.Header.Get("Connection") != "Upgrade" { // An upgraded connection can no longer carry an HTTP response.
 		WriteError(w, ErrPanic)
 	}
 }

@@ -20,15 +20,17 @@ func BadRequest(format string, args ...any) error {
 // ReadBody returns the request body, which must have the media type of JSON. It relies on the server's
 // middleware to limit the size of the body.
 func ReadBody(r *http.Request) ([]byte, error) {
-	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || kind != "application/json" {
+	mediaType, _, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
+	if err != nil || mediaType != "application/json" {
 		return nil, BadRequest("the request body must be JSON: set Content-Type to application/json")
 	}
+
 	text, err := io.ReadAll(r.Body)
 	var tooLarge *http.MaxBytesError
 	switch {
 	case errors.As(err, &tooLarge):
 		return nil, BadRequest("the request body is too large: the limit is %d bytes", tooLarge.Limit)
-	case errors.As(err, new(*api.Error)):
+	case errors.As(err, new(*api.Error)): // The middleware has already described the problem.
 		return nil, err
 	case err != nil:
 		return nil, BadRequest("cannot read the request body: %v", err)
@@ -55,7 +57,7 @@ func decodeJSON(text []byte, to any) error {
 	if err := d.Decode(to); err != nil {
 		return BadRequest("invalid request body: %s", describeJSONError(err))
 	}
-	if _, more := d.Token(); more != io.EOF {
+	if _, err := d.Token(); err != io.EOF {
 		return BadRequest("invalid request body: unexpected data after the JSON value")
 	}
 	return nil

@@ -51,13 +51,19 @@ func WriteError(w http.ResponseWriter, err error) {
 		WriteErrorStatus(w, statusByCode[code], code, err.Error())
 		return
 	}
+
+	// The first position has its own field, so only the later errors include their positions in the message.
 	first := parseErrors[0]
 	messages := []string{first.Text}
 	for _, m := range parseErrors[1:] {
 		messages = append(messages, m.Error())
 	}
-	WriteJSON(w, http.StatusUnprocessableEntity, api.ErrorResponse{Error: api.ErrorDetail{Code: api.Refused, Message: strings.Join(messages, "\n"),
-		At: &api.SourcePosition{File: first.File, Line: first.Line, Column: first.Column}}})
+	detail := api.ErrorDetail{
+		Code:    api.Refused,
+		Message: strings.Join(messages, "\n"),
+		At:      &api.SourcePosition{File: first.File, Line: first.Line, Column: first.Column},
+	}
+	WriteJSON(w, http.StatusUnprocessableEntity, api.ErrorResponse{Error: detail})
 }
 
 // ErrPanic is the error to report after a handler has panicked.
