@@ -12,7 +12,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"runtime"
 	"strconv"
 	"time"
 
@@ -64,17 +63,19 @@ func New(o Options) *Dispatcher {
 	for slot := range cap(d.searchSlots) {
 		d.searchSlots <- slot
 	}
-	host := &host{
-		options:      o,
-		summaries:    d.summaries,
-		replayQueue:  fairshare.NewTurnQueue(replaysPerProcessor*runtime.GOMAXPROCS(0), maxQueuedReplays, replayTurn),
-		reads:        make(chan struct{}, maxReads),
-		largeReplies: make(chan struct{}, maxLargeReplies),
-		presence:     map[*pool.Worker]viewerCounts{},
-	}
-	d.pool = pool.New(pool.Options{Launch: o.Launch, Host: host.serve, MemoryBytes: o.MemoryBytes, Log: o.Log, Metrics: o.Metrics})
-	d.host, host.pool = host, d.pool
-	host.isStoreShared = o.Store.Watch(d.syncSessions)
+
+	// The host and the pool refer to each other.
+	d.host = newHost(o, d.summaries)
+	d.pool = pool.New(pool.Options{
+		Launch:      o.Launch,
+		Host:        d.host.serve,
+		MemoryBytes: o.MemoryBytes,
+		Log:         o.Log,
+		Metrics:     o.Metrics,
+	})
+	d.host.pool = d.pool
+
+	d.host.isStoreShared = o.Store.Watch(d.syncSessions)
 	return d
 }
 
@@ -93,27 +94,41 @@ func (d *Dispatcher) Close() { d.pool.Close() }
 const (
 	// seatsPerWorker is the number of students or IP addresses that share a worker.
 	seatsPerWorker = 32
+	// maxClassWorkers and maxPublicWorkers are [pool.Group.MaxWorkers] for the students of one class, and for all
+	// clients outside classes.
+	maxClassWorkers  = 20
+	maxPublicWorkers = 12
 	// requestCPU is the CPU time after which a request kills its worker. Opening the longest run takes about a tenth of it.
 	requestCPU = 10 * time.Second
 )
 
-// tenantOf returns the tenant for the requests of owner.
+// tenantOf returns the tenant for the requests of owner. A teacher and the local user each get a worker to themselves.
+// Students share workers with their class, and all other clients share the public workers.
 func tenantOf(owner fairshare.Owner) pool.Tenant {
-	group := pool.Group{Seats: seatsPerWorker, Priority: pool.Normal, RequestCPU: requestCPU}
 	name := string(owner)
-	if id, isMember := owner.MemberID(); isMember { // A member is the same tenant on the server's machine and elsewhere.
+	if id, isMember := owner.MemberID(); isMember {
+		// A member is the same tenant on the server's machine and elsewhere.
 		name = fmt.Sprintf("%s/%d", owner.ClassCode(), id)
 	}
+
+	var group pool.Group
 	switch {
 	case owner.IsStudent():
-		group.Kind, group.ID, group.MaxWorkers = "students", owner.ClassCode(), 20
+		group = pool.Group{
+			Kind:       "students",
+			ID:         owner.ClassCode(),
+			Seats:      seatsPerWorker,
+			MaxWorkers: maxClassWorkers,
+			Priority:   pool.Normal,
+		}
 	case owner.IsTeacher():
-		group.Kind, group.ID, group.Seats, group.MaxWorkers, group.Priority = "teacher", name, 1, 1, pool.High
+		group = pool.Group{Kind: "teacher", ID: name, Seats: 1, MaxWorkers: 1, Priority: pool.High}
 	case owner == fairshare.Local:
-		group.Kind, group.Seats, group.MaxWorkers, group.Priority = "local user", 1, 1, pool.High
+		group = pool.Group{Kind: "local user", Seats: 1, MaxWorkers: 1, Priority: pool.High}
 	default:
-		group.Kind, group.MaxWorkers = "public", 12
+		group = pool.Group{Kind: "public", Seats: seatsPerWorker, MaxWorkers: maxPublicWorkers, Priority: pool.Normal}
 	}
+	group.RequestCPU = requestCPU
 	return pool.Tenant{Name: name, Group: group}
 }
 
@@ -127,11 +142,14 @@ func (d *Dispatcher) searchTenant(slot int) pool.Tenant {
 
 // open opens a stream on behalf of sender to the worker that serves the tenant home. It then writes opening
 // and values as JSON. A failed write is not reported, because the next read fails too.
-func (d *Dispatcher) open(ctx context.Context, sender, home pool.Tenant, opening wire.Opening, values ...any) (*pool.Stream, error) {
+func (d *Dispatcher) open(
+	ctx context.Context, sender, home pool.Tenant, opening wire.Opening, values ...any,
+) (*pool.Stream, error) {
 	stream, err := d.pool.Open(ctx, sender, home)
 	if err != nil {
 		return nil, err
 	}
+
 	if d.local != nil {
 		_, opening.LocalRevision = d.local.All()
 	}
@@ -149,15 +167,22 @@ func finish(stream *pool.Stream) {
 }
 
 // exchange sends one operation to the worker of tenant, and returns its only answer.
-func exchange[Answer any](ctx context.Context, d *Dispatcher, tenant pool.Tenant, opening wire.Opening, values ...any) (answer Answer, err error) {
+func exchange[Answer any](
+	ctx context.Context, d *Dispatcher, tenant pool.Tenant, opening wire.Opening, values ...any,
+) (answer Answer, err error) {
 	stream, err := d.open(ctx, tenant, tenant, opening, values...)
 	if err != nil {
 		return answer, err
 	}
 	defer finish(stream)
-	defer context.AfterFunc(ctx, stream.CloseWrite)()
-	if answer, err = wire.ReadValue[Answer](stream); err != nil {
-		return answer, stream.Failure().Err
+
+	// Closing the front's side of the stream cancels the operation.
+	stopWatching := context.AfterFunc(ctx, stream.CloseWrite)
+	defer stopWatching()
+
+	answer, err = wire.ReadValue[Answer](stream)
+	if err != nil {
+		return answer, stream.Failure().Err // Only the pool knows why the worker did not answer.
 	}
 	return answer, nil
 }

@@ -50,14 +50,18 @@ func (hs *homes) enter(call backend.Call) *home {
 	owner, isProvisional := homeOwner(call)
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
+
+	// A provisional home belongs to a viewer. When an editor connects, the session moves to the editor's worker, so
+	// that it does not stay in one that the viewer can get killed.
 	h := hs.byID[call.Session.ID]
 	if h != nil && h.isProvisional && !isProvisional {
 		h.isProvisional = false
 		if h.call.Owner != owner {
-			h.move()
+			h.move() // This ends the connections at the old home.
 			h = nil
 		}
 	}
+
 	if h == nil {
 		h = &home{call: backend.Call{Owner: owner, Session: call.Session}, isProvisional: isProvisional}
 		h.moved, h.move = context.WithCancel(context.Background())
@@ -67,10 +71,13 @@ func (hs *homes) enter(call backend.Call) *home {
 	return h
 }
 
+// leave removes a connection from h, and forgets h after its last one.
 func (hs *homes) leave(h *home) {
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
 	h.connections--
+
+	// If the session has moved, the entry belongs to its new home.
 	if id := h.call.Session.ID; h.connections == 0 && hs.byID[id] == h {
 		delete(hs.byID, id)
 	}
@@ -94,6 +101,7 @@ func (d *Dispatcher) syncSessions(id string) {
 	hs := d.homes
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
+
 	markStale := func(h *home) {
 		h.isStale = true
 		if !h.isSyncing {
@@ -101,6 +109,7 @@ func (d *Dispatcher) syncSessions(id string) {
 			go d.syncWhileStale(h)
 		}
 	}
+
 	if id == "" {
 		for _, h := range hs.byID {
 			markStale(h)
@@ -116,9 +125,12 @@ const syncRetryDelay = time.Second
 // syncWhileStale makes the worker of h apply the changes of other replicas. The replay is a request of the
 // session's home, so the limits apply to it as if the change had been made on this replica.
 func (d *Dispatcher) syncWhileStale(h *home) {
-	for hasFailed := false; d.homes.needsSync(h, hasFailed); {
-		isCurrent, err := exchange[bool](h.moved, d, tenantOf(h.call.Owner), wire.Opening{Operation: wire.OpSync, Call: h.call})
-		if hasFailed = err != nil || !isCurrent; hasFailed {
+	opening := wire.Opening{Operation: wire.OpSync, Call: h.call}
+	hasFailed := false
+	for d.homes.needsSync(h, hasFailed) {
+		isCurrent, err := exchange[bool](h.moved, d, tenantOf(h.call.Owner), opening)
+		hasFailed = err != nil || !isCurrent
+		if hasFailed {
 			time.Sleep(syncRetryDelay)
 		}
 	}
@@ -133,4 +145,7 @@ func (hs *homes) needsSync(h *home, hasFailed bool) bool {
 	return h.isSyncing
 }
 
-var reasonMoved = api.CloseReason{Code: api.CloseRestart, Message: "the session is reloading because its owner has connected"}
+var reasonMoved = api.CloseReason{
+	Code:    api.CloseRestart,
+	Message: "the session is reloading because its owner has connected",
+}

@@ -5,6 +5,7 @@ import (
 	"encoding/gob"
 	"io"
 	"net/rpc"
+	"runtime"
 	"sync"
 	"time"
 
@@ -39,23 +40,36 @@ type viewerCounts struct {
 	sent    time.Time
 }
 
+// newHost returns a host that records the workers' summaries in cache. The caller must set its pool.
+func newHost(o Options, cache *summaries) *host {
+	replaySlots := replaysPerProcessor * runtime.GOMAXPROCS(0)
+	return &host{
+		options:      o,
+		summaries:    cache,
+		replayQueue:  fairshare.NewTurnQueue(replaySlots, maxQueuedReplays, replayTurn),
+		reads:        make(chan struct{}, maxReads),
+		largeReplies: make(chan struct{}, maxLargeReplies),
+		presence:     map[*pool.Worker]viewerCounts{},
+	}
+}
+
 // serve answers the streams that w opens, until it exits.
 func (h *host) serve(w *pool.Worker) {
+	// A worker's first stream carries its remote procedure calls.
 	calls, err := w.Accept()
 	if err != nil {
 		return
 	}
-	go func() {
-		for stream, err := w.Accept(); err == nil; stream, err = w.Accept() {
-			go h.serveStream(w, stream)
-		}
-	}()
+	go h.acceptStreams(w)
+
 	service := &service{host: h, worker: w, gauges: map[metrics.Metric]float64{}}
 	server := rpc.NewServer()
 	if err := server.RegisterName(wire.HostService, service); err != nil {
 		panic(err) // unreachable, because service has methods of the required form
 	}
 	server.ServeConn(calls) // It returns only after the calls in progress, so a write never outlasts the pool.
+
+	// The worker has exited, so withdraw its part of the gauges and of the viewer counts.
 	for gauge, value := range service.gauges {
 		h.options.Metrics.Add(gauge, -value)
 	}
@@ -64,19 +78,33 @@ func (h *host) serve(w *pool.Worker) {
 	delete(h.presence, w)
 }
 
+// acceptStreams serves each further stream that w opens, until it exits.
+func (h *host) acceptStreams(w *pool.Worker) {
+	for {
+		stream, err := w.Accept()
+		if err != nil {
+			return
+		}
+		go h.serveStream(w, stream)
+	}
+}
+
 // serveStream answers a [wire.HostRequest] of w.
 func (h *host) serveStream(w *pool.Worker, stream io.ReadWriteCloser) {
 	defer stream.Close()
 	var request wire.HostRequest
-	switch err := gob.NewDecoder(stream).Decode(&request); {
-	case err != nil: // The worker has exited or abandoned the request.
-	case request.Read != nil:
-		h.largeReplies <- struct{}{}
-		defer func() { <-h.largeReplies }()
-		_ = wire.WriteLargeReply(stream, h.read(*request.Read)) // An error means that the worker has exited.
-	default:
-		h.admitReplay(w, stream, request)
+	if err := gob.NewDecoder(stream).Decode(&request); err != nil {
+		return // The worker has exited or abandoned the request.
 	}
+	if request.Read == nil {
+		h.admitReplay(w, stream, request)
+		return
+	}
+
+	// Hold the semaphore for as long as the reply is in memory.
+	h.largeReplies <- struct{}{}
+	defer func() { <-h.largeReplies }()
+	_ = wire.WriteLargeReply(stream, h.read(*request.Read)) // An error means that the worker has exited.
 }
 
 // These constants bound the front's memory for stored sessions. A session can have tens of megabytes, and a
@@ -117,12 +145,14 @@ func (h *host) admitReplay(w *pool.Worker, stream io.ReadWriter, request wire.Ho
 		defer cancel()
 		_, _ = io.Copy(io.Discard, stream) // The stream ends when the replay is finished or abandoned.
 	}()
+
 	ticket, err := h.replayQueue.Enqueue(request.Replayer, "")
 	if err != nil {
-		return
+		return // The worker treats a stream that ends without a message as a refusal.
 	}
 	defer ticket.Leave()
 
+	// Wait for a turn and then for memory. Meanwhile, the worker's CPU time is not charged to the request.
 	resume := w.Suspend(request.StreamID)
 	select {
 	case <-ticket.Admitted:
@@ -133,6 +163,7 @@ func (h *host) admitReplay(w *pool.Worker, stream io.ReadWriter, request wire.Ho
 	endPause()
 	resume()
 
+	// An empty message lets the replay start. It keeps its turn until it ends or is preempted.
 	_ = wire.Write(stream, wire.Value, nil) // After a failure, ctx ends.
 	select {
 	case <-ticket.Preempted:
@@ -256,8 +287,9 @@ func (s *service) ExchangePresence(args wire.StoreArgs, reply *wire.StoreReply) 
 	if !h.isStoreShared {
 		return nil
 	}
+
 	h.mu.Lock()
-	h.presence[s.worker] = viewerCounts{args.Data, time.Now()}
+	h.presence[s.worker] = viewerCounts{message: args.Data, sent: time.Now()}
 	var messages [][]byte
 	for _, counts := range h.presence {
 		if time.Since(counts.sent) < storage.PresenceTTL {
@@ -265,6 +297,7 @@ func (s *service) ExchangePresence(args wire.StoreArgs, reply *wire.StoreReply) 
 		}
 	}
 	h.mu.Unlock()
+
 	others, err := h.options.Store.ExchangePresence(args.ID, access.MergeViewerCounts(messages))
 	*reply = wire.StoreReply{Entries: others, Err: wire.StoreErrorOf(err)}
 	return nil

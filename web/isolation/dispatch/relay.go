@@ -40,9 +40,19 @@ type batch struct {
 	closeReason *api.CloseReason
 }
 
-// Join implements [backend.Backend].
-func (d *Dispatcher) Join(ctx context.Context, call backend.Call, hello backend.Hello) (backend.Connection, []byte, error) {
-	r := &relay{dispatcher: d, call: call, home: d.homes.enter(call), wake: make(chan struct{}, 1), responses: make(chan backend.Response, 1)}
+// Join implements [backend.Backend]. It connects the client to the worker that is the session's home.
+func (d *Dispatcher) Join(
+	ctx context.Context, call backend.Call, hello backend.Hello,
+) (backend.Connection, []byte, error) {
+	r := &relay{
+		dispatcher: d,
+		call:       call,
+		home:       d.homes.enter(call),
+		wake:       make(chan struct{}, 1),
+		responses:  make(chan backend.Response, 1),
+	}
+
+	// The connection ends when the client disconnects or the session moves to another worker.
 	r.ctx, r.cancel = context.WithCancel(ctx)
 	stopWatchingHome := context.AfterFunc(r.home.moved, r.cancel)
 	release := func() {
@@ -50,29 +60,47 @@ func (d *Dispatcher) Join(ctx context.Context, call backend.Call, hello backend.
 		stopWatchingHome()
 		d.homes.leave(r.home)
 	}
-	var err error
-	r.stream, err = d.open(r.ctx, tenantOf(call.Owner), tenantOf(r.home.call.Owner), wire.Opening{Operation: wire.OpJoin, Call: call}, hello)
+
+	welcome, err := r.connect(hello)
 	if err != nil {
 		release()
 		return nil, nil, err
 	}
-	context.AfterFunc(r.ctx, r.stream.CloseWrite)
-	welcome, err := r.readWelcome()
-	if err != nil {
-		finish(r.stream)
-		release()
-		return nil, nil, err
-	}
-	r.stream.EndRequest()
 	d.summaries.allowReading(call.Session)
+
 	go func() {
 		defer release()
-		defer close(r.responses)
-		reason := r.receive()
-		finish(r.stream)
-		r.update(func(b *batch) { b.closeReason = &reason })
+		r.run()
 	}()
 	return r, welcome, nil
+}
+
+// connect opens r.stream to the session's home, and returns the welcome frame. After an error, no stream is open.
+func (r *relay) connect(hello backend.Hello) (welcome []byte, err error) {
+	sender := tenantOf(r.call.Owner)
+	target := tenantOf(r.home.call.Owner)
+	opening := wire.Opening{Operation: wire.OpJoin, Call: r.call}
+	r.stream, err = r.dispatcher.open(r.ctx, sender, target, opening, hello)
+	if err != nil {
+		return nil, err
+	}
+	context.AfterFunc(r.ctx, r.stream.CloseWrite) // This tells the worker that the connection has ended.
+
+	welcome, err = r.readWelcome()
+	if err != nil {
+		finish(r.stream)
+		return nil, err
+	}
+	r.stream.EndRequest() // Joining was the stream's first request.
+	return welcome, nil
+}
+
+// run relays the worker's messages until the connection ends, and then passes the reason on to the client.
+func (r *relay) run() {
+	defer close(r.responses)
+	reason := r.receive()
+	finish(r.stream)
+	r.update(func(b *batch) { b.closeReason = &reason })
 }
 
 // readWelcome waits until the client has joined, and returns its welcome frame.
@@ -82,6 +110,8 @@ func (r *relay) readWelcome() (welcome []byte, err error) {
 		r.mayAct = joined.MayAct
 		_, welcome, err = wire.Read(r.stream)
 	}
+
+	// A move cancels the join, so it takes precedence over any refusal or error.
 	switch {
 	case r.home.moved.Err() != nil:
 		return nil, backend.CloseError(reasonMoved)
@@ -90,8 +120,11 @@ func (r *relay) readWelcome() (welcome []byte, err error) {
 	case err == nil:
 		return welcome, nil
 	}
+
+	// The stream ended without an answer.
 	if failure := r.stream.Failure(); failure.IsRepeated { // The page would otherwise reconnect and fail forever.
-		return nil, backend.CloseError{Code: api.CloseEnded, Message: "the session cannot be opened: " + failure.Err.Message}
+		message := "the session cannot be opened: " + failure.Err.Message
+		return nil, backend.CloseError{Code: api.CloseEnded, Message: message}
 	}
 	return nil, backend.CloseError(r.interruption())
 }
@@ -106,12 +139,13 @@ func (r *relay) interruption() api.CloseReason {
 
 // receive reads the worker's messages until the connection ends, and returns the reason.
 func (r *relay) receive() api.CloseReason {
-	var rejection *api.Error
+	var rejection *api.Error // A Rejected message holds the error of the Response that follows it.
 	for {
 		kind, payload, err := wire.Read(r.stream)
 		if err != nil {
 			return r.interruption()
 		}
+
 		switch kind {
 		case wire.Frame:
 			r.update(func(b *batch) { b.add(payload) })
@@ -148,48 +182,61 @@ func (r *relay) update(change func(*batch)) {
 	r.Notify()
 }
 
-// Execute implements [backend.Connection].
+// Execute implements [backend.Connection]. It passes the request to a worker, and waits for the response.
 func (r *relay) Execute(frame []byte, lockReason string) backend.Response {
 	request := wire.Request{Frame: frame, LockReason: lockReason}
 	if !r.mayAct {
-		opening := wire.Opening{Operation: wire.OpAsk, Call: r.call}
-		response, err := exchange[backend.Response](r.ctx, r.dispatcher, tenantOf(r.call.Owner), opening, request)
-		if err != nil {
-			return httpio.Reject(frame, err)
-		}
-		// The answer came from a copy, so it must not overtake the frames to which it refers.
-		_ = wire.WriteJSON(r.stream, wire.Execute, wire.Request{IsBarrier: true}) // After a failure, the stream ends.
-		<-r.responses
-		return response
+		return r.askCopy(request)
 	}
+
 	if err := r.stream.BeginRequest(r.ctx); err != nil {
 		return httpio.Reject(frame, err)
 	}
 	_ = wire.WriteJSON(r.stream, wire.Execute, request) // After a failure, the stream ends.
+
 	response, isOpen := <-r.responses
 	if !isOpen {
+		// The stream has ended, so no Executed message will end the request.
 		r.stream.EndRequest()
 	}
 	return response
 }
 
-// Refresh implements [backend.Feed].
+// askCopy answers a viewer's request from a copy of the session in the viewer's own worker, so that the viewer cannot
+// stall the session.
+func (r *relay) askCopy(request wire.Request) backend.Response {
+	opening := wire.Opening{Operation: wire.OpAsk, Call: r.call}
+	response, err := exchange[backend.Response](r.ctx, r.dispatcher, tenantOf(r.call.Owner), opening, request)
+	if err != nil {
+		return httpio.Reject(request.Frame, err)
+	}
+
+	// The answer must not overtake the frames to which it refers. The response to a barrier follows those frames.
+	_ = wire.WriteJSON(r.stream, wire.Execute, wire.Request{IsBarrier: true}) // After a failure, the stream ends.
+	<-r.responses
+	return response
+}
+
+// Refresh implements [backend.Feed]. It makes the received messages available to Next, after any that are still unsent.
 func (r *relay) Refresh() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.received.frames = append(r.sending.frames, r.received.frames...)
 	r.received.isPaused = r.received.isPaused || r.sending.isPaused
-	r.sending, r.received = r.received, batch{closeReason: r.received.closeReason}
+	r.sending = r.received
+	r.received = batch{closeReason: r.sending.closeReason}
 }
 
-// Next implements [backend.Feed].
+// Next implements [backend.Feed]. Once the batch has no frames left, it lets a paused worker resume.
 func (r *relay) Next() []byte {
 	b := &r.sending
 	if len(b.frames) > 0 {
 		frame := b.frames[0]
-		b.frames[0], b.frames = nil, b.frames[1:]
+		b.frames[0] = nil // Let the frame be freed as soon as it has been sent.
+		b.frames = b.frames[1:]
 		return frame
 	}
+
 	if b.isPaused {
 		b.isPaused = false
 		_ = wire.Write(r.stream, wire.Resume, nil) // After a failure, the stream ends.

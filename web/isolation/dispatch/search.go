@@ -21,15 +21,17 @@ func copySearch(w io.Writer, stream *pool.Stream) {
 	writeLine := func(line []byte) {
 		_, _ = w.Write(append(bytes.Clone(line), '\n')) // A disconnected client also cancels the request's context.
 	}
+
 	lines := bufio.NewScanner(stream)
 	lines.Buffer(nil, maxSearchLineBytes)
 	lines.Split(scanCompleteLines)
 	for lines.Scan() {
 		writeLine(lines.Bytes())
 		if !bytes.HasPrefix(lines.Bytes(), progressPrefix) {
-			return
+			return // Only the last line is not a progress report.
 		}
 	}
+
 	failure := stream.Failure().Err
 	writeLine(api.Encode(api.ErrorResponse{Error: api.ErrorDetail{Code: failure.Code, Message: failure.Message}}))
 }

@@ -25,13 +25,13 @@ func (d *Dispatcher) Serve(w http.ResponseWriter, r *http.Request, call backend.
 // forward passes r to a worker, and copies the response to w. It returns an error only if it has not responded.
 func (d *Dispatcher) forward(w http.ResponseWriter, r *http.Request, call backend.Call) error {
 	if r.ContentLength > wire.MaxMessageBytes {
-		return httpio.BadRequest("the request body has %d bytes, but a hosted server accepts at most %d", r.ContentLength, wire.MaxMessageBytes)
+		return httpio.BadRequest("the request body has %d bytes, but a hosted server accepts at most %d",
+			r.ContentLength, wire.MaxMessageBytes)
 	}
-	request := wire.HTTPRequest{Method: r.Method, URL: r.URL.RequestURI(), Header: http.Header{}, IsSearch: call.Preempted != nil}
-	for _, name := range forwardedHeaders {
-		request.Header[name] = r.Header[name]
-	}
-	sender, target := tenantOf(call.Owner), d.homes.tenantForRequest(r, call)
+
+	request := newWorkerRequest(r, call)
+	sender := tenantOf(call.Owner)
+	target := d.homes.tenantForRequest(r, call)
 	if request.IsSearch {
 		select {
 		case slot := <-d.searchSlots:
@@ -42,26 +42,46 @@ func (d *Dispatcher) forward(w http.ResponseWriter, r *http.Request, call backen
 			return context.Cause(r.Context())
 		}
 	}
+
 	stream, err := d.open(r.Context(), sender, target, wire.Opening{Operation: wire.OpServe, Call: call}, request)
 	if err != nil {
 		return err
 	}
 	defer finish(stream)
+
 	// The body is already in memory, so a slow client cannot hold a turn. A request that waits for a turn must not hold a second copy.
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
 		return err
 	}
 	_ = wire.Write(stream, wire.Value, body) // The next read reveals a failure.
-	defer closeWriteWhenDone(r.Context(), stream, call.Preempted)()
 
+	stopWatching := closeWriteWhenDone(r.Context(), stream, call.Preempted)
+	defer stopWatching()
+	return copyResponse(w, stream, request.IsSearch)
+}
+
+// newWorkerRequest returns the part of r that a worker sees, without the body.
+func newWorkerRequest(r *http.Request, call backend.Call) wire.HTTPRequest {
+	header := http.Header{}
+	for _, name := range forwardedHeaders {
+		header[name] = r.Header[name]
+	}
+	isSearch := call.Preempted != nil // Only a search can be preempted.
+	return wire.HTTPRequest{Method: r.Method, URL: r.URL.RequestURI(), Header: header, IsSearch: isSearch}
+}
+
+// copyResponse copies a worker's response from stream to w. If isSearch is true, the worker keeps working while it
+// sends the body. copyResponse returns an error only if it has written nothing.
+func copyResponse(w http.ResponseWriter, stream *pool.Stream, isSearch bool) error {
 	head, err := wire.ReadValue[wire.HTTPResponse](stream)
 	if err != nil {
 		return stream.Failure().Err
 	}
 	maps.Copy(w.Header(), head.Header)
 	w.WriteHeader(head.Status)
-	if request.IsSearch {
+
+	if isSearch {
 		copySearch(w, stream)
 		return nil
 	}

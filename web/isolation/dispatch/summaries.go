@@ -60,11 +60,13 @@ func (s *summaries) add(reported map[string]api.SessionSummary) {
 	}
 }
 
-// Summary implements [backend.Backend].
+// Summary implements [backend.Backend]. It returns the latest state that a worker has reported for a session. ok is
+// false if no client has connected to the session, if key is not one of its keys, or if no state has been reported.
 func (d *Dispatcher) Summary(id, key string) (summary api.SessionSummary, ok bool) {
 	s := d.summaries
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	cached, ok := s.byID.Get(id)
 	if !ok || cached.session == nil {
 		return summary, false
