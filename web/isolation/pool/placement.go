@@ -13,10 +13,11 @@ type Tenant struct {
 
 // Group is a set of tenants that may share workers.
 type Group struct {
-	Kind       string // Kind describes the tenants in the log, so it must not identify them.
-	ID         string // ID distinguishes groups of the same kind.
-	Seats      int    // Seats is the number of tenants in a worker, unless the group has MaxWorkers.
-	MaxWorkers int    // MaxWorkers limits the workers that take newcomers. Those that replace killed ones can double it.
+	Kind  string // Kind describes the tenants in the log, so it must not identify them.
+	ID    string // ID distinguishes groups of the same kind.
+	Seats int    // Seats is the number of tenants in a worker, unless the group has MaxWorkers.
+	// MaxWorkers limits the workers that take newcomers. Those that replace killed ones can double it.
+	MaxWorkers int
 	Priority   Priority
 	RequestCPU time.Duration // RequestCPU is the CPU time after which one request kills its worker.
 }
@@ -50,10 +51,12 @@ func (p *Pool) seatOf(t Tenant) *seat {
 	if s := p.seats[t.Name]; s != nil {
 		return s
 	}
+
 	group := t.Group
 	if _, isBlamed := p.blamedAt[t.Name]; isBlamed && !group.isExclusive() {
 		group = quarantineGroup(group)
 	}
+
 	w := p.chooseWorker(group)
 	s := &seat{tenant: t.Name, worker: w, lastUsed: time.Now()}
 	w.seats = append(w.seats, s)
@@ -65,27 +68,37 @@ func (p *Pool) seatOf(t Tenant) *seat {
 // chooseWorker returns the worker for a newcomer to g. That is normally the group's youngest worker, so that
 // a client cannot reach earlier tenants by taking new identities.
 func (p *Pool) chooseWorker(g Group) *Worker {
+	// A sealed worker holds the tenants of a killed one, and takes a newcomer only as a last resort.
 	var all, unsealed []*Worker
 	for _, w := range p.workers {
 		if w.group != g {
 			continue
 		}
-		if all = append(all, w); !w.isSealed {
+		all = append(all, w)
+		if !w.isSealed {
 			unsealed = append(unsealed, w)
 		}
 	}
-	if i := slices.IndexFunc(unsealed, func(w *Worker) bool { return w.admitted < g.Seats }); i >= 0 {
-		return unsealed[i]
+
+	for _, w := range unsealed {
+		if w.admitted < g.Seats {
+			return w
+		}
 	}
+
+	// Sealed workers may double the size of the group.
 	if len(unsealed) < g.MaxWorkers && len(all) < 2*g.MaxWorkers {
 		w := p.newWorker(g)
 		p.workers = append(p.workers, w)
 		return w
 	}
-	if len(unsealed) == 0 {
-		unsealed = all
+
+	// The group is full, so overfill its least crowded worker.
+	candidates := unsealed
+	if len(candidates) == 0 {
+		candidates = all
 	}
-	return slices.MinFunc(unsealed, func(a, b *Worker) int { return len(a.seats) - len(b.seats) })
+	return slices.MinFunc(candidates, func(a, b *Worker) int { return len(a.seats) - len(b.seats) })
 }
 
 // reseat gives the tenants of the killed worker w, except for culprit, a new worker that takes no
@@ -106,13 +119,15 @@ func (p *Pool) reseat(w *Worker, culprit *seat) {
 }
 
 // removeIdle ends expired quarantines, frees unused seats, and stops the workers that have no seats left.
+// The caller must hold p.mu.
 func (p *Pool) removeIdle() {
 	for tenant, at := range p.blamedAt {
 		if time.Since(at) > quarantineTime {
 			delete(p.blamedAt, tenant)
 		}
 	}
-	for _, w := range slices.Clone(p.workers) {
+
+	for _, w := range slices.Clone(p.workers) { // Stopping a worker removes it from p.workers.
 		w.seats = slices.DeleteFunc(w.seats, func(s *seat) bool {
 			isIdle := s.streams == 0 && time.Since(s.lastUsed) > idleTime
 			if isIdle {

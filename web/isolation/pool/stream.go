@@ -29,29 +29,45 @@ type turns struct {
 
 // takeTurn waits until the named tenant may send a request, and returns a function that ends the turn.
 func (p *Pool) takeTurn(ctx context.Context, tenant string) (end func(), err error) {
+	t := p.retainTurns(tenant)
+
+	ctx, cancel := context.WithTimeout(ctx, turnTimeout)
+	defer cancel()
+	select {
+	case t.taken <- struct{}{}:
+		return func() {
+			<-t.taken
+			p.releaseTurns(tenant, t)
+		}, nil
+	case <-ctx.Done():
+		p.releaseTurns(tenant, t)
+		return nil, errNoTurn
+	}
+}
+
+// retainTurns returns the semaphore of the named tenant, which it creates if necessary. The caller must pass it to
+// releaseTurns afterward.
+func (p *Pool) retainTurns(tenant string) *turns {
 	p.mu.Lock()
+	defer p.mu.Unlock()
+
 	t := p.turns[tenant]
 	if t == nil {
 		t = &turns{taken: make(chan struct{}, turnsPerTenant)}
 		p.turns[tenant] = t
 	}
 	t.users++
-	p.mu.Unlock()
-	leave := func() {
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		if t.users--; t.users == 0 {
-			delete(p.turns, tenant)
-		}
-	}
-	ctx, cancel := context.WithTimeout(ctx, turnTimeout)
-	defer cancel()
-	select {
-	case t.taken <- struct{}{}:
-		return func() { <-t.taken; leave() }, nil
-	case <-ctx.Done():
-		leave()
-		return nil, errNoTurn
+	return t
+}
+
+// releaseTurns undoes retainTurns. It forgets the tenant's semaphore t when no request has or awaits a turn.
+func (p *Pool) releaseTurns(tenant string, t *turns) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	t.users--
+	if t.users == 0 {
+		delete(p.turns, tenant)
 	}
 }
 
@@ -82,10 +98,11 @@ func (p *Pool) Open(ctx context.Context, sender, home Tenant) (*Stream, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	p.mu.Lock()
 	if p.ctx.Err() != nil {
 		p.mu.Unlock()
-		endTurn()
+		endTurn() // It locks p.mu itself.
 		return nil, errClosed
 	}
 	s := &Stream{sender: sender.Name, home: p.seatOf(home)}
@@ -93,15 +110,13 @@ func (p *Pool) Open(ctx context.Context, sender, home Tenant) (*Stream, error) {
 	s.addRequest(endTurn)
 	p.mu.Unlock()
 
-	var conn *smux.Stream
-	mux, err := s.home.worker.start()
-	if err == nil {
-		conn, err = mux.OpenStream()
-	}
+	// This may launch the worker's process, which needs p.mu to be unlocked.
+	conn, err := s.home.worker.openStream()
 	if err != nil {
 		s.Close()
 		return nil, s.Failure().Err
 	}
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	s.conn = conn
@@ -112,7 +127,8 @@ func (p *Pool) Open(ctx context.Context, sender, home Tenant) (*Stream, error) {
 func (s *Stream) addRequest(endTurn func()) {
 	w := s.home.worker
 	s.request = &request{endTurn: endTurn}
-	w.requests, w.isActive = append(w.requests, s), true
+	w.requests = append(w.requests, s)
+	w.isActive = true
 }
 
 // BeginRequest waits for a turn, and starts the next request. An error is an [api.Error] for the client.
@@ -136,6 +152,8 @@ func (s *Stream) EndRequest() {
 	s.request = nil
 	w.requests = slices.DeleteFunc(w.requests, func(other *Stream) bool { return other == s })
 	w.pool.mu.Unlock()
+
+	// Ending the turn locks the pool's mutex again.
 	if ended != nil {
 		ended.endTurn()
 	}
@@ -179,12 +197,16 @@ func (s *Stream) Failure() Failure {
 	w := s.home.worker
 	w.pool.mu.Lock()
 	defer w.pool.mu.Unlock()
+
 	switch {
 	case w.pool.ctx.Err() != nil:
 		return Failure{Err: errClosed}
 	case w.verdict.culprit != s.home:
 		return Failure{Err: errRestarted}
 	}
-	err := api.Errorf(api.LimitReached, "the simulator was stopped because %s; use a smaller run, or run Raftplay on your own computer", w.verdict.reason.text)
+
+	err := api.Errorf(api.LimitReached,
+		"the simulator was stopped because %s; use a smaller run, or run Raftplay on your own computer",
+		w.verdict.reason.text)
 	return Failure{Err: err, IsRepeated: w.verdict.isRepeated}
 }

@@ -52,12 +52,15 @@ func (p *Pool) supervise() {
 			return
 		case <-ticker.C:
 		}
+
+		// Workers without requests are measured less often.
 		includesQuiet := round%quietRounds == 0
 		for w, process := range p.processesToMeasure(includesQuiet) {
 			if usage, err := process.Measure(); err == nil { // An error means that the process has exited.
 				p.enforceWorkerLimits(w, usage)
 			}
 		}
+
 		p.mu.Lock()
 		p.enforceTotalLimit()
 		if includesQuiet {
@@ -68,6 +71,7 @@ func (p *Pool) supervise() {
 }
 
 // processesToMeasure returns the processes of the active workers, or of all workers if includesQuiet is true.
+// It then marks the workers without a request in progress as inactive for the next round.
 func (p *Pool) processesToMeasure(includesQuiet bool) map[*Worker]Process {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -85,12 +89,15 @@ func (p *Pool) processesToMeasure(includesQuiet bool) map[*Worker]Process {
 func (p *Pool) enforceWorkerLimits(w *Worker, usage Usage) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	w.charge(usage)
 	if usage.Bytes > WorkerBytes {
 		p.kill(w, reasonMemory, w.largestSeat())
 		return
 	}
-	if slices.ContainsFunc(w.requests, func(s *Stream) bool { return s.request.cpu > w.group.RequestCPU }) {
+
+	isOverCPULimit := func(s *Stream) bool { return s.request.cpu > w.group.RequestCPU }
+	if slices.ContainsFunc(w.requests, isOverCPULimit) {
 		p.kill(w, reasonCPU, w.busiestSeat())
 	}
 }
@@ -98,24 +105,35 @@ func (p *Pool) enforceWorkerLimits(w *Worker, usage Usage) {
 // charge divides what w has used since its last measurement among the seats that have a request running.
 // Each request pays for all of its seat's CPU time, so that more requests do not delay a kill.
 func (w *Worker) charge(usage Usage) {
-	cpu, growth := usage.CPU-w.usage.CPU, usage.Bytes-w.usage.Bytes
+	cpu := usage.CPU - w.usage.CPU
+	growth := usage.Bytes - w.usage.Bytes
 	if growth < 0 {
+		// The measurement does not say whose memory was freed, so all seats shrink in proportion.
 		for _, s := range w.seats {
 			s.bytes *= float64(usage.Bytes) / float64(w.usage.Bytes)
 		}
 	}
 	w.usage = usage
 
-	running := slices.DeleteFunc(slices.Clone(w.requests), func(s *Stream) bool { return s.request.isSuspended })
+	var running []*request
 	busySeats := map[*seat]bool{}
-	for _, s := range running {
-		busySeats[s.home] = true
+	for _, stream := range w.requests {
+		if !stream.request.isSuspended {
+			running = append(running, stream.request)
+			busySeats[stream.home] = true
+		}
 	}
-	for _, s := range running {
-		s.request.cpu += cpu / time.Duration(len(busySeats))
+	if len(busySeats) == 0 {
+		return
 	}
+
+	cpuPerSeat := cpu / time.Duration(len(busySeats))
+	for _, r := range running {
+		r.cpu += cpuPerSeat
+	}
+	growthPerSeat := float64(max(growth, 0)) / float64(len(busySeats))
 	for s := range busySeats {
-		s.bytes += float64(max(growth, 0)) / float64(len(busySeats))
+		s.bytes += growthPerSeat
 	}
 }
 
@@ -141,18 +159,21 @@ func (p *Pool) enforceTotalLimit() {
 	for _, w := range p.workers {
 		total += w.usage.Bytes
 	}
+
+	byMemory := func(a, b *Worker) int { return cmp.Compare(a.usage.Bytes, b.usage.Bytes) }
 	for total > p.options.MemoryBytes {
-		largest := slices.MaxFunc(p.workers, func(a, b *Worker) int { return cmp.Compare(a.usage.Bytes, b.usage.Bytes) })
+		largest := slices.MaxFunc(p.workers, byMemory)
 		var culprit *seat
 		if largest.usage.Bytes > blameBytes {
 			culprit = largest.largestSeat()
 		}
 		total -= largest.usage.Bytes
-		p.kill(largest, reasonTotal, culprit)
+		p.kill(largest, reasonTotal, culprit) // This removes it from p.workers.
 	}
+
 	p.options.Metrics.Add(metrics.WorkerBytes, float64(total-p.bytes))
 	p.bytes = total
-	close(p.measured)
+	close(p.measured) // Wake the callers of WaitForMemory.
 	p.measured = make(chan struct{})
 }
 
@@ -162,13 +183,16 @@ func (p *Pool) kill(w *Worker, reason killReason, culprit *seat) {
 	if w.ctx.Err() != nil {
 		return
 	}
+
 	w.verdict = verdict{reason: reason, culprit: culprit}
 	if culprit != nil {
 		_, w.verdict.isRepeated = p.blamedAt[culprit.tenant]
 		p.blamedAt[culprit.tenant] = time.Now()
 	}
+
 	p.stop(w)
 	p.reseat(w, culprit)
+
 	p.options.Metrics.AddLabeled(metrics.WorkerKills, reason.label, 1)
 	p.options.Log.Warn("killed a worker process", "reason", reason.text, "kind", w.group.Kind,
 		"tenants", len(w.seats), "megabytes", w.usage.Bytes>>20, "blamed", culprit != nil)

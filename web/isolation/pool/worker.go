@@ -44,6 +44,7 @@ func (p *Pool) newWorker(g Group) *Worker {
 func (w *Worker) launch() (*smux.Session, error) {
 	p := w.pool
 	process, err := p.options.Launch(w.group.Priority)
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if err != nil {
@@ -51,13 +52,16 @@ func (w *Worker) launch() (*smux.Session, error) {
 		p.stop(w)
 		return nil, err
 	}
-	if w.ctx.Err() != nil {
+	if w.ctx.Err() != nil { // The worker was stopped before its process was ready.
 		process.Close()
 		return nil, w.ctx.Err()
 	}
-	mux, _ := smux.Client(&watchedProcess{process, bufio.NewReaderSize(process, readBufferBytes), w}, muxConfig()) // The configuration is valid.
+
+	watched := &watchedProcess{Process: process, output: bufio.NewReaderSize(process, readBufferBytes), worker: w}
+	mux, _ := smux.Client(watched, muxConfig()) // The configuration is valid.
 	w.process = process
 	p.options.Metrics.Add(metrics.Workers, 1)
+
 	p.running.Go(func() { p.options.Host(w) })
 	p.running.Go(func() {
 		<-w.ctx.Done()
@@ -66,6 +70,16 @@ func (w *Worker) launch() (*smux.Session, error) {
 		p.options.Metrics.Add(metrics.Workers, -1)
 	})
 	return mux, nil
+}
+
+// openStream opens a stream to the worker's process, which it launches if necessary. The caller must not hold the
+// pool's mutex.
+func (w *Worker) openStream() (*smux.Stream, error) {
+	mux, err := w.start()
+	if err != nil {
+		return nil, err
+	}
+	return mux.OpenStream()
 }
 
 // readBufferBytes is the usual capacity of a pipe.
@@ -78,6 +92,7 @@ type watchedProcess struct {
 	worker *Worker
 }
 
+// Read reads the output of the process. If that fails, it kills the worker and blames its busiest tenant.
 func (p *watchedProcess) Read(to []byte) (int, error) {
 	n, err := p.output.Read(to)
 	if err != nil { // No stream has failed yet, so the requests that may be to blame are still in progress.
@@ -113,11 +128,14 @@ const (
 	unresponsiveTime  = 10 * time.Second
 )
 
+// muxConfig returns the configuration for both ends of the connection to a worker.
 func muxConfig() *smux.Config {
 	config := smux.DefaultConfig()
 	config.Version = 2 // Version 1 has no flow control for individual streams.
-	config.KeepAliveInterval, config.KeepAliveTimeout = heartbeatInterval, unresponsiveTime
-	config.MaxFrameSize, config.MaxStreamBuffer = 1<<16-1, 256<<10
+	config.KeepAliveInterval = heartbeatInterval
+	config.KeepAliveTimeout = unresponsiveTime
+	config.MaxFrameSize = math.MaxUint16 // This is the most that smux allows.
+	config.MaxStreamBuffer = 256 << 10
 	config.MaxReceiveBuffer = math.MaxInt32 // Streams that nobody reads must not block the others.
 	return config
 }
@@ -140,6 +158,7 @@ func (w *Worker) Suspend(streamID uint32) (resume func()) {
 	if i < 0 {
 		return func() {}
 	}
+
 	r := w.requests[i].request
 	r.isSuspended = true
 	return func() {
