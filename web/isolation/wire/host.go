@@ -94,9 +94,12 @@ type largeReply struct {
 // WriteLargeReply writes the reply to a read, without making a copy of all of it.
 func WriteLargeReply(to io.Writer, reply StoreReply) error {
 	buffered := bufio.NewWriterSize(to, 64<<10) // It keeps the first error for Flush.
-	encoder, entries := gob.NewEncoder(buffered), reply.Entries
+	encoder := gob.NewEncoder(buffered)
+
+	// The encoder buffers a whole value, so each entry is sent as its own value.
+	entries := reply.Entries
 	reply.Entries = nil
-	_ = encoder.Encode(largeReply{reply, len(entries)})
+	_ = encoder.Encode(largeReply{Reply: reply, Entries: len(entries)})
 	for _, entry := range entries {
 		_ = encoder.Encode(entry)
 	}
@@ -110,6 +113,7 @@ func ReadLargeReply(from io.Reader) (StoreReply, error) {
 	if err := decoder.Decode(&first); err != nil {
 		return StoreReply{}, err
 	}
+
 	reply := first.Reply
 	reply.Entries = make([][]byte, first.Entries)
 	for i := range reply.Entries {
@@ -140,16 +144,19 @@ func StoreErrorOf(err error) *StoreError {
 	if err == nil {
 		return nil
 	}
+
 	converted := &StoreError{Message: err.Error()}
 	converted.Sentinel = slices.IndexFunc(storeSentinels, func(sentinel error) bool { return errors.Is(err, sentinel) })
 	if corruption, ok := errors.AsType[*storage.CorruptionError](err); ok {
-		converted.IsCorrupt, converted.LostEntries = true, corruption.LostEntries
+		converted.IsCorrupt = true
+		converted.LostEntries = corruption.LostEntries
 	}
 	return converted
 }
 
 func (e *StoreError) Error() string { return e.Message }
 
+// Unwrap returns the error of package storage that the original error matched, or nil if there is none.
 func (e *StoreError) Unwrap() error {
 	switch {
 	case e.IsCorrupt:

@@ -26,7 +26,7 @@ const (
 	Pause                // from the worker: it sends no more frames until it receives Resume
 	Resume               // from the front: the client has received all frames before the Pause
 	Execute              // from the front: a [Request]
-	Executed             // from the worker: it has finished the request, whose Response follows the frames that it caused
+	Executed             // from the worker: the request is done, and its Response follows the frames that it caused
 	Response             // from the worker: a response frame, which a Rejected message may precede
 	Rejected             // from the worker: the [api.Error] of the next Response
 	Closed               // from the worker: an [api.CloseReason]
