@@ -33,27 +33,36 @@ type connection struct {
 }
 
 // serveConnection executes [wire.OpJoin]. It returns when no work for the connection is left.
+// It ignores errors of the stream, because they mean that the front is gone or has canceled the operation.
 func (w *worker) serveConnection(stream *smux.Stream, call backend.Call) {
 	hello, err := wire.ReadValue[backend.Hello](stream)
 	if err != nil {
 		return
 	}
+
 	ctx, cancel := context.WithCancel(requestContext(stream))
 	defer cancel()
 	c := &connection{
-		stream: stream, ctx: ctx,
-		requests: make(chan wire.Request, 1), resumed: make(chan struct{}, 1), responses: make(chan backend.Response, 1),
+		stream:    stream,
+		ctx:       ctx,
+		requests:  make(chan wire.Request, 1),
+		resumed:   make(chan struct{}, 1),
+		responses: make(chan backend.Response, 1),
 	}
+	// Start reading before the join, so that the front can cancel it by closing the stream.
 	go func() {
 		defer cancel()
 		c.receive()
 	}()
+
 	joined, welcome, err := w.runs.Join(ctx, call, hello)
 	if err != nil {
-		_ = wire.WriteJSON(stream, wire.Value, wire.Joined{Refusal: new(backend.CloseReasonFor(err))})
+		refusal := backend.CloseReasonFor(err)
+		_ = wire.WriteJSON(stream, wire.Value, wire.Joined{Refusal: &refusal})
 		return
 	}
 	defer joined.Leave()
+
 	_ = wire.WriteJSON(stream, wire.Value, wire.Joined{MayAct: joined.MayAct()})
 	_ = wire.Write(stream, wire.Value, welcome)
 	c.run(joined)
@@ -71,6 +80,7 @@ func (c *connection) receive() {
 			c.resumed <- struct{}{}
 			continue
 		}
+
 		var request wire.Request
 		_ = json.Unmarshal(payload, &request) // The front is the same program.
 		c.requests <- request
@@ -83,6 +93,7 @@ func (c *connection) run(joined backend.Connection) {
 	go c.executeRequests(joined, stop)
 	reason := c.sendUntilClosed(joined)
 	close(stop)
+
 	for response := range c.responses { // A request can end its own session, and the client needs its response.
 		c.addResponse(response)
 	}
@@ -105,6 +116,7 @@ func (c *connection) executeRequests(joined backend.Connection, stop <-chan stru
 				continue
 			}
 			response := joined.Execute(request.Frame, request.LockReason)
+			// Report the end of the work at once, because the response may have to wait for a slow client.
 			c.write(wire.Append(nil, wire.Executed, nil))
 			c.responses <- response
 		}
@@ -122,6 +134,8 @@ func (c *connection) sendUntilClosed(feed backend.Feed) *api.CloseReason {
 		case executed := <-c.responses:
 			response = &executed
 		}
+
+		// A response must follow the frames that its request caused.
 		feed.Refresh()
 		for frame := feed.Next(); frame != nil && c.ctx.Err() == nil; frame = feed.Next() {
 			c.addFrame(frame)
@@ -130,6 +144,7 @@ func (c *connection) sendUntilClosed(feed backend.Feed) *api.CloseReason {
 			c.addResponse(*response)
 		}
 		c.flush()
+
 		if reason := feed.CloseReason(); reason != nil {
 			return reason
 		}
@@ -139,9 +154,11 @@ func (c *connection) sendUntilClosed(feed backend.Feed) *api.CloseReason {
 // addFrame adds a frame to the buffer. After every pauseBytes, it waits until the client has received all frames.
 func (c *connection) addFrame(frame []byte) {
 	c.add(wire.Frame, frame)
-	if c.unconfirmed += len(frame); c.unconfirmed < pauseBytes {
+	c.unconfirmed += len(frame)
+	if c.unconfirmed < pauseBytes {
 		return
 	}
+
 	c.unconfirmed = 0
 	c.add(wire.Pause, nil)
 	c.flush()

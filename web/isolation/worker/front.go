@@ -20,10 +20,11 @@ func (f front) call(method string, args, reply any) error {
 	return f.client.Call(wire.HostService+"."+method, args, reply)
 }
 
-// loadLesson is a [backend.LessonLoader].
+// loadLesson is a [backend.LessonLoader] that asks the front for the lesson. A failed call means that the front is
+// gone.
 func (f front) loadLesson(member fairshare.Owner, name string) (source string, err error) {
 	var reply wire.StoredLesson
-	if f.call("LoadLesson", wire.StoredLesson{Member: member, Name: name}, &reply) != nil {
+	if err := f.call("LoadLesson", wire.StoredLesson{Member: member, Name: name}, &reply); err != nil {
 		return "", access.ErrRestarting
 	}
 	if reply.Err != nil {
@@ -45,8 +46,9 @@ func (l links) Load(id string) (payload string, err error) {
 	return reply.Payload, err
 }
 
+// call calls one of the front's procedures for short links. A failed call means that the front is gone.
 func (l links) call(method string, link wire.ShortLink) (reply wire.ShortLink, err error) {
-	if l.front.call(method, link, &reply) != nil {
+	if err := l.front.call(method, link, &reply); err != nil {
 		return reply, api.Errorf(api.LimitReached, "the server is restarting; try again in a moment")
 	}
 	if reply.Err != nil {
@@ -65,8 +67,10 @@ type store struct {
 // maxReads limits this worker's concurrent reads, because the front must buffer each reply until the worker receives it.
 const maxReads = 4
 
+// call calls a method of the front's store. If the front is gone, it returns [storage.ErrClosed] and a reply whose
+// position is unchanged.
 func (s store) call(method string, args wire.StoreArgs) (reply wire.StoreReply, err error) {
-	if s.front.call(method, args, &reply) != nil {
+	if err := s.front.call(method, args, &reply); err != nil {
 		return wire.StoreReply{At: args.At}, storage.ErrClosed
 	}
 	if reply.Err != nil {
@@ -86,11 +90,13 @@ func (s store) Append(id string, at *storage.Position, entry []byte) error {
 	return err
 }
 
+// Read is [storage.Store.Read]. It tries a remote procedure call first, and uses a stream only for a large result.
 func (s store) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
 	args := wire.StoreArgs{ID: id, At: *from}
-	s.reads <- struct{}{}
+	s.reads <- struct{}{} // This semaphore limits the replies that the front must buffer.
 	reply, err := s.call("Read", args)
 	<-s.reads
+
 	if reply.IsTooLarge {
 		reply, err = s.readLarge(args)
 	}
@@ -105,6 +111,7 @@ func (s store) readLarge(args wire.StoreArgs) (wire.StoreReply, error) {
 		return wire.StoreReply{At: args.At}, storage.ErrClosed
 	}
 	defer stream.Close()
+
 	_ = gob.NewEncoder(stream).Encode(wire.HostRequest{Read: &args}) // The next read reveals a failure.
 	reply, err := wire.ReadLargeReply(stream)
 	switch {

@@ -27,9 +27,13 @@ func requestContext(stream *smux.Stream) context.Context {
 func (w *worker) serveStream(stream *smux.Stream) {
 	defer stream.Close()
 	opening, err := wire.ReadValue[wire.Opening](stream)
-	if err != nil || w.updateLocalFiles(opening.LocalRevision) != nil {
+	if err != nil {
 		return
 	}
+	if err := w.updateLocalFiles(opening.LocalRevision); err != nil {
+		return
+	}
+
 	call := opening.Call
 	switch opening.Operation {
 	case wire.OpServe:
@@ -51,8 +55,10 @@ func (w *worker) serveStream(stream *smux.Stream) {
 			return wire.CheckedLesson{Summary: summary, Err: wire.ErrorOf(err)}
 		})
 	case wire.OpSync:
+		// Looking up a session makes it catch up with the store.
 		_, err := w.hub.Session(untilClosed(stream), call.Owner, call.Session.ID)
-		_ = wire.WriteJSON(stream, wire.Value, api.CodeOf(err) != api.LimitReached) // Only a temporary failure is worth a retry.
+		shouldRetry := api.CodeOf(err) == api.LimitReached // Only a temporary failure is worth a retry.
+		_ = wire.WriteJSON(stream, wire.Value, !shouldRetry)
 	}
 }
 
@@ -74,6 +80,7 @@ func untilClosed(stream *smux.Stream) context.Context {
 }
 
 // serveHTTP executes [wire.OpServe].
+// It ignores errors of the stream, because they mean that the front is gone or has canceled the operation.
 func (w *worker) serveHTTP(stream *smux.Stream, call backend.Call) {
 	request, err := wire.ReadValue[wire.HTTPRequest](stream)
 	if err != nil {
@@ -83,18 +90,22 @@ func (w *worker) serveHTTP(stream *smux.Stream, call backend.Call) {
 	if err != nil {
 		return
 	}
+
 	ctx := untilClosed(stream)
 	if request.IsSearch {
-		call.Preempted, ctx = ctx.Done(), context.WithoutCancel(ctx)
+		// The end of the stream preempts a search instead of canceling it, so that it reports what it has found.
+		call.Preempted = ctx.Done()
+		ctx = context.WithoutCancel(ctx)
 	}
 	r, err := http.NewRequestWithContext(ctx, request.Method, request.URL, bytes.NewReader(body))
 	if err != nil {
 		return // unreachable, because the front has parsed the same request
 	}
 	r.Header = request.Header
+
 	response := &responseWriter{stream: stream, head: wire.HTTPResponse{Header: http.Header{}}}
 	w.runs.Serve(response, r, call)
-	response.WriteHeader(http.StatusOK)
+	response.WriteHeader(http.StatusOK) // The front waits for a head even if the handler has written nothing.
 }
 
 // responseWriter is an [http.ResponseWriter] that sends the response to the front without buffering.

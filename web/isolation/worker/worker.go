@@ -47,31 +47,20 @@ type worker struct {
 func Serve(conn io.ReadWriteCloser, log *slog.Logger) error {
 	w := &worker{mux: pool.Connect(conn), local: watch.Fixed(nil, log)}
 	defer w.mux.Close()
+
 	calls, err := w.mux.Open()
 	if err != nil {
 		return nil // The front is already gone.
 	}
 	w.front = front{rpc.NewClient(calls)}
 	var settings wire.Settings
-	if w.front.call("Settings", struct{}{}, &settings) != nil {
+	if err := w.front.call("Settings", struct{}{}, &settings); err != nil {
 		return nil // The front is already gone.
 	}
-	var implementation engine.Implementation
-	if settings.Implementation != "" {
-		if implementation, err = engine.ByName(settings.Implementation); err != nil {
-			return fmt.Errorf("cannot start a worker process: %w", err)
-		}
+	if err := w.createBackend(settings, log); err != nil {
+		return fmt.Errorf("cannot start a worker process: %w", err)
 	}
 
-	w.hub = session.NewHub(session.Options{
-		Limits: settings.Limits, Metrics: w.recordSample, Log: log, Store: store{w.front, w.mux, make(chan struct{}, maxReads)},
-		Pseudonyms: settings.Pseudonyms, WaitForReplay: w.waitForReplay,
-	})
-	w.runs = runapi.New(runapi.Options{
-		Hub: w.hub, Library: library.New(library.Options{Limits: settings.Limits, Local: w.local}), Links: links{w.front},
-		Implementation: implementation, Handout: w.loadHandout, Log: log,
-	})
-	w.runs.UseLessons(w.front.loadLesson)
 	go w.reportLoop()
 	for {
 		stream, err := w.mux.AcceptStream()
@@ -83,10 +72,42 @@ func Serve(conn io.ReadWriteCloser, log *slog.Logger) error {
 	}
 }
 
+// createBackend sets w.hub and w.runs, which keep their data in the front's store. It returns an error if settings
+// names an unknown implementation.
+func (w *worker) createBackend(settings wire.Settings, log *slog.Logger) (err error) {
+	var implementation engine.Implementation
+	if settings.Implementation != "" {
+		implementation, err = engine.ByName(settings.Implementation)
+		if err != nil {
+			return err
+		}
+	}
+
+	w.hub = session.NewHub(session.Options{
+		Limits:        settings.Limits,
+		Metrics:       w.recordSample,
+		Log:           log,
+		Store:         store{front: w.front, mux: w.mux, reads: make(chan struct{}, maxReads)},
+		Pseudonyms:    settings.Pseudonyms,
+		WaitForReplay: w.waitForReplay,
+	})
+	w.runs = runapi.New(runapi.Options{
+		Hub:            w.hub,
+		Library:        library.New(library.Options{Limits: settings.Limits, Local: w.local}),
+		Links:          links{front: w.front},
+		Implementation: implementation,
+		Handout:        w.loadHandout,
+		Log:            log,
+	})
+	w.runs.UseLessons(w.front.loadLesson)
+	return nil
+}
+
 // updateLocalFiles fetches the operator's scenario files, unless the worker already has the given revision or a later one.
 func (w *worker) updateLocalFiles(revision int) error {
 	w.localMu.Lock()
 	defer w.localMu.Unlock()
+
 	if w.localRevision >= revision {
 		return nil
 	}
@@ -107,17 +128,23 @@ func (w *worker) loadHandout() (template []byte, err error) {
 var errNoReplay = api.Errorf(api.LimitReached, "too many long runs are being opened; try again in a moment")
 
 // waitForReplay implements [session.Options.WaitForReplay].
+// It asks the front for a turn on a new stream, and release ends the turn by closing that stream.
 func (w *worker) waitForReplay(ctx context.Context, owner fairshare.Owner) (release func(), err error) {
 	stream, err := w.mux.Open()
 	if err != nil {
 		return nil, errNoReplay
 	}
 	release = func() { stream.Close() }
-	defer context.AfterFunc(ctx, release)()
+	stopWatching := context.AfterFunc(ctx, release) // Closing the stream also interrupts the read below.
+	defer stopWatching()
+
 	request := wire.HostRequest{Replayer: owner}
 	request.StreamID, _ = ctx.Value(streamIDKey{}).(uint32) // No stream has the ID 0.
 	_ = gob.NewEncoder(stream).Encode(request)              // The next read reveals a failure.
-	if _, _, err := wire.Read(stream); err != nil || ctx.Err() != nil {
+
+	// The front sends an empty message when the replay may start.
+	_, _, err = wire.Read(stream)
+	if err != nil || ctx.Err() != nil {
 		release()
 		return nil, errNoReplay
 	}
@@ -154,12 +181,18 @@ func (w *worker) reportLoop() {
 	}
 }
 
+// report sends the new summaries and metrics to the front, and frees memory if the reply asks for it.
 func (w *worker) report() {
+	report := wire.Report{Summaries: w.hub.TakeChangedSummaries(), Samples: w.takeSamples()}
 	var shouldTrim bool
-	if w.front.call("Report", wire.Report{Summaries: w.hub.TakeChangedSummaries(), Samples: w.takeSamples()}, &shouldTrim) != nil {
+	if err := w.front.call("Report", report, &shouldTrim); err != nil {
 		return // The front is gone.
 	}
-	if shouldTrim && w.hub.Trim(0) {
+	if !shouldTrim {
+		return
+	}
+
+	if hasTrimmed := w.hub.Trim(0); hasTrimmed {
 		debug.FreeOSMemory() // The front sees only the memory that the operating system counts.
 	}
 }
