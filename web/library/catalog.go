@@ -81,28 +81,38 @@ func newCatalogEntry(loaded *lang.Scenario, maxEvents int) catalogEntry {
 		EventNames:   []string{},
 		LessonNumber: scenario.LessonNumber,
 	}
+
 	if player := playWithinLimit(loaded, maxEvents); player != nil {
-		entry.EventNames, entry.Thumbnail = collectEventNames(player.Run().Journal()), newThumbnail(loaded, player)
+		entry.EventNames = collectEventNames(player.Run().Journal())
+		entry.Thumbnail = newThumbnail(loaded, player)
 	}
 	if tree, found := scenario.Markdown[scenario.Description]; found {
 		entry.Markdown = api.MarkdownTrees{scenario.Description: tree}
 	}
 	for _, section := range scenario.Sections {
-		entry.Sections = append(entry.Sections, section.Title)
-		for _, step := range section.Steps {
-			if step.Question != nil {
-				entry.Questions++
-			}
-			if step.Task != nil {
-				entry.Tasks++
-			}
-		}
+		entry.addSection(section)
 	}
+
 	if scenario.Challenge != nil {
-		entry.Difficulty, entry.FollowsLesson, entry.Private = scenario.Challenge.Difficulty, scenario.Challenge.FollowsLesson, loaded.Private
+		entry.Difficulty = scenario.Challenge.Difficulty
+		entry.FollowsLesson = scenario.Challenge.FollowsLesson
+		entry.Private = loaded.Private
 		entry.ChallengeNumber = scenarios.ChallengePosition(loaded.Name)
 	}
 	return entry
+}
+
+// addSection adds the title of section to e, and counts its questions and tasks.
+func (e *catalogEntry) addSection(section api.Section) {
+	e.Sections = append(e.Sections, section.Title)
+	for _, step := range section.Steps {
+		if step.Question != nil {
+			e.Questions++
+		}
+		if step.Task != nil {
+			e.Tasks++
+		}
+	}
 }
 
 // playWithinLimit plays s until a step fails or the run has maxEvents events. It returns nil if the
@@ -112,6 +122,7 @@ func playWithinLimit(s *lang.Scenario, maxEvents int) *lang.Player {
 	if err != nil {
 		return nil
 	}
+
 	cost := budget.Limits{Events: maxEvents}.NewBudget(player.Run())
 	player.Continue = cost.HasRemaining
 	for err == nil && cost.HasRemaining() && !player.Done() {
@@ -129,6 +140,7 @@ func collectEventNames(journal *trace.Journal) []string {
 			names = append(names, name)
 		}
 	}
+
 	for seq := 1; seq <= journal.Len(); seq++ {
 		e := journal.Event(seq)
 		add(e.Kind.String())

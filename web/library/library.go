@@ -46,7 +46,8 @@ type Library struct {
 func New(o Options) *Library {
 	l := &Library{options: o, builtIns: map[string]*cachedScenario{}}
 	for _, name := range scenarios.List() {
-		l.builtIns[name] = &cachedScenario{parsed: sync.OnceValues(func() (*lang.Scenario, error) { return lang.Load(name) })}
+		load := func() (*lang.Scenario, error) { return lang.Load(name) }
+		l.builtIns[name] = &cachedScenario{parsed: sync.OnceValues(load)}
 	}
 	return l
 }
@@ -88,8 +89,11 @@ func (l *Library) AddRoutes(r chi.Router) {
 	r.Get("/scenario-format.md", serveLazily(func() *httpio.Asset {
 		return httpio.NewAsset("text/markdown; charset=utf-8", scenarios.FormatReference)
 	}))
-	r.Get("/scenario-format.json", serveLazily(func() *httpio.Asset { return httpio.JSONAsset(markdown.Parse(string(scenarios.FormatReference))) }))
+	r.Get("/scenario-format.json", serveLazily(func() *httpio.Asset {
+		return httpio.JSONAsset(markdown.Parse(string(scenarios.FormatReference)))
+	}))
 	r.Get("/experiments", serveLazily(func() *httpio.Asset { return httpio.JSONAsset(experiment.List) }))
+
 	r.Get("/scenarios", l.listScenarios)
 	r.Get("/lesson-texts", l.listLessonTexts)
 	r.Get("/local-scenarios", l.listLocalScenarios)

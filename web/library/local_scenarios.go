@@ -39,10 +39,13 @@ type localFile struct {
 func (l *Library) currentFiles() *localFiles {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	all, revision := l.options.Local.All()
 	if l.files != nil && l.files.revision == revision {
 		return l.files
 	}
+
+	// The watcher returns the same pointer for a file that has not changed.
 	previous := map[*watch.Scenario]*localFile{}
 	if l.files != nil {
 		for _, file := range l.files.files {
@@ -57,6 +60,7 @@ func (l *Library) currentFiles() *localFiles {
 		}
 		current.files = append(current.files, file)
 	}
+
 	current.catalog = sync.OnceValue(func() *httpio.Asset { return l.encodeCatalog(current) })
 	current.status = sync.OnceValue(func() *httpio.Asset { return l.encodeStatus(current) })
 	current.texts = sync.OnceValue(func() *httpio.Asset { return l.encodeTexts(current) })
@@ -64,6 +68,7 @@ func (l *Library) currentFiles() *localFiles {
 	return current
 }
 
+// newLocalFile returns an empty cache for one version of a local scenario.
 func (l *Library) newLocalFile(source *watch.Scenario) *localFile {
 	parsed := func() (*lang.Scenario, error) {
 		if source.Parsed == nil {
@@ -71,10 +76,12 @@ func (l *Library) newLocalFile(source *watch.Scenario) *localFile {
 		}
 		return source.Parsed, nil
 	}
+	summarize := func() catalogEntry { return localCatalogEntry(source, l.options.Limits.Events) }
+
 	return &localFile{
 		cachedScenario: cachedScenario{parsed: parsed, isLocal: true},
 		source:         source,
-		catalogEntry:   sync.OnceValue(func() catalogEntry { return localCatalogEntry(source, l.options.Limits.Events) }),
+		catalogEntry:   sync.OnceValue(summarize),
 	}
 }
 
@@ -94,6 +101,7 @@ func (l *Library) encodeCatalog(local *localFiles) *httpio.Asset {
 	for _, file := range local.files {
 		entries = append(entries, file.catalogEntry())
 	}
+
 	if l.options.NoLibrary {
 		return httpio.JSONAsset(entries)
 	}
@@ -105,12 +113,21 @@ func (l *Library) encodeCatalog(local *localFiles) *httpio.Asset {
 	return httpio.JSONAsset(entries)
 }
 
+// localCatalogEntry is like [newCatalogEntry] for a local file. A file that cannot be parsed gets an entry with its
+// file name as the title.
 func localCatalogEntry(local *watch.Scenario, maxEvents int) catalogEntry {
-	entry := catalogEntry{Name: local.Name, Title: local.File, Tags: []string{}, Sections: []string{}, EventNames: []string{}}
+	entry := catalogEntry{
+		Name:       local.Name,
+		Title:      local.File,
+		Tags:       []string{},
+		Sections:   []string{},
+		EventNames: []string{},
+	}
 	if local.Parsed != nil {
 		entry = newCatalogEntry(local.Parsed, maxEvents)
 	}
-	entry.Local, entry.ErrorCount = true, len(local.Errors)
+	entry.Local = true
+	entry.ErrorCount = len(local.Errors)
 	return entry
 }
 
@@ -118,9 +135,14 @@ func localCatalogEntry(local *watch.Scenario, maxEvents int) catalogEntry {
 // file, so other machines get only its position if the file may have a solution. The file's text
 // decides that, because a file with errors has no parsed form.
 func (l *Library) visibleErrors(local *watch.Scenario) lang.ErrorList {
-	if l.options.LocalOnly || len(local.Errors) == 0 || !solutionKeyPattern.Match(yaml.DecodeText([]byte(local.Text))) {
+	if l.options.LocalOnly || len(local.Errors) == 0 {
 		return local.Errors
 	}
+	mayHaveSolution := solutionKeyPattern.Match(yaml.DecodeText([]byte(local.Text)))
+	if !mayHaveSolution {
+		return local.Errors
+	}
+
 	errs := slices.Clone(local.Errors)
 	for i := range errs {
 		errs[i].Text = "the challenge has an error here: its author can see the details with raftplay verify"
@@ -163,6 +185,7 @@ func (l *Library) listLocalScenarios(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusNoContent)
 		return
 	}
+
 	if after, err := strconv.Atoi(r.URL.Query().Get("after")); err == nil {
 		ctx, cancel := context.WithTimeout(r.Context(), longPollTimeout)
 		defer cancel()
@@ -174,9 +197,14 @@ func (l *Library) listLocalScenarios(w http.ResponseWriter, r *http.Request) {
 
 // encodeStatus lists the local scenarios and their errors.
 func (l *Library) encodeStatus(local *localFiles) *httpio.Asset {
-	resp := localScenariosResponse{local.revision, []localScenarioStatus{}}
+	resp := localScenariosResponse{Revision: local.revision, Scenarios: []localScenarioStatus{}}
 	for _, file := range local.files {
-		status := localScenarioStatus{file.source.Name, file.source.File, api.HashContent(file.source.Text), []replay.SourceError{}}
+		status := localScenarioStatus{
+			Name:        file.source.Name,
+			File:        file.source.File,
+			ContentHash: api.HashContent(file.source.Text),
+			Errors:      []replay.SourceError{},
+		}
 		for _, m := range l.visibleErrors(file.source) {
 			status.Errors = append(status.Errors, replay.SourceError{Line: m.Line, Column: m.Column, Text: m.Text})
 		}
@@ -191,6 +219,7 @@ func (l *Library) OmitLocalSource(r *link.Run) (file string) {
 	if r.Scenario == "" || r.Source == "" {
 		return ""
 	}
+
 	file = r.Scenario + ".yaml" // The file may have been deleted since the session started.
 	if local := l.localFile(r.Scenario); local != nil {
 		file = local.source.File
@@ -205,10 +234,12 @@ func (l *Library) RestoreLocalSource(r *link.Run) {
 	if l.options.Local == nil {
 		return
 	}
+
 	if local := l.localFile(r.LocalScenario()); local != nil && local.source.Parsed != nil {
 		r.SetSource(local.source.Parsed)
 		return
 	}
+
 	all, _ := l.options.Local.All()
 	for _, local := range all {
 		if local.Parsed != nil && local.Parsed.Text == r.Source {

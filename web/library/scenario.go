@@ -37,16 +37,20 @@ type cachedResponse struct {
 
 // get returns the cached result of encode for scenario. The context of encode ends after playTimeout. A
 // result that took longer is not cached, because the cause may have been a busy machine.
-func (c *cachedResponse) get(scenario *cachedScenario, encode func(context.Context, *lang.Scenario) (*httpio.Asset, error)) (*httpio.Asset, error) {
+func (c *cachedResponse) get(
+	scenario *cachedScenario, encode func(context.Context, *lang.Scenario) (*httpio.Asset, error),
+) (*httpio.Asset, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.asset != nil || c.err != nil {
 		return c.asset, c.err
 	}
+
 	loaded, err := scenario.parsed()
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), playTimeout)
 	defer cancel()
 	asset, err := encode(ctx, loaded)
@@ -63,6 +67,7 @@ func (l *Library) serveScenario(respond func(*cachedScenario) (*httpio.Asset, er
 		if r.URL.RawPath != "" { // The router then matches the escaped path, as it does for "Q%26A".
 			name, _ = url.PathUnescape(name) // The request's URL has been parsed, so its escapes are valid.
 		}
+
 		scenario, err := l.lookup(name)
 		if err != nil {
 			httpio.WriteError(w, err)
@@ -118,10 +123,13 @@ func (l *Library) run(scenario *cachedScenario) (*httpio.Asset, error) {
 	})
 }
 
+// play plays a built-in scenario or, if isLocal is true, a local file. It hides the details of a private challenge's
+// failures.
 func (l *Library) play(ctx context.Context, loaded *lang.Scenario, isLocal bool) (replay.Replay, error) {
 	if !isLocal {
 		return replay.FromBuiltIn(loaded, l.options.Limits)
 	}
+
 	played, err := replay.FromFile(ctx, loaded, l.options.Limits)
 	if l.hidesSource(loaded) && len(played.Failures) > 0 { // A failure can quote the solution.
 		played.Failures = []string{"the challenge has errors: its author can list them with raftplay verify"}
@@ -131,7 +139,9 @@ func (l *Library) play(ctx context.Context, loaded *lang.Scenario, isLocal bool)
 
 // solution returns the cached result of [encodeSolution].
 func solution(scenario *cachedScenario) (*httpio.Asset, error) {
-	return scenario.solution.get(scenario, func(_ context.Context, loaded *lang.Scenario) (*httpio.Asset, error) { return encodeSolution(loaded) })
+	return scenario.solution.get(scenario, func(_ context.Context, loaded *lang.Scenario) (*httpio.Asset, error) {
+		return encodeSolution(loaded)
+	})
 }
 
 // encodeSolution returns a link to a run that solves the scenario's challenge. The link opens at the
@@ -142,16 +152,20 @@ func encodeSolution(loaded *lang.Scenario) (*httpio.Asset, error) {
 	}
 	if loaded.Private {
 		return nil, api.Errorf(api.Forbidden,
-			"the solution of %q is private: its author can publish it by adding \"publishSolution: true\" to the challenge", loaded.Name)
+			`the solution of %q is private: its author can publish it by adding "publishSolution: true" `+
+				"to the challenge", loaded.Name)
 	}
+
 	run, start, err := loaded.PlaySolution()
 	if err != nil {
 		return nil, err
 	}
 	solution := link.FromRun(run, start)
-	if solution.Scenario = loaded.Name; !loaded.IsBuiltIn() {
+	solution.Scenario = loaded.Name
+	if !loaded.IsBuiltIn() {
 		solution.SetLocalScenario(loaded.Name)
 	}
+
 	payload, err := solution.Pack()
 	if err != nil {
 		return nil, err

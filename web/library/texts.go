@@ -36,7 +36,9 @@ var builtinTextsAsset = sync.OnceValue(func() *httpio.Asset { return httpio.JSON
 
 // builtinTexts returns the cached texts of the course's lessons and incidents, with the lessons first.
 var builtinTexts = sync.OnceValue(func() (texts []partText) {
-	incidents := slices.DeleteFunc(slices.Clone(scenarios.List()), func(name string) bool { return scenarios.CategoryOf(name) != "incidents" })
+	incidents := slices.DeleteFunc(slices.Clone(scenarios.List()), func(name string) bool {
+		return scenarios.CategoryOf(name) != "incidents"
+	})
 	for _, name := range slices.Concat(scenarios.Lessons(), incidents) {
 		loaded, err := lang.Load(name)
 		if err != nil {
@@ -58,6 +60,7 @@ func (l *Library) encodeTexts(local *localFiles) *httpio.Asset {
 	if l.options.NoLibrary {
 		return httpio.JSONAsset(texts)
 	}
+
 	for _, text := range builtinTexts() {
 		if local.find(text.Scenario) == nil {
 			texts = append(texts, text)
@@ -72,27 +75,39 @@ func listPartTexts(s *api.Scenario) (texts []partText) {
 	if !slices.ContainsFunc(s.Sections, hasExercise) {
 		return nil
 	}
+
 	add := func(part, title string, sources ...string) {
-		text := extractText(markdown.Parse(strings.Join(sources, "\n\n")))
-		texts = append(texts, partText{s.Name, part, title, strings.Join(strings.Fields(text), " ")})
+		texts = append(texts, partText{Scenario: s.Name, Part: part, Title: title, Text: joinAsPlainText(sources)})
 	}
+
 	if s.Description != "" && !s.SkipIntro {
 		add("intro", "Introduction", s.Description)
 	}
+
+	// An untitled first section without an exercise is only setup, and does not count as a part.
 	sections := s.Sections
-	if isSetup := sections[0].Title == "" && !hasExercise(sections[0]); isSetup {
+	if sections[0].Title == "" && !hasExercise(sections[0]) {
 		sections = sections[1:]
 	}
 	for i, section := range sections {
-		add(strconv.Itoa(i+1), cmp.Or(section.Title, s.Title), append([]string{section.Text}, listPrompts(section)...)...)
+		sources := append([]string{section.Text}, listPrompts(section)...)
+		add(strconv.Itoa(i+1), cmp.Or(section.Title, s.Title), sources...)
 		if section.Fix != nil {
 			add("fix", "The fix", section.Fix.Text)
 		}
 	}
+
 	if s.Takeaway != "" {
 		add("end", "The takeaway", s.Takeaway)
 	}
 	return texts
+}
+
+// joinAsPlainText returns the text of the Markdown sources on one line, without their markup.
+func joinAsPlainText(sources []string) string {
+	blocks := markdown.Parse(strings.Join(sources, "\n\n"))
+	words := strings.Fields(extractText(blocks))
+	return strings.Join(words, " ")
 }
 
 // listPrompts returns the prompts of a section's questions and the goal of its task.
