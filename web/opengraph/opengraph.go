@@ -27,24 +27,37 @@ var (
 // crawlers ignore a relative image. There is no og:url, because a service could substitute it for the shared
 // link, whose fragment holds the run.
 func InsertInto(document []byte, root string) []byte {
-	title, description := titlePattern.FindSubmatch(document), descriptionPattern.FindSubmatchIndex(document)
-	if title == nil || description == nil {
+	titleMatch := titlePattern.FindSubmatch(document)
+	descriptionOffsets := descriptionPattern.FindSubmatchIndex(document)
+	if titleMatch == nil || descriptionOffsets == nil {
 		return document
 	}
-	var tags strings.Builder
-	for _, tag := range []struct{ property, content string }{
+	tagEnd := descriptionOffsets[1]
+	contentStart, contentEnd := descriptionOffsets[2], descriptionOffsets[3]
+
+	title := html.UnescapeString(string(titleMatch[1]))
+	description := html.UnescapeString(string(document[contentStart:contentEnd]))
+	tags := formatTags(title, description, root+ImagePath)
+	return slices.Concat(document[:tagEnd], []byte(tags), document[tagEnd:])
+}
+
+// formatTags returns the meta tags of a preview, one on each line. It escapes its arguments.
+func formatTags(title, description, imageURL string) string {
+	properties := []struct{ name, content string }{
 		{"type", "website"},
 		{"site_name", "Raftplay"},
-		{"title", html.UnescapeString(string(title[1]))},
-		{"description", html.UnescapeString(string(document[description[2]:description[3]]))},
-		{"image", root + ImagePath},
+		{"title", title},
+		{"description", description},
+		{"image", imageURL},
 		{"image:width", "1200"},
 		{"image:height", "630"},
 		{"image:alt", imageDescription},
-	} {
-		fmt.Fprintf(&tags, `<meta property="og:%s" content="%s">`+"\n", tag.property, html.EscapeString(tag.content))
+	}
+
+	var tags strings.Builder
+	for _, p := range properties {
+		fmt.Fprintf(&tags, `<meta property="og:%s" content="%s">`+"\n", p.name, html.EscapeString(p.content))
 	}
 	tags.WriteString(`<meta name="twitter:card" content="summary_large_image">` + "\n")
-	end := description[1]
-	return slices.Concat(document[:end], []byte(tags.String()), document[end:])
+	return tags.String()
 }
