@@ -55,9 +55,10 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // encode returns the QR code that r asks for.
 func (h *Handler) encode(r *http.Request) (svg string, err error) {
-	req := struct {
+	var req struct {
 		Text string `json:"text"`
-	}{r.URL.Query().Get("text")}
+	}
+	req.Text = r.URL.Query().Get("text")
 	if r.Method == http.MethodPost {
 		if err := httpio.ReadJSON(r, &req); err != nil {
 			return "", err
@@ -66,8 +67,11 @@ func (h *Handler) encode(r *http.Request) (svg string, err error) {
 	if err := h.validateURL(r, req.Text); err != nil {
 		return "", err
 	}
-	if owner := guard.Owner(r.Context()); h.rate.Wait(r.Context(), owner, 1) != nil {
-		return "", api.Errorf(api.RateLimited, "%s requesting too many QR codes: try again in a moment", owner.Subject())
+
+	owner := guard.Owner(r.Context())
+	if err := h.rate.Wait(r.Context(), owner, 1); err != nil {
+		return "", api.Errorf(api.RateLimited,
+			"%s requesting too many QR codes: try again in a moment", owner.Subject())
 	}
 	return qrSVG(req.Text)
 }
@@ -76,11 +80,13 @@ func (h *Handler) encode(r *http.Request) (svg string, err error) {
 // public URL. This prevents using the server to generate QR codes for other sites.
 func (h *Handler) validateURL(r *http.Request, text string) error {
 	if len(text) > maxQRBytes {
-		return httpio.BadRequest("the URL has %d bytes, but a QR code can hold at most %d: use a short link instead", len(text), maxQRBytes)
+		return httpio.BadRequest("the URL has %d bytes, but a QR code can hold at most %d: use a short link instead",
+			len(text), maxQRBytes)
 	}
 	if h.publicURL != "" && strings.HasPrefix(text, h.publicURL) {
 		return nil
 	}
+
 	u, err := url.Parse(text)
 	isHTTP := err == nil && (u.Scheme == "http" || u.Scheme == "https")
 	if !isHTTP || u.User != nil || !h.isOnServer(r, u) {
@@ -109,14 +115,16 @@ func qrSVG(text string) (string, error) {
 	if err != nil {
 		return "", httpio.BadRequest("cannot encode the URL as a QR code: %v", err)
 	}
+
 	cells := code.Bounds().Dx()
 	side := cells + 2*quietZone
-	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" shape-rendering="crispEdges">`+
-		`<path fill="#fff" d="M0 0h%dv%dH0z"/><path d="%s"/></svg>`, side, side, side, side, darkModulesPath(code, cells)), nil
+	const format = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %[1]d %[1]d" shape-rendering="crispEdges">` +
+		`<path fill="#fff" d="M0 0h%[1]dv%[1]dH0z"/><path d="%[2]s"/></svg>`
+	return fmt.Sprintf(format, side, darkModulesPath(code, cells)), nil
 }
 
 // darkModulesPath returns SVG path data for the dark modules of code, with one rectangle per
-// horizontal run.
+// horizontal run. cells is the number of modules along each side.
 func darkModulesPath(code barcode.Barcode, cells int) string {
 	var b strings.Builder
 	dark := func(x, y int) bool { return x < cells && code.At(x, y) == color.Black }
@@ -126,8 +134,8 @@ func darkModulesPath(code barcode.Barcode, cells int) string {
 			for dark(x, y) {
 				x++
 			}
-			if x > from {
-				fmt.Fprintf(&b, "M%d %dh%dv1h-%dz", from+quietZone, y+quietZone, x-from, x-from)
+			if width := x - from; width > 0 {
+				fmt.Fprintf(&b, "M%d %dh%dv1h-%dz", from+quietZone, y+quietZone, width, width)
 			}
 		}
 	}
