@@ -55,7 +55,14 @@ type API struct {
 
 // New returns an API, which takes ownership of the hub.
 func New(o Options) *API {
-	return &API{hub: o.Hub, library: o.Library, links: o.Links, implementation: o.Implementation, handout: o.Handout, log: o.Log}
+	return &API{
+		hub:            o.Hub,
+		library:        o.Library,
+		links:          o.Links,
+		implementation: o.Implementation,
+		handout:        o.Handout,
+		log:            o.Log,
+	}
 }
 
 // Summary implements [backend.Backend].
@@ -97,6 +104,7 @@ func (a *API) Serve(w http.ResponseWriter, r *http.Request, call backend.Call) {
 		httpio.ServeUnknownRoute(w, r)
 		return
 	}
+
 	err := func() (err error) {
 		defer a.recoverPanic(route, &err)
 		return handle(a, w, r, call)
@@ -108,10 +116,12 @@ func (a *API) Serve(w http.ResponseWriter, r *http.Request, call backend.Call) {
 
 // routeOf returns the key of r in handlers.
 func routeOf(r *http.Request, call backend.Call) string {
-	method, pattern := r.Method, strings.TrimPrefix(r.URL.Path, "/api")
+	method := r.Method
 	if method == http.MethodHead {
 		method = http.MethodGet
 	}
+
+	pattern := strings.TrimPrefix(r.URL.Path, "/api")
 	if rest, isForSession := strings.CutPrefix(pattern, "/sessions/"+call.Session.ID); isForSession {
 		pattern = "/sessions/{id}" + rest
 	}
@@ -130,12 +140,15 @@ func (a *API) recoverPanic(operation string, err *error) {
 
 // readJSON decodes the body of r into to.
 func (a *API) readJSON(w http.ResponseWriter, r *http.Request, to any) error {
-	r.Body = http.MaxBytesReader(w, r.Body, a.hub.Limits.BodyBytes) // The WebAssembly module has no front that limits the body.
+	// The WebAssembly module has no front that limits the body.
+	r.Body = http.MaxBytesReader(w, r.Body, a.hub.Limits.BodyBytes)
 	return httpio.ReadJSON(r, to)
 }
 
 // inJob returns the result of do, which it runs as a job that stops when ctx ends.
-func inJob[T any](ctx context.Context, a *API, owner fairshare.Owner, do func(*session.Job) (T, error)) (result T, err error) {
+func inJob[T any](
+	ctx context.Context, a *API, owner fairshare.Owner, do func(*session.Job) (T, error),
+) (result T, err error) {
 	err = a.hub.RunJob(ctx, owner, func(job *session.Job) (err error) {
 		result, err = do(job)
 		return err
@@ -144,7 +157,9 @@ func inJob[T any](ctx context.Context, a *API, owner fairshare.Owner, do func(*s
 }
 
 // serveJSON responds with the result of do, which it runs as a job.
-func (a *API) serveJSON(w http.ResponseWriter, r *http.Request, call backend.Call, do func(*session.Job) (any, error)) error {
+func (a *API) serveJSON(
+	w http.ResponseWriter, r *http.Request, call backend.Call, do func(*session.Job) (any, error),
+) error {
 	result, err := inJob(r.Context(), a, call.Owner, do)
 	if err != nil {
 		return err

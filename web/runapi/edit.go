@@ -28,6 +28,7 @@ func (a *API) editScenario(w http.ResponseWriter, r *http.Request, call backend.
 	if req.Source == nil {
 		return httpio.BadRequest("source is required: send the scenario as YAML text")
 	}
+
 	ctx, cancel := context.WithTimeout(r.Context(), sourceTimeout)
 	defer cancel()
 	body, err := inJob(r.Context(), a, call.Owner, func(job *session.Job) (*httpio.Buffer, error) {
@@ -40,6 +41,7 @@ func (a *API) editScenario(w http.ResponseWriter, r *http.Request, call backend.
 	if err != nil {
 		return err
 	}
+
 	body.Send(w, "application/json")
 	return nil
 }

@@ -23,7 +23,8 @@ type experimentRequest struct {
 // experimentBatch is the response to POST /api/experiments/runs.
 type experimentBatch struct {
 	Results []experiment.Result `json:"results"`
-	Warning string              `json:"warning,omitempty"` // Warning says why the timing cannot work. Only the batch with seed 1 has it.
+	// Warning says why the timing cannot work. Only the batch with seed 1 has it.
+	Warning string `json:"warning,omitempty"`
 }
 
 // runExperiment responds with the results of a batch of runs.
@@ -34,6 +35,7 @@ func (a *API) runExperiment(w http.ResponseWriter, r *http.Request, call backend
 			return nil, err
 		}
 		batch := experimentBatch{Results: results}
+		// The warning is the same for every seed, so only the first batch has it.
 		if req.Seed == 1 {
 			batch.Warning = plan.CheckTiming(req.Value)
 		}
@@ -54,6 +56,7 @@ func (a *API) linkToExperiment(w http.ResponseWriter, r *http.Request, call back
 }
 
 // serveExperiment responds with the result of answer for the experiment in the request's body.
+// It runs answer as a job, and reports an error from answer as a bad request.
 func (a *API) serveExperiment(
 	w http.ResponseWriter, r *http.Request, call backend.Call,
 	answer func(plan *experiment.Plan, req experimentRequest, yield func()) (any, error),
@@ -66,6 +69,7 @@ func (a *API) serveExperiment(
 	if err != nil {
 		return httpio.BadRequest("%v", err)
 	}
+
 	body, err := inJob(r.Context(), a, call.Owner, func(job *session.Job) (*httpio.Buffer, error) {
 		result, err := answer(plan, req, job.Yield)
 		if err != nil {
@@ -76,6 +80,7 @@ func (a *API) serveExperiment(
 	if err != nil {
 		return err
 	}
+
 	body.Send(w, "application/json")
 	return nil
 }

@@ -32,7 +32,8 @@ var extraExtensions = map[string]string{"scenario": "yaml", "html": "html"}
 
 // sendFile responds with a download in one of the export formats. name has no extension.
 func sendFile(w http.ResponseWriter, body *httpio.Buffer, name, format string) {
-	w.Header().Set("Content-Disposition", fmt.Sprintf(`attachment; filename="%s.%s"`, name, cmp.Or(export.Extensions[format], extraExtensions[format])))
+	extension := cmp.Or(export.Extensions[format], extraExtensions[format])
+	w.Header().Set("Content-Disposition", fmt.Sprintf(`attachment; filename="%s.%s"`, name, extension))
 	body.Send(w, cmp.Or(exportContentTypes[format], "text/plain; charset=utf-8"))
 }
 
@@ -43,29 +44,41 @@ type exportRequest struct {
 	heading                 link.Heading
 }
 
+// parseExportRequest parses and validates the query of r. It reports only the first invalid parameter.
 func parseExportRequest(r *http.Request) (exportRequest, error) {
 	branch, branchErr := queryInt(r, "branch", defaultBranch)
 	section, sectionErr := queryInt(r, "section", 0)
 	cursor, cursorErr := queryInt(r, "cursor", 0)
 	heading, headingErr := queryHeading(r)
-	req := exportRequest{r.URL.Query().Get("format"), branch, section, cursor, heading}
+	req := exportRequest{
+		format:  r.URL.Query().Get("format"),
+		branch:  branch,
+		section: section,
+		cursor:  cursor,
+		heading: heading,
+	}
+
 	if err := cmp.Or(branchErr, sectionErr, cursorErr, headingErr); err != nil {
 		return req, err
 	}
 	if req.format == "html" && section != 0 {
-		return req, httpio.BadRequest("the html format always includes every section: omit section, and use cursor to set the initial event")
+		return req, httpio.BadRequest(
+			"the html format always includes every section: omit section, and use cursor to set the initial event")
 	}
 	return req, nil
 }
 
+// exportSession responds with a branch of the session as a download, in the format that the query names.
 func (a *API) exportSession(w http.ResponseWriter, r *http.Request, call backend.Call) error {
 	req, err := parseExportRequest(r)
 	if err != nil {
 		return err
 	}
+
 	write := req.writeText
 	if req.format == "html" {
-		generator, err := a.loadHandoutGenerator() // This precedes the job, because the Web Worker has to download the template.
+		// This precedes the job, because the Web Worker has to download the template.
+		generator, err := a.loadHandoutGenerator()
 		if err != nil {
 			return err
 		}
@@ -73,9 +86,11 @@ func (a *API) exportSession(w http.ResponseWriter, r *http.Request, call backend
 			return req.writeHandout(to, job, sess, key, generator)
 		}
 	}
-	body, err := inSessionJob(r.Context(), a, call, func(job *session.Job, sess *session.Session) (*httpio.Buffer, error) {
+
+	render := func(job *session.Job, sess *session.Session) (*httpio.Buffer, error) {
 		return httpio.NewBuffer(r, job.Yield, func(to io.Writer) error { return write(to, job, sess, call.Key) })
-	})
+	}
+	body, err := inSessionJob(r.Context(), a, call, render)
 	if err != nil {
 		return err
 	}
@@ -83,24 +98,30 @@ func (a *API) exportSession(w http.ResponseWriter, r *http.Request, call backend
 	return nil
 }
 
+// loadHandoutGenerator returns the generator of HTML exports. It reports a missing or invalid template as a temporary
+// failure, because a static site has to download the template.
 func (a *API) loadHandoutGenerator() (generator *handout.Generator, err error) {
 	template, err := a.handout()
 	if err == nil {
 		generator, err = handout.FromTemplate(template)
 	}
 	if err != nil {
-		return nil, api.Errorf(api.LimitReached, "the HTML export could not be loaded: check your connection and try again (%v)", err)
+		return nil, api.Errorf(api.LimitReached,
+			"the HTML export could not be loaded: check your connection and try again (%v)", err)
 	}
 	return generator, nil
 }
 
 // writeHandout writes a branch as a standalone HTML page.
-func (req exportRequest) writeHandout(to io.Writer, job *session.Job, sess *session.Session, key string, generator *handout.Generator) error {
+func (req exportRequest) writeHandout(
+	to io.Writer, job *session.Job, sess *session.Session, key string, generator *handout.Generator,
+) error {
 	shared, err := sess.ExportLink(job, key, req.branch, req.cursor)
 	if err != nil {
 		return err
 	}
 	shared.Heading = req.heading
+
 	played, err := playLink(job, shared)
 	if err != nil {
 		return err
@@ -115,22 +136,27 @@ func (req exportRequest) writeText(to io.Writer, job *session.Job, sess *session
 	if err != nil {
 		return err
 	}
-	limits := job.Limits()
 	scenario = req.heading.ApplyTo(scenario)
+
+	// The exporters cannot handle a failed write, so emit keeps the first error and drops the remaining output.
 	var writeErr error
 	emit := func(page []byte) {
 		if writeErr == nil {
 			_, writeErr = to.Write(page)
 		}
 	}
-	switch n := run.Journal().Len(); {
+
+	events := run.Journal().Len()
+	maxEvents := job.Limits().ExportEvents
+	isLimitedFormat := req.format != "json" && req.format != "csv"
+	switch {
 	case req.format == "scenario":
 		var source []byte
 		source, err = lang.Encode(scenario, run.Actions())
 		emit(source)
-	case n > limits.ExportEvents && req.format != "json" && req.format != "csv":
+	case isLimitedFormat && events > maxEvents:
 		err = fmt.Errorf("the run has %d events, but the limit for this format is %d: "+
-			"export it as JSON or CSV, or pass its link to raftplay export", n, limits.ExportEvents)
+			"export it as JSON or CSV, or pass its link to raftplay export", events, maxEvents)
 	default:
 		err = export.Write(emit, req.format, scenario.ExportDocument(run), req.section)
 	}

@@ -11,23 +11,29 @@ import (
 	"raftplay/web/httpio"
 )
 
-// Join implements [backend.Backend].
-func (a *API) Join(ctx context.Context, call backend.Call, hello backend.Hello) (conn backend.Connection, welcome []byte, err error) {
+// Join implements [backend.Backend]. It loads the session if necessary, and adds the client as a participant.
+func (a *API) Join(
+	ctx context.Context, call backend.Call, hello backend.Hello,
+) (conn backend.Connection, welcome []byte, err error) {
 	defer a.recoverPanic("join", &err)
+
 	err = a.withSession(ctx, call, func(sess *session.Session) error {
 		if err := sess.CheckHistory(hello.History); err != nil {
 			return err
 		}
-		p, frame, err := sess.Join(ctx, call.Owner, call.Key, hello.Have)
+
+		participant, frame, err := sess.Join(ctx, call.Owner, call.Key, hello.Have)
 		if err != nil {
 			return err
 		}
 		if hello.WantsHistory {
-			p.EnableHistoryFrames()
+			participant.EnableHistoryFrames()
 		}
-		conn, welcome = connection{p, a, ctx, call, sess}, frame
+		conn = connection{Participant: participant, api: a, ctx: ctx, call: call, session: sess}
+		welcome = frame
 		return nil
 	})
+
 	if failure, ok := errors.AsType[loadError](err); ok {
 		return nil, nil, backend.LoadFailure(failure.error)
 	}
@@ -44,6 +50,7 @@ type connection struct {
 }
 
 // Execute implements [backend.Connection].
+// If lockReason is not empty, the client may only ask for explanations.
 func (c connection) Execute(frame []byte, lockReason string) backend.Response {
 	return c.api.respond(frame, func(id int64, request any) (any, error) {
 		if r, ok := request.(session.ExplainRequest); ok {
@@ -52,11 +59,14 @@ func (c connection) Execute(frame []byte, lockReason string) backend.Response {
 		if lockReason != "" && c.MayAct() { // The session tells a read-only client the lasting reason.
 			return nil, lockError(lockReason)
 		}
+
 		if r, ok := request.(session.LookaheadRequest); ok {
 			events, err := c.Lookahead(r)
 			events.ID = id
 			return events, err
 		}
+
+		// This is the only other type that decodeRequest returns.
 		done, err := c.ExecuteRequest(request.(session.Request))
 		done.ID = id
 		return done, err
@@ -73,6 +83,7 @@ func (a *API) Ask(ctx context.Context, call backend.Call, frame []byte) backend.
 		if !ok {
 			return nil, api.Errorf(api.Forbidden, "this link is view-only; start your own session to make changes")
 		}
+
 		err = a.withSession(ctx, call, func(sess *session.Session) (err error) {
 			answer, err = a.explain(ctx, call, sess, id, r)
 			return err
@@ -99,6 +110,7 @@ func (a *API) respond(frame []byte, execute func(id int64, request any) (any, er
 	if err != nil {
 		return e.Reject(err)
 	}
+
 	answer, err := func() (_ any, err error) {
 		defer a.recoverPanic("frame", &err)
 		request, err := decodeRequest(e.Do, frame)
@@ -138,8 +150,10 @@ func decodeRequest(do string, text []byte) (any, error) {
 	case "name":
 		return httpio.DecodeFrame[session.RenameBranch](text)
 	case "hello":
-		return nil, httpio.BadRequest("hello was already sent on this connection: open a new connection to send it again")
+		return nil, httpio.BadRequest(
+			"hello was already sent on this connection: open a new connection to send it again")
 	}
+
 	known := []string{"act", "task", "lookahead", "script", "replay", "discard", "name", "explain"}
 	return nil, httpio.BadRequest("unknown request %.40q%s", do, spelling.SuggestOrList(do, known))
 }

@@ -37,9 +37,11 @@ func (a *API) loadStoredLesson(owner fairshare.Owner, name string) (*lang.Scenar
 	if err != nil {
 		return nil, err
 	}
+
 	lesson, err := lang.Parse(name+".yaml", []byte(source))
 	if err != nil { // The error could quote the solution.
-		return nil, api.Errorf(api.Refused, "this version of Raftplay cannot read the lesson: the teacher can open it in the editor and assign it again")
+		return nil, api.Errorf(api.Refused,
+			"this version of Raftplay cannot read the lesson: the teacher can open it in the editor and assign it again")
 	}
 	lesson.Private = lesson.Challenge == nil || lesson.HasUnpublishedSolution()
 	return lesson, nil
@@ -76,13 +78,15 @@ func checkLesson(ctx context.Context, source string, limits api.Limits) (api.Les
 	if err := api.ValidateActionTexts(lesson.Actions()...); err != nil {
 		return api.LessonSummary{}, err
 	}
+
 	played, err := replay.FromFile(ctx, lesson, limits)
 	switch {
 	case err != nil:
 		return api.LessonSummary{}, err
 	case len(played.Errors) > 0:
 		first := played.Errors[0]
-		return api.LessonSummary{}, api.Errorf(api.Refused, "%s:%d:%d: %s", lesson.File, first.Line, first.Column, first.Text)
+		return api.LessonSummary{}, api.Errorf(api.Refused,
+			"%s:%d:%d: %s", lesson.File, first.Line, first.Column, first.Text)
 	case len(played.Failures) > 0:
 		return api.LessonSummary{}, api.Errorf(api.Refused, "%s", played.Failures[0])
 	}

@@ -19,17 +19,19 @@ type sharedRun struct {
 
 // decodeSharedRun decodes a shared run and restores the source of a local scenario or stored
 // lesson that it refers to.
-func (a *API) decodeSharedRun(owner fairshare.Owner, p sharedRun) (r link.Run, err error) {
-	payload, err := a.resolvePayload(p)
+func (a *API) decodeSharedRun(owner fairshare.Owner, shared sharedRun) (link.Run, error) {
+	payload, err := a.resolvePayload(shared)
 	if err != nil {
-		return r, err
+		return link.Run{}, err
 	}
-	if r, err = link.Unpack(payload); err != nil {
-		return r, api.Errorf(api.Refused, "%v", err)
+	run, err := link.Unpack(payload)
+	if err != nil {
+		return run, api.Errorf(api.Refused, "%v", err)
 	}
-	a.library.RestoreLocalSource(&r)
-	a.restoreStoredLesson(owner, &r)
-	return r, nil
+
+	a.library.RestoreLocalSource(&run)
+	a.restoreStoredLesson(owner, &run)
+	return run, nil
 }
 
 // resolvePayload returns the link payload of a shared run, loading it from the store for a short
@@ -59,25 +61,30 @@ type linkResponse struct {
 	LocalFile string `json:"localFile,omitempty"` // file name of the local scenario whose source the link omits
 }
 
+// createLink responds with a link to a branch of the session, and also stores it as a short link if the request asks
+// for one.
 func (a *API) createLink(w http.ResponseWriter, r *http.Request, call backend.Call) error {
 	req := linkRequest{Branch: defaultBranch}
 	if err := a.readJSON(w, r, &req); err != nil {
 		return err
 	}
-	resp, err := inSessionJob(r.Context(), a, call, func(job *session.Job, sess *session.Session) (linkResponse, error) {
+
+	encode := func(job *session.Job, sess *session.Session) (linkResponse, error) {
 		return a.encodeLink(job, sess, call.Key, req)
-	})
+	}
+	resp, err := inSessionJob(r.Context(), a, call, encode)
 	if err != nil {
 		return err
 	}
+
 	if req.Short {
 		resp.Run, err = a.links.Save(call.Owner, resp.Link)
-	}
-	if api.CodeOf(err) == api.RateLimited {
-		w.Header().Set("Retry-After", "3600")
-	}
-	if err != nil {
-		return err
+		if api.CodeOf(err) == api.RateLimited {
+			w.Header().Set("Retry-After", "3600")
+		}
+		if err != nil {
+			return err
+		}
 	}
 	httpio.WriteJSON(w, http.StatusOK, resp)
 	return nil
@@ -90,12 +97,15 @@ func (a *API) encodeLink(job *session.Job, sess *session.Session, key string, re
 		return linkResponse{}, err
 	}
 	if req.ComparedBranch != 0 {
-		if run.Comparison, err = sess.ExportComparison(job, key, req.Branch, req.ComparedBranch); err != nil {
+		run.Comparison, err = sess.ExportComparison(job, key, req.Branch, req.ComparedBranch)
+		if err != nil {
 			return linkResponse{}, err
 		}
 	}
-	run.Heading, run.View = req.Heading, req.View
+	run.Heading = req.Heading
+	run.View = req.View
 	localFile := a.library.OmitLocalSource(&run)
+
 	job.Yield()
 	payload, err := run.Pack()
 	if err != nil {

@@ -26,6 +26,7 @@ func (a *API) withSession(ctx context.Context, call backend.Call, do func(*sessi
 	}
 }
 
+// trySession is one attempt of [API.withSession]. It returns a [loadError] if the session cannot be loaded.
 func (a *API) trySession(ctx context.Context, call backend.Call, do func(*session.Session) error) error {
 	sess, err := a.hub.Session(ctx, call.Owner, call.Session.ID)
 	if err != nil {
@@ -34,6 +35,8 @@ func (a *API) trySession(ctx context.Context, call backend.Call, do func(*sessio
 	if _, err := sess.Authorize(call.Key); err != nil {
 		return err
 	}
+
+	// A session that a class presents must hide its answers for as long as do runs.
 	if call.IsPresented {
 		a.presentations.add(sess, 1)
 		defer a.presentations.add(sess, -1)
@@ -42,7 +45,9 @@ func (a *API) trySession(ctx context.Context, call backend.Call, do func(*sessio
 }
 
 // inSessionJob returns the result of do, which it runs as a job within [API.withSession].
-func inSessionJob[T any](ctx context.Context, a *API, call backend.Call, do func(*session.Job, *session.Session) (T, error)) (result T, err error) {
+func inSessionJob[T any](
+	ctx context.Context, a *API, call backend.Call, do func(*session.Job, *session.Session) (T, error),
+) (result T, err error) {
 	err = a.withSession(ctx, call, func(sess *session.Session) (err error) {
 		result, err = inJob(ctx, a, call.Owner, func(job *session.Job) (T, error) { return do(job, sess) })
 		return err

@@ -32,6 +32,7 @@ func (a *API) playRun(w http.ResponseWriter, r *http.Request, call backend.Call)
 	if countTrue(req.Link != nil, req.Run != nil, req.Source != nil) != 1 {
 		return httpio.BadRequest("specify exactly one of link, run and source")
 	}
+
 	body, err := inJob(r.Context(), a, call.Owner, func(job *session.Job) (*httpio.Buffer, error) {
 		played, err := a.play(r.Context(), job, req)
 		if err != nil {
@@ -42,16 +43,19 @@ func (a *API) playRun(w http.ResponseWriter, r *http.Request, call backend.Call)
 	if err != nil {
 		return err
 	}
+
 	body.Send(w, "application/json")
 	return nil
 }
 
+// play plays the scenario source in req or, if it has none, its shared run.
 func (a *API) play(ctx context.Context, job *session.Job, req playRequest) (replay.Replay, error) {
 	if req.Source != nil {
 		ctx, cancel := context.WithTimeout(ctx, sourceTimeout)
 		defer cancel()
 		return replay.FromSource(ctx, *req.Source, job.Limits())
 	}
+
 	shared, err := a.decodeSharedRun(job.Owner(), req.sharedRun)
 	if err != nil {
 		return replay.Replay{}, err

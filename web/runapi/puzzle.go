@@ -32,7 +32,8 @@ func (a *API) solvePuzzle(w http.ResponseWriter, r *http.Request, call backend.C
 		answers := puzzle.Solve(p, job.Yield)
 		if req.RepairLeader != raft.None {
 			var err error
-			if answers.Repair, err = puzzle.RepairBy(p, req.RepairLeader); err != nil {
+			answers.Repair, err = puzzle.RepairBy(p, req.RepairLeader)
+			if err != nil {
 				return nil, httpio.BadRequest("repairLeader: %v", err)
 			}
 		}
@@ -48,25 +49,38 @@ func (a *API) demonstratePuzzle(w http.ResponseWriter, r *http.Request, call bac
 		if err != nil {
 			return nil, api.Errorf(api.Refused, "%v", err)
 		}
-		run, err := sim.NewRun(shown.Config)
+		run, err := playDemonstration(job, shown)
 		if err != nil {
 			return nil, err
 		}
-		for _, action := range shown.Actions {
-			if err := run.Apply(action); err != nil {
-				return nil, err
-			}
-			if limit := job.Limits().Events; run.Journal().Len() > limit {
-				return nil, api.Errorf(api.Refused, "the run has more than %d events, which is the limit: use fewer nodes, entries or terms", limit)
-			}
-			job.Yield()
-		}
+
 		payload, err := link.FromRunYielding(run, shown.Start, job.Yield).Pack()
 		if err != nil {
 			return nil, api.Errorf(api.Refused, "%v", err)
 		}
 		return linkResponse{Link: payload}, nil
 	})
+}
+
+// playDemonstration applies the actions of shown to a new cluster. It returns an error if the run exceeds the job's
+// limit on events.
+func playDemonstration(job *session.Job, shown puzzle.Run) (*sim.Run, error) {
+	run, err := sim.NewRun(shown.Config)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, action := range shown.Actions {
+		if err := run.Apply(action); err != nil {
+			return nil, err
+		}
+		if limit := job.Limits().Events; run.Journal().Len() > limit {
+			return nil, api.Errorf(api.Refused,
+				"the run has more than %d events, which is the limit: use fewer nodes, entries or terms", limit)
+		}
+		job.Yield()
+	}
+	return run, nil
 }
 
 // servePuzzle decodes the request's body into req, parses the puzzle in *text, which must be a

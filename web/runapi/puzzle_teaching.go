@@ -57,14 +57,18 @@ type exportPuzzlesRequest struct {
 	Key    bool    `json:"key"` // Key selects the answer key instead of the exam.
 }
 
+// loadPuzzles returns the random puzzles for the seed in req, or the one puzzle that req holds. It rejects a request
+// with both or neither.
 func (req exportPuzzlesRequest) loadPuzzles(yield func()) ([]puzzle.Puzzle, error) {
 	if req.Puzzle == nil && req.Seed != nil {
 		return req.generate(cmp.Or(req.Count, 1), yield)
 	}
+
 	hasGeneratorOptions := req.Seed != nil || req.Count != 0 || req.Nodes != 0
 	if req.Puzzle == nil || hasGeneratorOptions {
 		return nil, httpio.BadRequest("specify either puzzle, or seed with an optional count and nodes")
 	}
+
 	p, err := puzzle.Resolve(*req.Puzzle)
 	if err != nil {
 		return nil, httpio.BadRequest("%v", err)
@@ -78,6 +82,7 @@ func (a *API) exportPuzzles(w http.ResponseWriter, r *http.Request, call backend
 	if err := a.readJSON(w, r, &req); err != nil {
 		return err
 	}
+
 	body, err := inJob(r.Context(), a, call.Owner, func(job *session.Job) (*httpio.Buffer, error) {
 		puzzles, err := req.loadPuzzles(job.Yield)
 		if err != nil {
@@ -92,6 +97,7 @@ func (a *API) exportPuzzles(w http.ResponseWriter, r *http.Request, call backend
 	if err != nil {
 		return err
 	}
+
 	name := "exam"
 	if req.Key {
 		name = "exam-key"
@@ -115,6 +121,7 @@ func (a *API) buildPuzzleQuestion(w http.ResponseWriter, r *http.Request, call b
 		if err != nil {
 			return nil, httpio.BadRequest("%v", err)
 		}
+
 		question := api.Question{Prompt: quiz.Prompt, Puzzle: p.String()}
 		for _, choice := range quiz.Choices {
 			question.Choices = append(question.Choices, api.Choice(choice))

@@ -16,15 +16,18 @@ func (a *API) runSearch(w http.ResponseWriter, r *http.Request, call backend.Cal
 	if err := a.readJSON(w, r, &req); err != nil {
 		return err
 	}
+
 	stream := searchStream{to: w}
 	onProgress := func(p search.Progress) { stream.write(backend.SearchLine{Progress: &p}) }
-	result, err := inSessionJob(r.Context(), a, call, func(job *session.Job, sess *session.Session) (search.Response, error) {
+	run := func(job *session.Job, sess *session.Session) (search.Response, error) {
 		return sess.Search(r.Context(), job, call.Key, req, call.Preempted, onProgress)
-	})
+	}
+	result, err := inSessionJob(r.Context(), a, call, run)
+
 	switch {
 	case err == nil:
 		stream.write(backend.SearchLine{Result: &result})
-	case stream.started:
+	case stream.started: // The status has been sent, so the error must be a line of the stream.
 		stream.write(backend.SearchLine{Error: &api.ErrorDetail{Code: api.CodeOf(err), Message: err.Error()}})
 	default:
 		return err

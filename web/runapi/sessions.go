@@ -1,7 +1,6 @@
 package runapi
 
 import (
-	"cmp"
 	"net/http"
 	"slices"
 
@@ -51,11 +50,14 @@ type startPosition struct {
 	View           string `json:"view,omitempty"` // see [link.Run.View]
 }
 
+// createSession starts the session that the request's body describes, and responds with its ID and keys.
 func (a *API) createSession(w http.ResponseWriter, r *http.Request, call backend.Call) error {
 	var req sessionRequest
 	if err := a.readJSON(w, r, &req); err != nil {
 		return err
 	}
+
+	// A student can start an assigned scenario even while the class is locked.
 	isAssigned := slices.Contains(call.Assigned, req.Scenario)
 	if call.LockReason != "" && !isAssigned {
 		return lockError(call.LockReason)
@@ -63,12 +65,18 @@ func (a *API) createSession(w http.ResponseWriter, r *http.Request, call backend
 	if err := req.validate(); err != nil {
 		return err
 	}
+
 	keys, err := inJob(r.Context(), a, call.Owner, func(job *session.Job) (sessionKeys, error) {
 		started, position, err := a.start(job, req, isAssigned)
 		if err != nil {
 			return sessionKeys{}, err
 		}
-		return sessionKeys{started.ID, started.Key, started.ViewKey, position}, nil
+		return sessionKeys{
+			Session:       started.ID,
+			Key:           started.Key,
+			ViewKey:       started.ViewKey,
+			startPosition: position,
+		}, nil
 	})
 	if err != nil {
 		return err
@@ -80,7 +88,7 @@ func (a *API) createSession(w http.ResponseWriter, r *http.Request, call backend
 // validate returns an error if req combines fields that exclude each other.
 func (req sessionRequest) validate() error {
 	runs := countTrue(req.Scenario != "", req.Source != "", req.Link != nil, req.Run != nil)
-	if runs+countTrue(req.Config != nil) > 1 {
+	if runs > 1 || runs == 1 && req.Config != nil {
 		return httpio.BadRequest("specify at most one of scenario, source, config, link and run")
 	}
 	if req.StartingPoint != "" && runs > 0 {
@@ -116,11 +124,14 @@ func (a *API) startRun(job *session.Job, run link.Run) (*session.Session, startP
 }
 
 // startScenario is [API.start] for a request that names a scenario or holds its source.
-func (a *API) startScenario(job *session.Job, req sessionRequest, isAssigned bool) (*session.Session, startPosition, error) {
+func (a *API) startScenario(
+	job *session.Job, req sessionRequest, isAssigned bool,
+) (*session.Session, startPosition, error) {
 	scenario, err := a.loadScenario(job.Owner(), req)
 	if err != nil {
 		return nil, startPosition{}, err
 	}
+
 	if req.Section > 0 {
 		run, err := playToStep(job, scenario, req.Section, req.Step)
 		if err != nil {
@@ -128,6 +139,7 @@ func (a *API) startScenario(job *session.Job, req sessionRequest, isAssigned boo
 		}
 		return a.startRun(job, run)
 	}
+
 	start := a.hub.StartScenario
 	if isAssigned {
 		start = a.hub.StartAssignment
@@ -150,37 +162,50 @@ func (a *API) loadScenario(owner fairshare.Owner, req sessionRequest) (*lang.Sce
 
 // playToStep returns the run of scenario up to the given section and step. Playing stops early if a
 // step fails or the scenario ends.
-func playToStep(job *session.Job, scenario *lang.Scenario, section, step int) (run link.Run, err error) {
+func playToStep(job *session.Job, scenario *lang.Scenario, section, step int) (link.Run, error) {
 	if err := job.Limits().ValidateScenario(scenario); err != nil {
-		return run, err
+		return link.Run{}, err
 	}
-	playing, err := player.New(chooseRun(job.Owner(), scenario, section))
+	script, err := player.New(chooseRun(job.Owner(), scenario, section))
 	if err != nil {
-		return run, err
+		return link.Run{}, err
 	}
-	cost := job.Limits().Budget().NewBudget(playing.Run())
-	playing.ContinueWhile(cost.HasRemaining)
-	playing.Run().Cluster().SetYield(job.Yield)
-	p := &playing.Progress
-	for !p.Done && cost.HasRemaining() {
-		hasArrived := p.Section > section || p.Section == section && p.Step >= step
-		if hasArrived || playing.PlayStep() != nil {
-			break
-		}
-		if playing.AtQuestion() && job.Owner().IsStudent() {
-			break // The next steps would show the answer.
-		}
-	}
-	run = link.FromRunYielding(playing.Run(), playing.Run().Journal().Len(), job.Yield)
+
+	advanceScript(job, script, section, step)
+
+	run := link.FromRunYielding(script.Run(), script.Run().Journal().Len(), job.Yield)
 	run.SetSource(scenario)
 	return run, nil
+}
+
+// advanceScript plays script up to the given section and step. It stops early if the script ends, a step fails, the
+// job's budget runs out, or a student reaches a question.
+func advanceScript(job *session.Job, script *player.Script, section, step int) {
+	budget := job.Limits().Budget().NewBudget(script.Run())
+	script.ContinueWhile(budget.HasRemaining)
+	script.Run().Cluster().SetYield(job.Yield)
+
+	progress := &script.Progress // PlayStep updates it.
+	for !progress.Done && budget.HasRemaining() {
+		hasArrived := progress.Section > section || (progress.Section == section && progress.Step >= step)
+		if hasArrived {
+			return
+		}
+		if err := script.PlayStep(); err != nil {
+			return
+		}
+		if script.AtQuestion() && job.Owner().IsStudent() {
+			return // The next steps would show the answer.
+		}
+	}
 }
 
 // chooseRun returns the run of scenario that contains a section, counting from 1. A student cannot get past a question,
 // so an earlier run with a question takes precedence for a student.
 func chooseRun(owner fairshare.Owner, scenario *lang.Scenario, section int) *lang.Scenario {
 	chosen := scenario.RunOfSection(section - 1)
-	for _, earlier := range scenario.Runs()[:chosen.RunNumber()-1] {
+	earlierRuns := scenario.Runs()[:chosen.RunNumber()-1]
+	for _, earlier := range earlierRuns {
 		if owner.IsStudent() && len(earlier.QuestionSteps()) > 0 {
 			return earlier
 		}
@@ -190,10 +215,14 @@ func chooseRun(owner fairshare.Owner, scenario *lang.Scenario, section int) *lan
 
 // startFromConfig starts a session with a new cluster. If startingPoint is not empty, the cluster
 // is brought to that starting point, and it has the playground's default batch size.
-func (a *API) startFromConfig(job *session.Job, settings *sim.Settings, startingPoint string) (*session.Session, error) {
+func (a *API) startFromConfig(
+	job *session.Job, settings *sim.Settings, startingPoint string,
+) (*session.Session, error) {
 	if settings == nil {
 		settings = &sim.Settings{}
 	}
+
+	// The server's default implementation applies only if the client has not chosen how the nodes behave.
 	choosesBehavior := settings.Implementation != "" || settings.Profile != "" || settings.Rules != nil
 	if a.implementation != nil && !choosesBehavior {
 		settings.Implementation = a.implementation.Name()
@@ -202,16 +231,20 @@ func (a *API) startFromConfig(job *session.Job, settings *sim.Settings, starting
 	if err != nil {
 		return nil, api.Errorf(api.Refused, "%v", err)
 	}
-	point := startpoint.Points[0]
-	if startingPoint != "" {
-		if point, err = startpoint.ByName(startingPoint); err != nil {
-			return nil, api.Errorf(api.Refused, "%v", err)
-		}
-		if settings.MaxEntries == nil && config.Capabilities().Rules {
-			config.Rules.MaxEntries = min(max(config.Rules.MaxEntries, startpoint.BatchSize), a.hub.Limits.Entries)
-		}
+	if startingPoint == "" {
+		return a.hub.Start(job, config)
 	}
-	if point.Name == startpoint.Points[0].Name {
+
+	point, err := startpoint.ByName(startingPoint)
+	if err != nil {
+		return nil, api.Errorf(api.Refused, "%v", err)
+	}
+	if settings.MaxEntries == nil && config.Capabilities().Rules {
+		batchSize := max(config.Rules.MaxEntries, startpoint.BatchSize)
+		config.Rules.MaxEntries = min(batchSize, a.hub.Limits.Entries)
+	}
+
+	if point.Name == startpoint.Points[0].Name { // The first point is a fresh cluster, which needs no actions.
 		return a.hub.Start(job, config)
 	}
 	return a.startAtPoint(job, config, point)
@@ -222,17 +255,24 @@ func (a *API) startAtPoint(job *session.Job, config sim.Config, point startpoint
 	if err := a.hub.Limits.ValidateConfig(config); err != nil {
 		return nil, err
 	}
+
 	run, err := sim.NewRun(config)
 	if err != nil {
 		return nil, api.Errorf(api.Refused, "%v", err)
 	}
-	if err := point.Reach(run, job.Limits().Budget().NewBudget(run).HasRemaining); err != nil {
-		return nil, cmp.Or(job.Err(), error(api.Errorf(api.Refused, "%v", err)))
+	budget := job.Limits().Budget().NewBudget(run)
+	if err := point.Reach(run, budget.HasRemaining); err != nil {
+		if jobErr := job.Err(); jobErr != nil {
+			return nil, jobErr
+		}
+		return nil, api.Errorf(api.Refused, "%v", err)
 	}
+
 	started, _, err := a.hub.StartRun(job, link.FromRunYielding(run, run.Journal().Len(), job.Yield))
 	return started, err
 }
 
+// getSession responds with the description of the session.
 func (a *API) getSession(w http.ResponseWriter, r *http.Request, call backend.Call) error {
 	var info api.SessionInfo
 	err := a.withSession(r.Context(), call, func(sess *session.Session) (err error) {
@@ -246,14 +286,17 @@ func (a *API) getSession(w http.ResponseWriter, r *http.Request, call backend.Ca
 	return nil
 }
 
+// explainViolations responds with the explanations of the violations in the branch that the query names.
 func (a *API) explainViolations(w http.ResponseWriter, r *http.Request, call backend.Call) error {
 	branch, err := queryInt(r, "branch", defaultBranch)
 	if err != nil {
 		return err
 	}
-	explanations, err := inSessionJob(r.Context(), a, call, func(job *session.Job, sess *session.Session) ([]violation.Explanation, error) {
+
+	explain := func(job *session.Job, sess *session.Session) ([]violation.Explanation, error) {
 		return sess.ExplainViolations(job, call.Key, branch)
-	})
+	}
+	explanations, err := inSessionJob(r.Context(), a, call, explain)
 	if err != nil {
 		return err
 	}
@@ -279,6 +322,7 @@ func (a *API) checkTiming(w http.ResponseWriter, r *http.Request, call backend.C
 	if err != nil {
 		return api.Errorf(api.Refused, "%v", err)
 	}
+
 	return a.serveJSON(w, r, call, func(*session.Job) (any, error) {
 		warning := ""
 		if config.Implementation == nil { // Another implementation is not checked, and could start processes.
