@@ -33,19 +33,30 @@ func (a *API) authorize(ctx context.Context, sess access.Session, key string) (g
 	if err != nil {
 		return grant{}, err
 	}
-	call := backend.Call{Owner: guard.Owner(ctx), Session: sess, Key: key, IsPresented: a.Classes.IsPresented(sess.ViewKey)}
+
+	call := backend.Call{
+		Owner:       guard.Owner(ctx),
+		Session:     sess,
+		Key:         key,
+		IsPresented: a.Classes.IsPresented(sess.ViewKey),
+	}
 	g := grant{call: call, valid: context.Background()}
 	if sess.Class == "" {
 		return g, nil
 	}
+
+	// The class decides who is charged for the session, and can revoke the access later by canceling g.valid.
+	mayAct := permission == api.MayAct
 	err = a.Classes.WithClass(guard.IPOwner(ctx), sess.Class, func(c *class.Class) (err error) {
 		if sess.IsRestricted() {
 			g.lockedBy = c
 		}
-		g.call.Owner, g.valid, err = c.SessionAccess(sess, call.Owner, auth.MemberKey(ctx), permission == api.MayAct)
+		g.call.Owner, g.valid, err = c.SessionAccess(sess, call.Owner, auth.MemberKey(ctx), mayAct)
 		return err
 	})
-	if code := api.CodeOf(err); code == api.NotFound || code == api.Internal { // A session outlives a class that was deleted or is corrupted.
+
+	// A session outlives a class that was deleted or is corrupted.
+	if code := api.CodeOf(err); code == api.NotFound || code == api.Internal {
 		return g, nil
 	}
 	return g, err
@@ -87,13 +98,16 @@ func (c *sessionCache) get(id string) (access.Session, error) {
 	if sess, isCached := c.byID.Get(id); isCached {
 		return sess, nil
 	}
+
+	// Concurrent calls for one session share a single read.
 	result, err, _ := c.reads.Do(id, func() (any, error) {
 		sess, err := access.Read(c.store, strings.Clone(id)) // The cache must not retain the request's URL.
 		switch {
 		case err == nil:
 			c.byID.Add(sess.ID, sess)
 		case api.CodeOf(err) == api.Internal:
-			c.log.Error("session is corrupted", "session", id[:min(6, len(id))])
+			const loggedIDLength = 6
+			c.log.Error("session is corrupted", "session", id[:min(loggedIDLength, len(id))])
 			c.metrics.Add(metrics.Corrupted, 1)
 		}
 		return sess, err

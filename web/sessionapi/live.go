@@ -17,13 +17,18 @@ import (
 
 // connect upgrades the request to a WebSocket connection to a session.
 func (a *API) connect(w http.ResponseWriter, r *http.Request) {
-	id, query, client := chi.URLParam(r, "id"), r.URL.Query(), context.WithoutCancel(r.Context())
-	a.Sockets.Upgrade(w, r, id, a.Classes.HasLoadedClasses(), func(c *socket.Conn) {
+	id := chi.URLParam(r, "id")
+	query := r.URL.Query()
+	client := context.WithoutCancel(r.Context()) // The connection outlives this handler.
+	mayBeMember := a.Classes.HasLoadedClasses()
+
+	a.Sockets.Upgrade(w, r, id, mayBeMember, func(c *socket.Conn) {
 		sess, err := a.sessions.get(id)
 		if err != nil {
 			c.Refuse(backend.LoadFailure(err))
 			return
 		}
+
 		join := func(ctx context.Context, token string, have map[int]int) (socket.Participant, []byte, error) {
 			g, err := a.admit(client, c, sess, auth.ParseCredentials(token))
 			if err != nil {
@@ -43,6 +48,7 @@ func (a *API) withClassLoaded(client context.Context, sess access.Session, do fu
 		do()
 		return
 	}
+
 	err := a.Classes.WithClass(guard.IPOwner(client), sess.Class, func(*class.Class) error {
 		do()
 		return nil
@@ -61,6 +67,7 @@ func (a *API) admit(client context.Context, c *socket.Conn, sess access.Session,
 	if err != nil {
 		return grant{}, err
 	}
+
 	g, err := a.authorize(client, sess, keys.Key)
 	if err != nil {
 		return grant{}, err
@@ -78,7 +85,10 @@ func (a *API) join(ctx context.Context, g grant, hello backend.Hello) (socket.Pa
 		conn.Leave()
 		return nil, nil, err
 	}
-	return participant{conn, g, context.AfterFunc(g.valid, conn.Notify)}, welcome, nil
+
+	// When the client loses its access, wake the connection so that it closes.
+	stopWatching := context.AfterFunc(g.valid, conn.Notify)
+	return participant{Connection: conn, grant: g, stopWatching: stopWatching}, welcome, nil
 }
 
 // participant is a connection to a session that obeys the session's class.

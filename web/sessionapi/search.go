@@ -26,20 +26,26 @@ const (
 func (a *API) search(w http.ResponseWriter, r *http.Request, call backend.Call) error {
 	ticket, err := a.searches.Enqueue(call.Owner, call.Session.ID)
 	if errors.Is(err, fairshare.ErrOverShare) {
-		return api.Errorf(api.RateLimited, "%s share of the search queue; cancel a search or wait for one to finish", call.Owner.UsingFull())
+		return api.Errorf(api.RateLimited,
+			"%s share of the search queue; cancel a search or wait for one to finish", call.Owner.UsingFull())
 	}
 	if err != nil {
 		return api.Errorf(api.LimitReached, "the search queue is full; try again in a minute")
 	}
 	defer ticket.Leave()
+
 	stream := &searchStream{to: w, ctx: r.Context(), writeTimeout: a.Limits.WriteTimeout}
-	if a.waitForTurn(r.Context(), ticket, stream) {
+	hasTurn := a.waitForTurn(r.Context(), ticket, stream)
+	if hasTurn {
 		call.Preempted = ticket.Preempted
-		a.Backend.Serve(backendWriter{stream, http.Header{}}, r, call)
+		a.Backend.Serve(backendWriter{stream: stream, header: http.Header{}}, r, call)
 	}
 	if r.Context().Err() == nil {
 		return nil
 	}
+
+	// The client has disconnected or lost its access, and only the front knows which. Once the status has been sent,
+	// the reason must be a line of the stream.
 	err = context.Cause(r.Context())
 	if !stream.started {
 		return err
@@ -57,9 +63,12 @@ func (a *API) waitForTurn(ctx context.Context, ticket *fairshare.Ticket, stream 
 		position := ticket.Position()
 		isReportDue := position != reported || time.Since(reportedAt) >= a.Limits.PingInterval
 		if position > 0 && isReportDue {
-			stream.writeLine(backend.SearchLine{Progress: &search.Progress{Position: position, NewStatesByDepth: []int{}}})
-			reported, reportedAt = position, time.Now()
+			progress := &search.Progress{Position: position, NewStatesByDepth: []int{}}
+			stream.writeLine(backend.SearchLine{Progress: progress})
+			reported = position
+			reportedAt = time.Now()
 		}
+
 		select {
 		case <-time.After(positionInterval):
 		case <-ticket.Admitted:
@@ -87,10 +96,13 @@ func (s *searchStream) start(status int, header http.Header) {
 		return
 	}
 	s.started = true
+
 	maps.Copy(s.to.Header(), header)
 	if status == http.StatusOK {
-		_ = http.NewResponseController(s.to).SetReadDeadline(time.Time{}) // the server's background read, which detects disconnects, must not time out
-		s.to.Header().Set("X-Accel-Buffering", "no")                      // stop nginx from buffering the lines
+		// The server's background read, which detects disconnects, must not time out.
+		_ = http.NewResponseController(s.to).SetReadDeadline(time.Time{})
+		// Stop nginx from buffering the lines.
+		s.to.Header().Set("X-Accel-Buffering", "no")
 	}
 	s.to.WriteHeader(status)
 }
@@ -98,7 +110,8 @@ func (s *searchStream) start(status int, header http.Header) {
 // write sends and flushes text.
 func (s *searchStream) write(text []byte) (int, error) {
 	controller := http.NewResponseController(s.to)
-	_ = controller.SetWriteDeadline(time.Now().Add(s.writeTimeout)) // ignore the error, because the write would fail too
+	// Ignore the error, because the write would fail too.
+	_ = controller.SetWriteDeadline(time.Now().Add(s.writeTimeout))
 	s.isMidLine = !bytes.HasSuffix(text, []byte("\n"))
 	n, err := s.to.Write(text)
 	return n, cmp.Or(err, controller.Flush())

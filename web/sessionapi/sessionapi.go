@@ -69,6 +69,7 @@ func (a *API) AddRoutes(r chi.Router) {
 	r.Get("/sessions/{id}/live", a.connect)
 }
 
+// handlerFor returns the handler of route. If the route names a session, the handler first checks the client's access.
 func (a *API) handlerFor(route backend.Route) handler {
 	handle := a.forward
 	switch {
@@ -79,6 +80,7 @@ func (a *API) handlerFor(route backend.Route) handler {
 	case route.Method == http.MethodDelete:
 		handle = a.deleteSession
 	}
+
 	if strings.Contains(route.Pattern, "{id}") {
 		return a.requireAccess(handle)
 	}
@@ -103,15 +105,19 @@ func (a *API) serveWith(handle handler) http.Handler {
 // Only a POST request keeps its body.
 func bufferBody(r *http.Request) (*http.Request, error) {
 	buffered := r.WithContext(r.Context())
-	buffered.Body, buffered.ContentLength, buffered.TransferEncoding = http.NoBody, 0, nil
+	buffered.Body = http.NoBody
+	buffered.ContentLength = 0
+	buffered.TransferEncoding = nil
 	if r.Method != http.MethodPost {
 		return buffered, nil
 	}
+
 	body, err := httpio.ReadBody(r)
 	if err != nil {
 		return nil, err
 	}
-	buffered.Body, buffered.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
+	buffered.Body = io.NopCloser(bytes.NewReader(body))
+	buffered.ContentLength = int64(len(body))
 	return buffered, nil
 }
 
@@ -131,9 +137,12 @@ func (a *API) requireAccess(next handler) handler {
 		if err != nil {
 			return err
 		}
+
 		ctx, cancel := context.WithCancelCause(guard.WithOwner(r.Context(), g.call.Owner))
 		defer cancel(nil)
-		defer context.AfterFunc(g.valid, func() { cancel(context.Cause(g.valid)) })()
+		stopWatching := context.AfterFunc(g.valid, func() { cancel(context.Cause(g.valid)) })
+		defer stopWatching()
+
 		return next(w, r.WithContext(ctx), g.call)
 	}
 }
@@ -145,15 +154,19 @@ func (a *API) forward(w http.ResponseWriter, r *http.Request, call backend.Call)
 	return nil
 }
 
+// createSession forwards a request to create a session, within the client's rate limit. For a student, it tells the
+// backend what the class has assigned and whether the class is locked.
 func (a *API) createSession(w http.ResponseWriter, r *http.Request, call backend.Call) error {
-	if a.CreationRate.Wait(r.Context(), call.Owner, 1) != nil {
+	if err := a.CreationRate.Wait(r.Context(), call.Owner, 1); err != nil {
 		return api.Errorf(api.RateLimited, "%s creating too many sessions: try again in a moment", call.Owner.Subject())
 	}
 	if !call.Owner.IsStudent() {
 		return a.forward(w, r, call)
 	}
+
 	err := a.Classes.WithClass(guard.IPOwner(r.Context()), call.Owner.ClassCode(), func(c *class.Class) error {
-		call.Assigned, call.LockReason = c.AssignedScenarios(), lockReason(c)
+		call.Assigned = c.AssignedScenarios()
+		call.LockReason = lockReason(c)
 		return nil
 	})
 	if err != nil {
