@@ -24,11 +24,14 @@ func lessonURLs(o Options) []string {
 	urls := []string{"api/lesson-texts"}
 	if !o.NoLibrary {
 		for _, name := range scenarios.List() {
-			if slices.Contains(scenarios.Lessons(), name) || scenarios.ChallengePosition(name) > 0 {
+			isLesson := slices.Contains(scenarios.Lessons(), name)
+			isChallenge := scenarios.ChallengePosition(name) > 0
+			if isLesson || isChallenge {
 				urls = append(urls, runURL(name))
 			}
 		}
 	}
+
 	if o.Scenarios != nil {
 		all, _ := o.Scenarios.All()
 		for _, s := range all {
@@ -51,8 +54,10 @@ func runURL(name string) string {
 // precomputeResponses returns the bodies of the responses to GET requests, keyed by their relative
 // URLs. They are computed in advance, so that the page need not wait for the worker.
 func precomputeResponses(o Options, urls []string) (map[string][]byte, error) {
+	lib := library.New(library.Options{Limits: api.DefaultLimits(), Local: o.Scenarios, NoLibrary: o.NoLibrary})
 	router := chi.NewRouter()
-	router.Route("/api", library.New(library.Options{Limits: api.DefaultLimits(), Local: o.Scenarios, NoLibrary: o.NoLibrary}).AddRoutes)
+	router.Route("/api", lib.AddRoutes)
+
 	responses := map[string][]byte{}
 	for _, url := range urls {
 		body, err := callHandler(router, http.MethodGet, url, "")
@@ -71,6 +76,7 @@ func callHandler(handler http.Handler, method, url, body string) ([]byte, error)
 		return nil, err
 	}
 	request.Header.Set("Content-Type", "application/json")
+
 	response := &responseBuffer{header: http.Header{}, status: http.StatusOK}
 	handler.ServeHTTP(response, request)
 	if response.status >= http.StatusMultipleChoices {

@@ -24,35 +24,62 @@ var errUnexpectedModule = errors.New("the Go linker wrote a WebAssembly module i
 // The function parses the module itself because no Go library fits: wabin has not changed since 2023,
 // wazero's decoder is internal, and watgo would also decode and encode all the code.
 func mergeDataSegments(module []byte) ([]byte, error) {
-	rest, ok := bytes.CutPrefix(module, []byte(wasmHeader))
-	for ok && len(rest) > 0 {
-		content, next, isComplete := cutVector(rest[1:])
-		if ok = isComplete; ok && rest[0] == dataSectionID {
-			memory, err := decodeMemory(content)
-			data := appendVector(append([]byte("\x01"+segmentPrefix), 0, endOpcode), memory) // one segment at address 0
-			return slices.Concat(module[:len(module)-len(rest)], appendVector([]byte{dataSectionID}, data), next), err
+	rest, hasHeader := bytes.CutPrefix(module, []byte(wasmHeader))
+	if !hasHeader {
+		return nil, errUnexpectedModule
+	}
+
+	// Each section is a one-byte ID followed by a vector of bytes.
+	for len(rest) > 0 {
+		sectionID := rest[0]
+		content, after, isComplete := cutVector(rest[1:])
+		if !isComplete {
+			return nil, errUnexpectedModule
 		}
-		rest = next
+		if sectionID == dataSectionID {
+			before := module[:len(module)-len(rest)]
+			memory, err := decodeMemory(content)
+			return slices.Concat(before, encodeDataSection(memory), after), err
+		}
+		rest = after
 	}
 	return nil, errUnexpectedModule
 }
 
+// encodeDataSection returns a data section, including its ID and size, whose only segment holds all of memory.
+func encodeDataSection(memory []byte) []byte {
+	const segmentCount, address = 1, 0
+	content := slices.Concat([]byte{segmentCount}, []byte(segmentPrefix), []byte{address, endOpcode})
+	content = appendVector(content, memory)
+	return appendVector([]byte{dataSectionID}, content)
+}
+
 // decodeMemory returns the memory that a data section initializes, up to the end of its highest segment.
 func decodeMemory(section []byte) (memory []byte, err error) {
-	_, size := binary.Uvarint(section) // The number of segments is redundant.
-	for rest := section[max(size, 0):]; len(rest) > 0; {
+	_, rest := cutUvarint(section) // The number of segments is redundant.
+	for len(rest) > 0 {
+		// A segment consists of the prefix, an address, the end opcode and a vector of bytes.
 		segment, hasPrefix := bytes.CutPrefix(rest, []byte(segmentPrefix))
-		address, size := binary.Uvarint(segment) // A positive signed number decodes like an unsigned one.
-		segment, hasEnd := bytes.CutPrefix(segment[max(size, 0):], []byte{endOpcode})
+		address, segment := cutUvarint(segment) // A positive signed number decodes like an unsigned one.
+		segment, hasEnd := bytes.CutPrefix(segment, []byte{endOpcode})
 		data, next, isComplete := cutVector(segment)
 		if !hasPrefix || !hasEnd || !isComplete {
 			return nil, errUnexpectedModule
 		}
-		memory = append(memory, make([]byte, max(0, int(address)+len(data)-len(memory)))...)
+
+		if missing := int(address) + len(data) - len(memory); missing > 0 {
+			memory = append(memory, make([]byte, missing)...)
+		}
 		copy(memory[address:], data)
 		rest = next
 	}
 	return memory, nil
+}
+
+// cutUvarint splits b after its leading varint. If that is invalid, it returns 0 and all of b.
+func cutUvarint(b []byte) (value uint64, rest []byte) {
+	value, size := binary.Uvarint(b)
+	return value, b[max(size, 0):]
 }
 
 // cutVector splits b after a sequence of bytes that is preceded by its length.

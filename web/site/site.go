@@ -65,8 +65,10 @@ var notices string
 
 // contentPolicy is the server's Content Security Policy without WebSockets and with permission to
 // run the WebAssembly module. It lacks frame-ancestors, which browsers ignore in a meta tag.
-var contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval' " + bundle.HashSource([]byte(assets.TrailingSlashScript)) +
-	"; worker-src 'self' blob:; style-src 'self'; connect-src 'self'; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'"
+var contentPolicy = "default-src 'none'; " +
+	"script-src 'self' 'wasm-unsafe-eval' " + bundle.HashSource([]byte(assets.TrailingSlashScript)) + "; " +
+	"worker-src 'self' blob:; style-src 'self'; connect-src 'self'; img-src 'self' data: blob:; " +
+	"base-uri 'none'; form-action 'none'"
 
 // Build returns the files of a site. They refer to each other by relative URLs, so the site works
 // under any path. Errors in the front end include the source position.
@@ -75,34 +77,50 @@ func Build(o Options) (Files, error) {
 	if err != nil {
 		return nil, err
 	}
-	if responses[firstClusterPath], err = recordFirstCluster(); err != nil {
+	responses[firstClusterPath], err = recordFirstCluster()
+	if err != nil {
 		return nil, fmt.Errorf("cannot record the playground's first cluster: %w", err)
 	}
+
 	files, config, err := buildWorkerFiles(o, responses)
 	if err != nil {
 		return nil, err
 	}
-	frontEnd, err := bundle.Build(o.Assets)
-	if err != nil {
+	if err := addFrontEnd(files, o, config); err != nil {
 		return nil, err
 	}
-	maps.Copy(files, frontEnd)
-	for _, name := range []string{indexFile, embedFile} {
-		files[name] = config.InsertInto(insertPolicy(replaceLoadingHint(files[name], siteLoadingHint), contentPolicy))
-	}
-	files[indexFile] = insertBefore(files[indexFile], "<title>", "<script>"+assets.TrailingSlashScript+"</script>\n")
-	files[indexFile] = opengraph.InsertInto(files[indexFile], o.PublicURL)
 	if err := addServiceWorker(files, o.Assets, config.Static.Etcd); err != nil {
 		return nil, err
 	}
-	// The page never loads these files, so the service worker omits them.
-	files[noticesFile], files[schemaFile] = []byte(notices), lang.Schema()
+
+	// The page never loads these files. They are added after the service worker, so that it omits them.
+	files[noticesFile] = []byte(notices)
+	files[schemaFile] = lang.Schema()
 	guideFiles, err := guides.Build(o.PublicURL)
 	if err != nil {
 		return nil, err
 	}
 	maps.Copy(files, guideFiles)
 	return files, nil
+}
+
+// addFrontEnd bundles the front end into files, and adapts its documents to a static site with the given configuration.
+func addFrontEnd(files Files, o Options, config api.Site) error {
+	frontEnd, err := bundle.Build(o.Assets)
+	if err != nil {
+		return err
+	}
+	maps.Copy(files, frontEnd)
+
+	for _, name := range []string{indexFile, embedFile} {
+		document := replaceLoadingHint(files[name], siteLoadingHint)
+		document = insertPolicy(document, contentPolicy)
+		files[name] = config.InsertInto(document)
+	}
+
+	index := insertBefore(files[indexFile], "<title>", "<script>"+assets.TrailingSlashScript+"</script>\n")
+	files[indexFile] = opengraph.InsertInto(index, o.PublicURL)
+	return nil
 }
 
 // buildWorkerFiles returns the files that the page loads in order to work without a server, and the
@@ -116,11 +134,13 @@ func buildWorkerFiles(o Options, responses map[string][]byte) (Files, api.Site, 
 	if err != nil {
 		return nil, api.Site{}, err
 	}
+
 	files := Files{}
-	index := map[string]string{}
+	fileByURL := map[string]string{}
 	for url, body := range responses {
-		index[url] = files.addHashed("response", ".json", body)
+		fileByURL[url] = files.addHashed("response", ".json", body)
 	}
+
 	config := &api.StaticSite{
 		Worker:       files.addHashed("worker", ".js", slices.Concat(o.Wasm.Runtime, []byte("\n;"), worker)),
 		Wasm:         files.addHashed("worker", ".wasm.gz", o.Wasm.Module),
@@ -130,36 +150,64 @@ func buildWorkerFiles(o Options, responses map[string][]byte) (Files, api.Site, 
 		WasmRawBytes: len(decompress(o.Wasm.Module)),
 		EtcdRawBytes: len(decompress(o.Wasm.Etcd)),
 		NoLibrary:    o.NoLibrary,
-		Responses:    files.addHashed("responses", ".json", encodeJSON(index)),
+		Responses:    files.addHashed("responses", ".json", encodeJSON(fileByURL)),
 		// The extension is not .html, because some hosts redirect such URLs or insert scripts.
 		Handout: files.addHashed("handout", ".txt", template),
 	}
 	if o.Scenarios != nil {
-		type scenarioFile struct {
-			Name string `json:"name"`
-			Text string `json:"text"`
-		}
-		sources := []scenarioFile{}
-		config.ScenarioHashes = map[string]string{}
-		all, _ := o.Scenarios.All()
-		for _, s := range all {
-			config.ScenarioHashes[s.Name] = hash(yaml.DecodeText([]byte(s.Text)))[:12]
-			sources = append(sources, scenarioFile{s.File, string(yaml.DecodeText([]byte(s.Text)))})
-		}
-		config.Scenarios = files.addHashed("scenarios", ".json", encodeJSON(sources))
+		config.Scenarios, config.ScenarioHashes = addScenarios(files, o.Scenarios)
 	}
 	return files, api.Site{PublicURL: o.PublicURL, ServerURL: o.ServerURL, Static: config}, nil
 }
 
+// addScenarios adds one file that holds the sources of the site's own scenarios. It returns the path of that file, and
+// a hash of each source by the scenario's name.
+func addScenarios(files Files, local *watch.Watcher) (file string, hashes map[string]string) {
+	type scenarioFile struct {
+		Name string `json:"name"`
+		Text string `json:"text"`
+	}
+
+	sources := []scenarioFile{}
+	hashes = map[string]string{}
+	all, _ := local.All()
+	for _, s := range all {
+		text := yaml.DecodeText([]byte(s.Text))
+		hashes[s.Name] = shortHash(text)
+		sources = append(sources, scenarioFile{Name: s.File, Text: string(text)})
+	}
+	return files.addHashed("scenarios", ".json", encodeJSON(sources)), hashes
+}
+
 // addHashed adds a file whose name includes a hash of its content, and returns its path.
 func (f Files) addHashed(base, extension string, content []byte) string {
-	name := "assets/" + base + "-" + hash(content)[:12] + extension
+	name := "assets/" + base + "-" + shortHash(content) + extension
 	f[name] = content
 	return name
 }
 
 // sortedNames returns the paths of the files in lexical order.
 func (f Files) sortedNames() []string { return slices.Sorted(maps.Keys(f)) }
+
+// cachedDeployment tells the service worker what to cache.
+type cachedDeployment struct {
+	Version      string            `json:"version"`
+	Documents    map[string]string `json:"documents"`
+	Files        map[string]string `json:"files"` // Files maps each path to its integrity metadata.
+	OptionalFile string            `json:"optionalFile"`
+}
+
+// integrityByPath returns the integrity metadata of every file except the documents and the source maps.
+func (f Files) integrityByPath() map[string]string {
+	metadata := map[string]string{}
+	for name, content := range f {
+		isDocument := name == indexFile || name == embedFile
+		if !isDocument && path.Ext(name) != ".map" {
+			metadata[name] = integrityMetadata(content)
+		}
+	}
+	return metadata
+}
 
 // addServiceWorker adds the service worker, which caches the other files for offline use, and makes
 // the documents load the script that protects their cache. The worker never downloads optionalFile.
@@ -174,27 +222,23 @@ func addServiceWorker(files Files, sources fs.FS, optionalFile string) error {
 	}
 	clientFile := files.addHashed("offline", ".js", client)
 
+	// The version changes whenever the worker or any file does.
+	checksums := append([]byte(hash(worker)), files.manifest()...)
+	deployment := cachedDeployment{
+		Version:      shortHash(checksums),
+		Documents:    map[string]string{},
+		Files:        files.integrityByPath(),
+		OptionalFile: optionalFile,
+	}
+
 	// The service worker holds the text of the documents instead of downloading them. A download
 	// could return the documents of another deployment, since their names never change.
-	deployment := struct {
-		Version      string            `json:"version"`
-		Documents    map[string]string `json:"documents"`
-		Files        map[string]string `json:"files"` // Files maps each path to its integrity metadata.
-		OptionalFile string            `json:"optionalFile"`
-	}{OptionalFile: optionalFile, Documents: map[string]string{}, Files: map[string]string{}}
-	checksums := hash(worker)
-	for _, name := range files.sortedNames() {
-		checksums += checksumLine(name, files[name])
-		if name != indexFile && name != embedFile && path.Ext(name) != ".map" {
-			deployment.Files[name] = integrityMetadata(files[name])
-		}
-	}
-	deployment.Version = hash([]byte(checksums))[:12]
 	tag := fmt.Sprintf(`<script defer src="%s" data-version="%s"></script>`, clientFile, deployment.Version)
 	for _, name := range []string{indexFile, embedFile} {
 		files[name] = insertBefore(files[name], "</head>", tag+"\n")
 		deployment.Documents[name] = string(files[name])
 	}
+
 	files[serviceWorkerFile] = fmt.Appendf(nil, "self.raftplayDeployment = %s;\n%s", encodeJSON(deployment), worker)
 	return nil
 }
@@ -231,9 +275,11 @@ func insertPolicy(document []byte, policy string) []byte {
 
 // The hints that a document shows if its scripts have not started after a few seconds.
 const (
-	siteLoadingHint = "Still loading? Check the address and reload the page. This page does not work when opened as a local file. " +
+	siteLoadingHint = "Still loading? Check the address and reload the page. " +
+		"This page does not work when opened as a local file. " +
 		"To preview the site, run <code>python3 -m http.server</code> in its directory."
-	singleFileLoadingHint = "Still loading? If this page does not start, download the file again and open it directly in a browser."
+	singleFileLoadingHint = "Still loading? If this page does not start, " +
+		"download the file again and open it directly in a browser."
 )
 
 var loadingHintPattern = regexp.MustCompile(`Still loading\? .*?</p>`)
@@ -258,6 +304,9 @@ func hash(content []byte) string {
 	sum := sha256.Sum256(content)
 	return hex.EncodeToString(sum[:])
 }
+
+// shortHash returns the first 12 digits of the hash of content.
+func shortHash(content []byte) string { return hash(content)[:12] }
 
 // encodeJSON encodes a value that consists of strings, for which encoding cannot fail.
 func encodeJSON(value any) []byte {

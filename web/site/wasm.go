@@ -38,6 +38,7 @@ func LoadWasm(ctx context.Context, progress io.Writer) (Wasm, error) {
 	if embeddedWasm != nil {
 		return *embeddedWasm, nil
 	}
+
 	// The path of this file leads to the checkout after "go install", unless -trimpath was used.
 	_, thisFile, _, _ := runtime.Caller(0)
 	workDir, _ := os.Getwd()
@@ -45,6 +46,7 @@ func LoadWasm(ctx context.Context, progress io.Writer) (Wasm, error) {
 	if err != nil {
 		return Wasm{}, err
 	}
+
 	fmt.Fprintln(progress, "Compiling the WebAssembly module. The first time takes about a minute.")
 	return compileWasm(ctx, checkout)
 }
@@ -52,22 +54,39 @@ func LoadWasm(ctx context.Context, progress io.Writer) (Wasm, error) {
 // findCheckout looks for a Raftplay checkout in each of dirs and its parents, and returns the first
 // one whose static directory matches frontEnd. It ignores relative paths.
 func findCheckout(frontEnd fs.FS, dirs ...string) (string, error) {
-	err := errors.New("this program does not include the WebAssembly module and cannot find the source code to compile it; " +
+	err := errors.New("this program does not include the WebAssembly module " +
+		"and cannot find the source code to compile it; " +
 		"run the command inside a Raftplay checkout, or use a release binary")
+
 	for _, dir := range dirs {
-		for filepath.IsAbs(dir) && !isCheckout(dir) && dir != filepath.Dir(dir) {
-			dir = filepath.Dir(dir)
-		}
-		if !filepath.IsAbs(dir) || !isCheckout(dir) {
+		checkout, found := findEnclosingCheckout(dir)
+		if !found {
 			continue
 		}
-		if containsFiles(os.DirFS(filepath.Join(dir, "static")), frontEnd) {
-			return dir, nil
+		if containsFiles(os.DirFS(filepath.Join(checkout, "static")), frontEnd) {
+			return checkout, nil
 		}
-		err = fmt.Errorf(`the source code in %s has changed since this program was built, so its WebAssembly module might not match the page; `+
-			`rebuild the program, or use "go run ./cmd/raftplay site" there`, dir)
+		err = fmt.Errorf("the source code in %s has changed since this program was built, "+
+			"so its WebAssembly module might not match the page; "+
+			`rebuild the program, or use "go run ./cmd/raftplay site" there`, checkout)
 	}
 	return "", err
+}
+
+// findEnclosingCheckout returns the nearest Raftplay checkout among dir and its parents. It finds none if dir is
+// relative.
+func findEnclosingCheckout(dir string) (checkout string, found bool) {
+	if !filepath.IsAbs(dir) {
+		return "", false
+	}
+	for !isCheckout(dir) {
+		parent := filepath.Dir(dir)
+		if parent == dir {
+			return "", false
+		}
+		dir = parent
+	}
+	return dir, true
 }
 
 // modulePath is the path of Raftplay's Go module.
@@ -80,36 +99,29 @@ func isCheckout(dir string) bool {
 
 // containsFiles reports whether every file of want is in got with the same content.
 func containsFiles(got, want fs.FS) bool {
-	return nil == fs.WalkDir(want, ".", func(name string, entry fs.DirEntry, err error) error {
+	err := fs.WalkDir(want, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
-		a, errA := fs.ReadFile(got, name)
-		b, errB := fs.ReadFile(want, name)
-		if !bytes.Equal(a, b) {
+		gotContent, gotErr := fs.ReadFile(got, name)
+		wantContent, wantErr := fs.ReadFile(want, name)
+		if !bytes.Equal(gotContent, wantContent) {
 			return errors.New("the files differ")
 		}
-		return errors.Join(errA, errB)
+		return errors.Join(gotErr, wantErr)
 	})
+	return err == nil
 }
 
 // compileWasm builds the modules in checkout. The result depends only on the source code and the
 // version of the toolchain.
 func compileWasm(ctx context.Context, checkout string) (Wasm, error) {
 	if _, err := exec.LookPath("go"); err != nil {
-		return Wasm{}, errors.New(`compiling the WebAssembly module needs the "go" command, which is not in PATH; install Go, or use a release binary`)
+		return Wasm{}, errors.New(`compiling the WebAssembly module needs the "go" command, which is not in PATH; ` +
+			"install Go, or use a release binary")
 	}
-	runGo := func(args ...string) (string, error) {
-		var stderr bytes.Buffer
-		cmd := exec.CommandContext(ctx, "go", args...)
-		cmd.Dir, cmd.Env, cmd.Stderr = checkout, append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0"), &stderr
-		out, err := cmd.Output()
-		if err != nil {
-			return "", fmt.Errorf("cannot compile the WebAssembly module: go %s: %w\n%s", args[0], err, bytes.TrimSpace(stderr.Bytes()))
-		}
-		return strings.TrimSpace(string(out)), nil
-	}
-	goRoot, err := runGo("env", "GOROOT")
+
+	goRoot, err := runGo(ctx, checkout, "env", "GOROOT")
 	if err != nil {
 		return Wasm{}, err
 	}
@@ -117,17 +129,37 @@ func compileWasm(ctx context.Context, checkout string) (Wasm, error) {
 	if err != nil {
 		return Wasm{}, fmt.Errorf("the Go installation lacks its WebAssembly support files: %w", err)
 	}
+
 	scratch, err := os.MkdirTemp("", "raftplay-wasm-")
 	if err != nil {
 		return Wasm{}, err
 	}
 	defer os.RemoveAll(scratch)
-	if _, err := runGo("build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", scratch, "./cmd/wasm/..."); err != nil {
+	buildArgs := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", scratch, "./cmd/wasm/..."}
+	if _, err := runGo(ctx, checkout, buildArgs...); err != nil {
 		return Wasm{}, err
 	}
+
 	module, moduleErr := compressModule(filepath.Join(scratch, "wasm"))
 	etcd, etcdErr := compressModule(filepath.Join(scratch, "etcd"))
-	return Wasm{module, etcd, script}, errors.Join(moduleErr, etcdErr)
+	return Wasm{Module: module, Etcd: etcd, Runtime: script}, errors.Join(moduleErr, etcdErr)
+}
+
+// runGo runs the go command in dir with WebAssembly as the target, and returns its trimmed output. The first argument
+// is the subcommand.
+func runGo(ctx context.Context, dir string, args ...string) (string, error) {
+	var stderr bytes.Buffer
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Dir = dir
+	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0")
+	cmd.Stderr = &stderr
+
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("cannot compile the WebAssembly module: go %s: %w\n%s",
+			args[0], err, bytes.TrimSpace(stderr.Bytes()))
+	}
+	return strings.TrimSpace(string(out)), nil
 }
 
 // compressModule reads a .wasm file and returns it gzipped, with its data segments merged.
@@ -139,6 +171,7 @@ func compressModule(file string) ([]byte, error) {
 	if module, err = mergeDataSegments(module); err != nil {
 		return nil, err
 	}
+
 	var compressed bytes.Buffer
 	z, _ := gzip.NewWriterLevel(&compressed, 8) // The level is valid. Level 9 is much slower on runs of zeros.
 	_, err = z.Write(module)

@@ -39,22 +39,40 @@ func WriteDir(dir string, files Files) error {
 		return err
 	}
 	defer root.Close()
+
 	earlier, err := findEarlierFiles(root)
 	if err != nil {
 		return fmt.Errorf("%s: %w", dir, err)
 	}
 	for _, name := range files.sortedNames() {
-		_, err := root.Lstat(name)
-		switch _, replaceable := earlier[name]; {
-		case replaceable || errors.Is(err, fs.ErrNotExist):
-		case err != nil:
-			return fmt.Errorf("%s: %w", dir, err)
-		case !bytes.Equal(readRegularFile(root, name), files[name]):
-			return fmt.Errorf(`%s was not written by "raftplay site" or has been edited; move it or choose another directory`, filepath.Join(dir, name))
+		if _, isReplaceable := earlier[name]; isReplaceable {
+			continue
+		}
+		if err := checkNoConflict(root, name, files[name]); err != nil {
+			return err
 		}
 	}
+
 	if err := replaceFiles(root, earlier, files); err != nil {
 		return fmt.Errorf("%s: %w", dir, err)
+	}
+	return nil
+}
+
+// checkNoConflict returns an error unless the named file is missing from root or already has the given content.
+func checkNoConflict(root *os.Root, name string, content []byte) error {
+	_, err := root.Lstat(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", root.Name(), err)
+	}
+
+	if !bytes.Equal(readRegularFile(root, name), content) {
+		return fmt.Errorf(
+			`%s was not written by "raftplay site" or has been edited; move it or choose another directory`,
+			filepath.Join(root.Name(), name))
 	}
 	return nil
 }
@@ -65,6 +83,7 @@ func findEarlierFiles(root *os.Root) (Files, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
+
 	earlier := Files{}
 	for line := range strings.Lines(string(manifest)) {
 		checksum, name, _ := strings.Cut(strings.TrimRight(line, "\r\n"), "  ")
@@ -88,19 +107,23 @@ func readRegularFile(root *os.Root, name string) []byte {
 }
 
 // replaceFiles replaces the earlier files with the current ones. While it works, the manifest lists
-// both sets.
+// both sets, so that the next call can recognize all of the files after an interruption.
 func replaceFiles(root *os.Root, earlier, current Files) error {
 	if err := writeFile(root, manifestFile, append(earlier.manifest(), current.manifest()...)); err != nil {
 		return err
 	}
+
 	// The files in subdirectories come first, because the files at the top level refer to them.
-	for _, name := range slices.SortedFunc(maps.Keys(current), func(a, b string) int {
-		return cmp.Or(strings.Count(b, "/")-strings.Count(a, "/"), strings.Compare(a, b))
-	}) {
+	deepestFirst := func(a, b string) int {
+		depthA, depthB := strings.Count(a, "/"), strings.Count(b, "/")
+		return cmp.Or(cmp.Compare(depthB, depthA), strings.Compare(a, b))
+	}
+	for _, name := range slices.SortedFunc(maps.Keys(current), deepestFirst) {
 		if err := writeFile(root, name, current[name]); err != nil {
 			return err
 		}
 	}
+
 	for name := range earlier {
 		if _, needed := current[name]; !needed {
 			if err := root.Remove(name); err != nil {
@@ -127,6 +150,7 @@ func writeFile(root *os.Root, name string, content []byte) error {
 	if err := root.MkdirAll(path.Dir(name), 0o755); err != nil {
 		return err
 	}
+
 	// A leftover temporary file could be a link to another file, so remove it instead of truncating it.
 	if err := root.Remove(temporaryFile); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
