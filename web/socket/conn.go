@@ -65,8 +65,10 @@ func (c *Conn) ChargeTo(owner fairshare.Owner) error {
 	if owner == c.client && quota == c.quota {
 		return nil
 	}
+
+	// Release the old slot first, so that the connection is not counted twice. Restore it after a failure.
 	c.quota.Add(c.client, -1)
-	if quota.Acquire(owner, 1) != nil {
+	if err := quota.Acquire(owner, 1); err != nil {
 		c.quota.Add(c.client, 1)
 		return errTooManyConnections(owner)
 	}
@@ -75,7 +77,8 @@ func (c *Conn) ChargeTo(owner fairshare.Owner) error {
 }
 
 func errTooManyConnections(owner fairshare.Owner) error {
-	return api.Errorf(api.LimitReached, "%s share of open connections: close some tabs or try again later", owner.UsingFull())
+	return api.Errorf(api.LimitReached,
+		"%s share of open connections: close some tabs or try again later", owner.UsingFull())
 }
 
 // maxQueuedResponses is the number of responses that may be queued for a slow client. While the
@@ -165,15 +168,17 @@ func (c *Conn) Refuse(err error) {
 // Serve waits for the hello frame, calls join, and runs the connection until it closes.
 func (c *Conn) Serve(join JoinFunc) {
 	c.transport.SetReadLimit(maxHelloBytes(c.server.limits))
-	if !c.handshake(join) {
+	if hasJoined := c.handshake(join); !hasJoined {
 		c.linger()
 		return
 	}
 	defer c.participant.Leave()
+
 	c.probe = time.NewTicker(probeInterval)
-	c.probe.Stop()
+	c.probe.Stop() // It runs only while a request is executing.
 	go c.writeLoop()
 	defer func() {
+		// Stop the write loop, and wait until it has ended c.ctx.
 		close(c.readDone)
 		<-c.ctx.Done()
 		if c.violation != nil {
@@ -190,12 +195,14 @@ func (c *Conn) handshake(join JoinFunc) bool {
 	if !ok {
 		return false
 	}
+
 	joined, welcome, err := c.joinWhileProbing(join, key, have)
 	if err != nil {
 		c.sendGoodbye(backend.CloseReasonFor(err))
 		return false
 	}
-	if !c.waitForBandwidth(welcome) || !c.send(welcome) {
+
+	if !c.sendThrottled(welcome) {
 		joined.Leave()
 		return false
 	}
@@ -210,6 +217,7 @@ func (c *Conn) readHello() (key string, have map[int]int, ok bool) {
 		timeout = min(timeout, provisionalTimeout)
 	}
 	_ = c.transport.SetReadDeadline(time.Now().Add(timeout)) // ignore the error, because the next read would fail too
+
 	for range maxInvalidHellos {
 		kind, text, err := c.transport.ReadMessage()
 		if err != nil {
@@ -219,7 +227,9 @@ func (c *Conn) readHello() (key string, have map[int]int, ok bool) {
 			c.sendGoodbye(closeInvalidUTF8)
 			return "", nil, false
 		}
-		if key, have, err = decodeHello(kind, text); err == nil {
+
+		key, have, err = decodeHello(kind, text)
+		if err == nil {
 			return key, have, true
 		}
 		if errors.Is(err, errOtherVersion) {
@@ -227,10 +237,14 @@ func (c *Conn) readHello() (key string, have map[int]int, ok bool) {
 			c.sendGoodbye(api.CloseReason{Code: api.CloseEnded, Message: err.Error(), Version: api.Version})
 			return "", nil, false
 		}
-		if !c.send(httpio.Envelope{}.Reject(err).Frame) {
+
+		// Report any other mistake, and let the client try again.
+		rejection := httpio.Envelope{}.Reject(err)
+		if isSent := c.send(rejection.Frame); !isSent {
 			return "", nil, false
 		}
 	}
+
 	c.sendGoodbye(api.CloseReason{Code: api.CloseNotAllowed, Message: "no valid hello frame was received"})
 	return "", nil, false
 }
@@ -269,22 +283,12 @@ var errBinaryFrame = httpio.BadRequest("frames must be JSON text messages, not b
 // readLoop executes the client's requests one at a time. It blocks while the response queue is
 // full, which applies backpressure to a client that does not read.
 func (c *Conn) readLoop() {
-	frameLimiter, invalidLimiter := rate.NewLimiter(framesPerSecond, 2*framesPerSecond), rate.NewLimiter(invalidFramesPerSecond, invalidFrameBurst)
-	if c.participant.MayAct() {
-		c.transport.SetReadLimit(c.server.limits.FrameBytes)
-	} else {
-		c.transport.SetReadLimit(maxReadOnlyFrameBytes)
-	}
-	readTimeout := 2*c.server.limits.PingInterval + c.server.limits.WriteTimeout
-	extendDeadline := func() { _ = c.transport.SetReadDeadline(time.Now().Add(readTimeout)) } // ignore the error, because the next read would fail too
-	c.transport.SetPongHandler(func(string) error { extendDeadline(); return nil })
-	sendPong := c.transport.PingHandler()
-	c.transport.SetPingHandler(func(text string) error {
-		_ = frameLimiter.Wait(context.Background()) // browsers never send pings, so this slows only other programs
-		return sendPong(text)
-	})
+	frameLimiter := rate.NewLimiter(framesPerSecond, 2*framesPerSecond)
+	invalidLimiter := rate.NewLimiter(invalidFramesPerSecond, invalidFrameBurst)
+	c.configureReads(frameLimiter)
+
 	for {
-		extendDeadline()
+		c.extendReadDeadline()
 		kind, text, err := c.transport.ReadMessage()
 		if err != nil {
 			return
@@ -293,24 +297,72 @@ func (c *Conn) readLoop() {
 			c.violation = &closeInvalidUTF8
 			return
 		}
-		_ = frameLimiter.Wait(context.Background())                      // cannot fail with a background context
-		_ = c.server.requestRate.Wait(context.Background(), c.client, 1) // execute the request even if the wait times out
+
+		// The first wait cannot fail, and the request is executed even if the second one times out.
+		_ = frameLimiter.Wait(context.Background())
+		_ = c.server.requestRate.Wait(context.Background(), c.client, 1)
+
 		start := time.Now()
 		c.unanswered.Add(1)
 		resp := c.execute(kind, text)
-		if rejection := resp.Rejection; rejection != nil {
-			c.server.metrics.AddLabeled(metrics.Rejections, string(rejection.Code), 1)
-			if (rejection.Code == api.Malformed || rejection.Code == api.Forbidden) && !invalidLimiter.Allow() {
-				c.violation = &api.CloseReason{Code: closePolicyViolation, Message: "too many invalid or unauthorized frames: " + rejection.Message}
-				return
-			}
+		if violation := c.countRejection(resp.Rejection, invalidLimiter); violation != nil {
+			c.violation = violation
+			return
 		}
 		c.server.metrics.Add(metrics.RequestLatency, time.Since(start).Seconds())
+
 		select {
 		case c.responses <- resp.Frame:
 		case <-c.ctx.Done():
 			return
 		}
+	}
+}
+
+// configureReads sets the frame size limit and the handlers of control messages for a client that has joined. The
+// client's pings count toward frameLimiter.
+func (c *Conn) configureReads(frameLimiter *rate.Limiter) {
+	if c.participant.MayAct() {
+		c.transport.SetReadLimit(c.server.limits.FrameBytes)
+	} else {
+		c.transport.SetReadLimit(maxReadOnlyFrameBytes)
+	}
+
+	c.transport.SetPongHandler(func(string) error {
+		c.extendReadDeadline()
+		return nil
+	})
+
+	sendPong := c.transport.PingHandler()
+	c.transport.SetPingHandler(func(text string) error {
+		_ = frameLimiter.Wait(context.Background()) // browsers never send pings, so this slows only other programs
+		return sendPong(text)
+	})
+}
+
+// extendReadDeadline keeps the connection open until the client has missed two more pings.
+func (c *Conn) extendReadDeadline() {
+	timeout := 2*c.server.limits.PingInterval + c.server.limits.WriteTimeout
+	_ = c.transport.SetReadDeadline(time.Now().Add(timeout)) // ignore the error, because the next read would fail too
+}
+
+// countRejection records the rejection of a request, if there is one. It returns the reason to close the connection if
+// the client has sent more malformed or unauthorized frames than invalidLimiter allows, and otherwise nil.
+func (c *Conn) countRejection(rejection *api.Error, invalidLimiter *rate.Limiter) *api.CloseReason {
+	if rejection == nil {
+		return nil
+	}
+	c.server.metrics.AddLabeled(metrics.Rejections, string(rejection.Code), 1)
+
+	if rejection.Code != api.Malformed && rejection.Code != api.Forbidden {
+		return nil
+	}
+	if invalidLimiter.Allow() {
+		return nil
+	}
+	return &api.CloseReason{
+		Code:    closePolicyViolation,
+		Message: "too many invalid or unauthorized frames: " + rejection.Message,
 	}
 }
 
@@ -327,15 +379,10 @@ func (c *Conn) execute(kind int, text []byte) backend.Response {
 // writeLoop sends updates, responses and pings until either side closes. It then ensures that the
 // read loop ends too.
 func (c *Conn) writeLoop() {
-	defer func() {
-		c.cancel()
-		select {
-		case <-c.readDone:
-		case <-time.After(lingerTimeout):
-			c.transport.Close()
-		}
-	}()
+	defer c.stopReadLoop()
 	defer c.server.recoverPanic(c.id)
+
+	// Random delays spread out the pings of clients that connect together.
 	interval := c.server.limits.PingInterval
 	ping := time.NewTimer(rand.N(interval))
 	for {
@@ -345,32 +392,61 @@ func (c *Conn) writeLoop() {
 		case resp = <-c.responses:
 			c.unanswered.Add(-1)
 		case <-c.probe.C:
-			ping.Reset(0)
+			ping.Reset(0) // While a request is executing, only a failed ping reveals a disconnect.
 			continue
 		case <-ping.C:
-			if c.ping() != nil {
+			if err := c.ping(); err != nil {
 				return
 			}
-			ping.Reset(interval - interval/8 + rand.N(interval/4+1))
+			ping.Reset(addJitter(interval))
 		case <-c.readDone:
 			if c.violation != nil {
 				c.sendGoodbye(*c.violation)
 			}
 			return
 		}
-		if !c.sendUpdates() {
-			return
-		}
-		if resp != nil && (!c.waitForBandwidth(resp) || !c.send(resp)) {
-			return
-		}
-		if e := c.participant.CloseReason(); e != nil {
-			if c.sendLastResponses() {
-				c.sendGoodbye(*e)
-			}
+
+		if isOpen := c.sendPending(resp); !isOpen {
 			return
 		}
 	}
+}
+
+// addJitter returns a random duration that differs from d by up to an eighth.
+func addJitter(d time.Duration) time.Duration { return d - d/8 + rand.N(d/4+1) }
+
+// stopReadLoop cancels the request in progress. If the read loop does not end within lingerTimeout, stopReadLoop closes
+// the transport to interrupt its read.
+func (c *Conn) stopReadLoop() {
+	c.cancel()
+	select {
+	case <-c.readDone:
+	case <-time.After(lingerTimeout):
+		c.transport.Close()
+	}
+}
+
+// sendPending sends the frames that the client is missing, then resp unless it is nil, and finally a goodbye frame if
+// the participant has ended the connection. It returns false if the connection must close.
+func (c *Conn) sendPending(resp []byte) bool {
+	// A response must follow the frames that its request caused.
+	if !c.sendUpdates() {
+		return false
+	}
+	if resp != nil {
+		if isSent := c.sendThrottled(resp); !isSent {
+			return false
+		}
+	}
+
+	reason := c.participant.CloseReason()
+	if reason == nil {
+		return true
+	}
+	if isWritable := c.sendLastResponses(); isWritable {
+		c.sendGoodbye(*reason)
+	}
+	return false
 }
 
 // sendLastResponses waits for at most lingerTimeout to send the responses to the requests in
@@ -396,28 +472,32 @@ func (c *Conn) sendLastResponses() bool {
 func (c *Conn) sendUpdates() bool {
 	c.participant.Refresh()
 	sent := false
-	for f := c.participant.Next(); f != nil; f = c.participant.Next() {
-		if !c.waitForBandwidth(f) || !c.send(f) {
+	for frame := c.participant.Next(); frame != nil; frame = c.participant.Next() {
+		if !c.sendThrottled(frame) {
 			return false
 		}
 		sent = true
 	}
-	if since := c.participant.Published(); sent && c.caughtUp && !since.IsZero() { // the initial backlog predates the connection, so it is not measured
-		c.server.metrics.Add(metrics.DeliveryLatency, time.Since(since).Seconds())
+
+	// The initial backlog predates the connection, so its latency is not measured.
+	published := c.participant.Published()
+	if sent && c.caughtUp && !published.IsZero() {
+		c.server.metrics.Add(metrics.DeliveryLatency, time.Since(published).Seconds())
 	}
 	c.caughtUp = true
 	return true
 }
 
-// waitForBandwidth blocks until the client's bandwidth limit allows sending frame. If the wait
+// sendThrottled is like send, but first waits until the client's bandwidth limit allows frame. If the wait
 // would be too long, it sends a goodbye frame and returns false. The limit counts uncompressed
 // bytes, so that it also bounds the CPU time for compression.
-func (c *Conn) waitForBandwidth(frame []byte) bool {
-	if c.server.guard.FrameBandwidth.Wait(context.Background(), c.client, len(frame)) == nil {
-		return true
+func (c *Conn) sendThrottled(frame []byte) bool {
+	if err := c.server.guard.FrameBandwidth.Wait(context.Background(), c.client, len(frame)); err != nil {
+		message := c.client.UsingFull() + " share of bandwidth: reconnect to resume"
+		c.sendGoodbye(api.CloseReason{Code: api.CloseSlow, Message: message})
+		return false
 	}
-	c.sendGoodbye(api.CloseReason{Code: api.CloseSlow, Message: c.client.UsingFull() + " share of bandwidth: reconnect to resume"})
-	return false
+	return c.send(frame)
 }
 
 // send writes one frame. It returns false if the client has disconnected or is too slow.
@@ -425,15 +505,17 @@ func (c *Conn) send(frame []byte) bool {
 	// Encode first, so that the time for compression does not make the client look slow.
 	kind, message := c.encodeMessage(frame)
 
-	start, wait := time.Now(), c.server.limits.WriteTimeout
-	_ = c.transport.SetWriteDeadline(start.Add(wait)) // ignore the error, because the next write would fail too
+	start := time.Now()
+	timeout := c.server.limits.WriteTimeout
+	_ = c.transport.SetWriteDeadline(start.Add(timeout)) // ignore the error, because the next write would fail too
 	err := c.transport.WriteMessage(kind, message)
+
 	var failure net.Error
 	switch {
 	case errors.As(err, &failure) && failure.Timeout(): // the frame is partly written, so no goodbye frame can follow
 		c.server.metrics.Add(metrics.SlowReaders, 1)
 		return false
-	case err == nil && time.Since(start) > wait/2:
+	case err == nil && time.Since(start) > timeout/2: // close while a goodbye frame can still be sent
 		c.server.metrics.Add(metrics.SlowReaders, 1)
 		c.sendGoodbye(api.CloseReason{Code: api.CloseSlow, Message: "the connection is too slow: reconnect to resume"})
 		return false
@@ -443,19 +525,23 @@ func (c *Conn) send(frame []byte) bool {
 
 // sendGoodbye sends the close reason in a goodbye frame, followed by a close message. A separate
 // frame is needed because a close message holds only 123 bytes of text.
-func (c *Conn) sendGoodbye(e api.CloseReason) {
+func (c *Conn) sendGoodbye(reason api.CloseReason) {
 	deadline := time.Now().Add(c.server.limits.WriteTimeout)
-	_ = c.transport.SetWriteDeadline(deadline)
-	goodbye := api.Goodbye{Type: "goodbye", Message: e.Message, Version: e.Version}
-	if c.transport.WriteMessage(textMessage, api.Encode(goodbye)) == nil {
-		_ = c.transport.WriteControl(closeMessage, binary.BigEndian.AppendUint16(nil, uint16(e.Code)), deadline) // the connection closes even if this fails
+	_ = c.transport.SetWriteDeadline(deadline) // ignore the error, because the next write would fail too
+	goodbye := api.Goodbye{Type: "goodbye", Message: reason.Message, Version: reason.Version}
+	if err := c.transport.WriteMessage(textMessage, api.Encode(goodbye)); err != nil {
+		return
 	}
+
+	code := binary.BigEndian.AppendUint16(nil, uint16(reason.Code))
+	_ = c.transport.WriteControl(closeMessage, code, deadline) // the connection closes even if this fails
 }
 
 // linger discards input until the peer closes or lingerTimeout passes. Closing a socket with unread
 // data would reset it, and the peer could lose the goodbye frame.
 func (c *Conn) linger() {
-	_ = c.transport.SetReadDeadline(time.Now().Add(lingerTimeout)) // ignore the error, because the next read would fail too
+	// Ignore the error, because the next read would fail too.
+	_ = c.transport.SetReadDeadline(time.Now().Add(lingerTimeout))
 	for {
 		if _, _, err := c.transport.NextReader(); err != nil {
 			return

@@ -27,35 +27,37 @@ func maxHelloBytes(limits api.Limits) int64 {
 }
 
 // decodeHello decodes and validates a hello frame. kind is the opcode of its message.
+// have maps each branch ID to the number of events that the client already has.
 func decodeHello(kind int, text []byte) (key string, have map[int]int, err error) {
 	if kind != textMessage {
 		return "", nil, errBinaryFrame
 	}
-	e, err := httpio.DecodeEnvelope(text)
+	envelope, err := httpio.DecodeEnvelope(text)
 	if err != nil {
 		return "", nil, err
 	}
-	if e.Do != "hello" {
+	if envelope.Do != "hello" {
 		return "", nil, httpio.BadRequest("the first frame must be hello, with a key")
 	}
 
 	// The version is checked first, because the hello of another version may have other keys.
 	var head struct{ Version int }
-	if json.Unmarshal(text, &head) == nil && head.Version != api.Version {
+	if err := json.Unmarshal(text, &head); err == nil && head.Version != api.Version {
 		return "", nil, errOtherVersion
 	}
 
-	h, err := httpio.DecodeFrame[helloFrame](text)
+	hello, err := httpio.DecodeFrame[helloFrame](text)
 	if err != nil {
 		return "", nil, err
 	}
+
 	have = map[int]int{}
-	for name, length := range h.Have {
+	for name, length := range hello.Have {
 		branch, err := strconv.Atoi(name)
 		if err != nil {
 			return "", nil, httpio.BadRequest("invalid branch ID %q in have", name)
 		}
 		have[branch] = length
 	}
-	return h.Key, have, nil
+	return hello.Key, have, nil
 }

@@ -13,9 +13,12 @@ import (
 // ServePipe calls serve with a connection to the local user, who is in the same process or browser tab. The
 // connection reads the client's frames from incoming and passes its own to send, until ctx is done or the
 // participant ends it. The id identifies it in logs. ServePipe returns the WebSocket close code.
-func (s *Server) ServePipe(ctx context.Context, id string, incoming <-chan []byte, send func(frame []byte), serve func(*Conn)) (closeCode int) {
+func (s *Server) ServePipe(
+	ctx context.Context, id string, incoming <-chan []byte, send func(frame []byte), serve func(*Conn),
+) (closeCode int) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	pipe := &pipeConn{ctx: ctx, cancel: cancel, incoming: incoming, send: send, closeCode: closeAbnormal}
 	c := s.newConn(id, fairshare.Local, s.guard.WebSockets)
 	c.transport = pipe
@@ -56,6 +59,8 @@ func (c *pipeConn) WriteMessage(_ int, text []byte) error {
 	return nil
 }
 
+// WriteControl ends the connection after a close message, and records its code. It discards any other message, and
+// fails only if the connection has already ended.
 func (c *pipeConn) WriteControl(kind int, data []byte, _ time.Time) error {
 	if kind == closeMessage {
 		c.closeCode = int(binary.BigEndian.Uint16(data))

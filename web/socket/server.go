@@ -56,8 +56,12 @@ func (s *Server) Shutdown(ctx context.Context) {
 	s.mu.Lock()
 	s.closing = true
 	s.mu.Unlock()
+
 	done := make(chan struct{})
-	go func() { s.open.Wait(); close(done) }()
+	go func() {
+		s.open.Wait()
+		close(done)
+	}()
 	select {
 	case <-done:
 	case <-ctx.Done():

@@ -42,11 +42,12 @@ func (s *Server) Upgrade(w http.ResponseWriter, r *http.Request, id string, mayB
 		httpio.WriteError(w, err)
 		return
 	}
-	if !s.register() {
+	if isRegistered := s.register(); !isRegistered {
 		quota.Add(client, -1)
 		httpio.WriteError(w, api.Errorf(api.LimitReached, "the server is restarting: try again in a moment"))
 		return
 	}
+
 	c := s.newConn(id, client, quota)
 	// Loopback clients are no exception, because a tunnel or a forwarded port can hide a slow network.
 	c.acceptsGzip = r.URL.Query().Get("gzip") == "1"
@@ -59,26 +60,30 @@ func (s *Server) Upgrade(w http.ResponseWriter, r *http.Request, id string, mayB
 	if tcp, ok := ws.NetConn().(interface{ SetWriteBuffer(bytes int) error }); ok {
 		_ = tcp.SetWriteBuffer(sendBufferBytes) // on failure, the default buffer size is acceptable
 	}
+
 	// Continue in a new goroutine so that the handler returns and the HTTP server can free its
 	// per-request memory.
 	go func() {
 		c.transport = ws
 		defer s.open.Done()
-		defer func() { c.quota.Add(c.client, -1) }()
+		defer func() { c.quota.Add(c.client, -1) }() // ChargeTo may have changed both the quota and the client.
 		defer ws.Close()
 		c.run(serve)
 	}()
 }
 
 // acquireSlot reserves a slot for a new connection from client, and returns the quota that the
-// slot belongs to.
+// slot belongs to. If mayBeMember is true, a client that has used up its share can get a provisional slot.
 func (s *Server) acquireSlot(client fairshare.Owner, mayBeMember bool) (*fairshare.Quota, error) {
 	err := s.guard.WebSockets.Acquire(client, 1)
 	if err == nil {
 		return s.guard.WebSockets, nil
 	}
-	if errors.Is(err, fairshare.ErrOverShare) && mayBeMember && s.provisionalQuota.Acquire(client, 1) == nil {
-		return s.provisionalQuota, nil
+
+	if errors.Is(err, fairshare.ErrOverShare) && mayBeMember {
+		if err := s.provisionalQuota.Acquire(client, 1); err == nil {
+			return s.provisionalQuota, nil
+		}
 	}
 	return nil, errTooManyConnections(client)
 }
