@@ -50,36 +50,54 @@ func New(o Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
+	runs := runapi.New(runapi.Options{
+		Hub:     o.Hub,
+		Library: o.Library,
+		Links:   links,
+		Handout: cacheHandout(o.LoadHandout),
+		Log:     o.Log,
+	})
+
+	// No HTTP request passes through the guard, so it needs no retry limiter. There are no metrics either.
 	limits := o.Hub.Limits
 	s := &Server{
 		router:  chi.NewRouter(),
-		runs:    runapi.New(runapi.Options{Hub: o.Hub, Library: o.Library, Links: links, Handout: cacheHandout(o.LoadHandout), Log: o.Log}),
+		runs:    runs,
 		sockets: socket.NewServer(limits, guard.New(limits, nil), nil, o.Log),
 	}
+
 	s.router.Use(httpio.RecoverPanics(o.Log))
-	s.router.Route("/api", func(r chi.Router) {
-		r.NotFound(httpio.ServeUnknownRoute)
-		o.Library.AddRoutes(r)
-		for _, route := range backend.Routes {
-			r.MethodFunc(route.Method, route.Pattern, s.serveRuns)
-		}
-		r.Method(http.MethodGet, "/qr.svg", qrcode.New(guard.AllHosts(), ""))
-		r.Get("/report", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
-	})
+	s.router.Route("/api", func(r chi.Router) { s.addAPIRoutes(r, o.Library) })
 	s.router.Get("/schema/scenario.json", library.ServeSchema)
 	return s, nil
+}
+
+// addAPIRoutes adds the routes below /api.
+func (s *Server) addAPIRoutes(r chi.Router, lib *library.Library) {
+	r.NotFound(httpio.ServeUnknownRoute)
+	lib.AddRoutes(r)
+	for _, route := range backend.Routes {
+		r.MethodFunc(route.Method, route.Pattern, s.serveRuns)
+	}
+	r.Method(http.MethodGet, "/qr.svg", qrcode.New(guard.AllHosts(), ""))
+
+	// Status 204 means that there is no report of "raftplay check".
+	r.Get("/report", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
 }
 
 // cacheHandout returns a function that calls load until it returns a valid template, and then returns that template.
 func cacheHandout(load func() ([]byte, error)) func() ([]byte, error) {
 	var mu sync.Mutex
 	var template []byte
-	return func() (_ []byte, err error) {
+	return func() ([]byte, error) {
 		mu.Lock()
 		defer mu.Unlock()
-		if _, invalid := handout.FromTemplate(template); invalid != nil {
-			template, err = load()
+		if _, err := handout.FromTemplate(template); err == nil {
+			return template, nil
 		}
+
+		var err error
+		template, err = load()
 		return template, err
 	}
 }
@@ -102,7 +120,9 @@ func localCall(id, key string) backend.Call {
 // Connect takes the place of a WebSocket connection to target, which has the path
 // /api/sessions/{id}/live. It reads the client's frames from incoming and passes its own to send,
 // until ctx is done or the session ends the connection. It returns the WebSocket close code.
-func (s *Server) Connect(ctx context.Context, target *url.URL, incoming <-chan []byte, send func(frame []byte)) (closeCode int) {
+func (s *Server) Connect(
+	ctx context.Context, target *url.URL, incoming <-chan []byte, send func(frame []byte),
+) (closeCode int) {
 	id := strings.TrimSuffix(strings.TrimPrefix(target.Path, "/api/sessions/"), "/live")
 	join := func(ctx context.Context, key string, have map[int]int) (socket.Participant, []byte, error) {
 		conn, welcome, err := s.runs.Join(ctx, localCall(id, key), backend.NewHello(target.Query(), have))
