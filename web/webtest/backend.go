@@ -26,7 +26,9 @@ func (b Interceptor) Serve(w http.ResponseWriter, r *http.Request, call backend.
 }
 
 // Join implements [backend.Backend].
-func (b Interceptor) Join(ctx context.Context, call backend.Call, hello backend.Hello) (backend.Connection, []byte, error) {
+func (b Interceptor) Join(
+	ctx context.Context, call backend.Call, hello backend.Hello,
+) (backend.Connection, []byte, error) {
 	if b.OnJoin == nil {
 		return b.Backend.Join(ctx, call, hello)
 	}

@@ -3,7 +3,6 @@ package webtest
 import (
 	"encoding/json"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -36,7 +35,8 @@ func (s *Server) CreateClassWithAssignment(body, name string) ClassKeys {
 func (s *Server) JoinClassAs(code, name string) class.JoinResult {
 	s.T.Helper()
 	var joined class.JoinResult
-	s.MustDecode(http.MethodPost, "/api/classes/"+code+"/students", "", map[string]string{"name": name}, http.StatusCreated, &joined)
+	body := map[string]string{"name": name}
+	s.MustDecode(http.MethodPost, "/api/classes/"+code+"/students", "", body, http.StatusCreated, &joined)
 	return joined
 }
 
@@ -138,7 +138,12 @@ type ClassClient struct {
 // ConnectToClass connects to a class with key and waits for the first class frame.
 func (s *Server) ConnectToClass(code, key string) *ClassClient {
 	s.T.Helper()
-	m := &ClassClient{Conn: s.DialAt("/api/classes/" + code + "/live"), T: s.T, Students: map[int]Student{}, LastFrame: map[string]string{}}
+	m := &ClassClient{
+		Conn:      s.DialAt("/api/classes/" + code + "/live"),
+		T:         s.T,
+		Students:  map[int]Student{},
+		LastFrame: map[string]string{},
+	}
 	m.Write(map[string]any{"do": "hello", "version": api.Version, "key": key})
 	m.ReadUntil(func() bool { return m.Class.Type != "" })
 	return m
@@ -164,6 +169,7 @@ func (m *ClassClient) Read() ClassFrame {
 	if err := json.Unmarshal(text, &f); err != nil {
 		m.T.Fatalf("%v: %s", err, text)
 	}
+
 	m.LastFrame[f.Type] = string(text)
 	switch f.Type {
 	case "class":
@@ -171,15 +177,15 @@ func (m *ClassClient) Read() ClassFrame {
 	case "teacher-view":
 		m.Stage = f
 	case "students":
-		var people []Student
-		if err := json.Unmarshal(f.Students, &people); err != nil {
+		var changed []Student
+		if err := json.Unmarshal(f.Students, &changed); err != nil {
 			m.T.Fatalf("%v: %s", err, text)
 		}
-		for _, p := range people {
-			m.Students[p.StudentID] = p
+		for _, student := range changed {
+			m.Students[student.StudentID] = student
 		}
-		for _, client := range f.Removed {
-			delete(m.Students, client)
+		for _, id := range f.Removed {
+			delete(m.Students, id)
 		}
 	}
 	return f
@@ -194,6 +200,7 @@ func (m *ClassClient) ReadUntil(cond func() bool) {
 }
 
 // Call sends a request and returns its done or rejected frame.
+// The request is a JSON object without an ID, which Call inserts as its first key.
 func (m *ClassClient) Call(request string) ClassFrame {
 	m.T.Helper()
 	m.lastRequestID++
@@ -201,8 +208,10 @@ func (m *ClassClient) Call(request string) ClassFrame {
 	if err := m.WriteMessage(websocket.TextMessage, []byte(text)); err != nil {
 		m.T.Fatal(err)
 	}
+
 	for {
-		if f := m.Read(); slices.Contains([]string{"done", "rejected"}, f.Type) && f.ID == m.lastRequestID {
+		f := m.Read()
+		if f.isResponseTo(m.lastRequestID) {
 			return f
 		}
 	}

@@ -23,12 +23,14 @@ type Process struct {
 // prints its URL. The server is killed when the test ends, and its log is shown if the test has failed.
 func StartProcess(t testing.TB, program string, args ...string) *Process {
 	t.Helper()
-	p := &Process{t: t, cmd: exec.Command(program, append([]string{"serve", "--addr", "127.0.0.1:0"}, args...)...)}
+	serveArgs := append([]string{"serve", "--addr", "127.0.0.1:0"}, args...)
+	p := &Process{t: t, cmd: exec.Command(program, serveArgs...)}
 	p.cmd.Stderr = &p.stderr
 	out, err := p.cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if err := p.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
@@ -38,6 +40,7 @@ func StartProcess(t testing.TB, program string, args ...string) *Process {
 			t.Logf("the log of the server at %s:\n%s", p.URL, &p.stderr)
 		}
 	})
+
 	line, err := bufio.NewReader(out).ReadString('\n')
 	url, ok := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is running at ")
 	if !ok {

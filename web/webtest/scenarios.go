@@ -39,6 +39,7 @@ func (s *Server) AddLocalScenarios(files map[string]string) (dir string) {
 		s.waitForLocalFiles(files)
 		return s.localDir
 	}
+
 	opened, err := watch.Open([]string{s.localDir}, DiscardLog)
 	if err != nil {
 		s.T.Fatal(err)
@@ -48,6 +49,7 @@ func (s *Server) AddLocalScenarios(files map[string]string) (dir string) {
 	return s.localDir
 }
 
+// replaceLocalFiles makes s.localDir hold exactly the given texts, which are keyed by file name.
 func (s *Server) replaceLocalFiles(files map[string]string) {
 	s.T.Helper()
 	old, err := os.ReadDir(s.localDir)

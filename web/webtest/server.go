@@ -3,6 +3,7 @@
 package webtest
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"flag"
@@ -44,10 +45,12 @@ var UseWorkers = flag.Bool("workers", false, "pass requests to workers, as a hos
 // Timeout bounds every wait in the tests. It expires only when a test fails.
 const Timeout = 20 * time.Second
 
+var testIndex = `<!doctype html><script type="module" src="js/a.js"></script>` + strings.Repeat("<p>page</p>", 100)
+
 // testAssets stands in for the front end.
 var testAssets = fstest.MapFS{
 	"embed.html":      {Data: []byte("<!doctype html>embed")},
-	"index.html":      {Data: []byte(`<!doctype html><script type="module" src="js/a.js"></script>` + strings.Repeat("<p>page</p>", 100))},
+	"index.html":      {Data: []byte(testIndex)},
 	"js/a.js":         {Data: []byte("a")},
 	"js/handout.js":   {},
 	"css/handout.css": {},
@@ -97,10 +100,13 @@ func newServerOn(t testing.TB, httpServer *httptest.Server, secret string, limit
 	if limit != nil {
 		limit(&limits)
 	}
-	store, err := sqlite.Open("", 1<<30)
+
+	const storeBytes = 1 << 30
+	store, err := sqlite.Open("", storeBytes)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s := &Server{T: t, HTTP: httpServer, Config: Config{Options: web.Options{
 		Store:      store,
 		Limits:     limits,
@@ -114,10 +120,8 @@ func newServerOn(t testing.TB, httpServer *httptest.Server, secret string, limit
 		TrustOwnMachine: true,
 	}}}
 	s.build()
-	httpServer.Listener, httpServer.Config.ConnContext = s.WrapListener(httpServer.Listener), guard.ConnContext
-	httpServer.Config.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.current.Load().ServeHTTP(w, r) })
-	httpServer.Start()
-	s.client = httpServer.Client()
+	s.startHTTP()
+
 	t.Cleanup(func() {
 		s.Close(context.Background())
 		httpServer.Close()
@@ -128,15 +132,36 @@ func newServerOn(t testing.TB, httpServer *httptest.Server, secret string, limit
 	return s
 }
 
+// startHTTP starts s.HTTP. Its handler looks up the current server for each request, so it survives a restart.
+func (s *Server) startHTTP() {
+	s.HTTP.Listener = s.WrapListener(s.HTTP.Listener)
+	s.HTTP.Config.ConnContext = guard.ConnContext
+	s.HTTP.Config.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		s.current.Load().ServeHTTP(w, r)
+	})
+	s.HTTP.Start()
+	s.client = s.HTTP.Client()
+}
+
 // build creates the server that s.Config describes.
 func (s *Server) build() {
 	s.T.Helper()
-	c, registry := s.Config, prometheus.NewRegistry()
-	c.Metrics, c.Gatherer = metrics.NewPrometheus(registry), registry
-	c.Library = library.New(library.Options{Limits: c.Limits, Local: c.Local, NoLibrary: c.NoLibrary, LocalOnly: c.LocalOnly})
-	if c.Backend = newBackend(s.T, c); c.WrapBackend != nil {
+	c := s.Config
+	registry := prometheus.NewRegistry()
+	c.Metrics = metrics.NewPrometheus(registry)
+	c.Gatherer = registry
+	c.Library = library.New(library.Options{
+		Limits:    c.Limits,
+		Local:     c.Local,
+		NoLibrary: c.NoLibrary,
+		LocalOnly: c.LocalOnly,
+	})
+
+	c.Backend = newBackend(s.T, c)
+	if c.WrapBackend != nil {
 		c.Backend = c.WrapBackend(c.Backend)
 	}
+
 	s.Server = web.New(c.Options)
 	s.current.Store(s.Server)
 }
@@ -149,20 +174,29 @@ func newBackend(t testing.TB, c Config) backend.Backend {
 		t.Fatal(err)
 	}
 	template := sync.OnceValues(func() ([]byte, error) { return handout.Template(c.Assets) })
+
 	if *UseWorkers {
 		return dispatch.New(dispatch.Options{
-			Settings: wire.Settings{Limits: c.Limits, Pseudonyms: c.Pseudonyms},
-			Launch:   new(workertest.Launcher).Launch, MemoryBytes: 1 << 30,
-			Store: c.Store, Links: links, Local: c.Local, Handout: template, Metrics: c.Metrics, Log: c.Log,
+			Settings:    wire.Settings{Limits: c.Limits, Pseudonyms: c.Pseudonyms},
+			Launch:      new(workertest.Launcher).Launch,
+			MemoryBytes: 1 << 30,
+			Store:       c.Store,
+			Links:       links,
+			Local:       c.Local,
+			Handout:     template,
+			Metrics:     c.Metrics,
+			Log:         c.Log,
 		})
 	}
-	return runapi.New(runapi.Options{
-		Hub:     session.NewHub(session.Options{Limits: c.Limits, Metrics: c.Metrics, Log: c.Log, Store: c.Store, Pseudonyms: c.Pseudonyms}),
-		Library: c.Library,
-		Links:   links,
-		Handout: template,
-		Log:     c.Log,
+
+	hub := session.NewHub(session.Options{
+		Limits:     c.Limits,
+		Metrics:    c.Metrics,
+		Log:        c.Log,
+		Store:      c.Store,
+		Pseudonyms: c.Pseudonyms,
 	})
+	return runapi.New(runapi.Options{Hub: hub, Library: c.Library, Links: links, Handout: template, Log: c.Log})
 }
 
 // Restart closes the server, and starts another one at the same address with a configuration that change has modified.
@@ -179,30 +213,26 @@ var DiscardLog = slog.New(slog.DiscardHandler)
 
 // Request sends a request and returns the response status and body. A string body is sent as is,
 // and any other body is encoded as JSON.
+// key is the bearer token, or "" for none, and header holds alternating names and values.
 func (s *Server) Request(method, path, key string, body any, header ...string) (int, string) {
 	s.T.Helper()
-	var content io.Reader
-	if body != nil {
-		text, ok := body.(string)
-		if !ok {
-			text = string(api.Encode(body))
-		}
-		content = strings.NewReader(text)
-	}
-	r, err := http.NewRequest(method, s.HTTP.URL+path, content)
+	r, err := http.NewRequest(method, s.HTTP.URL+path, encodeBody(body))
 	if err != nil {
 		s.T.Fatal(err)
 	}
+
 	r.Header.Set("Content-Type", "application/json")
 	if key != "" {
 		r.Header.Set("Authorization", "Bearer "+key)
 	}
 	for i := 0; i < len(header); i += 2 {
-		r.Header.Set(header[i], header[i+1])
-		if header[i] == "Host" {
-			r.Host = header[i+1]
+		name, value := header[i], header[i+1]
+		r.Header.Set(name, value)
+		if name == "Host" { // The client takes this header only from r.Host.
+			r.Host = value
 		}
 	}
+
 	resp, err := s.client.Do(r)
 	if err != nil {
 		s.T.Fatal(err)
@@ -213,6 +243,18 @@ func (s *Server) Request(method, path, key string, body any, header ...string) (
 		s.T.Fatal(err)
 	}
 	return resp.StatusCode, string(text)
+}
+
+// encodeBody returns nil for a nil body, a string as is, and the JSON encoding of any other value.
+func encodeBody(body any) io.Reader {
+	switch body := body.(type) {
+	case nil:
+		return nil
+	case string:
+		return strings.NewReader(body)
+	default:
+		return bytes.NewReader(api.Encode(body))
+	}
 }
 
 // MustDecode sends a request, checks the response status and decodes the JSON response into resp.

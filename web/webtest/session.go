@@ -51,6 +51,11 @@ func (f Frame) BranchID() int {
 	return n
 }
 
+// isResponseTo reports whether f is the done or rejected frame of the request with the given ID.
+func (f Frame) isResponseTo(id int64) bool {
+	return (f.Type == "done" || f.Type == "rejected") && f.ID == id
+}
+
 // SessionClient is a WebSocket client that tracks journals the way the front end does. It fails the
 // test if an event is missing or duplicated.
 type SessionClient struct {
@@ -69,6 +74,7 @@ func (s *Server) Open(id, key string, before *SessionClient) *SessionClient {
 	s.T.Helper()
 	conn := s.Dial(id)
 	p := &SessionClient{Conn: conn, T: s.T, Branches: map[int]api.BranchInfo{}, Journal: map[int][]string{}}
+
 	have := map[string]int{}
 	if before != nil {
 		for branch, events := range before.Journal {
@@ -76,6 +82,7 @@ func (s *Server) Open(id, key string, before *SessionClient) *SessionClient {
 			have[fmt.Sprint(branch)] = len(events)
 		}
 	}
+
 	p.Write(map[string]any{"do": "hello", "version": api.Version, "key": key, "have": have, "id": 0})
 	p.Welcome = p.ReadUntil("welcome")
 	p.viewers = p.Welcome.Viewers
@@ -124,6 +131,20 @@ func (p *SessionClient) recordBranch(b api.BranchInfo) {
 	}
 }
 
+// recordEvents adds the events of f to their branch. It fails the test if f is empty or does not start where the
+// client's journal ends.
+func (p *SessionClient) recordEvents(f Frame) {
+	p.T.Helper()
+	branch := f.BranchID()
+	if have := len(p.Journal[branch]); f.From != have || len(f.Events) == 0 {
+		p.T.Fatalf("branch %d: received %d events after event %d, but the client has %d",
+			branch, len(f.Events), f.From, have)
+	}
+	for _, e := range f.Events {
+		p.Journal[branch] = append(p.Journal[branch], string(e))
+	}
+}
+
 // Read reads the next frame and updates the client's state.
 func (p *SessionClient) Read() Frame {
 	p.T.Helper()
@@ -136,15 +157,10 @@ func (p *SessionClient) Read() Frame {
 	if err := json.Unmarshal(text, &f); err != nil || kind != websocket.TextMessage {
 		p.T.Fatalf("invalid frame of message type %d: %v: %s", kind, err, text)
 	}
+
 	switch f.Type {
 	case "events":
-		branch := f.BranchID()
-		if have := len(p.Journal[branch]); f.From != have || len(f.Events) == 0 {
-			p.T.Fatalf("branch %d: received %d events after event %d, but the client has %d", branch, len(f.Events), f.From, have)
-		}
-		for _, e := range f.Events {
-			p.Journal[branch] = append(p.Journal[branch], string(e))
-		}
+		p.recordEvents(f)
 	case "viewers":
 		p.viewers = f.Count
 	case "branch":
@@ -174,7 +190,8 @@ func (p *SessionClient) Call(request map[string]any) Frame {
 	request["id"] = p.lastRequestID
 	p.Write(request)
 	for {
-		if f := p.Read(); (f.Type == "done" || f.Type == "rejected") && f.ID == p.lastRequestID {
+		f := p.Read()
+		if f.isResponseTo(p.lastRequestID) {
 			return f
 		}
 	}
@@ -223,6 +240,7 @@ func (p *SessionClient) WaitClosed() (why string, code int) {
 		if err != nil {
 			p.T.Fatalf("the connection ended without a close code: %v", err)
 		}
+
 		var f Frame
 		if json.Unmarshal(text, &f) == nil && f.Type == "goodbye" {
 			why = f.Message
