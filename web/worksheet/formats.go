@@ -19,10 +19,14 @@ import (
 //go:embed head.html
 var htmlHead string
 
+// writeHTMLExam writes a printable page with the logs and the questions of each problem.
 func writeHTMLExam(out *bytes.Buffer, problems []problem) {
 	out.WriteString(htmlHead)
-	printHTML(out, "<body>\n<h1>Raft log puzzles</h1>\n<p class=\"blanks\">Name: <span></span> Points: <span></span> of %s</p>\n<p>%s</p>\n",
-		len(problems)*puzzlePoints, instructions)
+	out.WriteString("<body>\n<h1>Raft log puzzles</h1>\n")
+	totalPoints := len(problems) * puzzlePoints
+	printHTML(out, "<p class=\"blanks\">Name: <span></span> Points: <span></span> of %s</p>\n", totalPoints)
+	printHTML(out, "<p>%s</p>\n", instructions)
+
 	for _, p := range problems {
 		printHTML(out, "<section class=\"question\">\n<h2>Puzzle %s %s</h2>\n", p.Number, formatPoints(puzzlePoints))
 		writeHTMLLogs(out, p)
@@ -35,35 +39,44 @@ func writeHTMLExam(out *bytes.Buffer, problems []problem) {
 	out.WriteString("</body>\n</html>\n")
 }
 
+// writeHTMLKey writes a printable page with the logs and the answers of each problem.
 func writeHTMLKey(out *bytes.Buffer, problems []problem) {
 	out.WriteString(strings.Replace(htmlHead, "</title>", ": answer key</title>", 1))
 	printHTML(out, "<body>\n<h1>Answer key %s</h1>\n", formatPoints(len(problems)*puzzlePoints))
+
 	for _, p := range problems {
 		printHTML(out, "<section>\n<h2>Answers to puzzle %s</h2>\n", p.Number)
 		writeHTMLLogs(out, p)
 		printHTML(out, "<p>Logs: <code>%s</code></p>\n<ol>\n", p.Text)
 		for _, a := range p.Answers {
-			printHTML(out, "<li><p>%s <strong>%s</strong></p><p>%s</p>", a.Question, a.Answer, a.Reason)
-			if len(a.Details) > 0 {
-				out.WriteString("<ul>")
-				for _, detail := range a.Details {
-					printHTML(out, "<li>%s</li>", detail)
-				}
-				out.WriteString("</ul>")
-			}
-			out.WriteString("</li>\n")
+			writeHTMLAnswer(out, a)
 		}
 		out.WriteString("</ol>\n</section>\n")
 	}
 	out.WriteString("</body>\n</html>\n")
 }
 
+// writeHTMLAnswer writes an answer as a list item, with its details in a nested list.
+func writeHTMLAnswer(out *bytes.Buffer, a answer) {
+	printHTML(out, "<li><p>%s <strong>%s</strong></p><p>%s</p>", a.Question, a.Answer, a.Reason)
+	if len(a.Details) > 0 {
+		out.WriteString("<ul>")
+		for _, detail := range a.Details {
+			printHTML(out, "<li>%s</li>", detail)
+		}
+		out.WriteString("</ul>")
+	}
+	out.WriteString("</li>\n")
+}
+
+// writeHTMLLogs writes the logs of p as a table with a row for each node, followed by the puzzle's other facts.
 func writeHTMLLogs(out *bytes.Buffer, p problem) {
 	out.WriteString("<table>\n<thead><tr><th scope=\"col\">Index</th>")
 	for _, index := range p.Indexes {
 		printHTML(out, `<th scope="col">%s</th>`, index)
 	}
 	out.WriteString("</tr></thead>\n<tbody>\n")
+
 	for _, r := range p.Rows {
 		printHTML(out, `<tr><th scope="row">%s</th>`, r.Node)
 		for _, term := range r.Cells {
@@ -72,6 +85,7 @@ func writeHTMLLogs(out *bytes.Buffer, p problem) {
 		out.WriteString("</tr>\n")
 	}
 	out.WriteString("</tbody>\n</table>\n")
+
 	if p.Facts != "" {
 		printHTML(out, "<p>%s</p>\n", p.Facts)
 	}
@@ -86,9 +100,13 @@ func printHTML(out *bytes.Buffer, markup string, values ...any) {
 	fmt.Fprintf(out, markup, escaped...)
 }
 
+// writeMarkdownExam writes a document with the logs and the questions of each problem.
 func writeMarkdownExam(out *bytes.Buffer, problems []problem) {
+	nameBlank := strings.Repeat(`\_`, 40)
+	pointsBlank := strings.Repeat(`\_`, 6)
 	fmt.Fprintf(out, "# Raft log puzzles\n\nName: %s\n\nPoints: %s of %d\n\n%s\n",
-		strings.Repeat(`\_`, 40), strings.Repeat(`\_`, 6), len(problems)*puzzlePoints, instructions)
+		nameBlank, pointsBlank, len(problems)*puzzlePoints, instructions)
+
 	for _, p := range problems {
 		fmt.Fprintf(out, "\n## Puzzle %d %s\n", p.Number, formatPoints(puzzlePoints))
 		writeMarkdownLogs(out, p)
@@ -98,12 +116,14 @@ func writeMarkdownExam(out *bytes.Buffer, problems []problem) {
 	}
 }
 
+// writeMarkdownLogs writes the logs of p as a table with a row for each node, followed by the puzzle's other facts.
 func writeMarkdownLogs(out *bytes.Buffer, p problem) {
 	out.WriteString("\n| Index |")
 	for _, index := range p.Indexes {
 		fmt.Fprintf(out, " %d |", index)
 	}
 	fmt.Fprintf(out, "\n|---|%s\n", strings.Repeat(":-:|", len(p.Indexes)))
+
 	for _, r := range p.Rows {
 		fmt.Fprintf(out, "| %v |", r.Node)
 		for _, term := range r.Cells {
@@ -111,11 +131,14 @@ func writeMarkdownLogs(out *bytes.Buffer, p problem) {
 		}
 		out.WriteString("\n")
 	}
+
 	if p.Facts != "" {
 		fmt.Fprintf(out, "\n%s\n", p.Facts)
 	}
 }
 
+// writeMarkdownKey writes a document with the answers of each problem. Every list item starts with "1.", because
+// Markdown numbers the items itself.
 func writeMarkdownKey(out *bytes.Buffer, problems []problem) {
 	fmt.Fprintf(out, "# Answer key %s\n", formatPoints(len(problems)*puzzlePoints))
 	for _, p := range problems {

@@ -60,10 +60,12 @@ type answer struct {
 	Details                  []string
 }
 
-const instructions = "Each table has one row for each node of a Raft cluster with fixed membership, and each cell holds the term of an entry. " +
-	"A new leader does not have to append a no-op entry. No messages are in flight, and no node acts as a leader now unless the puzzle names it. " +
+const instructions = "Each table has one row for each node of a Raft cluster with fixed membership, " +
+	"and each cell holds the term of an entry. A new leader does not have to append a no-op entry. " +
+	"No messages are in flight, and no node acts as a leader now unless the puzzle names it. " +
 	"An entry is safe if the winner of every future election has it. Justify every answer. " +
-	"If the logs cannot occur, skip the other questions, because your first answer then earns all of the puzzle's points."
+	"If the logs cannot occur, skip the other questions, " +
+	"because your first answer then earns all of the puzzle's points."
 
 // questions lists the questions about each puzzle in the order of their answers. Every puzzle has the same questions and
 // points, and the last question does not name the leader, because any difference would reveal an answer.
@@ -71,8 +73,13 @@ var questions = []struct {
 	prompt string
 	points int
 }{
-	{puzzle.OccurrencePrompt, 2}, {puzzle.ElectionPrompt, 2}, {puzzle.SafetyPrompt, 2}, {puzzle.CommitmentPrompt, 1}, {puzzle.DiscardPrompt, 1},
-	{"How does the leader repair each follower's log? If no running leader is given, assume that the lowest-numbered node that can win is elected.", 2},
+	{puzzle.OccurrencePrompt, 2},
+	{puzzle.ElectionPrompt, 2},
+	{puzzle.SafetyPrompt, 2},
+	{puzzle.CommitmentPrompt, 1},
+	{puzzle.DiscardPrompt, 1},
+	{"How does the leader repair each follower's log? " +
+		"If no running leader is given, assume that the lowest-numbered node that can win is elected.", 2},
 }
 
 // puzzlePoints is the sum of the points in questions.
@@ -86,14 +93,18 @@ func Export(format string, puzzles []puzzle.Puzzle, key bool, yield func()) ([]b
 	if err != nil {
 		return nil, err
 	}
-	write, problems := f.writeExam, make([]problem, len(puzzles))
+
+	write := f.writeExam
+	problems := make([]problem, len(puzzles))
 	for i, p := range puzzles {
 		problems[i] = newProblem(p)
 		problems[i].Number = i + 1
 		if key { // An exam cannot reveal an answer, because its puzzles are never solved.
-			write, problems[i].Answers = f.writeKey, listKeyAnswers(puzzle.Solve(p, yield))
+			problems[i].Answers = listKeyAnswers(puzzle.Solve(p, yield))
+			write = f.writeKey
 		}
 	}
+
 	var out bytes.Buffer
 	write(&out, problems)
 	return out.Bytes(), nil
@@ -102,12 +113,18 @@ func Export(format string, puzzles []puzzle.Puzzle, key bool, yield func()) ([]b
 // listKeyAnswers returns the answers that earn a puzzle's points. Each question ends with its points.
 func listKeyAnswers(a puzzle.Answers) []answer {
 	answers := listAnswers(a)
-	if a.Occurrence.Verdict == puzzle.No {
+	if a.Occurrence.Verdict == puzzle.No { // The only answer earns all of the points.
 		answers[0].Question += " " + formatPoints(puzzlePoints)
 		return answers
 	}
+
+	// The exam always asks about the repair, so the key needs an answer even if there is no leader.
 	if a.Repair == nil {
-		answers = append(answers, answer{"How does the leader repair each follower's log?", "It does not.", "No node is known to lead or to be able to win.", nil})
+		answers = append(answers, answer{
+			Question: "How does the leader repair each follower's log?",
+			Answer:   "It does not.",
+			Reason:   "No node is known to lead or to be able to win.",
+		})
 	}
 	for i := range answers {
 		answers[i].Question += " " + formatPoints(questions[i].points)
@@ -117,6 +134,8 @@ func listKeyAnswers(a puzzle.Answers) []answer {
 
 func formatPoints(points int) string { return "(" + english.Plural(points, "point", "") + ")" }
 
+// newProblem lays out p as a table, without a number or answers. The table is as wide as the longest log, but has at
+// least one column.
 func newProblem(p puzzle.Puzzle) problem {
 	out := problem{Text: p.String(), Facts: p.DescribeSettings(), Indexes: []int{1}}
 	for _, log := range p.Logs {
@@ -124,10 +143,11 @@ func newProblem(p puzzle.Puzzle) problem {
 			out.Indexes = append(out.Indexes, len(out.Indexes)+1)
 		}
 	}
+
 	for i, log := range p.Logs {
 		cells := make([]raft.Term, len(out.Indexes))
 		copy(cells, log)
-		out.Rows = append(out.Rows, row{raft.NodeID(i + 1), cells})
+		out.Rows = append(out.Rows, row{Node: raft.NodeID(i + 1), Cells: cells})
 	}
 	return out
 }
@@ -135,41 +155,59 @@ func newProblem(p puzzle.Puzzle) problem {
 // listAnswers returns the answers in the order of their questions. If the logs cannot occur, it returns only that answer.
 func listAnswers(a puzzle.Answers) []answer {
 	verdicts := map[puzzle.Verdict]string{puzzle.Yes: "Yes", puzzle.No: "No", puzzle.Unknown: "Unknown"}
-	occurrence := answer{puzzle.OccurrencePrompt, verdicts[a.Occurrence.Verdict], a.Occurrence.Reason, nil}
+	occurrence := answer{
+		Question: puzzle.OccurrencePrompt,
+		Answer:   verdicts[a.Occurrence.Verdict],
+		Reason:   a.Occurrence.Reason,
+	}
 	if a.Occurrence.Verdict == puzzle.No {
 		return []answer{occurrence}
 	}
-	election := answer{puzzle.ElectionPrompt, a.Election.Answer, a.Election.Reason, nil}
+
+	election := answer{Question: puzzle.ElectionPrompt, Answer: a.Election.Answer, Reason: a.Election.Reason}
 	for _, node := range a.Election.Nodes {
 		election.Details = append(election.Details, node.Reason)
 	}
+
 	out := []answer{
 		occurrence,
 		election,
-		{puzzle.SafetyPrompt, a.Safety.Answer, a.Safety.Reason, nil},
+		{Question: puzzle.SafetyPrompt, Answer: a.Safety.Answer, Reason: a.Safety.Reason},
 		newEntryAnswer(puzzle.CommitmentPrompt, a.Commitment),
 		newEntryAnswer(puzzle.DiscardPrompt, a.Discard),
 	}
 	if a.Repair != nil {
-		repair := answer{fmt.Sprintf("How does %v repair each follower's log?", a.Repair.Leader), a.Repair.Answer, a.Repair.Reason, nil}
-		for _, follower := range a.Repair.Followers {
-			detail := follower.Reason
-			if len(follower.Rounds) > 1 {
-				var indexes []string
-				for _, round := range follower.Rounds {
-					indexes = append(indexes, strconv.Itoa(int(round.NextIndex)))
-				}
-				detail += " Values of nextIndex: " + strings.Join(indexes, ", ") + "."
-			}
-			repair.Details = append(repair.Details, detail)
-		}
-		out = append(out, repair)
+		out = append(out, newRepairAnswer(a.Repair))
 	}
 	return out
 }
 
+// newRepairAnswer returns the answer about the leader's repair, with one detail for each follower. If a follower needs
+// several rounds, its detail lists the values of nextIndex.
+func newRepairAnswer(repair *puzzle.Repair) answer {
+	out := answer{
+		Question: fmt.Sprintf("How does %v repair each follower's log?", repair.Leader),
+		Answer:   repair.Answer,
+		Reason:   repair.Reason,
+	}
+
+	for _, follower := range repair.Followers {
+		detail := follower.Reason
+		if len(follower.Rounds) > 1 {
+			var indexes []string
+			for _, round := range follower.Rounds {
+				indexes = append(indexes, strconv.Itoa(int(round.NextIndex)))
+			}
+			detail += " Values of nextIndex: " + strings.Join(indexes, ", ") + "."
+		}
+		out.Details = append(out.Details, detail)
+	}
+	return out
+}
+
+// newEntryAnswer returns the answer to a question about entries, with the reason for each range that is not a repeat.
 func newEntryAnswer(question string, a puzzle.EntryAnswers) answer {
-	out := answer{question, a.Answer, a.Reason, nil}
+	out := answer{Question: question, Answer: a.Answer, Reason: a.Reason}
 	for _, r := range a.Ranges {
 		if !r.IsRepeat {
 			out.Details = append(out.Details, r.Reason)
@@ -182,24 +220,10 @@ func newEntryAnswer(question string, a puzzle.EntryAnswers) answer {
 func Text(p puzzle.Puzzle, answers puzzle.Answers) string {
 	item := newProblem(p)
 	var b strings.Builder
-	b.WriteString("Index")
-	for _, index := range item.Indexes {
-		fmt.Fprintf(&b, "%3d", index)
-	}
-	for i, log := range p.Logs {
-		fmt.Fprintf(&b, "\n%-5v", raft.NodeID(i+1))
-		for _, term := range log {
-			fmt.Fprintf(&b, "%3s", cellText(term, "_"))
-		}
-		if p.Unspecified.Has(raft.NodeID(i + 1)) {
-			b.WriteString("  (not given)")
-		} else if len(log) == 0 {
-			b.WriteString("  (empty)")
-		}
-	}
-	b.WriteString("\n")
+	writeTextLogs(&b, p, item.Indexes)
 	writeWrapped(&b, "", item.Facts)
 	writeWrapped(&b, "", answers.Cluster)
+
 	for _, a := range listAnswers(answers) {
 		b.WriteString("\n")
 		writeWrapped(&b, "", a.Question+" "+a.Answer)
@@ -209,6 +233,29 @@ func Text(p puzzle.Puzzle, answers puzzle.Answers) string {
 		}
 	}
 	return b.String()
+}
+
+// writeTextLogs writes the logs of p as a grid, with a column for each of indexes and a row for each node.
+func writeTextLogs(b *strings.Builder, p puzzle.Puzzle, indexes []int) {
+	b.WriteString("Index")
+	for _, index := range indexes {
+		fmt.Fprintf(b, "%3d", index)
+	}
+	b.WriteString("\n")
+
+	for i, log := range p.Logs {
+		node := raft.NodeID(i + 1)
+		fmt.Fprintf(b, "%-5v", node)
+		for _, term := range log {
+			fmt.Fprintf(b, "%3s", cellText(term, "_"))
+		}
+		if p.Unspecified.Has(node) {
+			b.WriteString("  (not given)")
+		} else if len(log) == 0 {
+			b.WriteString("  (empty)")
+		}
+		b.WriteString("\n")
+	}
 }
 
 // writeWrapped writes text as a paragraph that starts with prefix and is indented by its width.
