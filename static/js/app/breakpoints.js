@@ -2,11 +2,14 @@
 
 /** @import { Store } from './store.js' */
 
-const [WIDE, MIDDLE] = ['(min-width: 1100px)', '(min-width: 760px)']
+const WIDE = '(min-width: 1100px)'
+const MIDDLE = '(min-width: 760px)'
 
 /** Returns the breakpoint for the window's current width. */
-export const measureBreakpoint = () =>
-  matchMedia(WIDE).matches ? 'wide' : matchMedia(MIDDLE).matches ? 'middle' : 'phone'
+export function measureBreakpoint() {
+  if (matchMedia(WIDE).matches) return 'wide'
+  return matchMedia(MIDDLE).matches ? 'middle' : 'phone'
+}
 
 /**
  * Updates the store's `breakpoint` as the window is resized.

@@ -29,12 +29,15 @@ export function watchFocus(screen) {
    * @type {HTMLElement[]}
    */
   let screenPath = []
+  /** The ID of the animation frame that will call `restore`, or 0 if none is requested. */
   let frame = 0
   /** Whether the focused element has left the document since the last check, even if it was then inserted again. */
   let wasRemoved = false
+
   const observer = new MutationObserver(records => {
     wasRemoved ||= records.some(({ removedNodes }) => [...removedNodes].some(node => node.contains(path[0])))
-    frame ||= requestAnimationFrame(restore)
+    // The delay lets a component move the focus to a better place first.
+    if (!frame) frame = requestAnimationFrame(restore)
   })
 
   document.addEventListener('focusin', event => {
@@ -45,23 +48,34 @@ export function watchFocus(screen) {
     for (const element of path) observer.observe(element, { childList: true, attributeFilter: ['hidden', 'open'] })
   })
 
+  /** Moves the focus to a replacement if its element is gone, unless another element has taken the focus. */
   function restore() {
     const isLost = wasRemoved || !isShown(path[0]) // Otherwise the user may have clicked the background.
     frame = 0
     wasRemoved = false
-    const focused = document.activeElement
     if (!isLost) return
+
+    const focused = document.activeElement
     const hasMovedOn = focused && focused !== document.body && isShown(focused)
     if (hasMovedOn) return
-    const target = findReplacement()
+
+    const isInOpenDialog = path.some(element => element.matches('dialog:modal'))
+    const target = findReplacement(screen, isInOpenDialog ? path : screenPath)
     if (target) moveFocusTo(target)
     else observer.observe(screen, { childList: true, subtree: true }) // The new screen is still loading.
   }
+}
 
-  /** @returns {HTMLElement|null} */
-  function findReplacement() {
-    const nearest = (path.some(element => element.matches('dialog:modal')) ? path : screenPath).find(isShown)
-    if (nearest && !nearest.contains(screen.querySelector('main') ?? screen)) return nearest
-    return screen.querySelector('main h1') ?? screen.querySelector('main')
-  }
+/**
+ * Returns the first element of `path` that is still shown. If there is none, or if it contains the whole content of the
+ * screen, it returns the start of that content instead.
+ * @param {HTMLElement} screen
+ * @param {HTMLElement[]} path  An element, followed by its ancestors.
+ * @returns {HTMLElement|null} Null if the screen has no content yet.
+ */
+function findReplacement(screen, path) {
+  const main = screen.querySelector('main')
+  const nearest = path.find(isShown)
+  if (nearest && !nearest.contains(main ?? screen)) return nearest
+  return screen.querySelector('main h1') ?? main
 }

@@ -26,6 +26,9 @@ const DIALOG_ACTIONS = {
 /** The rank of a command that gets a button only because a challenge allows it. */
 const LAST_RANK = Number.MAX_SAFE_INTEGER
 
+/** The most nodes that the simulator supports. It equals raft.MaxNodes. */
+const MAX_NODES = 15
+
 /**
  * Returns the kind of action that a command, or the first command of its submenu, performs.
  * @param {MenuCommand} command
@@ -58,16 +61,25 @@ function getFeature(command) {
 export function getDisabledReason(app, command) {
   const { opens, submenu, disabledReason } = command
   const { store } = app
-  if (opens) return ''
+  if (opens) return '' // Opening a panel does not change the run.
+
   const unsupported = store.branch?.info.unsupported?.[getFeature(command)]
   if (unsupported) return unsupported
-  if (submenu && !disabledReason) {
-    const reasons = submenu.map(item => getDisabledReason(app, item))
-    // A submenu is disabled only if all of its items are disabled.
-    return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0]
-  }
-  return disabledReason || store.disabledReason || getGoalRestriction(store, getVerb(command))
+  if (disabledReason) return disabledReason
+  if (!submenu) return store.disabledReason || getGoalRestriction(store, getVerb(command))
+
+  // A user who cannot act may still open a submenu. Otherwise it is disabled only if all of its items are disabled.
+  if (store.disabledReason) return ''
+  const reasons = submenu.map(item => getDisabledReason(app, item))
+  return reasons.every(Boolean) ? reasons[0] : ''
 }
+
+/**
+ * Reports whether `command` is the first of `commands` that performs its kind of action.
+ * @param {MenuCommand} command
+ * @param {MenuCommand[]} commands
+ */
+const isFirstOfKind = (command, commands) => command === commands.find(other => getVerb(other) === getVerb(command))
 
 /**
  * Splits the commands of a node, client or message into those shown as buttons and those in the "More actions" menu.
@@ -80,18 +92,21 @@ export function getDisabledReason(app, command) {
 export function chooseButtons(app, commands, limit) {
   if (getTaskStatus(app.store)) {
     const possible = listTaskCommands(app, commands).filter(command => !getDisabledReason(app, command))
-    const buttons = possible.filter(command => command === possible.find(other => getVerb(other) === getVerb(command)))
+    const buttons = possible.filter(command => isFirstOfKind(command, possible))
     return { buttons, more: possible.filter(command => !buttons.includes(command)) }
   }
-  const status = getChallengeStatus(app.store)
-  if (!status?.start) return splitCommands(commands, limit)
-  const allowed = listAllowedCommands(commands, status.allowed)
+
+  const challenge = getChallengeStatus(app.store)
+  if (!challenge?.start) return splitCommands(commands, limit)
+
+  // Only a command with a rank can become a button.
+  const allowed = listAllowedCommands(commands, challenge.allowed)
   const ranked = allowed.map(command => {
-    const isFirstOfKind = command === allowed.find(other => getVerb(other) === getVerb(command))
-    const deservesButton = isFirstOfKind && !getDisabledReason(app, command)
+    const deservesButton = isFirstOfKind(command, allowed) && !getDisabledReason(app, command)
     return deservesButton ? { ...command, rank: command.rank ?? LAST_RANK } : command
   })
-  return splitCommands([...ranked, ...commands.filter(({ opens }) => opens)], limit)
+  const panelCommands = commands.filter(({ opens }) => opens)
+  return splitCommands([...ranked, ...panelCommands], limit)
 }
 
 /**
@@ -143,23 +158,40 @@ export function listTaskCommands({ store }, commands) {
 export function listGoalOnlyCommands({ store }, state, node) {
   const { allowed = [] } = getTaskStatus(store) ?? getChallengeStatus(store) ?? {}
   const { up, role, outbox } = state.nodes[node]
-  const to = newestLeader(state)?.id
-  const noLeaderReason = to ? '' : 'there is no leader'
-  return [
-    ['campaign', 'Start an election', role === LEADER ? 'a leader does not start elections' : ''],
-    ['send', 'Send its messages', outbox.length > 0 ? '' : 'its outbox is empty'],
-    ['join', 'Ask to join', noLeaderReason],
-    ['leave', 'Ask to leave', noLeaderReason],
+  const leaderId = newestLeader(state)?.id
+  const noLeaderReason = leaderId ? '' : 'there is no leader'
+
+  const candidates = [
+    {
+      label: 'Start an election',
+      action: { do: 'campaign', node },
+      reason: role === LEADER ? 'a leader does not start elections' : '',
+    },
+    {
+      label: 'Send its messages',
+      action: { do: 'send', node },
+      reason: outbox.length > 0 ? '' : 'its outbox is empty',
+    },
+    { label: 'Ask to join', action: { do: 'join', node, to: leaderId }, reason: noLeaderReason },
+    { label: 'Ask to leave', action: { do: 'leave', node, to: leaderId }, reason: noLeaderReason },
   ]
-    .filter(([verb]) => allowed.some(entry => entry.do === verb))
-    .map(([verb, label, reason]) => ({
+
+  return candidates
+    .filter(({ action }) => allowed.some(entry => entry.do === action.do))
+    .map(({ label, action, reason }) => ({
       label,
       key: '',
       disabledReason: up ? reason : 'this node is down',
-      action: { do: verb, node, ...((verb === 'join' || verb === 'leave') && { to }) },
+      action,
       rank: 1,
     }))
 }
+
+/**
+ * Returns the number of nodes to which a cluster can grow.
+ * @param {Record<string, number>} limits  The server's limits.
+ */
+export const getMaxNodes = limits => Math.min(MAX_NODES, limits.nodes || MAX_NODES)
 
 /**
  * Returns the commands that change the cluster's membership.
@@ -167,5 +199,5 @@ export function listGoalOnlyCommands({ store }, state, node) {
  * @returns {MenuCommand[]}
  */
 export function getMembershipCommands({ store: { state, view } }) {
-  return state ? membershipCommands(state, Math.min(15, view.limits.nodes || 15)) : []
+  return state ? membershipCommands(state, getMaxNodes(view.limits)) : []
 }

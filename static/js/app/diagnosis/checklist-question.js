@@ -15,9 +15,12 @@ import { LEADER } from '../../model/journal/types.js'
 export function findChecklistQuestion({ nodes }, target) {
   if ('role' in target) {
     const { id, up, role, term } = nodes[target.role]
+    // A leader has already won, unless another node has moved on to a later term.
     const mayBeStale = nodes.slice(1).some(other => other.term > term)
-    return up && (role !== LEADER || mayBeStale) ? { topic: 'win', node: id } : undefined
+    const hasElectionToWin = role !== LEADER || mayBeStale
+    return up && hasElectionToWin ? { topic: 'win', node: id } : undefined
   }
+
   if (!('entry' in target)) return undefined
   const { entry: node, index } = target
   if (index > nodes[node].log.lastIndex) return { topic: 'entry', node, index }

@@ -18,9 +18,13 @@ import { nodeName } from '../../model/text/names.js'
  */
 export const numberSteps = (journal, steps, cause) =>
   steps.map(({ event, text }, i) => {
+    const firstSeq = (steps[i - 1]?.event ?? 0) + 1
     let seq = Math.min(event, journal.length)
-    while (seq > (steps[i - 1]?.event ?? 0) + 1 && isOutput(journal, seq)) seq--
-    return { seq, text, kind: i + 1 === steps.length ? 'violation' : i + 1 === cause ? 'cause' : 'step' }
+    while (seq > firstSeq && isOutput(journal, seq)) seq--
+
+    const number = i + 1
+    if (number === steps.length) return { seq, text, kind: 'violation' }
+    return { seq, text, kind: number === cause ? 'cause' : 'step' }
   })
 
 /**
@@ -42,12 +46,17 @@ export function getFinding({ isFinding, branch, view: { scenario, branches } }) 
   if (!isFinding || !branch || !scenario) return null
   const { steps = [], cause, warning = false } = scenario.finding ?? {}
   const event = steps.at(-1)?.event ?? 0
-  let isIntact = event <= branch.journal.length
-  for (let info = branches?.info(branch.info.id); info && isIntact; info = branches?.info(info.parent)) {
-    isIntact = info.parent ? event > 0 && info.forkPoint >= event : !info.divergence
+  if (event > branch.journal.length) return null
+
+  // Every fork up to the root must lie after the finding, and the root must have replayed as it was recorded.
+  for (let info = branches?.info(branch.info.id); info; info = branches?.info(info.parent)) {
+    const forksAfterFinding = event > 0 && info.forkPoint >= event
+    const isIntact = info.parent ? forksAfterFinding : !info.divergence
+    if (!isIntact) return null
   }
-  if (!isIntact) return null
-  const label = event ? `${warning ? 'Warning' : 'Violation'} in step ${steps.length}` : 'Finding of raftplay check'
+
+  const severity = warning ? 'Warning' : 'Violation'
+  const label = event ? `${severity} in step ${steps.length}` : 'Finding of raftplay check'
   return { label, event, isWarning: warning, steps: numberSteps(branch.journal, steps, cause) }
 }
 
@@ -73,6 +82,7 @@ export function findProblem(viewer) {
   const { branch, view } = viewer.store
   const finding = getFinding(viewer.store)
   if (finding) return { label: finding.label, show: () => void viewer.explainViolation() }
+
   const fault = branch?.landmarks.crashes.map(seq => branch.journal.event(seq)).find(({ kind }) => kind === 'fault')
   if (!fault || fault.seq > view.cursor) return null
   return {

@@ -88,14 +88,17 @@ export function preserveEntryAcrossReload() {
  * @param {() => void} applyRoute  Opens the page of the current history entry.
  */
 export function syncAddressBar(store, applyRoute) {
+  /** Whether something has changed since the latest write of the address began. */
   let isStale = false
   let isUpdating = false
   let lastHash = location.hash
   let lastStoredLength = 0
 
+  /** Writes the address. All calls that arrive during a write or the pause after it cause one more write. */
   async function update() {
     isStale = true
     if (isUpdating) return
+
     isUpdating = true
     while (isStale && showsSession(store)) {
       isStale = false
@@ -110,12 +113,17 @@ export function syncAddressBar(store, applyRoute) {
 
   store.subscribe(changed => {
     leaveDiscardedBranch(store)
+
     // A link holds only the stored events, so a playing run needs a new one only after it has saved some.
-    const { storedLength = 0 } = store.branch ?? {}
-    if (store.view.playing && store.view.cursor > storedLength && storedLength === lastStoredLength) return
+    const storedLength = store.branch?.storedLength ?? 0
+    const playsUnsavedEvents = store.view.playing && store.view.cursor > storedLength
+    if (playsUnsavedEvents && storedLength === lastStoredLength) return
     lastStoredLength = storedLength
-    if (WATCHED_KEYS.some(key => changed.has(key))) void update()
+
+    const affectsAddress = WATCHED_KEYS.some(key => changed.has(key))
+    if (affectsAddress) void update()
   })
+
   addEventListener('hashchange', () => {
     lastHash = location.hash
     void update()
@@ -124,6 +132,7 @@ export function syncAddressBar(store, applyRoute) {
   addEventListener('popstate', () => {
     if (location.hash === lastHash && lastHash.startsWith('#/r/')) applyRoute()
   })
+
   void update()
 }
 
@@ -189,19 +198,25 @@ export async function writeAddressAhead(store, { branch, from, events }) {
   replaceEntry({ session, key, branch, comparedBranch, heading, cursor: 0, length }, hash)
 }
 
-/** @param {Store} store */
+/**
+ * Creates a link to the run on screen, and writes it to the address bar and its position to the history entry.
+ * @param {Store} store
+ */
 async function writeAddress(store) {
   const { session, key, branch, comparedBranch, heading } = store.view
   const cursor = Math.min(store.view.cursor, store.branch?.storedLength ?? 0)
   const isAtEnd = store.view.cursor >= store.length
+
   const aheadWritesBefore = aheadWrites
   const hash = await createAddress(store, branch, cursor).catch(() => null)
   if (store.view.session !== session || !showsSession(store)) return
   // An outdated link must not replace a newer one. The change that made it outdated causes another update.
   if (aheadWrites !== aheadWritesBefore || store.view.branch !== branch) return
+
   // Creating the link can fail, for example if the run is too long. The link that is still in the address bar would
   // open an outdated run, so replace it with the session's URL.
   if (!hash) return replaceEntry(undefined, formatRoute({ page: 'session', session, key }))
+
   // The link may include events that arrived during the request, so the length is read afterward.
   const length = store.view.branches?.get(branch)?.storedLength ?? 0
   replaceEntry({ session, key, branch, comparedBranch, heading, cursor: isAtEnd ? 0 : cursor, length }, hash)

@@ -31,15 +31,19 @@ const getStorageKey = () => `raftplay.lastRun:${location.pathname}`
  */
 export function rememberRun({ view, atEnd, shownSession: session }) {
   if (!session || view.sessionScreen !== 'playground') return
+
   const { branch, comparedBranch, heading, panel, selection } = view
+  const cursor = atEnd || view.playing ? 0 : view.cursor // A cursor of 0 stands for the end of the branch.
   /** @type {Position} */
-  const position = { branch, cursor: atEnd || view.playing ? 0 : view.cursor, comparedBranch, heading }
+  const position = { branch, cursor, comparedBranch, heading }
   if (panel === 'summary') position.view = { panel, selection: selection ?? undefined }
   if (view.isSharedViolation) {
     position.view = { panel, invariant: view.violation?.invariant, showsAllEvents: !view.keyEvents }
   }
   positions.set(session, position)
-  if (view.scenario || view.access !== 'act') return
+
+  const isOwnCluster = !view.scenario && view.access === 'act'
+  if (!isOwnCluster) return
   try {
     sessionStorage.setItem(getStorageKey(), JSON.stringify({ session, key: view.key, ...position }))
   } catch {

@@ -45,21 +45,27 @@ const findScenarioHash = name => Object.entries(site.static?.scenarioHashes ?? {
 export const canResumeSession = saved => Boolean(saved.key) && saved.scenarioHash === findScenarioHash(saved.scenario)
 
 /**
+ * Records the player's position in the current history entry, once the player has opened.
  * @param {Store} store
  * @param {string} hash  The entry's new URL fragment.
  */
 export function savePlayerPosition(store, hash) {
   const { session, key, scenario, playerStep, answers, wrongAnswers, revealedHints, branch, cursor } = store.view
   if (!scenario || playerStep === null) return
-  const isAttempt = store.challenge || store.branch?.info.attempt
+
+  // A session keeps its first epoch, so that its answers do not pass to the browser's next user.
   const previous = history.state?.player
+  const epoch = previous?.session === session ? previous.epoch : loadProgressEpoch()
+  // The branch and the cursor are saved only for an attempt, which holds the user's own moves.
+  const isAttempt = store.challenge || store.branch?.info.attempt
+
   /** @type {PlayerPosition} */
   const player = {
     session,
-    key: currentLocalScenario(store) ? '' : key,
+    key: currentLocalScenario(store) ? '' : key, // Without a key, a reload reads the local file again.
     scenario: scenario.name,
     scenarioHash: findScenarioHash(scenario.name),
-    epoch: previous?.session === session ? previous.epoch : loadProgressEpoch(),
+    epoch,
     step: playerStep,
     answers,
     wrongAnswers,
@@ -68,15 +74,18 @@ export function savePlayerPosition(store, hash) {
     branch: isAttempt ? branch : 0,
     cursor: isAttempt ? cursor : 0,
   }
+
   // Browsers limit the rate of history updates, so skip those that change nothing.
-  if (hash === location.hash && serialize(player) === serialize(previous)) return
+  const hasSameHash = hash === location.hash
+  if (hasSameHash && serialize(player) === serialize(previous)) return
   try {
-    history.replaceState({ ...history.state, player }, '', hash === location.hash ? undefined : hash)
+    history.replaceState({ ...history.state, player }, '', hasSameHash ? undefined : hash)
   } catch {
     // Safari throws if a page exceeds that limit. The next update repairs the entry.
   }
 }
 
+/** Removes the player's position from the current history entry. */
 export function clearPlayerPosition() {
   history.replaceState({ ...history.state, player: undefined }, '')
 }
@@ -93,11 +102,10 @@ const serialize = position =>
 export function loadPlayerPosition(scenario) {
   const saved = readHistoryPosition()
   if (!scenario || saved?.scenario !== scenario.name) return null
-  return {
-    ...saved,
-    answers: new Map([...saved.answers].filter(([key, answer]) => isValidAnswer(scenario, key, answer))),
-    wrongAnswers: new Map(
-      [...(saved.wrongAnswers ?? [])].filter(([key, all]) => all.every(answer => isValidAnswer(scenario, key, answer))),
-    ),
-  }
+
+  const answers = [...saved.answers].filter(([key, answer]) => isValidAnswer(scenario, key, answer))
+  const wrongAnswers = [...(saved.wrongAnswers ?? [])].filter(([key, tries]) =>
+    tries.every(answer => isValidAnswer(scenario, key, answer)),
+  )
+  return { ...saved, answers: new Map(answers), wrongAnswers: new Map(wrongAnswers) }
 }

@@ -90,7 +90,9 @@ export function formatBranchQuery({ branch, comparedBranch }, query) {
   params.delete('compare')
   if (branch !== 1 || comparedBranch) params.set('branch', String(branch))
   if (comparedBranch) params.set('compare', String(comparedBranch))
-  return String(params) && `?${params}`
+
+  const text = String(params)
+  return text ? `?${text}` : ''
 }
 
 /** The query with which a link to a user's own scenario opens in the player. */
@@ -120,11 +122,14 @@ export function currentHash() {
 export const omitPart = hash => (hash.startsWith('#/scenario/') ? hash.split('?')[0] : hash)
 
 /**
+ * Returns the route that a URL fragment names, ignoring its query. An unknown fragment leads to the home page.
  * @param {string} hash
  * @returns {Route}
  */
 export function parseRoute(hash) {
-  const [page, ...rest] = hash.replace(/^#\/?/, '').split('?')[0].split('/')
+  const [path] = hash.replace(/^#\/?/, '').split('?')
+  const [page, ...rest] = path.split('/')
+
   switch (page) {
     case 'learn':
     case 'write':
@@ -144,13 +149,18 @@ export function parseRoute(hash) {
       return { page: 'link', payload: rest.join('/') }
     case 'k':
       return { page: 'run', id: rest.join('/') }
-    case 's':
-      if (rest.length === 2 && rest.every(Boolean)) return { page: 'session', session: rest[0], key: rest[1] }
+    case 's': {
+      const [session, key] = rest
+      const isWellFormed = rest.length === 2 && session && key
+      return isWellFormed ? { page: 'session', session, key } : { page: 'home' }
+    }
+    default:
+      return { page: 'home' }
   }
-  return { page: 'home' }
 }
 
 /**
+ * Decodes a part of a URL without throwing.
  * @param {string} text  A percent-encoded string. It is returned unchanged if it is malformed, as in a truncated URL.
  * @returns {string}
  */
@@ -163,6 +173,7 @@ export function safeDecode(text) {
 }
 
 /**
+ * Returns the URL fragment of a route.
  * @param {Route} route
  * @returns {string}
  */

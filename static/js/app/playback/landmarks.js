@@ -58,29 +58,36 @@ export class Landmarks {
   }
 
   /**
+   * Adds an event to each index that it belongs in. Events must be added in order.
    * @param {Event} event
    * @param {Journal} journal
    */
   #indexEvent(event, journal) {
-    const seq = event.seq
-    if (event.kind === 'start') this.start = seq
-    const before = seq > 1 ? journal.event(seq - 1) : null
-    if (before && before.action === event.action && before.move === event.move) this.stops[this.stops.length - 1] = seq
+    const { seq, kind, messageId } = event
+
+    // Consecutive events of the same action and move form one step, which stops at its last event.
+    const previous = seq > 1 ? journal.event(seq - 1) : null
+    const continuesStep = previous && previous.action === event.action && previous.move === event.move
+    if (continuesStep) this.stops[this.stops.length - 1] = seq
     else this.stops.push(seq)
 
+    if (kind === 'start') this.start = seq
     if (stopsNode(event)) this.crashes.push(seq)
-    if (event.kind === 'section') this.sections.push({ seq, title: event.text ?? '' })
-    if (event.kind === 'client-request' && event.messageId) {
-      this.#indexRequest(seq, journal.message(event.messageId).message.text ?? '')
-    }
-    if (event.kind === 'handle' && event.messageId) {
-      const { message } = journal.message(event.messageId)
+    if (kind === 'section') this.sections.push({ seq, title: event.text ?? '' })
+
+    if (!messageId) return
+    if (kind === 'client-request') {
+      this.#indexRequest(seq, journal.message(messageId).message.text ?? '')
+    } else if (kind === 'handle') {
+      const { message } = journal.message(messageId)
       if (message.type === 'ClientReply' && message.status === 'result') this.responseCount++
-      if (!isClient(message.from) && !isClient(message.to)) this.firstDelivery = Math.min(this.firstDelivery, seq)
+      const isBetweenNodes = !isClient(message.from) && !isClient(message.to)
+      if (isBetweenNodes) this.firstDelivery = Math.min(this.firstDelivery, seq)
     }
   }
 
   /**
+   * Records a client's request if it sets x to a higher number than any earlier one.
    * @param {number} seq
    * @param {string} command
    */

@@ -22,11 +22,16 @@ const MAX_WAIT_SECONDS = 4
  * @param {number} nextTime  The simulated time of the next event, or Infinity if there is none.
  */
 export function computePace(journal, state, nextTime) {
-  let pace = Math.max(DEFAULT_SPEED, nextTime < Infinity ? (nextTime - state.time) / MAX_WAIT_SECONDS : 0)
+  // A long wait for the next event passes quickly.
+  const waitMs = nextTime < Infinity ? nextTime - state.time : 0
+  let pace = Math.max(DEFAULT_SPEED, waitMs / MAX_WAIT_SECONDS)
+
+  // Time slows down until every message in flight can be followed.
   for (const { message, due, hold, outbox } of listPendingMessages(state)) {
     if (outbox || hold !== FREE || due <= state.time) continue
     const sentAt = journal.event(journal.message(message.id).sentSeq)?.time ?? 0
-    pace = Math.min(pace, Math.max(MIN_PACE, (due - sentAt) / FLIGHT_SECONDS))
+    const flightPace = Math.max(MIN_PACE, (due - sentAt) / FLIGHT_SECONDS)
+    pace = Math.min(pace, flightPace)
   }
   return pace
 }

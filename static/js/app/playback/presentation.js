@@ -48,11 +48,13 @@ function updateScale() {
  */
 export function getPresentedView(store) {
   const { presentedView, viewMode, cursor, scenario } = store.view
-  if (presentedView || viewMode !== 'both') return presentedView ?? viewMode
-  const section = currentSection(getSectionStatuses(store), cursor)?.section ?? scenario?.sections[0]
-  return scenario && !store.isFinding && (section?.stage ?? getDefaultStage(scenario)) === 'cluster'
-    ? 'cluster'
-    : 'both'
+  if (presentedView) return presentedView
+  if (viewMode !== 'both') return viewMode
+  if (!scenario || store.isFinding) return 'both'
+
+  const section = currentSection(getSectionStatuses(store), cursor)?.section ?? scenario.sections[0]
+  const stage = section?.stage ?? getDefaultStage(scenario)
+  return stage === 'cluster' ? 'cluster' : 'both'
 }
 
 /**
@@ -82,30 +84,52 @@ export function isScenarioFinished(store) {
  * @param {Viewer} app
  */
 export function advancePresentation(app) {
-  if (!document.dispatchEvent(new Event('rp-advance', { cancelable: true }))) return
+  const isCanceled = !document.dispatchEvent(new Event('rp-advance', { cancelable: true }))
+  if (isCanceled) return
+
   const { store } = app
-  const { playing, cursor, pickedAnswer } = store.view
+  const { playing, pickedAnswer } = store.view
   const question = playing ? null : getQuestionAtCursor(store)
+  const nextRun = findNextRun(store)
   const task = getTaskStatus(store)
+
   if (question) {
     submitAnswer(store, question, pickedAnswer)
-  } else if (findNextRun(store)) {
-    void showRun(app, findNextRun(store))
+  } else if (nextRun) {
+    void showRun(app, nextRun)
   } else if (task && !isOnScriptBranch(store.view)) {
+    // The presenter's own attempt is on another branch than the lesson's solution.
     store.set({ branch: findScriptBranch(store.view) })
     app.seek(task.start)
     app.togglePlay()
-  } else if (playing && store.branch && !store.atEnd) {
-    const { questions = [], tasks = [] } = store.branch.info.script ?? {}
-    const stops = [
-      store.branch.landmarks.keyEventAfter(cursor),
-      ...[...questions, ...tasks].map(({ event: seq }) => seq),
-    ]
-    app.seek(Math.min(store.length, ...stops.filter(seq => seq > cursor)))
-  } else if (playing && !store.branch?.info.script) {
-    app.playback.pause()
-    if (!store.disabledReason) void (/** @type {App} */ (app).skipToNextChange()) // Only an App can extend a run.
-  } else if (!playing && !isScenarioFinished(store)) {
+  } else if (playing) {
+    skipAhead(app)
+  } else if (!isScenarioFinished(store)) {
     app.togglePlay()
   }
+}
+
+/**
+ * Pauses a playing presentation at its next key event, question or task. At the end of a run without a script, it skips
+ * to the next change instead.
+ * @param {Viewer} viewer
+ */
+function skipAhead(viewer) {
+  const { store } = viewer
+  const { branch, view } = store
+
+  if (branch && !store.atEnd) {
+    const { questions = [], tasks = [] } = branch.info.script ?? {}
+    const exerciseEvents = [...questions, ...tasks].map(({ event }) => event)
+    const stops = [branch.landmarks.keyEventAfter(view.cursor), ...exerciseEvents]
+    const laterStops = stops.filter(seq => seq > view.cursor)
+    viewer.seek(Math.min(store.length, ...laterStops))
+    return
+  }
+  if (branch?.info.script) return
+
+  viewer.playback.pause()
+  if (store.disabledReason) return
+  const app = /** @type {App} */ (viewer) // Only an App lets the user act.
+  void app.skipToNextChange()
 }

@@ -20,24 +20,42 @@ import { Landmarks } from '../playback/landmarks.js'
  */
 
 /**
+ * Returns the current branch and the branch beside it, or null unless both have loaded.
  * @param {Store} store
- * @returns {ComparedBranch[] | null} the current branch and the branch beside it, or null unless both have loaded
+ * @returns {ComparedBranch[] | null}
  */
 export function getComparedBranches({ view, branch }) {
   const other = view.branches?.get(view.comparedBranch)
   if (!branch || !other) return null
+
   // A link or a reload opens a comparison before its events have arrived, and a verdict needs all of them.
-  if ([branch, other].some(({ info, journal }) => journal.length < info.length)) return null
+  const sides = [branch, other]
+  const isLoading = sides.some(({ info, journal }) => journal.length < info.length)
+  if (isLoading) return null
+
   const ignoresTime = !runsTimers(branch.journal) && !runsTimers(other.journal)
-  return [branch, other].map(side => {
+  return sides.map(side => {
+    const lineage = listLineage(view, side)
+    const shifts = listShifts(lineage)
+    const baseline = findBaseline(lineage, view.config)
+
     const opposite = side === branch ? other : branch
-    const lineage = []
-    for (let b = view.branches?.get(side.info.id); b; b = view.branches?.get(b.info.parent)) lineage.push(b)
-    const [shifts, baseline] = [listShifts(lineage), findBaseline(lineage, view.config)]
     const run = toComparedBranch(extendOriginal(side, opposite), view.config)
-    const { skipped = 0, redirects = [] } = side.info.parent === opposite.info.id ? side.info : {}
+    const isChildOfOpposite = side.info.parent === opposite.info.id
+    const { skipped = 0, redirects = [] } = isChildOfOpposite ? side.info : {}
     return { ...run, ownLength: side.journal.length, shifts, ignoresTime, skipped, redirects, baseline }
   })
+}
+
+/**
+ * Returns a branch followed by its ancestors, nearest first.
+ * @param {Store['view']} view
+ * @param {Branch} branch
+ */
+function listLineage({ branches }, branch) {
+  const lineage = []
+  for (let next = branches?.get(branch.info.id); next; next = branches?.get(next.info.parent)) lineage.push(next)
+  return lineage
 }
 
 /** @param {Branch[]} lineage  A branch and its ancestors. */
@@ -72,6 +90,7 @@ const longerCopies = new WeakMap()
 function extendOriginal(original, replay) {
   const { parent, continuation } = replay.info
   if (parent !== original.info.id || continuation?.from !== original.journal.length) return original
+
   let copy = longerCopies.get(replay)
   if (!copy) {
     copy = { ...original, journal: original.journal.prefix(continuation.from), landmarks: new Landmarks() }
@@ -125,9 +144,13 @@ const searchStarts = new WeakMap()
  */
 export function findDivergence([a, b]) {
   if (a.config.implementation !== b.config.implementation) return 0
+
   // Playback calls this function in every frame, so it resumes the previous search.
   const starts = searchStarts.get(a.journal) ?? new WeakMap()
   const seq = findFirstDifference(a.journal, b.journal, starts.get(b.journal))
-  searchStarts.set(a.journal, starts.set(b.journal, seq || Math.min(a.journal.length, b.journal.length) + 1))
+
+  const commonLength = Math.min(a.journal.length, b.journal.length)
+  starts.set(b.journal, seq || commonLength + 1)
+  searchStarts.set(a.journal, starts)
   return seq
 }

@@ -6,7 +6,7 @@ import { Branches } from './branches.js'
 import { LiveRun } from '../playback/live-run.js'
 
 /** @import { Event } from '../../model/journal/types.js' */
-/** @import { BranchInfo, DoneFrame, Frame, WelcomeFrame } from '../../net/wire.js' */
+/** @import { BranchInfo, DoneFrame, EventsFrame, Frame, WelcomeFrame } from '../../net/wire.js' */
 /** @import { Store } from '../store.js' */
 /** @import { Branch } from './branches.js' */
 
@@ -98,6 +98,7 @@ export class Session {
   }
 
   /**
+   * Returns a connection to the session that has not started yet, and that reports to the store.
    * @param {string} id
    * @param {string} key
    */
@@ -107,6 +108,7 @@ export class Session {
       url: `api/sessions/${encodeURIComponent(id)}/live`,
       key: accessToken(key),
       query: () => `?history=${this.#history}`,
+      // After a rollback, the page claims to have no events, so that the server sends all of them again.
       eventCounts: () => (this.#rolledBack ? {} : (store.view.branches?.eventCounts() ?? {})),
       onRollback: why => {
         this.#history = ''
@@ -116,11 +118,13 @@ export class Session {
       onFrame: frame => this.receive(frame),
       onChange: (connection, connectionError) => {
         store.set({ connection, connectionError })
-        if (['open', 'ended', 'outdated'].includes(connection)) this.#endPreview(connection === 'open')
+        const isSettled = ['open', 'ended', 'outdated'].includes(connection)
+        if (isSettled) this.#endPreview(connection === 'open')
       },
     })
   }
 
+  /** Disconnects, and cancels everything that could still change the store. */
   stop() {
     this.#isStopped = true
     this.liveRun.stop()
@@ -136,28 +140,47 @@ export class Session {
    * @param {Frame} frame
    */
   receive(frame) {
-    const { view } = this.#store
-    if (frame.type === 'welcome') {
-      this.#handleWelcome(frame)
-    } else if (frame.type === 'history') {
-      this.#history = frame.history
-    } else if (frame.type === 'scenario') {
-      this.#store.set({ scenario: frame.scenario })
-    } else if (frame.type === 'viewers') {
-      this.#store.set({ viewers: frame.count })
-    } else if (frame.type === 'branch') {
-      if (frame.branch.discarded) this.#removeBranches(id => id === frame.branch.id)
-      else view.branches?.update(frame.branch)
-      this.#updateStore()
-    } else if (frame.type === 'events') {
-      const before = view.branches?.get(frame.branch)
-      if (view.branches && !view.branches.append(frame.branch, frame.from, frame.events)) this.live.resync()
-      const branch = view.branches?.get(frame.branch)
-      // Unsaved events were replaced.
-      if (before && branch !== before) this.#store.set({ cursor: Math.min(view.cursor, this.#store.length) })
-      this.#updateStoreThrottled(branch)
+    switch (frame.type) {
+      case 'welcome':
+        this.#handleWelcome(frame)
+        break
+      case 'history':
+        this.#history = frame.history
+        break
+      case 'scenario':
+        this.#store.set({ scenario: frame.scenario })
+        break
+      case 'viewers':
+        this.#store.set({ viewers: frame.count })
+        break
+      case 'branch':
+        if (frame.branch.discarded) this.#removeBranches(id => id === frame.branch.id)
+        else this.#store.view.branches?.update(frame.branch)
+        this.#updateStore()
+        break
+      case 'events':
+        this.#handleEvents(frame)
+        break
     }
     this.#updateBacklogNotice()
+  }
+
+  /**
+   * Appends a frame's events to their branch. If earlier events are missing, it asks the server for them.
+   * @param {EventsFrame} frame
+   */
+  #handleEvents({ branch: id, from, events }) {
+    const { view } = this.#store
+    const before = view.branches?.get(id)
+    if (view.branches) {
+      const isAppended = view.branches.append(id, from, events)
+      if (!isAppended) this.live.resync()
+    }
+
+    // If the events differ from unsaved ones, a branch that may be shorter replaces the old one.
+    const after = view.branches?.get(id)
+    if (before && after !== before) this.#store.set({ cursor: Math.min(view.cursor, this.#store.length) })
+    this.#updateStoreThrottled(after)
   }
 
   /** Reports a backlog after a delay, so that a fast connection neither flashes the notice nor has it spoken. */
@@ -178,42 +201,80 @@ export class Session {
    */
   #removeBranches(isGone) {
     const { branches, branch, comparedBranch } = this.#store.view
-    let shown = branch
-    // The first branch is never discarded. It also stands in for a parent that is already forgotten.
-    while (shown > 1 && (isGone(shown) || !branches?.info(shown))) shown = branches?.info(shown)?.parent ?? 1
+
+    // Find the nearest ancestor that remains. The first branch is never discarded. It also stands in for a parent that
+    // is already forgotten.
+    const isMissing = (/** @type {number} */ id) => isGone(id) || !branches?.info(id)
+    let survivor = branch
+    while (survivor > 1 && isMissing(survivor)) survivor = branches?.info(survivor)?.parent ?? 1
+
     branches?.remove(isGone)
     if (isGone(branch)) {
-      this.#store.set({ branch: shown, followEnd: true, selection: null, explanation: null, keyEvents: null })
+      this.#store.set({ branch: survivor, followEnd: true, selection: null, explanation: null, keyEvents: null })
     }
     if (isGone(branch) || isGone(comparedBranch)) this.#store.set({ comparedBranch: 0 })
   }
 
-  /** @param {WelcomeFrame} welcome */
+  /**
+   * Handles the first frame of a connection, which describes the session. After a reconnect, the page keeps the events
+   * that it has, unless they may differ from the server's.
+   * @param {WelcomeFrame} welcome
+   */
   #handleWelcome(welcome) {
-    if (this.#rolledBack) {
-      this.#rolledBack = false
-      // Reset everything that can refer to a lost event or branch.
-      this.#store.set({
-        branches: null,
-        branch: 1,
-        comparedBranch: 0,
-        cursor: 0,
-        followEnd: true,
-        playing: false,
-        selection: null,
-        explanation: null,
-        keyEvents: null,
-        pickedAnswer: null,
-      })
-    }
-    const existing = this.#store.view.branches
+    const { view } = this.#store
+    if (this.#rolledBack) this.#resetAfterRollback()
+
+    const existing = view.branches
     if (existing) this.#removeBranches(id => !welcome.branches.some(info => info.id === id))
-    const isOtherVersion = this.#behaviorVersion !== welcome.behaviorVersion && !this.#store.view.preview
-    const isStale =
-      existing && (isOtherVersion || welcome.branches.some(({ id, length }) => existing.eventCounts()[id] > length))
+    const isStale = existing && this.#hasStaleEvents(existing, welcome)
     this.#behaviorVersion = welcome.behaviorVersion
+
     const branches = existing && !isStale ? existing : new Branches(welcome.config.nodes ?? 3)
     for (const info of welcome.branches) branches.update(info)
+    this.#storeDescription(welcome, branches)
+
+    const isFirstWelcome = !existing
+    this.#chooseBranches(welcome.branches, isFirstWelcome)
+    if (!welcome.scenario && view.sessionScreen === 'player') this.#store.set({ sessionScreen: 'playground' })
+    this.#updateStore()
+
+    if (isStale) this.live.resync() // The new branches are empty, so this requests all events again.
+  }
+
+  /** Resets everything that can refer to an event or a branch that the server has lost. */
+  #resetAfterRollback() {
+    this.#rolledBack = false
+    this.#store.set({
+      branches: null,
+      branch: 1,
+      comparedBranch: 0,
+      cursor: 0,
+      followEnd: true,
+      playing: false,
+      selection: null,
+      explanation: null,
+      keyEvents: null,
+      pickedAnswer: null,
+    })
+  }
+
+  /**
+   * Reports whether the page's events came from another version of the simulator, or go beyond those of the server.
+   * @param {Branches} branches
+   * @param {WelcomeFrame} welcome
+   */
+  #hasStaleEvents(branches, welcome) {
+    // A preview has events before any connection has reported a version.
+    const isOtherVersion = this.#behaviorVersion !== welcome.behaviorVersion && !this.#store.view.preview
+    return isOtherVersion || welcome.branches.some(({ id, length }) => branches.eventCounts()[id] > length)
+  }
+
+  /**
+   * Copies the server's description of the session to the store, which ends a preview.
+   * @param {WelcomeFrame} welcome
+   * @param {Branches} branches
+   */
+  #storeDescription(welcome, branches) {
     this.#store.set({
       branches,
       preview: '',
@@ -228,12 +289,6 @@ export class Session {
       scenario: welcome.scenario ?? null,
       heading: this.#store.view.heading ?? { title: welcome.title, note: welcome.note },
     })
-    this.#chooseBranches(welcome.branches, !existing)
-    if (!welcome.scenario && this.#store.view.sessionScreen === 'player') {
-      this.#store.set({ sessionScreen: 'playground' })
-    }
-    this.#updateStore()
-    if (isStale) this.live.resync() // The local events may be stale, so request all of them again.
   }
 
   /**
@@ -255,12 +310,10 @@ export class Session {
    * @param {Branch|undefined} branch
    */
   #updateStoreThrottled(branch) {
-    const wait =
-      branch?.journal.length === branch?.info.length
-        ? 0
-        : this.#lastStoreUpdateTime + REDRAW_INTERVAL_MS - performance.now()
-    if (wait <= 0) this.#updateStore()
-    else this.#storeUpdateTimer ??= window.setTimeout(() => this.#updateStore(), wait)
+    const isLoaded = branch?.journal.length === branch?.info.length
+    const waitMs = isLoaded ? 0 : this.#lastStoreUpdateTime + REDRAW_INTERVAL_MS - performance.now()
+    if (waitMs <= 0) this.#updateStore()
+    else this.#storeUpdateTimer ??= window.setTimeout(() => this.#updateStore(), waitMs)
   }
 
   /** Notifies subscribers that the branches changed, and moves the cursor if it is following the end of the run. */
@@ -293,26 +346,45 @@ export class Session {
    * @returns {Promise<DoneFrame|null>}
    */
   async request(frame, isAutomatic = false) {
-    if (isAutomatic && (this.#isStopped || this.#store.view.connection !== 'open')) return null
-    const reason = frame.do === 'act' && !isAutomatic ? this.#store.disabledReason : this.#store.sessionDisabledReason
-    if (reason) {
-      this.#showToast(reason, 'warn')
+    const store = this.#store
+    const isDisconnected = this.#isStopped || store.view.connection !== 'open'
+    if (isAutomatic && isDisconnected) return null
+
+    // A class's hold and a recorded branch forbid only the user's actions.
+    const isUserAction = frame.do === 'act' && !isAutomatic
+    const disabledReason = isUserAction ? store.disabledReason : store.sessionDisabledReason
+    if (disabledReason) {
+      this.#showToast(disabledReason, 'warn')
       return null
     }
-    this.#store.set({ pendingRequests: this.#store.view.pendingRequests + 1, limitNotice: '' })
+
+    store.set({ pendingRequests: store.view.pendingRequests + 1, limitNotice: '' })
     try {
       return await this.live.request(frame)
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error
-      if (this.#isStopped) return null // The user has left, and the store may describe another session.
-      if ((frame.do === 'act' || isAutomatic) && LIMIT_CODES.includes(error.code)) {
-        this.#store.set({ limitNotice: error.message })
-      } else if (!isAutomatic || !TRANSIENT_CODES.includes(error.code)) {
-        this.#showToast(error.message, 'warn')
-      }
+      // Once the user has left, the store may describe another session.
+      if (!this.#isStopped) this.#reportRejection(error, frame, isAutomatic)
       return null
     } finally {
-      if (!this.#isStopped) this.#store.set({ pendingRequests: this.#store.view.pendingRequests - 1 })
+      if (!this.#isStopped) store.set({ pendingRequests: store.view.pendingRequests - 1 })
     }
+  }
+
+  /**
+   * Tells the user why a request was rejected, unless a playing run will repeat it.
+   * @param {RequestRejectedError} error
+   * @param {Record<string, unknown>} frame  The rejected request.
+   * @param {boolean} isAutomatic  Whether a playing run sent the request, rather than the user.
+   */
+  #reportRejection({ code, message }, frame, isAutomatic) {
+    const extendsRun = frame.do === 'act' || isAutomatic
+    if (extendsRun && LIMIT_CODES.includes(code)) {
+      this.#store.set({ limitNotice: message })
+      return
+    }
+
+    const willRetry = isAutomatic && TRANSIENT_CODES.includes(code)
+    if (!willRetry) this.#showToast(message, 'warn')
   }
 }

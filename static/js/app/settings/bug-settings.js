@@ -152,10 +152,13 @@ export const meetNeeds = (rule, draft) =>
 export function explainNeeds(rule, draft) {
   const needs = NEEDS[rule] ?? []
   const unmet = needs.filter(need => !isMet(need, draft))
+
   const sentences = []
   if (unmet.length > 0) sentences.push(`The scenario of this bug also needs ${describeNeeds(unmet)}.`)
   sentences.push(...unmet.flatMap(need => need.reason ?? []))
   if (!isMet(offEverywhere(rule), draft)) sentences.push('The scenario turns the rule off on every node.')
-  if (sentences.length > 0 || needs.length === 0) return sentences.join(' ')
+  if (sentences.length > 0) return sentences.join(' ')
+
+  if (needs.length === 0) return ''
   return `These settings include what the scenario of this bug needs: ${describeNeeds(needs)}.`
 }

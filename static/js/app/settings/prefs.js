@@ -86,6 +86,7 @@ export function applyTheme(store, theme) {
 }
 
 /**
+ * Saves and applies whether hints are shown.
  * @param {Store} store
  * @param {boolean} hints
  */

@@ -26,11 +26,17 @@ export const getRuleTitle = name => RULES.find(rule => rule.name === name)?.titl
  */
 export function summarizeRules(rules, nodeCount) {
   const { nodes, isOn } = rules[0]
-  const value = rules.some(rule => rule.isOn !== isOn) ? 'changed' : isOn ? 'on' : 'off'
+  const isMixed = rules.some(rule => rule.isOn !== isOn)
+  const firstValue = isOn ? 'on' : 'off'
+  const value = isMixed ? 'changed' : firstValue
   const summary = rules.length === 1 ? `Rule ${value}` : `${rules.length} rules ${value}`
+
   const haveSameNodes = rules.every(rule => String(rule.nodes) === String(nodes))
   if (!haveSameNodes || nodes.length === nodeCount) return summary
-  return `${summary} ${value === 'on' ? 'for' : 'on'} ${nodes.length > 2 ? `${nodes.length} nodes` : nodes.map(nodeName).join(' and ')}`
+
+  const preposition = value === 'on' ? 'for' : 'on' // This avoids "Rule on on N-2".
+  const nodeList = nodes.length > 2 ? `${nodes.length} nodes` : nodes.map(nodeName).join(' and ')
+  return `${summary} ${preposition} ${nodeList}`
 }
 
 /**
@@ -52,13 +58,14 @@ export function findDeviatingProfile(disabled, clusterRules = {}, changedRules =
  * @param {View} view
  */
 export function couldRevealAnswer(rules, view) {
-  const { branches } = view
-  const script = branches?.get(findScriptBranch(view))
-  if (!script) return false
-  if (!hasOpenQuestion(view)) return false
-  const scriptEnd = Math.min(script.info.script?.events ?? 0, script.journal.length)
-  const scripted = listDisabledRules((script.info.config ?? view.config).rules ?? {}, script.journal.at(scriptEnd))
-  return rules.some(({ name }) => scripted.some(rule => rule.name === name))
+  const scriptBranch = view.branches?.get(findScriptBranch(view))
+  if (!scriptBranch || !hasOpenQuestion(view)) return false
+
+  const { info, journal } = scriptBranch
+  const config = info.config ?? view.config
+  const scriptEnd = Math.min(info.script?.events ?? 0, journal.length)
+  const disabledByScript = listDisabledRules(config.rules ?? {}, journal.at(scriptEnd))
+  return rules.some(({ name }) => disabledByScript.some(rule => rule.name === name))
 }
 
 /**
@@ -87,9 +94,17 @@ export function listRestoringActions(names, state) {
 export async function restoreRules(app, rules) {
   const { store } = app
   const clusterWide = rules.filter(rule => rule.isClusterWide)
-  if (clusterWide.length > 0 && !(await replayWithRulesOn(app, clusterWide))) return
+  if (clusterWide.length > 0) {
+    const isReplayed = await replayWithRulesOn(app, clusterWide)
+    if (!isReplayed) return
+  }
+  if (!store.state) return
+
   const names = rules.map(rule => rule.name)
-  for (const action of store.state ? listRestoringActions(names, store.state) : []) if (!(await app.act(action))) return
+  for (const action of listRestoringActions(names, store.state)) {
+    const done = await app.act(action)
+    if (!done) return
+  }
 }
 
 /**

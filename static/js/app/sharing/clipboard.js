@@ -13,7 +13,7 @@ export async function copyToClipboard(text) {
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': content })])
     return true
   } catch {
-    await content.catch(() => {})
+    await content.catch(() => {}) // A rejected `text` would otherwise be an unhandled rejection.
     return false
   }
 }

@@ -59,7 +59,10 @@ class ByteReader {
   }
 }
 
-/** @param {Uint8Array<ArrayBuffer>} bytes  Data in the DEFLATE format. */
+/**
+ * Decompresses data, and throws if the result exceeds MAX_FIELD_BYTES.
+ * @param {Uint8Array<ArrayBuffer>} bytes  Data in the DEFLATE format.
+ */
 async function inflate(bytes) {
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')).getReader()
   const chunks = []
@@ -79,10 +82,13 @@ async function inflate(bytes) {
 function readByteFields(bytes) {
   /** @type {Map<number, Uint8Array>} */
   const fields = new Map()
-  for (const reader = new ByteReader(bytes); reader.rest.length > 0;) {
+  const reader = new ByteReader(bytes)
+  while (reader.rest.length > 0) {
+    // A tag is twice the field number, plus 1 if the value is a byte string.
     const tag = reader.readUvarint()
     const valueOrLength = reader.readUvarint()
-    if (tag % 2 === 1) fields.set((tag - 1) / 2, reader.readBytes(valueOrLength))
+    const isByteString = tag % 2 === 1
+    if (isByteString) fields.set((tag - 1) / 2, reader.readBytes(valueOrLength))
   }
   return fields
 }

@@ -63,6 +63,7 @@ export function runUrl(base, payload, opensInPlayer = false) {
 }
 
 /**
+ * Returns the URL of a run that the server stores under `id`.
  * @param {string} base
  * @param {string} id
  * @param {boolean} [opensInPlayer]
@@ -89,6 +90,7 @@ export function sessionUrl(base, session, key, branches) {
  */
 
 /**
+ * Returns the URL of the embed page for a link's payload or a stored run.
  * @param {string} base
  * @param {{link: string}|{run: string}} source
  * @param {EmbedOptions} [look]
@@ -101,7 +103,8 @@ export function embedUrl(base, source, { theme = 'auto', viewMode = 'both', capt
     `view=${viewMode === 'cluster' ? 'cluster' : 'diagram'}`,
     captions !== 'short' && `captions=${captions}`,
   ].filter(Boolean)
-  return new URL(`embed.html?${params.join('&')}#${'run' in source ? `k/${source.run}` : source.link}`, base).href
+  const fragment = 'run' in source ? `k/${source.run}` : source.link
+  return new URL(`embed.html?${params.join('&')}#${fragment}`, base).href
 }
 
 /**

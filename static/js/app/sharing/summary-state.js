@@ -64,8 +64,11 @@ function awaitsNextMove({ branch, length, view }) {
 export function opensOnSummary(store, { panel = 'cluster', selection, viewMode }, cursor) {
   if (!hasStory(store)) return false
   if (panel === 'summary') return true
-  if (cursor < store.length || store.followsScript) return false
-  if (panel !== 'cluster' || selection || viewMode) return false
+
+  const isMidRun = cursor < store.length || store.followsScript
+  const pointsAtDetail = panel !== 'cluster' || selection || viewMode
+  if (isMidRun || pointsAtDetail) return false
+
   const hasOwnExplanation = store.view.puzzleOutcome || store.isFinding || store.branch?.info.violations?.length
   return !hasOwnExplanation && !awaitsNextMove(store)
 }

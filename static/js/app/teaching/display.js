@@ -35,7 +35,8 @@ function mentionsKey(section, key) {
       task?.goal,
       ...(question?.choices ?? []).map(({ text }) => text),
     ]) ?? []
-  return new RegExp(`(?<!\\b(set|add|delete) )\\b${key}\\b`).test([section?.text, ...prompts].join(' '))
+  const keyOutsideCommand = new RegExp(`(?<!\\b(set|add|delete) )\\b${key}\\b`)
+  return keyOutsideCommand.test([section?.text, ...prompts].join(' '))
 }
 
 /**
@@ -63,33 +64,54 @@ const PLAIN_DISPLAY = {
 }
 
 /**
+ * Returns what the views hide, show and highlight at the cursor. The playground ignores a scenario's keys for that.
  * @param {Store} store
- * @returns {Display} a display with empty lists in the playground, which ignores these keys
+ * @returns {Display}
  */
 export function getDisplay({ view, branch, isRecording }) {
   const isPlayground = view.sessionScreen === 'playground' && !view.presenting && !isRecording
   const { scenario } = view
   if (isPlayground) return PLAIN_DISPLAY
   if (!scenario) return { ...PLAIN_DISPLAY, show: DEFAULT_SHOW, usesQuorums: true }
-  const reached = branch?.landmarks.sections.findLastIndex(({ seq }) => seq <= view.cursor) ?? -1
-  const inRun = listBranchSections(scenario, findScriptBranch(view))
-  const current = inRun.filter(({ title }) => title)[reached]
-  const section = current ?? inRun[0]
-  const lessonKey = isLesson(scenario) ? findFirstKey(scenario) : ''
-  /** @param {typeof current} any */
-  const listShown = any => any?.show ?? scenario.show ?? (lessonKey ? [] : DEFAULT_SHOW)
-  const show = listShown(section)
-  const ignoresKey = lessonKey !== '' && !mentionsKey(section, lessonKey)
+
+  // Only the sections with a title have a landmark.
+  const sections = listBranchSections(scenario, findScriptBranch(view))
+  const titledSections = sections.filter(({ title }) => title)
+  const reachedIndex = branch?.landmarks.sections.findLastIndex(({ seq }) => seq <= view.cursor) ?? -1
+  const reached = titledSections[reachedIndex]
+
+  // Until the cursor reaches one of them, the run's first section applies, but highlights nothing.
+  return getSectionDisplay(scenario, reached ?? sections[0], reached?.highlights ?? [])
+}
+
+/**
+ * Returns the display for a section. Its `hide` and `show` lists replace those of the scenario.
+ * @param {Scenario} scenario
+ * @param {Scenario['sections'][number]} section  It is undefined if the run has no sections.
+ * @param {Display['highlights']} highlights
+ * @returns {Display}
+ */
+function getSectionDisplay(scenario, section, highlights) {
+  // A lesson shows one key of the state machine from the start, but plays it down where the text does not mention it.
+  const inLesson = isLesson(scenario)
+  const lessonKey = inLesson ? findFirstKey(scenario) : ''
+  const ignoresKey = inLesson && !mentionsKey(section, lessonKey)
+
+  const defaultShow = scenario.show ?? (inLesson ? [] : DEFAULT_SHOW)
+  const show = section?.show ?? defaultShow
+  const showsQuorums = show.includes('quorums')
+  const usesQuorums = showsQuorums || scenario.sections.some(other => (other.show ?? defaultShow).includes('quorums'))
+
   return {
     hide: section?.hide ?? scenario.hide ?? [],
     show,
-    highlights: current?.highlights ?? [],
-    needsRing: Boolean(scenario.challenge) || (section?.steps.some(isAnsweredOnRing) ?? false),
+    highlights,
+    needsRing: Boolean(scenario.challenge || section?.steps.some(isAnsweredOnRing)),
     lessonKey,
-    hidesValues: ignoresKey && show.includes('quorums'),
+    hidesValues: ignoresKey && showsQuorums,
     hidesUnset: ignoresKey,
-    usesQuorums: [section, ...scenario.sections].some(any => listShown(any).includes('quorums')),
-    narratesCommits: lessonKey !== '' && !leadsToPuzzle(scenario.sections, scenario.sections.indexOf(section)),
+    usesQuorums,
+    narratesCommits: inLesson && !leadsToPuzzle(scenario.sections, scenario.sections.indexOf(section)),
   }
 }
 

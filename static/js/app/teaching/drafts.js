@@ -98,10 +98,16 @@ export function openInEditor(text) {
  * @property {string} [run]  The finished run, as a scenario.
  */
 
-/** @returns {Recorder|null} */
+/**
+ * Returns the saved state of the recording, or null if there is none.
+ * @returns {Recorder|null}
+ */
 export const loadRecorder = () => loadJSON(RECORDER_KEY)
 
-/** @param {Recorder|null} recorder */
+/**
+ * Saves the state of the recording. Null ends the recording.
+ * @param {Recorder|null} recorder
+ */
 export const saveRecorder = recorder => saveItem(RECORDER_KEY, JSON.stringify(recorder))
 
 /**
@@ -110,9 +116,10 @@ export const saveRecorder = recorder => saveItem(RECORDER_KEY, JSON.stringify(re
  */
 export function findRecorder({ store: { view }, startClassRun }) {
   const recorder = loadRecorder()
-  return recorder && (recorder.session ? recorder.session === view.session : !view.scenario && !startClassRun)
-    ? recorder
-    : null
+  if (!recorder) return null
+  const isPlainRun = !view.scenario && !startClassRun
+  const ownsRun = recorder.session ? recorder.session === view.session : isPlainRun
+  return ownsRun ? recorder : null
 }
 
 /** Opens a new cluster in the playground, whose run becomes a new draft. */
@@ -163,6 +170,7 @@ export async function editScenarioCopy(app, name) {
 }
 
 /**
+ * Opens the fetched text in the editor, unless the user has navigated in the meantime. A failure shows a toast.
  * @param {App} app
  * @param {() => Promise<string>} fetchSource
  */

@@ -52,13 +52,23 @@ export function restoreTestAttempt(store) {
   const attempt = readAttempt()
   const answers = new Map()
   const wrongAnswers = new Map()
+
   for (const { key, id, choices } of identifyExercises(store.view)) {
+    // Replay the reader's choices in order, up to the one that closed the exercise.
     for (const choice of attempt[id] ?? []) {
-      if (answers.has(key)) break
-      if (choice === null) answers.set(key, null)
-      else if (choices[choice]?.correct) answers.set(key, { choice })
-      else if (choices[choice]) wrongAnswers.set(key, [...(wrongAnswers.get(key) ?? []), { choice }])
+      if (choice === null) {
+        answers.set(key, null) // The answer was revealed, or the task is finished.
+        break
+      }
+      if (!choices[choice]) continue // An imported progress file can hold any number.
+      if (choices[choice].correct) {
+        answers.set(key, { choice })
+        break
+      }
+      const earlier = wrongAnswers.get(key) ?? []
+      wrongAnswers.set(key, [...earlier, { choice }])
     }
   }
+
   store.set({ answers, wrongAnswers })
 }

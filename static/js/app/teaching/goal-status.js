@@ -30,6 +30,7 @@ import { findScriptBranch, isOnScriptBranch } from './script-branches.js'
  */
 
 /**
+ * Returns the status of a goal at the cursor. `attempt` covers the whole branch, so its later events are left out.
  * @param {Task} task
  * @param {Partial<Attempt>} attempt
  * @param {number} cursor
@@ -38,18 +39,23 @@ import { findScriptBranch, isOnScriptBranch } from './script-branches.js'
 function computeGoalStatus({ goal, conditions, allowed }, attempt, cursor) {
   const { start = 0, userActions = [], solvedAt = 0, deadEndAt = Infinity } = attempt
   const actions = userActions.filter(action => action.event <= cursor)
+
+  // Each condition starts out false, and the attempt lists the events at which it switched.
+  const parts = conditions.map((condition, i) => {
+    const switches = (attempt.conditions?.[i] ?? []).filter(seq => seq <= cursor)
+    return { ...condition, held: switches.length % 2 === 1, changedAt: switches.at(-1) ?? 0 }
+  })
+
+  const allowances = allowed.map(({ do: verb, maxUses = 0 }) => {
+    const used = actions.filter(action => action.do === verb).length
+    return { do: verb, used, limit: maxUses }
+  })
+
   return {
     goal,
     start,
-    parts: conditions.map((condition, i) => {
-      const changes = (attempt.conditions?.[i] ?? []).filter(seq => seq <= cursor)
-      return { ...condition, held: changes.length % 2 === 1, changedAt: changes.at(-1) ?? 0 }
-    }),
-    allowed: allowed.map(({ do: verb, maxUses: limit = 0 }) => ({
-      do: verb,
-      used: actions.filter(action => action.do === verb).length,
-      limit,
-    })),
+    parts,
+    allowed: allowances,
     actions,
     solvedAt: solvedAt <= cursor ? solvedAt : 0,
     isDeadEnd: deadEndAt <= cursor,
@@ -65,18 +71,24 @@ export const findTaskAt = (view, seq) =>
   view.branches?.info(findScriptBranch(view))?.script?.tasks?.find(({ event }) => event === seq)
 
 /**
+ * Returns the status and the score of the challenge at the cursor, or null if no challenge applies.
  * @param {Store} store
  * @returns {ChallengeStatus|null}
  */
 export function getChallengeStatus({ branch, challenge, view }) {
   if (!challenge || !branch) return null
   const { cursor } = view
-  const attempt = findTaskAt(view, branch.info.attempt?.start) ? undefined : branch.info.attempt
+
+  // In a lesson, the branch may be an attempt at one of its tasks instead.
+  const isTaskAttempt = findTaskAt(view, branch.info.attempt?.start)
+  const attempt = isTaskAttempt ? undefined : branch.info.attempt
   const status = computeGoalStatus(challenge, attempt ?? {}, cursor)
   const { actionCount = 0, stars = 0, disallowedAt = Infinity, disallowedReason = '' } = attempt ?? {}
+
   return {
     ...status,
     challenge,
+    // The server truncates a long list of actions, so its total is more exact at the end of the run.
     actionCount: cursor >= branch.journal.length ? actionCount : status.actions.length,
     stars,
     ruleViolation: disallowedAt <= cursor ? disallowedReason : '',
@@ -94,15 +106,22 @@ export function getTaskStatus({ branch, view }) {
   const { scenario, cursor, openTask } = view
   const showsTask = openTask || view.presenting || view.sessionScreen === 'follower'
   if (!scenario || !branch || !showsTask) return null
-  const attempt = isOnScriptBranch(view) ? undefined : branch.info.attempt // The script's attempt is at the challenge.
-  const start = attempt?.start ?? (isOnScriptBranch(view) ? cursor : -1)
+
+  // On the script's branch, a task is open only at its first event, and any attempt there is at the challenge.
+  const isOnScript = isOnScriptBranch(view)
+  const attempt = isOnScript ? undefined : branch.info.attempt
+  const start = isOnScript ? cursor : attempt?.start
+  if (start === undefined || cursor < start) return null
+
   const reached = findTaskAt(view, start)
-  if (!reached || cursor < start) return null
+  if (!reached) return null
   if (openTask && openTask !== `${reached.section}.${reached.step}`) return null
   const task = scenario.sections[reached.section - 1]?.steps[reached.step - 1]?.task
-  const untouched = { start, conditions: reached.met.map(met => (met ? [start] : [])) }
   if (!task) return null
-  return { ...computeGoalStatus(task, attempt ?? untouched, cursor), task }
+
+  // Until the user acts, a condition that already holds counts as having switched on at the start.
+  const emptyAttempt = { start, conditions: reached.met.map(isMet => (isMet ? [start] : [])) }
+  return { ...computeGoalStatus(task, attempt ?? emptyAttempt, cursor), task }
 }
 
 /**
@@ -127,16 +146,16 @@ export const computeStars = ({ stars }, actions) => 3 - stars.filter(threshold =
 export function getGoalRestriction(store, verb) {
   const task = getTaskStatus(store)
   const { allowed = [], start = 0, actions = [] } = task ?? getChallengeStatus(store) ?? {}
-  if (!start) return ''
+  if (!start) return '' // There is no goal, or its setup is still running.
   if (task?.solvedAt) return 'the goal is already reached'
   // Repeated "Deliver all" actions count as one action, so they do not use up the limit.
   if (verb === 'run' && actions.at(-1)?.do === verb) return ''
+
   const kind = task ? 'task' : 'challenge'
   const allowance = allowed.find(entry => entry.do === verb)
   if (!allowance) return `not allowed in this ${kind}`
-  return allowance.limit > 0 && allowance.used >= allowance.limit
-    ? `this ${kind} allows this action only ${formatTimes(allowance.limit)}`
-    : ''
+  const isUsedUp = allowance.limit > 0 && allowance.used >= allowance.limit
+  return isUsedUp ? `this ${kind} allows this action only ${formatTimes(allowance.limit)}` : ''
 }
 
 /** @param {number} n */

@@ -19,6 +19,9 @@ import { listBranchSections } from './script-branches.js'
  * @property {() => boolean} advance  Plays to the next question, task or end of a section. Returns false at the end.
  */
 
+/** The ID of the branch of a scenario's first run. */
+const FIRST_RUN = 1
+
 /**
  * Returns the script's position at the start of a task. A task's step counts as played only after its solution.
  * @param {ReachedTask} task
@@ -28,20 +31,55 @@ const findTaskStart = task => ({ ...task, step: task.step - 1 })
 /**
  * Lists the positions at which the player can pause, with the length of the journal at each. The first is the start.
  * @param {PlayedRun} recording
- * @param {number} events  The length of the journal before the first section.
+ * @param {number} startLength  The length of the journal before the first section.
  */
-function listPauses({ scenario, steps: played = [], questions = [], tasks = [] }, events) {
-  const pauses = [{ section: 0, step: 0, events }]
-  for (const [i, { title, steps }] of (scenario ? listBranchSections(scenario, 1) : []).entries()) {
+function listPauses({ scenario, steps: playedSteps = [], questions = [], tasks = [] }, startLength) {
+  const sections = scenario ? listBranchSections(scenario, FIRST_RUN) : []
+  const exercises = [...questions, ...tasks.map(findTaskStart)].sort((a, b) => a.step - b.step)
+
+  let length = startLength
+  const pauses = [{ section: 0, step: 0, events: length }]
+  for (const [i, { title, steps }] of sections.entries()) {
     const section = i + 1
-    const stops = [...questions, ...tasks.map(findTaskStart)].filter(stop => stop.section === section)
-    for (const { step, event } of stops.sort((a, b) => a.step - b.step)) {
-      if (step < steps.length) pauses.push({ section, step, events: event })
-    }
-    events = played.findLast(step => step.section === section)?.events ?? events + (title ? 1 : 0)
-    if (title || steps.length > 0) pauses.push({ section, step: steps.length, events })
+
+    // An exercise at the end of a section shares the pause there.
+    const innerExercises = exercises.filter(exercise => exercise.section === section && exercise.step < steps.length)
+    for (const { step, event } of innerExercises) pauses.push({ section, step, events: event })
+
+    // A section without steps adds only the event for its title.
+    const lastStep = playedSteps.findLast(step => step.section === section)
+    const titleEvents = title ? 1 : 0
+    length = lastStep?.events ?? length + titleEvents
+    if (title || steps.length > 0) pauses.push({ section, step: steps.length, events: length })
   }
   return pauses
+}
+
+/**
+ * Returns the parts of a branch's description that depend on how far its script has played.
+ * @param {PlayedRun} recording
+ * @param {Position & {events: number}} pause  The script's position, and the length of the journal there.
+ * @param {boolean} done  Whether the script ends at this pause.
+ */
+function describeBranchAt(recording, pause, done) {
+  /** @param {Position} position */
+  const isPlayed = ({ section, step }) => (section === pause.section ? step <= pause.step : section < pause.section)
+  const results = recording.results.filter(isPlayed)
+  const questions = recording.questions?.filter(isPlayed)
+
+  // A task that has begun has no outcome until its solution has played.
+  const begunTasks = recording.tasks?.filter(task => isPlayed(findTaskStart(task)))
+  const tasks = begunTasks?.map(({ end, solved, ...task }) => (isPlayed(task) ? { ...task, end, solved } : task))
+
+  /** @param {{event: number}} problem */
+  const hasHappened = ({ event }) => event <= pause.events
+  return {
+    length: pause.events,
+    violations: recording.violations.filter(hasHappened),
+    warnings: recording.warnings?.filter(hasHappened),
+    script: { ...pause, done, results, questions, tasks },
+    attempt: done && recording.attempt ? recording.attempt : undefined,
+  }
 }
 
 /**
@@ -52,34 +90,25 @@ function listPauses({ scenario, steps: played = [], questions = [], tasks = [] }
  */
 export function buildLessonPreview(recording, { name, lessonNumber, local }) {
   const scenario = recording.scenario && { ...recording.scenario, name, lessonNumber, custom: local }
-  const complete = branchesFromRecording(recording).get(1)
-  if (!scenario || !complete || recording.errors.length > 0) return null
-  const { start } = complete.landmarks
-  const pauses = listPauses(recording, start)
+  const completeRun = branchesFromRecording(recording).get(FIRST_RUN)
+  if (!scenario || !completeRun || recording.errors.length > 0) return null
+  const { start } = completeRun.landmarks
+  const remainingPauses = listPauses(recording, start)
+
+  // The preview's branch starts out empty. `advance` changes it and `position` in place, because the caller holds both.
   const branches = branchesFromRecording({ ...recording, events: [], otherRuns: [] })
   const position = { section: 0, step: 0 }
   const advance = () => {
-    const pause = pauses.shift()
+    const pause = remainingPauses.shift()
     if (!pause) return false
-    const { section, step, events } = pause
-    Object.assign(position, { section, step })
-    const done = pauses.length === 0
-    const isPlayed = (/** @type {Position} */ at) => at.section < section || (at.section === section && at.step <= step)
-    const hasHappened = (/** @type {{event: number}} */ { event }) => event <= events
-    const [results, questions] = [recording.results.filter(isPlayed), recording.questions?.filter(isPlayed)]
-    const tasks = recording.tasks
-      ?.filter(task => isPlayed(findTaskStart(task)))
-      .map(({ end, solved, ...task }) => (isPlayed(task) ? { ...task, end, solved } : task))
-    branches.update({
-      ...complete.info,
-      length: events,
-      violations: recording.violations.filter(hasHappened),
-      warnings: recording.warnings?.filter(hasHappened),
-      script: { ...pause, done, results, questions, tasks },
-      attempt: (done && recording.attempt) || undefined,
-    })
-    return branches.append(1, 0, recording.events.slice(0, events))
+    position.section = pause.section
+    position.step = pause.step
+
+    const isLast = remainingPauses.length === 0
+    branches.update({ ...completeRun.info, ...describeBranchAt(recording, pause, isLast) })
+    return branches.append(FIRST_RUN, 0, recording.events.slice(0, pause.events))
   }
-  advance()
+
+  advance() // The first pause is the start of the run.
   return { view: { branches, config: recording.config, scenario, cursor: start }, position, advance }
 }

@@ -48,13 +48,10 @@ function hasOnlyScriptedActions({ view, branch }) {
 function reloadIfChanged(app, before) {
   const { store } = app
   const current = currentLocalScenario(store)
-  if (
-    !current ||
-    current.errors.length > 0 ||
-    before.find(scenario => scenario.name === current.name)?.contentHash === current.contentHash
-  ) {
-    return
-  }
+  if (!current || current.errors.length > 0) return
+  const previous = before.find(scenario => scenario.name === current.name)
+  if (previous?.contentHash === current.contentHash) return
+
   if (store.view.page === 'link') void app.openLink({ scenario: current.name })
   else if (hasOnlyScriptedActions(store)) void restartScenario(app, current)
   else app.showToast(`${current.file} was saved. This run is unchanged; reopen the scenario to see the new version.`)
@@ -71,9 +68,12 @@ async function restartScenario(app, { name, file }) {
     await app.openLink({ scenario: name }) // The history entry restores the player's step.
     return app.showToast(`Reloaded ${file}.`)
   }
+
   const { session, cursor } = view
   const { section = 0, step = 0 } = branch?.info.script ?? {}
-  if (!(await app.startSession({ scenario: name, section, step }, true))) return
+  const isStarted = await app.startSession({ scenario: name, section, step }, true)
+  if (!isStarted) return
+
   app.showToast(`Reloaded ${file}.`)
   if (!atEnd) restoreCursor(app, session, cursor)
 }
@@ -101,7 +101,11 @@ function restoreCursor(app, previousSession, cursor) {
  * @returns {LocalScenario|undefined}
  */
 export function currentLocalScenario({ view }) {
-  const route = view.page === 'link' ? parseRoute(location.hash) : null
-  const name = route?.page === 'scenario' ? route.name : view.page === 'session' ? view.scenario?.name : ''
+  let name = view.page === 'session' ? view.scenario?.name : ''
+  if (view.page === 'link') {
+    // The scenario has not opened, so only the address names it.
+    const route = parseRoute(location.hash)
+    if (route.page === 'scenario') name = route.name
+  }
   return view.localScenarios?.scenarios.find(scenario => scenario.name === name)
 }

@@ -139,13 +139,17 @@ export function submitAnswer(store, open, answer) {
   const { scenario, answers, wrongAnswers } = store.view
   const { key } = open
   const isNew = answer && !isRuledOut(store.view, key, answer)
-  const right = Boolean(isNew && checkAnswer(open, answer).right)
-  if (isNew && scenario && isInCatalog(store.view)) recordAnswer(scenario.name, open.number, right)
+  const isCorrect = Boolean(isNew && checkAnswer(open, answer).right)
+
+  if (isNew && scenario && isInCatalog(store.view)) recordAnswer(scenario.name, open.number, isCorrect)
   saveTestAnswer(store.view, key, isNew ? answer : null)
-  if (isNew && !right) {
-    store.set({ wrongAnswers: new Map([...wrongAnswers, [key, [...(wrongAnswers.get(key) ?? []), answer]]]) })
+
+  // The maps are copied, because the store detects a change by identity.
+  if (isNew && !isCorrect) {
+    const earlier = wrongAnswers.get(key) ?? []
+    store.set({ wrongAnswers: new Map(wrongAnswers).set(key, [...earlier, answer]) })
   } else {
-    store.set({ answers: new Map([...answers, [key, right ? answer : null]]), pickedAnswer: null })
+    store.set({ answers: new Map(answers).set(key, isCorrect ? answer : null), pickedAnswer: null })
   }
 }
 
@@ -173,25 +177,31 @@ export function selectionFromAnswer(answer) {
 }
 
 /**
+ * Returns whether an answer is correct, with the explanation that the question gives for that answer.
  * @param {Pick<OpenQuestion, 'question'|'message'>} open
  * @param {Answer} answer
  * @param {number} [to]  The recipient of the chosen message.
  * @returns {Verdict}
  */
 export function checkAnswer({ question, message }, answer, to = 0) {
-  const { choices = [], node = 0, incorrect = {}, incorrectDefault = '', explanation: why = '' } = question
+  const { choices = [], node = 0, incorrect = {}, incorrectDefault = '', explanation = '' } = question
   if ('choice' in answer) {
-    const { correct, text, explanation } = choices[answer.choice]
-    return { right: correct, text, explanation }
+    const choice = choices[answer.choice]
+    return { right: choice.correct, text: choice.text, explanation: choice.explanation }
   }
-  const [right, nodeId, text] =
-    'node' in answer
-      ? [answer.node === node, answer.node, nodeName(answer.node)]
-      : [answer.message === message, to, `the message to ${nodeName(to)}`]
-  return { right, text, explanation: right ? why : (incorrect[nodeId] ?? incorrectDefault) }
+
+  const picksNode = 'node' in answer
+  const right = picksNode ? answer.node === node : answer.message === message
+  const text = picksNode ? nodeName(answer.node) : `the message to ${nodeName(to)}`
+  if (right) return { right, text, explanation }
+
+  // The explanations of wrong answers are keyed by node, which for a message is its recipient.
+  const nodeId = picksNode ? answer.node : to
+  return { right, text, explanation: incorrect[nodeId] ?? incorrectDefault }
 }
 
 /**
+ * Returns the choice, node or message that answers a question correctly.
  * @param {Pick<OpenQuestion, 'question'|'message'>} open
  * @returns {Answer}
  */

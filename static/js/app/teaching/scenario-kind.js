@@ -59,16 +59,13 @@ export function countSetupSections({ sections: [first, second] }) {
  */
 export function findStagePuzzle({ sections }, { section, question }) {
   const begun = sections.slice(0, section)
-  const inRun = begun.slice(
-    Math.max(
-      0,
-      begun.findLastIndex(({ startOver }) => startOver),
-    ),
-  )
-  const isIdle = inRun.every(
-    ({ steps, startOver }) => !startOver?.steps.length && steps.every(step => step.question || step.expect),
-  )
-  return isIdle ? (question?.puzzle ?? '') : ''
+  const lastRestart = begun.findLastIndex(({ startOver }) => startOver)
+  const inRun = begun.slice(Math.max(0, lastRestart))
+
+  const hasSetup = inRun.some(({ startOver }) => startOver?.steps.length)
+  const hasAction = inRun.some(({ steps }) => steps.some(step => !step.question && !step.expect))
+  if (hasSetup || hasAction) return ''
+  return question?.puzzle ?? ''
 }
 
 /**

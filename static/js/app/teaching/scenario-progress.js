@@ -3,6 +3,7 @@
 import { findScriptBranch, findSectionBranch, listBranchSections } from './script-branches.js'
 
 /** @import { ExpectResult, Scenario, ScenarioSection, ScriptProgress } from '../../net/wire.js' */
+/** @import { Branch } from '../session/branches.js' */
 /** @import { Store } from '../store.js' */
 
 /** @typedef {{text: string, state: 'pending'|'passed'|'failed', seq: number, failureReason: string}} Expectation */
@@ -25,50 +26,75 @@ import { findScriptBranch, findSectionBranch, listBranchSections } from './scrip
  */
 export function getGoalAtCursor({ branch, view: { scenario, cursor } }) {
   const { goal = '', followsLesson } = scenario?.challenge ?? {}
-  return followsLesson && !(branch?.info.script?.done && cursor >= (branch.info.attempt?.start ?? Infinity)) ? '' : goal
+  const isLessonOver = branch?.info.script?.done && cursor >= (branch.info.attempt?.start ?? Infinity)
+  return followsLesson && !isLessonOver ? '' : goal
 }
 
 /**
+ * Returns the status of each of the scenario's sections at the cursor, including those of its other runs.
  * @param {Pick<Store, 'branch'|'view'>} store
  * @returns {SectionStatus[]}
  */
-export function getSectionStatuses(store) {
-  const { branch, view } = store
-  if (!view.scenario || !branch) return []
-  const script = branch.info.script
-  const titled = branch.landmarks.sections
-  // Only a titled section has an event of its own. The top-level steps begin with the run,
-  // whether or not they are setup.
-  const hasBegun = Boolean(script?.section || titled.length)
-  const { scenario } = view
+export function getSectionStatuses({ branch, view }) {
+  const { scenario, cursor } = view
+  if (!scenario || !branch) return []
+  const { script } = branch.info
   const run = findScriptBranch({ branches: view.branches, branch: branch.info.id })
-  const own = listBranchSections(scenario, run)
-  const marks = hasBegun && own[0]?.title === '' ? [{ seq: 1 }, ...titled] : titled
+  const runSections = listBranchSections(scenario, run)
+  const starts = listSectionStarts(branch, runSections)
+
   return scenario.sections.map((section, index) => {
     const number = index + 1
-    const i = own.indexOf(section)
-    if (i < 0) {
+    const { title } = section
+    const indexInRun = runSections.indexOf(section)
+    if (indexInRun < 0) {
       const state = findSectionBranch(scenario, number) < run ? 'done' : 'upcoming'
-      return { number, title: section.title, section, isInRun: false, first: 0, last: 0, expectations: [], state }
+      return { number, title, section, isInRun: false, first: 0, last: 0, expectations: [], state }
     }
-    const first = marks[i]?.seq ?? 0
-    const last = marks[i + 1] ? marks[i + 1].seq - 1 : first ? branch.journal.length : 0
-    const started = first > 0 && first <= view.cursor
-    const played = marks.length > i + 1 || hasPlayedSection(script, section, number)
-    const expectations = getExpectationStatuses(section, number, script?.results ?? [], view.cursor)
-    const failed = expectations.some(result => result.state === 'failed')
-    const finished = started && played && view.cursor >= last
-    return {
-      number,
-      isInRun: true,
-      title: section.title,
-      section,
-      first,
-      last,
-      expectations,
-      state: failed ? 'failed' : finished ? 'done' : started ? 'current' : 'upcoming',
-    }
+
+    // Both ends are 0 until the script reaches the section.
+    const first = starts[indexInRun]?.seq ?? 0
+    const nextStart = starts[indexInRun + 1]
+    let last = 0
+    if (nextStart) last = nextStart.seq - 1
+    else if (first) last = branch.journal.length
+
+    const isPlayed = Boolean(nextStart) || hasPlayedSection(script, section, number)
+    const expectations = getExpectationStatuses(section, number, script?.results ?? [], cursor)
+    const state = getSectionState({ first, last, expectations }, isPlayed, cursor)
+    return { number, isInRun: true, title, section, first, last, expectations, state }
   })
+}
+
+/**
+ * Returns the first event of each of a run's sections that the script has reached.
+ * @param {Branch} branch
+ * @param {ScenarioSection[]} sections  The sections of the branch's run.
+ * @returns {{seq: number}[]}
+ */
+function listSectionStarts({ info, landmarks }, sections) {
+  // Only a titled section has an event of its own. The top-level steps begin with the run,
+  // whether or not they are setup.
+  const titled = landmarks.sections
+  const hasBegun = Boolean(info.script?.section || titled.length)
+  const hasTopLevelSteps = sections[0]?.title === ''
+  return hasBegun && hasTopLevelSteps ? [{ seq: 1 }, ...titled] : titled
+}
+
+/**
+ * Returns the state at the cursor of a section in the run on screen.
+ * @param {Pick<SectionStatus, 'first'|'last'|'expectations'>} section
+ * @param {boolean} isPlayed  Whether the script has played all of the section's steps.
+ * @param {number} cursor
+ * @returns {SectionStatus['state']}
+ */
+function getSectionState({ first, last, expectations }, isPlayed, cursor) {
+  const hasFailed = expectations.some(({ state }) => state === 'failed')
+  if (hasFailed) return 'failed'
+
+  const hasStarted = first > 0 && first <= cursor
+  if (!hasStarted) return 'upcoming'
+  return isPlayed && cursor >= last ? 'done' : 'current'
 }
 
 /**
@@ -83,30 +109,28 @@ function hasPlayedSection(script, section, number) {
 }
 
 /**
+ * Returns the results of a section's expectations up to the cursor. A step that has none yet is pending.
  * @param {ScenarioSection} section
- * @param {number} number
+ * @param {number} number  The section's position in the scenario, starting at 1.
  * @param {ExpectResult[]} results
  * @param {number} cursor
  * @returns {Expectation[]}
  */
 function getExpectationStatuses(section, number, results, cursor) {
-  return section.steps.flatMap(
-    /** @returns {Expectation[]} */ (step, i) => {
-      const found = results.filter(
-        result => result.section === number && result.step === i + 1 && result.event <= cursor,
-      )
-      if (found.length === 0 && step.expect) return [{ text: step.text, state: 'pending', seq: 0, failureReason: '' }]
-      return found.map(
-        result =>
-          /** @type {Expectation} */ ({
-            text: result.text,
-            state: result.passed ? 'passed' : 'failed',
-            seq: result.event,
-            failureReason: result.actual ?? '',
-          }),
-      )
-    },
-  )
+  const sectionResults = results.filter(result => result.section === number && result.event <= cursor)
+
+  /** @type {Expectation[]} */
+  const expectations = []
+  for (const [i, step] of section.steps.entries()) {
+    const stepResults = sectionResults.filter(result => result.step === i + 1)
+    if (step.expect && stepResults.length === 0) {
+      expectations.push({ text: step.text, state: 'pending', seq: 0, failureReason: '' })
+    }
+    for (const { text, passed, event, actual } of stepResults) {
+      expectations.push({ text, state: passed ? 'passed' : 'failed', seq: event, failureReason: actual ?? '' })
+    }
+  }
+  return expectations
 }
 
 /**

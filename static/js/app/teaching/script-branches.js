@@ -92,11 +92,17 @@ export async function showRun(app, id) {
   const { store } = app
   const { session, branches } = store.view
   app.playback.pause()
-  if (branches?.info(id)?.script?.section === 0) {
-    const editor = /** @type {App} */ (app) // Only a session has an unplayed run.
-    if (!(await editor.request({ do: 'script', branch: id, to: 'step' })) || store.view.session !== session) return
+
+  const isUnplayed = branches?.info(id)?.script?.section === 0
+  if (isUnplayed) {
+    const sessionApp = /** @type {App} */ (app) // Only a session has an unplayed run.
+    const done = await sessionApp.request({ do: 'script', branch: id, to: 'step' })
+    if (!done || store.view.session !== session) return
   }
+
   store.set({ comparedBranch: 0, selection: null })
   app.switchBranch(id)
-  app.seek(id > 1 ? (store.branch?.landmarks.sections[0]?.seq ?? 0) : 0)
+  // The first run opens at its very start, and a later one after its setup.
+  const firstSectionStart = store.branch?.landmarks.sections[0]?.seq ?? 0
+  app.seek(id > 1 ? firstSectionStart : 0)
 }
