@@ -10,6 +10,8 @@ import { newestLeader } from '../model/quorum/membership.js'
 import { nodeName } from '../model/text/names.js'
 import { CLIENT, clientIds } from '../model/journal/types.js'
 
+/** @typedef {[value: string|number, label: string]} SelectOption */
+
 const EXAMPLE_COMMANDS = ['set x 1', 'add x 1', 'get x', 'delete x']
 const HOLD_LABELS = { '': 'Nothing', request: 'The request', response: 'The response', both: 'Both' }
 
@@ -53,75 +55,75 @@ class CommandDialog extends Dialog {
   }
 
   renderBody() {
-    const clients = clientIds(this.state.config.clients?.count ?? 1)
-    const { state } = this.app.store
-    const nodes = state?.nodes.slice(1).map(node => node.id) ?? []
-    const leader = state && newestLeader(state)?.id
-    const task = this.#task
-    const examples = task?.requests?.map(({ command = '' }) => command) ?? EXAMPLE_COMMANDS
-    const asksForNode = !task || !this.args.node
-    return [
-      labeledField(
-        'Command',
-        h('input', {
-          type: 'text',
-          autofocus: !task, // A phone's keyboard would cover the suggestions.
-          autocomplete: 'off',
-          spellcheck: 'false',
-          '.value': this.command,
-          oninput: this.bindField('command'),
-        }),
-      ),
-      h(
-        'div',
-        { class: 'row command-examples', role: 'group', 'aria-label': 'Examples' },
-        examples.map((example, i) =>
-          h(
-            'button',
-            {
-              class: 'btn',
-              autofocus: Boolean(task) && i === 0,
-              onclick: () => {
-                this.command = example
-                this.refresh()
-                if (task) return /** @type {HTMLElement|null} */ (this.querySelector('.btn.primary'))?.focus()
-                const input = this.querySelector('input')
-                input?.focus()
-                input?.select()
-              },
-            },
-            h('samp', null, example),
-          ),
-        ),
-      ),
-      asksForNode &&
-        h(
-          'div',
-          { class: 'grid' },
-          !task &&
-            clients.length > 1 &&
-            this.#renderSelect(
-              'client',
-              'From',
-              this.client,
-              clients.map(id => [id, nodeName(id)]),
-            ),
-          this.#renderSelect(
-            'node',
-            'To',
-            this.#target,
-            nodes.map(id => [id, id === leader ? `${nodeName(id)} (leader)` : nodeName(id)]),
-          ),
-          !task && this.#renderSelect('hold', 'Wait for me to deliver', this.hold, Object.entries(HOLD_LABELS)),
-        ),
-    ]
+    const commandInput = h('input', {
+      type: 'text',
+      autofocus: !this.#task, // A phone's keyboard would cover the suggestions.
+      autocomplete: 'off',
+      spellcheck: 'false',
+      '.value': this.command,
+      oninput: this.bindField('command'),
+    })
+    const asksForNode = !this.#task || !this.args.node
+    return [labeledField('Command', commandInput), this.#renderExamples(), asksForNode && this.#renderDeliveryFields()]
+  }
+
+  /** Renders the buttons that fill in a command. A task can replace the examples with its own commands. */
+  #renderExamples() {
+    const examples = this.#task?.requests?.map(({ command = '' }) => command) ?? EXAMPLE_COMMANDS
+    const buttons = examples.map((example, i) => {
+      const autofocus = Boolean(this.#task) && i === 0
+      const onclick = () => this.#chooseExample(example)
+      return h('button', { class: 'btn', autofocus, onclick }, h('samp', null, example))
+    })
+    return h('div', { class: 'row command-examples', role: 'group', 'aria-label': 'Examples' }, buttons)
   }
 
   /**
+   * Fills in a command. In a task, the focus moves on to Send. Otherwise the text is selected for editing.
+   * @param {string} example
+   */
+  #chooseExample(example) {
+    this.command = example
+    this.refresh()
+
+    if (this.#task) {
+      const sendButton = /** @type {HTMLElement|null} */ (this.querySelector('.btn.primary'))
+      sendButton?.focus()
+    } else {
+      const input = this.querySelector('input')
+      input?.focus()
+      input?.select()
+    }
+  }
+
+  /** Renders the choices of the client, the target node and what to hold. A task leaves only the node to the user. */
+  #renderDeliveryFields() {
+    const clients = clientIds(this.state.config.clients?.count ?? 1)
+    /** @type {SelectOption[]} */
+    const clientOptions = clients.map(id => [id, nodeName(id)])
+    const asksForClient = !this.#task && clients.length > 1
+
+    const { state } = this.app.store
+    const nodes = state?.nodes.slice(1) ?? []
+    const leaderId = state && newestLeader(state)?.id
+    /** @type {SelectOption[]} */
+    const nodeOptions = nodes.map(({ id }) => [id, id === leaderId ? `${nodeName(id)} (leader)` : nodeName(id)])
+
+    return h(
+      'div',
+      { class: 'grid' },
+      asksForClient && this.#renderSelect('client', 'From', this.client, clientOptions),
+      this.#renderSelect('node', 'To', this.#target, nodeOptions),
+      !this.#task && this.#renderSelect('hold', 'Wait for me to deliver', this.hold, Object.entries(HOLD_LABELS)),
+    )
+  }
+
+  /**
+   * Renders a drop-down list that stores the user's choice in `field`.
    * @param {'client'|'node'|'hold'} field
    * @param {string} label
    * @param {string|number} selected
-   * @param {[value: string|number, label: string][]} options
+   * @param {SelectOption[]} options
    */
   #renderSelect(field, label, selected, options) {
     return labeledField(
@@ -134,11 +136,15 @@ class CommandDialog extends Dialog {
     )
   }
 
+  /** Sends the command, and resolves to whether the server accepted the action. */
   submit() {
     const command = this.command.trim()
+
+    // For one of its own commands, a task decides what is held, and names the client unless the dialog's opener did.
     const suggested = this.#task?.requests?.find(request => request.command === command)
     const hold = suggested?.hold ?? this.hold
     const client = Number(this.args.client ?? suggested?.client ?? this.client)
+
     const action = {
       do: 'request',
       node: this.#target,

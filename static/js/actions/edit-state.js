@@ -6,6 +6,8 @@ import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { nodeName } from '../model/text/names.js'
 
+const QUEUE_LABELS = { '': 'no', inbox: 'inbox', outbox: 'outbox', both: 'both' }
+
 class EditStateDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')
 
@@ -31,9 +33,23 @@ class EditStateDialog extends Dialog {
     const { state } = this.app.store
     const node = state?.nodes[this.args.node]
     if (!state || !node) return []
+
     const { firstIndex, lastIndex } = node.log
     const indexRange = lastIndex < firstIndex ? 'none' : `${firstIndex} to ${lastIndex}`
-    const ids = state.nodes.slice(1).map(peer => peer.id)
+
+    const voteSelect = h(
+      'select',
+      { '.value': this.vote, onchange: this.bindField('vote') },
+      h('option', { value: '' }, 'unchanged'),
+      h('option', { value: '0' }, 'none'),
+      state.nodes.slice(1).map(({ id }) => h('option', { value: String(id) }, nodeName(id))),
+    )
+    const queueSelect = h(
+      'select',
+      { '.value': this.clear, onchange: this.bindField('clear') },
+      Object.entries(QUEUE_LABELS).map(([value, label]) => h('option', { value }, label)),
+    )
+
     return [
       h(
         'p',
@@ -43,50 +59,29 @@ class EditStateDialog extends Dialog {
       h(
         'div',
         { class: 'grid' },
-        labeledField(
-          `currentTerm (now ${node.term})`,
-          h('input', {
-            type: 'text',
-            inputmode: 'numeric',
-            pattern: '[0-9]*',
-            '.value': this.term,
-            oninput: this.bindField('term'),
-          }),
-        ),
-        labeledField(
-          `votedFor (now ${nodeName(node.votedFor)})`,
-          h(
-            'select',
-            { '.value': this.vote, onchange: this.bindField('vote') },
-            h('option', { value: '' }, 'unchanged'),
-            h('option', { value: '0' }, 'none'),
-            ids.map(id => h('option', { value: String(id) }, nodeName(id))),
-          ),
-        ),
-        labeledField(
-          `Truncate the log from index (entries: ${indexRange})`,
-          h('input', {
-            type: 'text',
-            inputmode: 'numeric',
-            pattern: '[0-9]*',
-            '.value': this.truncate,
-            oninput: this.bindField('truncate'),
-          }),
-        ),
-        labeledField(
-          'Clear message queues',
-          h(
-            'select',
-            { '.value': this.clear, onchange: this.bindField('clear') },
-            Object.entries({ '': 'no', inbox: 'inbox', outbox: 'outbox', both: 'both' }).map(([value, label]) =>
-              h('option', { value }, label),
-            ),
-          ),
-        ),
+        labeledField(`currentTerm (now ${node.term})`, this.#renderNumberInput('term')),
+        labeledField(`votedFor (now ${nodeName(node.votedFor)})`, voteSelect),
+        labeledField(`Truncate the log from index (entries: ${indexRange})`, this.#renderNumberInput('truncate')),
+        labeledField('Clear message queues', queueSelect),
       ),
     ]
   }
 
+  /**
+   * Renders the input for a whole number, which `field` stores as text. An empty input changes nothing.
+   * @param {'term'|'truncate'} field
+   */
+  #renderNumberInput(field) {
+    return h('input', {
+      type: 'text',
+      inputmode: 'numeric',
+      pattern: '[0-9]*',
+      '.value': this[field],
+      oninput: this.bindField(field),
+    })
+  }
+
+  /** Sends the fields that the user filled in, and resolves to whether the server accepted them. */
   submit() {
     const edit = {
       ...(this.term ? { term: Number(this.term) } : {}),

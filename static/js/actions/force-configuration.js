@@ -34,29 +34,24 @@ class ForceConfigurationDialog extends Dialog {
   }
 
   renderBody() {
+    const choices = this.#nodes.map(({ id, up }) => {
+      const isSurvivor = Boolean(this.survivors & (1 << id))
+      const checkbox = h('input', {
+        type: 'checkbox',
+        autofocus: id === 1,
+        '.checked': isSurvivor,
+        onchange: () => this.#toggle(id),
+      })
+      return h('label', null, checkbox, up ? nodeName(id) : `${nodeName(id)} (down)`)
+    })
+
     return [
       h(
         'p',
         { class: 'small muted' },
         'The selected nodes become the only voters, without the agreement of a majority. This is a last resort outside the protocol. Committed entries that they lack are lost, and the other nodes can still elect their own leader.',
       ),
-      h(
-        'div',
-        { class: 'node-choices' },
-        this.#nodes.map(({ id, up }) =>
-          h(
-            'label',
-            null,
-            h('input', {
-              type: 'checkbox',
-              autofocus: id === 1,
-              '.checked': Boolean(this.survivors & (1 << id)),
-              onchange: () => this.#toggle(id),
-            }),
-            up ? nodeName(id) : `${nodeName(id)} (down)`,
-          ),
-        ),
-      ),
+      h('div', { class: 'node-choices' }, choices),
     ]
   }
 

@@ -5,6 +5,7 @@ import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { getVoterSets, newestLeader } from '../model/quorum/membership.js'
 import { nodeName, nodeIdsInSet } from '../model/text/names.js'
+import { getMaxNodes } from '../app/commands/command-availability.js'
 
 class MembersDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')
@@ -46,40 +47,38 @@ class MembersDialog extends Dialog {
   }
 
   renderBody() {
-    const count = this.app.store.state?.nodes.length ?? 1
-    const maxNodes = Math.min(15, this.state.limits.nodes || 15)
-    const ids = Array.from({ length: Math.min(count, maxNodes) }, (_, i) => i + 1)
-    const joint = this.app.store.config.rules?.jointConsensus !== false
-    return [
-      h(
-        'p',
-        { class: 'small muted' },
-        joint
-          ? 'You can add and remove several nodes at once. Until the change commits, decisions need a majority of both the old and the new configuration (§6).'
-          : 'Joint consensus is off, so you can add or remove only one node at a time (dissertation §4.1).',
-      ),
-      h(
-        'div',
-        { class: 'node-choices' },
-        ids.map(id =>
-          h(
-            'label',
-            null,
-            h('input', {
-              type: 'checkbox',
-              autofocus: id === 1,
-              '.checked': this.selected.includes(id),
-              onchange: () => this.#toggle(id),
-            }),
-            id === count
-              ? `${nodeName(id)} (new)`
-              : (this.#leader?.learners ?? 0) & (1 << id)
-                ? `${nodeName(id)} (learner)`
-                : nodeName(id),
-          ),
-        ),
-      ),
-    ]
+    const usesJointConsensus = this.app.store.config.rules?.jointConsensus !== false
+    const help = usesJointConsensus
+      ? 'You can add and remove several nodes at once. Until the change commits, decisions need a majority of both the old and the new configuration (§6).'
+      : 'Joint consensus is off, so you can add or remove only one node at a time (dissertation §4.1).'
+
+    // Node IDs start at 1 and index `nodes`, so its length is the ID that a new node would get.
+    const newId = this.app.store.state?.nodes.length ?? 1
+    const lastId = Math.min(newId, getMaxNodes(this.state.limits))
+    const ids = Array.from({ length: lastId }, (_, i) => i + 1)
+    const choices = ids.map(id => this.#renderChoice(id, id === newId))
+
+    return [h('p', { class: 'small muted' }, help), h('div', { class: 'node-choices' }, choices)]
+  }
+
+  /**
+   * Renders the checkbox that includes a node in the new configuration.
+   * @param {number} id
+   * @param {boolean} isNew  Whether the node does not exist yet.
+   */
+  #renderChoice(id, isNew) {
+    const learnerIds = nodeIdsInSet(this.#leader?.learners ?? 0)
+    let label = nodeName(id)
+    if (isNew) label += ' (new)'
+    else if (learnerIds.includes(id)) label += ' (learner)'
+
+    const checkbox = h('input', {
+      type: 'checkbox',
+      autofocus: id === 1,
+      '.checked': this.selected.includes(id),
+      onchange: () => this.#toggle(id),
+    })
+    return h('label', null, checkbox, label)
   }
 
   /** @param {number} id */

@@ -109,80 +109,80 @@ class NetworkDialog extends Dialog {
     const { state } = this.app.store
     const faults = state && describeNetwork(state)
     const isTask = Boolean(getTaskStatus(this.app.store))
+    const groupRows = GROUP_NAMES.map((name, i) => this.#renderGroup(name, i + 1))
+
+    return [
+      faults && !isTask && this.#renderHealing(faults),
+      h('p', { class: 'small muted', key: 'help' }, 'Nodes can reach only the nodes in their own group.'),
+      h('div', { class: 'partition-groups', key: 'groups' }, groupRows),
+      isTask ? this.#renderTaskNote() : this.#renderOptions(),
+    ]
+  }
+
+  /** Says what happens to blocked messages, because a task makes that choice for the user. */
+  #renderTaskNote() {
+    const outcome = this.drop ? 'lost' : 'held until the network heals'
+    return h('p', { class: 'small muted' }, `Messages between groups are ${outcome}.`)
+  }
+
+  /** Renders the choice for blocked messages, and the button that switches to the dialog for single links. */
+  #renderOptions() {
     const openLinks = () => {
       this.close()
       void openDialog('rp-links-dialog')
     }
     return [
-      faults && !isTask && this.#renderHealing(faults),
-      h('p', { class: 'small muted', key: 'help' }, 'Nodes can reach only the nodes in their own group.'),
-      h(
-        'div',
-        { class: 'partition-groups', key: 'groups' },
-        GROUP_NAMES.map((name, i) => this.#renderGroup(name, i + 1)),
-      ),
-      isTask
-        ? h(
-            'p',
-            { class: 'small muted' },
-            `Messages between groups are ${this.drop ? 'lost' : 'held until the network heals'}.`,
-          )
-        : [
-            renderDropChoice(this),
-            h('button', { class: 'link small', onclick: openLinks }, 'Cut or slow down individual links…'),
-          ],
+      renderDropChoice(this),
+      h('button', { class: 'link small', onclick: openLinks }, 'Cut or slow down individual links…'),
     ]
-  }
-
-  /** @param {string} faults */
-  #renderHealing(faults) {
-    /** @param {Action} action */
-    const heal = action => async () => {
-      if (await this.app.act(action)) this.close()
-    }
-    return h(
-      'div',
-      { class: 'network-faults', key: 'faults' },
-      h('p', null, toSentence(faults)),
-      h(
-        'div',
-        { class: 'row' },
-        h('button', { class: 'btn primary', autofocus: true, onclick: heal({ do: 'heal', keep: true }) }, 'Heal'),
-        h('button', { class: 'btn', onclick: heal({ do: 'heal' }) }, 'Heal and drop held messages'),
-      ),
-    )
   }
 
   /**
+   * Renders the current faults with the buttons that heal them.
+   * @param {string} faults  The description of the faults.
+   */
+  #renderHealing(faults) {
+    /** @param {Action} action */
+    const actAndClose = async action => {
+      const done = await this.app.act(action)
+      if (done) this.close()
+    }
+    const healAndDeliver = () => actAndClose({ do: 'heal', keep: true })
+    const healAndDrop = () => actAndClose({ do: 'heal' })
+
+    const buttons = h(
+      'div',
+      { class: 'row' },
+      h('button', { class: 'btn primary', autofocus: true, onclick: healAndDeliver }, 'Heal'),
+      h('button', { class: 'btn', onclick: healAndDrop }, 'Heal and drop held messages'),
+    )
+    return h('div', { class: 'network-faults', key: 'faults' }, h('p', null, toSentence(faults)), buttons)
+  }
+
+  /**
+   * Renders the row of one group, which has a radio button for each node.
    * @param {string} name
-   * @param {number} group
+   * @param {number} group  The group's number, starting at 1.
    */
   #renderGroup(name, group) {
-    return [
-      h('span', { class: 'small muted' }, `Group ${name}`),
-      h(
-        'div',
-        { class: 'node-choices' },
-        this.#groups.map((assigned, i) =>
-          h(
-            'label',
-            null,
-            h('input', {
-              type: 'radio',
-              name: `node-${i + 1}`,
-              'aria-label': `${nodeName(i + 1)} in group ${name}`,
-              autofocus: i === 0 && assigned === group,
-              '.checked': assigned === group,
-              onchange: () => {
-                this.choices[i] = group
-                this.refresh()
-              },
-            }),
-            nodeName(i + 1),
-          ),
-        ),
-      ),
-    ]
+    const choices = this.#groups.map((assigned, i) => {
+      const id = i + 1
+      const isInGroup = assigned === group
+      const radio = h('input', {
+        type: 'radio',
+        name: `node-${id}`, // A node's buttons in all rows share this name, so only one of them is checked.
+        'aria-label': `${nodeName(id)} in group ${name}`,
+        autofocus: id === 1 && isInGroup,
+        '.checked': isInGroup,
+        onchange: () => {
+          this.choices[i] = group
+          this.refresh()
+        },
+      })
+      return h('label', null, radio, nodeName(id))
+    })
+
+    return [h('span', { class: 'small muted' }, `Group ${name}`), h('div', { class: 'node-choices' }, choices)]
   }
 
   submit() {
@@ -193,7 +193,17 @@ class NetworkDialog extends Dialog {
 }
 defineComponent('rp-network-dialog', NetworkDialog)
 
-const LINK_LABELS = { open: 'up', holding: 'held', cut: 'cut' }
+/**
+ * The CSS class and the label of a link that is not open, by its status.
+ * @type {Record<number, {cssClass: string, label: string}|undefined>}
+ */
+const BLOCKED_LINK_STYLES = {
+  [CUT]: { cssClass: 'cut', label: 'cut' },
+  [HOLDING]: { cssClass: 'holding', label: 'held' },
+}
+const OPEN_LINK_STYLE = { cssClass: 'open', label: 'up' }
+
+const MAX_LATENCY_MS = 60_000
 
 /** LinksDialog cuts and restores single links, and overrides their latency and loss. */
 class LinksDialog extends Dialog {
@@ -220,56 +230,72 @@ class LinksDialog extends Dialog {
     if (!state) return []
     const faults = describeNetwork(state)
     const blockedReason = this.app.store.disabledReason
-    /**
-     * @param {string} label
-     * @param {Action} action
-     * @param {string} [disabledReason]
-     */
-    const button = (label, action, disabledReason = blockedReason) =>
-      h(
-        'button',
-        {
-          class: 'btn',
-          'aria-disabled': disabledReason ? 'true' : null,
-          title: disabledReason || null,
-          onclick: () => (disabledReason ? this.app.showToast(disabledReason, 'warn') : void this.app.act(action)),
-        },
-        label,
-      )
+    const matrix = this.#renderLinkMatrix(state, blockedReason)
+
     return [
       h('p', { role: 'status' }, faults ? toSentence(faults) : 'All links are up.'),
       h('p', { class: 'small muted' }, 'Click a link to cut or restore it in one direction.'),
-      h(
-        'div',
-        { class: 'table-scroll', tabindex: '0', role: 'region', 'aria-label': 'Links' },
-        this.#renderLinkMatrix(state, blockedReason),
-      ),
+      h('div', { class: 'table-scroll', tabindex: '0', role: 'region', 'aria-label': 'Links' }, matrix),
       renderDropChoice(this),
+
       h('h3', null, 'Latency and loss of one link'),
-      listLinkOverrides(state).map(({ from, to, text }) =>
-        h(
-          'div',
-          { class: 'row', key: `${from}-${to}`, role: 'group', 'aria-label': text },
-          h('span', { class: 'grow' }, text),
-          button('Restore defaults', { do: 'network', node: from, to, network: {} }),
-        ),
-      ),
+      this.#renderOverrides(state, blockedReason),
       this.#renderLinkFields(state),
-      h(
-        'div',
-        { class: 'row' },
-        button(
-          'Apply to link',
-          { do: 'network', node: this.from, to: this.to, network: this.#link },
-          blockedReason || this.#linkProblem,
-        ),
-        h(
-          'span',
-          { class: 'small muted' },
-          'Empty fields use the network’s settings. Latency matters when messages are delivered by arrival time.',
-        ),
-      ),
+      this.#renderApplyRow(blockedReason),
     ]
+  }
+
+  /**
+   * Renders a row for each link that has settings of its own, with a button that removes them.
+   * @param {State} state
+   * @param {string} blockedReason  The reason why the user cannot act, or ''.
+   */
+  #renderOverrides(state, blockedReason) {
+    return listLinkOverrides(state).map(({ from, to, text }) => {
+      const restoreDefaults = { do: 'network', node: from, to, network: {} }
+      return h(
+        'div',
+        { class: 'row', key: `${from}-${to}`, role: 'group', 'aria-label': text },
+        h('span', { class: 'grow' }, text),
+        this.#renderActionButton('Restore defaults', restoreDefaults, blockedReason),
+      )
+    })
+  }
+
+  /**
+   * Renders the button that applies the form to its link.
+   * @param {string} blockedReason  The reason why the user cannot act, or ''.
+   */
+  #renderApplyRow(blockedReason) {
+    const action = { do: 'network', node: this.from, to: this.to, network: this.#link }
+    const button = this.#renderActionButton('Apply to link', action, blockedReason || this.#linkProblem)
+    const help = 'Empty fields use the network’s settings. Latency matters when messages are delivered by arrival time.'
+    return h('div', { class: 'row' }, button, h('span', { class: 'small muted' }, help))
+  }
+
+  /**
+   * Renders a button that performs an action. If it is disabled, a click shows the reason instead.
+   * @param {string} label
+   * @param {Action} action
+   * @param {string} disabledReason  It is '' if the action is available.
+   */
+  #renderActionButton(label, action, disabledReason) {
+    const props = {
+      class: 'btn',
+      'aria-disabled': disabledReason ? 'true' : null,
+      title: disabledReason || null,
+      onclick: () => this.#actOrWarn(action, disabledReason),
+    }
+    return h('button', props, label)
+  }
+
+  /**
+   * @param {Action} action
+   * @param {string} disabledReason  It is '' if the action is available.
+   */
+  #actOrWarn(action, disabledReason) {
+    if (disabledReason) this.app.showToast(disabledReason, 'warn')
+    else void this.app.act(action)
   }
 
   /** The overrides that the form describes. A single latency bound stands for a fixed latency. */
@@ -287,108 +313,85 @@ class LinksDialog extends Dialog {
     return Object.keys(this.#link).length > 0 ? '' : 'enter a latency or a loss rate'
   }
 
-  /** @param {State} state */
+  /**
+   * Renders the form that chooses a link, and its latency and loss.
+   * @param {State} state
+   */
   #renderLinkFields(state) {
-    /**
-     * @param {string} label
-     * @param {'from'|'to'} field
-     */
-    const nodeField = (label, field) =>
-      labeledField(
-        label,
-        h(
-          'select',
-          {
-            '.value': String(this[field]),
-            onchange: (/** @type {any} */ event) => {
-              this[field] = Number(event.currentTarget.value)
-              this.refresh()
-            },
-          },
-          state.nodes.slice(1).map(({ id }) => h('option', { value: String(id) }, nodeName(id))),
-        ),
-      )
-    /**
-     * @param {string} label
-     * @param {'minLatency'|'maxLatency'} field
-     */
-    const latencyField = (label, field) =>
-      labeledField(label, h('input', { type: 'number', min: 0, max: 60000, oninput: this.bindField(field) }))
+    /** @param {'minLatency'|'maxLatency'} field */
+    const latencyInput = field =>
+      h('input', { type: 'number', min: 0, max: MAX_LATENCY_MS, oninput: this.bindField(field) })
+    const lossInput = percentInput(this.loss, { min: 0, max: 100, scale: 100 }, loss => {
+      this.loss = loss
+      this.refresh()
+    })
+
     return h(
       'div',
       { class: 'grid' },
-      nodeField('From', 'from'),
-      nodeField('To', 'to'),
-      latencyField('Min latency (ms)', 'minLatency'),
-      latencyField('Max latency (ms)', 'maxLatency'),
-      labeledField(
-        'Loss (%)',
-        percentInput(this.loss, { min: 0, max: 100, scale: 100 }, loss => {
-          this.loss = loss
-          this.refresh()
-        }),
-      ),
+      labeledField('From', this.#renderNodeSelect(state, 'from')),
+      labeledField('To', this.#renderNodeSelect(state, 'to')),
+      labeledField('Min latency (ms)', latencyInput('minLatency')),
+      labeledField('Max latency (ms)', latencyInput('maxLatency')),
+      labeledField('Loss (%)', lossInput),
     )
   }
 
   /**
+   * Renders the drop-down list that chooses one end of the link.
    * @param {State} state
-   * @param {string} blockedReason
+   * @param {'from'|'to'} field
+   */
+  #renderNodeSelect(state, field) {
+    const onchange = (/** @type {any} */ event) => {
+      this[field] = Number(event.currentTarget.value)
+      this.refresh()
+    }
+    const options = state.nodes.slice(1).map(({ id }) => h('option', { value: String(id) }, nodeName(id)))
+    return h('select', { '.value': String(this[field]), onchange }, options)
+  }
+
+  /**
+   * Renders the table of all links, with a row for each sender and a column for each receiver.
+   * @param {State} state
+   * @param {string} blockedReason  The reason why the user cannot act, or ''.
    */
   #renderLinkMatrix(state, blockedReason) {
     const ids = state.nodes.slice(1).map(node => node.id)
-    return h(
-      'table',
-      { class: 'matrix' },
-      h(
-        'thead',
-        null,
-        h(
-          'tr',
-          null,
-          h('th', { scope: 'col' }, 'from \\ to'),
-          ids.map(id => h('th', { scope: 'col' }, nodeName(id))),
-        ),
-      ),
-      h(
-        'tbody',
-        null,
-        ids.map(from =>
-          h(
-            'tr',
-            null,
-            h('th', { scope: 'row' }, nodeName(from)),
-            ids.map(to => {
-              if (from === to) return h('td', { class: 'muted' }, '·')
-              const linkState = linkStatus(state, from, to)
-              const status = linkState === CUT ? 'cut' : linkState === HOLDING ? 'holding' : 'open'
-              /** @type {Action} */
-              const action = {
-                do: linkState ? 'reconnect' : 'cut',
-                node: from,
-                to,
-                ...(this.drop ? {} : { keep: true }),
-              }
-              return h(
-                'td',
-                null,
-                h(
-                  'button',
-                  {
-                    class: `btn link-state ${status}`,
-                    'aria-label': `Link from ${nodeName(from)} to ${nodeName(to)}: ${LINK_LABELS[status]}`,
-                    'aria-disabled': blockedReason ? 'true' : null,
-                    onclick: () =>
-                      blockedReason ? this.app.showToast(blockedReason, 'warn') : void this.app.act(action),
-                  },
-                  LINK_LABELS[status],
-                ),
-              )
-            }),
-          ),
-        ),
-      ),
-    )
+    const columnHeadings = ids.map(id => h('th', { scope: 'col' }, nodeName(id)))
+    const headerRow = h('tr', null, h('th', { scope: 'col' }, 'from \\ to'), columnHeadings)
+
+    const rows = ids.map(from => {
+      const cells = ids.map(to => this.#renderLinkCell(state, from, to, blockedReason))
+      return h('tr', null, h('th', { scope: 'row' }, nodeName(from)), cells)
+    })
+    return h('table', { class: 'matrix' }, h('thead', null, headerRow), h('tbody', null, rows))
+  }
+
+  /**
+   * Renders the table cell whose button cuts or restores the link in one direction.
+   * @param {State} state
+   * @param {number} from
+   * @param {number} to
+   * @param {string} blockedReason  The reason why the user cannot act, or ''.
+   */
+  #renderLinkCell(state, from, to, blockedReason) {
+    if (from === to) return h('td', { class: 'muted' }, '·')
+
+    const status = linkStatus(state, from, to) // An open link has the status 0.
+    const { cssClass, label } = BLOCKED_LINK_STYLES[status] ?? OPEN_LINK_STYLE
+
+    /** @type {Action} */
+    const toggleLink = { do: status ? 'reconnect' : 'cut', node: from, to }
+    if (!this.drop) toggleLink.keep = true
+
+    const buttonProps = {
+      class: `btn link-state ${cssClass}`,
+      'aria-label': `Link from ${nodeName(from)} to ${nodeName(to)}: ${label}`,
+      'aria-disabled': blockedReason ? 'true' : null,
+      onclick: () => this.#actOrWarn(toggleLink, blockedReason),
+    }
+    return h('td', null, h('button', buttonProps, label))
   }
 }
 defineComponent('rp-links-dialog', LinksDialog)
