@@ -185,16 +185,23 @@ function tabOf({ name, tags = [], lessonNumber, difficulty, local }) {
  */
 export function groupCatalog(cards) {
   const sorted = cards.toSorted((a, b) => cardSortKey(a) - cardSortKey(b))
-  return CATALOG_TABS.flatMap(tab => {
+  const allGroups = CATALOG_TABS.flatMap(tab => {
+    // A tab without groups is a single group. A group without `has` gets the cards that no other group has.
     /** @type {NonNullable<CatalogTab['groups']>} */
     const groups = tab.groups ?? [tab]
+    const defaultGroup = groups.find(({ has }) => !has)
     /** @param {ScenarioCard} card */
-    const groupOf = card => groups.find(({ has }) => has?.(card)) ?? groups.find(({ has }) => !has)
-    const own = sorted.filter(card => tabOf(card) === tab.id)
-    return groups.map(group => {
-      return { tab, title: group.title, about: group.about, cards: own.filter(card => groupOf(card) === group) }
-    })
-  }).filter(group => group.cards.length > 0)
+    const groupOf = card => groups.find(({ has }) => has?.(card)) ?? defaultGroup
+
+    const tabCards = sorted.filter(card => tabOf(card) === tab.id)
+    return groups.map(group => ({
+      tab,
+      title: group.title,
+      about: group.about,
+      cards: tabCards.filter(card => groupOf(card) === group),
+    }))
+  })
+  return allGroups.filter(group => group.cards.length > 0)
 }
 
 /**

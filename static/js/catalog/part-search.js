@@ -9,6 +9,9 @@ import { parseQuery } from './catalog-groups.js'
 
 const MAX_RESULTS = 8
 
+/** The rating for containing the exact phrase. It outweighs the share of matching words, which is at most 1. */
+const PHRASE_BONUS = 2
+
 /**
  * @param {string} text
  * @param {string[]} words
@@ -26,15 +29,43 @@ export function searchParts(parts, query) {
   const words = parseQuery(query)
   const phrase = query.trim().toLowerCase().replace(/\s+/g, ' ')
   /** @param {string} text */
-  const rate = text =>
-    2 * Number(hasAllWords(text, [phrase])) + words.filter(word => hasAllWords(text, [word])).length / words.length
+  const rate = text => {
+    const wordShare = words.filter(word => hasAllWords(text, [word])).length / words.length
+    return hasAllWords(text, [phrase]) ? PHRASE_BONUS + wordShare : wordShare
+  }
+
   return parts
     .filter(({ title, text }) => hasAllWords(`${title} ${text}`, words))
     .map(part => {
-      const [excerpt] = part.text.split(/(?<=[.?!])\s+/).sort((a, b) => rate(b) - rate(a))
+      const sentences = part.text.split(/(?<=[.?!])\s+/)
+      const [excerpt] = sentences.sort((a, b) => rate(b) - rate(a))
       return { ...part, excerpt, rating: Math.max(rate(part.title), rate(excerpt)) }
     })
     .sort((a, b) => b.rating - a.rating)
+}
+
+/**
+ * Returns the glossary's entry whose name or alias is the whole query, if there is one.
+ * @param {string} query
+ */
+function findGlossaryTerm(query) {
+  const phrase = query.trim().toLowerCase()
+  return GLOSSARY.find(({ name, aliases = [] }) => [name, ...aliases].some(form => form.toLowerCase() === phrase))
+}
+
+/**
+ * Renders a search result as a link to its part, followed by its excerpt.
+ * @param {PartText & {excerpt: string}} result
+ * @param {ScenarioCard[]} cards
+ */
+function renderPartResult({ scenario, part, title, excerpt }, cards) {
+  const card = cards.find(({ name }) => name === scenario)
+  const source = card?.lessonNumber ? `Lesson ${card.lessonNumber}` : (card?.title ?? scenario)
+  const isNumbered = Boolean(Number(part))
+  const place = isNumbered ? `${source}, part ${part}` : source
+
+  const link = h('a', { href: formatPartUrl(scenario, part) }, `${place}: ${title}`)
+  return h('li', null, link, h('p', { class: 'muted' }, excerpt))
 }
 
 /**
@@ -44,21 +75,16 @@ export function searchParts(parts, query) {
  * @param {string} query
  */
 export function renderTextResults(parts, cards, query) {
-  const phrase = query.trim().toLowerCase()
-  const term = GLOSSARY.find(({ name, aliases = [] }) => [name, ...aliases].some(form => form.toLowerCase() === phrase))
   const found = searchParts(parts, query)
-  const items = found.slice(0, MAX_RESULTS).map(({ scenario, part, title, excerpt }) => {
-    const card = cards.find(({ name }) => name === scenario)
-    const source = card?.lessonNumber ? `Lesson ${card.lessonNumber}` : (card?.title ?? scenario)
-    return h(
-      'li',
-      null,
-      h('a', { href: formatPartUrl(scenario, part) }, `${source}${Number(part) ? `, part ${part}` : ''}: ${title}`),
-      h('p', { class: 'muted' }, excerpt),
-    )
-  })
-  if (term) items.unshift(h('li', null, h('strong', null, `Glossary: ${term.name}`), h('p', null, term.definition)))
-  const count = found.length + Number(Boolean(term))
+  const items = found.slice(0, MAX_RESULTS).map(result => renderPartResult(result, cards))
+  let count = found.length
+
+  const term = findGlossaryTerm(query)
+  if (term) {
+    items.unshift(h('li', null, h('strong', null, `Glossary: ${term.name}`), h('p', null, term.definition)))
+    count++
+  }
+
   const about = count > items.length ? `The best ${items.length} of ${count} matches.` : 'Each link opens one part.'
   const heading = h(
     'div',

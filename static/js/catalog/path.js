@@ -62,12 +62,15 @@ export function isStarted({ name, questions }, progress) {
  * @returns {Card|undefined}
  */
 export function findNextCard(cards, progress) {
-  const visited = (/** @type {Card} */ card) => progress[card.name].position?.time ?? 0
-  const isOpen = (/** @type {Card} */ card) => !progress[card.name]?.done
-  const [latest] = cards.filter(card => isStarted(card, progress)).sort((a, b) => visited(b) - visited(a))
+  const visitTime = (/** @type {Card} */ card) => progress[card.name].position?.time ?? 0
+  const started = cards.filter(card => isStarted(card, progress))
+  const [latest] = started.sort((a, b) => visitTime(b) - visitTime(a))
+  if (latest) return latest
+
+  const isIncomplete = (/** @type {Card} */ card) => !progress[card.name]?.done
   const isSkipped = (/** @type {number} */ i) => {
     const nextLesson = cards.slice(i).find(card => card.kind === 'lesson')
-    return nextLesson && !isOpen(nextLesson)
+    return nextLesson && !isIncomplete(nextLesson)
   }
-  return latest ?? cards.find((card, i) => isOpen(card) && !isSkipped(i)) ?? cards.find(isOpen)
+  return cards.find((card, i) => isIncomplete(card) && !isSkipped(i)) ?? cards.find(isIncomplete)
 }

@@ -68,32 +68,27 @@ const VERDICT = `Raft’s authors argue that it needs less mechanism than Paxos,
   differ only in their elections, where Raft transfers no entries, and credit much of Raft’s clarity to how its paper presents it. Paxos has
   many variants, so a given system may differ from this description. Raftplay simulates only Raft.`
 
-export const renderPaxosPage = () =>
-  h(
+/** Renders the article that compares the three protocols, question by question. */
+export function renderPaxosPage() {
+  const comparisons = ROWS.map(([question, ...answers]) => {
+    const entries = answers.map((answer, i) => h('div', null, h('dt', null, PROTOCOLS[i]), h('dd', null, answer)))
+    return h('section', null, h('h3', null, question), h('dl', null, entries))
+  })
+
+  const sources = SOURCES.map(([authors, title, href]) => {
+    const link = h('a', { href, target: '_blank', rel: 'noopener noreferrer' }, title)
+    return h('li', null, link, ` (${authors})`)
+  })
+
+  return h(
     'article',
     { class: 'protocols', key: 'protocols' },
     h('h2', null, 'Raft, Paxos and Viewstamped Replication'),
     h('p', null, SIMILARITIES),
-    ROWS.map(([question, ...answers]) =>
-      h(
-        'section',
-        null,
-        h('h3', null, question),
-        h(
-          'dl',
-          null,
-          answers.map((answer, i) => h('div', null, h('dt', null, PROTOCOLS[i]), h('dd', null, answer))),
-        ),
-      ),
-    ),
+    comparisons,
     h('h3', null, 'Which is simpler?'),
     h('p', null, VERDICT),
     h('h3', null, 'Sources'),
-    h(
-      'ul',
-      null,
-      SOURCES.map(([authors, title, href]) =>
-        h('li', null, h('a', { href, target: '_blank', rel: 'noopener noreferrer' }, title), ` (${authors})`),
-      ),
-    ),
+    h('ul', null, sources),
   )
+}

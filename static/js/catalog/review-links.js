@@ -34,10 +34,12 @@ function renderTestReviews(missed) {
  */
 export function renderReviewLinks(scenario, missed) {
   if (scenario.name === FINAL_TEST) return renderTestReviews(missed)
+
   const needed = missed.map(({ question }) => PUZZLE_LESSONS[question.topic ?? ''])
   const earlier = scenario.lessonNumber ? LESSONS.slice(0, scenario.lessonNumber - 1) : LESSONS
   const lessons = earlier.filter(name => needed.includes(name))
   if (lessons.length === 0 || site.static?.noLibrary) return null
+
   const links = lessons.map((name, i) => [
     i > 0 && ', ',
     h('a', { class: 'nowrap', href: formatRoute({ page: 'scenario', name }) }, `lesson ${LESSONS.indexOf(name) + 1}`),

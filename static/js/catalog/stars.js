@@ -2,7 +2,10 @@
 
 import { h } from '../components/vdom.js'
 
-/** @param {number} count  The number of stars earned, from 0 to 3. */
+/**
+ * Renders three stars, of which `count` are earned, with a text for screen readers.
+ * @param {number} count  From 0 to 3.
+ */
 export const starRating = count =>
   h(
     'span',

@@ -7,6 +7,7 @@ import { formatItemUrl, getNextAction } from './next-action.js'
 import { SUMMARY_RULES } from './summary-rules.js'
 
 /** @import { ScenarioCard } from '../net/wire.js' */
+/** @import { SummaryRule } from './summary-rules.js' */
 
 const CONSENSUS = ` is the problem of getting several nodes to agree, even though some crash and messages are lost, delayed or reordered. Raft’s
   nodes agree on a log of commands. Each applies the same commands in the same order, so together they act like one reliable machine.`
@@ -46,97 +47,102 @@ const BEYOND = [
   ],
 ]
 
-/** @param {ScenarioCard[]} cards  the catalog, which has the titles of the linked scenarios */
+/**
+ * Renders "Raft on one page".
+ * @param {ScenarioCard[]} cards  The catalog, which has the titles of the linked scenarios.
+ */
 export function renderSummaryPage(cards) {
   const next = getNextAction(SUMMARY)
-  /**
-   * @param {string} name
-   * @param {(card: ScenarioCard) => string} formatLabel
-   */
-  const renderLink = (name, formatLabel) => {
-    const card = cards.find(card => card.name === name)
-    return card && h('a', { href: formatItemUrl(card) }, formatLabel(card))
-  }
-  /** @param {string} name */
-  const renderLessonLink = name => renderLink(name, card => `Lesson ${card.lessonNumber}`)
+  const header = h(
+    'header',
+    null,
+    h('h1', null, 'Raft on one page'),
+    h('button', { class: 'btn', onclick: () => print() }, icon('print'), 'Print…'),
+    h('button', { class: 'btn primary', onclick: next.run }, next.label, icon('arrowRight')),
+  )
+
+  const rules = SUMMARY_RULES.map((rule, i) => renderRule(cards, rule, i + 1))
+  const serviceTopics = BEYOND.map(([topic, text, lesson]) =>
+    h('p', null, h('strong', null, `${topic}. `), `${text} `, renderLessonLink(cards, lesson)),
+  )
+
   return h(
     'article',
     { class: 'summary-page' },
-    h(
-      'header',
-      null,
-      h('h1', null, 'Raft on one page'),
-      h('button', { class: 'btn', onclick: () => print() }, icon('print'), 'Print…'),
-      h('button', { class: 'btn primary', onclick: next.run }, next.label, icon('arrowRight')),
-    ),
-    h(
-      'div',
-      { class: 'summary-columns' },
-      h('p', null, h('strong', null, 'Consensus'), CONSENSUS),
-      h('p', null, MECHANISM),
-      h(
-        'p',
-        null,
-        'Diego Ongaro and John Ousterhout published Raft in 2014, in ',
-        h(
-          'a',
-          { href: 'https://raft.github.io/raft.pdf', target: '_blank', rel: 'noopener noreferrer' },
-          'In Search of an Understandable Consensus Algorithm',
-        ),
-        '. Its Figure 2 states the core protocol on one page, and its Figure 3 lists the five properties below.',
-      ),
-      h('p', null, h('strong', null, 'State. '), STATE),
-      h('p', null, h('strong', null, 'Safety'), SAFETY),
-      h(
-        'p',
-        null,
-        h('strong', null, 'Liveness'),
-        LIVENESS,
-        h('a', { href: '#/experiment/availability' }, 'what a one-way link does'),
-        ' and ',
-        h('a', { href: '#/experiment/failover' }, 'how to choose timeouts'),
-        '.',
-      ),
-    ),
+    header,
+    renderIntroduction(),
     h('h2', null, 'Six rules, and what each protects'),
-    h(
-      'ol',
-      { class: 'summary-rules' },
-      SUMMARY_RULES.map(({ rule, section, property, meaning, lessons, bug }, i) =>
-        h(
-          'li',
-          null,
-          h(
-            'p',
-            null,
-            h('span', { class: 'summary-rule' }, `${i + 1}. ${rule} `),
-            h('span', { class: 'muted' }, section),
-          ),
-          h('p', null, h('strong', null, `${property || 'All of these'}. `), meaning),
-          h(
-            'div',
-            { class: 'summary-links' },
-            h(
-              'p',
-              null,
-              lessons.map((name, at) => [at > 0 && ', ', renderLessonLink(name)]),
-            ),
-            h(
-              'p',
-              null,
-              renderLink(bug, card => `Break it: ${card.title}`),
-            ),
-          ),
-        ),
-      ),
-    ),
+    h('ol', { class: 'summary-rules' }, rules),
     h('h2', null, 'Running a service'),
-    h(
-      'div',
-      { class: 'summary-columns' },
-      BEYOND.map(([topic, text, lesson]) =>
-        h('p', null, h('strong', null, `${topic}. `), `${text} `, renderLessonLink(lesson)),
-      ),
-    ),
+    h('div', { class: 'summary-columns' }, serviceTopics),
   )
 }
+
+/** Renders the paragraphs that precede the rules. */
+function renderIntroduction() {
+  const paperLink = h(
+    'a',
+    { href: 'https://raft.github.io/raft.pdf', target: '_blank', rel: 'noopener noreferrer' },
+    'In Search of an Understandable Consensus Algorithm',
+  )
+  const aboutPaper = h(
+    'p',
+    null,
+    'Diego Ongaro and John Ousterhout published Raft in 2014, in ',
+    paperLink,
+    '. Its Figure 2 states the core protocol on one page, and its Figure 3 lists the five properties below.',
+  )
+  const availabilityLink = h('a', { href: '#/experiment/availability' }, 'what a one-way link does')
+  const failoverLink = h('a', { href: '#/experiment/failover' }, 'how to choose timeouts')
+
+  return h(
+    'div',
+    { class: 'summary-columns' },
+    h('p', null, h('strong', null, 'Consensus'), CONSENSUS),
+    h('p', null, MECHANISM),
+    aboutPaper,
+    h('p', null, h('strong', null, 'State. '), STATE),
+    h('p', null, h('strong', null, 'Safety'), SAFETY),
+    h('p', null, h('strong', null, 'Liveness'), LIVENESS, availabilityLink, ' and ', failoverLink, '.'),
+  )
+}
+
+/**
+ * Renders a rule, the property that it protects, and links to the scenarios that teach it and break it.
+ * @param {ScenarioCard[]} cards  The catalog.
+ * @param {SummaryRule} summaryRule
+ * @param {number} number  The rule's position, starting at 1.
+ */
+function renderRule(cards, { rule, section, property, meaning, lessons, bug }, number) {
+  const statement = h('span', { class: 'summary-rule' }, `${number}. ${rule} `)
+  const citation = h('span', { class: 'muted' }, section)
+  const propertyName = h('strong', null, `${property || 'All of these'}. `)
+
+  const lessonLinks = lessons.map((name, i) => [i > 0 && ', ', renderLessonLink(cards, name)])
+  const bugLink = renderScenarioLink(cards, bug, card => `Break it: ${card.title}`)
+
+  return h(
+    'li',
+    null,
+    h('p', null, statement, citation),
+    h('p', null, propertyName, meaning),
+    h('div', { class: 'summary-links' }, h('p', null, lessonLinks), h('p', null, bugLink)),
+  )
+}
+
+/**
+ * Renders a link to the named scenario, if the catalog has it.
+ * @param {ScenarioCard[]} cards
+ * @param {string} name
+ * @param {(card: ScenarioCard) => string} formatLabel
+ */
+function renderScenarioLink(cards, name, formatLabel) {
+  const card = cards.find(card => card.name === name)
+  return card && h('a', { href: formatItemUrl(card) }, formatLabel(card))
+}
+
+/**
+ * @param {ScenarioCard[]} cards
+ * @param {string} name
+ */
+const renderLessonLink = (cards, name) => renderScenarioLink(cards, name, card => `Lesson ${card.lessonNumber}`)
