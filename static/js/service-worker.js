@@ -78,7 +78,11 @@ const listCaches = async () => (await caches.keys()).filter(name => name.startsW
 async function findCached(path) {
   for (const cacheName of await listCaches()) {
     const response = await caches.match(scope + path, { cacheName, ignoreVary: true })
-    if (response && (!files[path] || (await hasIntegrity(response, files[path]).catch(() => false)))) return response
+    if (!response) continue
+    if (!files[path]) return response
+
+    const isIntact = await hasIntegrity(response, files[path]).catch(() => false)
+    if (isIntact) return response
   }
   return undefined
 }
