@@ -25,9 +25,30 @@ export function setUpStaticSite(app, files) {
   // Browsers often block storage in a frame, where a visitor does not expect the page to keep anything.
   const { transport, notice } = setUpSimulator(files, { savesRuns: window === window.top })
   transport.saveUnstoredChange = frame => writeAddressAhead(app.store, frame)
-  const read = async (/** @type {string} */ path) =>
-    transport.status.phase === 'ready' ? null : (await transport.fetchPrecomputed(path))?.json().catch(() => null)
-  app.previews = {
+  app.previews = createPreviews(transport)
+  app.store.subscribe(() => notice.setWaiter(findWaiter(app.store)))
+  if (!files.singleFile) keepOfflineCopy(transport)
+
+  const startWorker = () => void transport.start()
+  addEventListener('online', startWorker)
+  // A tab in the background does not paint.
+  if (document.hidden) startWorker()
+  else requestAnimationFrame(() => setTimeout(startWorker))
+}
+
+/**
+ * Returns the loaders of the recordings that the page shows until the worker is ready. After that, they return null.
+ * @param {ReturnType<typeof setUpSimulator>['transport']} transport
+ * @returns {App['previews']}
+ */
+function createPreviews(transport) {
+  const read = async (/** @type {string} */ path) => {
+    if (transport.status.phase === 'ready') return null
+    const response = await transport.fetchPrecomputed(path)
+    return response?.json().catch(() => null)
+  }
+
+  return {
     async loadLesson(name) {
       const [recording, cards] = await Promise.all([
         read(`api/scenarios/${encodeURIComponent(name)}/run`),
@@ -42,15 +63,6 @@ export function setUpStaticSite(app, files) {
     },
     readHeading: readLinkHeading,
     waitForWorker: () => transport.waitUntilReady(),
-  }
-  app.store.subscribe(() => notice.setWaiter(findWaiter(app.store)))
-  if (!files.singleFile) keepOfflineCopy(transport)
-  addEventListener('online', () => void transport.start())
-  if (document.hidden) {
-    void transport.start()
-  } // A tab in the background does not paint.
-  else {
-    requestAnimationFrame(() => setTimeout(() => void transport.start()))
   }
 }
 

@@ -59,37 +59,37 @@ class AdjustDialog extends ClassDialog {
   renderBody() {
     const { column, score } = this.#args
     const computed = score?.computed ?? score?.points ?? 0
+    const computedNote = `It is ${computed} of ${pluralize(column.maxPoints, 'point')}.`
+    const choices = h(
+      'fieldset',
+      { class: 'field-group', key: 'choice' },
+      h('legend', null, column.title),
+      this.#renderChoice('computed', 'Use the computed score', computedNote),
+      this.#renderChoice('override', 'Override', 'Later work does not change the score.'),
+      this.choice === 'override' && this.#renderPointsField(column.maxPoints),
+      this.#renderChoice('excuse', 'Excuse', 'The score does not count toward the student’s total.'),
+    )
+
+    const extendableDeadline = !column.unassigned && column.deadline
+    return [choices, extendableDeadline && this.#renderExtension(extendableDeadline)]
+  }
+
+  /**
+   * Renders the field for the points of an override.
+   * @param {number} maxPoints  the full score, without extra credit
+   */
+  #renderPointsField(maxPoints) {
     const oninput = (/** @type {any} */ event) => {
       this.points = event.currentTarget.value
       this.refresh()
     }
-    const limits = { min: 0, max: MAX_OVERRIDE_FACTOR * column.maxPoints, step: POINT_STEP }
-    return [
-      h(
-        'fieldset',
-        { class: 'field-group', key: 'choice' },
-        h('legend', null, column.title),
-        this.#renderChoice(
-          'computed',
-          'Use the computed score',
-          `It is ${computed} of ${pluralize(column.maxPoints, 'point')}.`,
-        ),
-        this.#renderChoice('override', 'Override', 'Later work does not change the score.'),
-        this.choice === 'override' &&
-          h(
-            'div',
-            { key: 'points' },
-            labeledField('Points', h('input', { type: 'number', ...limits, '.value': this.points, oninput })),
-            h(
-              'p',
-              { class: 'small muted' },
-              `Out of ${column.maxPoints}. For extra credit, enter up to ${limits.max}.`,
-            ),
-          ),
-        this.#renderChoice('excuse', 'Excuse', 'The score does not count toward the student’s total.'),
-      ),
-      column.deadline && !column.unassigned && this.#renderExtension(column.deadline),
-    ]
+    const limits = { min: 0, max: MAX_OVERRIDE_FACTOR * maxPoints, step: POINT_STEP }
+    return h(
+      'div',
+      { key: 'points' },
+      labeledField('Points', h('input', { type: 'number', ...limits, '.value': this.points, oninput })),
+      h('p', { class: 'small muted' }, `Out of ${maxPoints}. For extra credit, enter up to ${limits.max}.`),
+    )
   }
 
   /**
@@ -114,24 +114,18 @@ class AdjustDialog extends ClassDialog {
     )
   }
 
-  /** @param {string} deadline  the class's deadline */
+  /**
+   * Renders the fields for the student's own deadline.
+   * @param {string} deadline  the class's deadline
+   */
   #renderExtension(deadline) {
+    const date = h('input', { type: 'date', max: '2999-12-31', '.value': this.date, oninput: this.bindField('date') })
+    const time = h('input', { type: 'time', required: true, '.value': this.time, oninput: this.bindField('time') })
     return h(
       'fieldset',
       { class: 'field-group', key: 'extension' },
       h('legend', null, 'Extension'),
-      h(
-        'div',
-        { class: 'row' },
-        labeledField(
-          'Extension date',
-          h('input', { type: 'date', max: '2999-12-31', '.value': this.date, oninput: this.bindField('date') }),
-        ),
-        labeledField(
-          'Extension time',
-          h('input', { type: 'time', required: true, '.value': this.time, oninput: this.bindField('time') }),
-        ),
-      ),
+      h('div', { class: 'row' }, labeledField('Extension date', date), labeledField('Extension time', time)),
       h('p', { class: 'small muted' }, `Leave the date empty for the class’s deadline, ${formatDeadline(deadline)}.`),
     )
   }

@@ -83,27 +83,24 @@ class AskDialog extends ClassDialog {
   }
 
   renderBody() {
-    return [
-      labeledField(
-        'Topic',
-        h(
-          'select',
-          {
-            '.value': this.#topic,
-            onchange: (/** @type {any} */ event) => {
-              this.#selectTopic(event.currentTarget.value)
-              this.refresh()
-            },
-          },
-          this.#pendingMessages.map(item =>
-            h('option', { value: String(item.message.id) }, toSentence(describePendingMessage(item))),
-          ),
-          h('option', { value: PUZZLE_TOPIC }, 'A log puzzle'),
-          h('option', { value: '' }, 'Something else'),
-        ),
-      ),
-      ...(this.#topic === PUZZLE_TOPIC ? this.#puzzleForm.render() : this.#renderCustomQuestion()),
-    ]
+    const onchange = (/** @type {any} */ event) => {
+      this.#selectTopic(event.currentTarget.value)
+      this.refresh()
+    }
+    const messageOptions = this.#pendingMessages.map(item =>
+      h('option', { value: String(item.message.id) }, toSentence(describePendingMessage(item))),
+    )
+    const topicSelect = h(
+      'select',
+      { '.value': this.#topic, onchange },
+      messageOptions,
+      h('option', { value: PUZZLE_TOPIC }, 'A log puzzle'),
+      h('option', { value: '' }, 'Something else'),
+    )
+    const topicField = labeledField('Topic', topicSelect)
+
+    const questionFields = this.#topic === PUZZLE_TOPIC ? this.#puzzleForm.render() : this.#renderCustomQuestion()
+    return [topicField, ...questionFields]
   }
 
   #renderCustomQuestion() {

@@ -78,28 +78,48 @@ class AssignmentsPage extends GradesPage {
     }
   }
 
-  /** @param {Assignment} assignment */
+  /**
+   * Renders an assignment's row, with its deadline, the class's progress and the buttons that change it.
+   * @param {Assignment} assignment
+   */
   #renderAssignment(assignment) {
     const { book } = this
     const { name, title, exercises, challenge, deadline } = assignment
-    const due = Date.parse(deadline ?? '') < Date.now() ? 'Was due' : 'Due'
+    const kindOfWork = h('p', { class: 'small muted' }, describeWork(exercises, challenge))
+
+    const isPastDue = deadline && Date.parse(deadline) < Date.now()
+    const dueLabel = isPastDue ? 'Was due' : 'Due'
+    const dueText = deadline ? `${dueLabel} ${formatDeadline(deadline)}` : 'No deadline'
+
+    // The progress is blank until the gradebook has loaded.
     const { finished = 0, late = 0 } = book ? countFinished(book, name) : {}
-    /** @type {(label: string, suffix: string, onclick: () => unknown) => VNode} */
-    const button = (label, suffix, onclick) =>
-      h('button', { class: 'btn', 'aria-label': `${label} ${suffix}`, onclick }, label)
+    const progress = h('p', null, book && `${finished} of ${book.rows.length} finished`, late > 0 && `, ${late} late`)
+
     return h(
       'li',
       { key: name },
-      h('div', null, h('h3', null, title), h('p', { class: 'small muted' }, describeWork(exercises, challenge))),
-      h('p', { class: deadline ? '' : 'muted' }, deadline ? `${due} ${formatDeadline(deadline)}` : 'No deadline'),
-      h('p', null, book && `${finished} of ${book.rows.length} finished`, late > 0 && `, ${late} late`),
-      h(
-        'div',
-        { class: 'row' },
-        isStoredLesson(name) && button('Edit', title, () => this.#editLesson(name)),
-        button('Change deadline', `of ${title}`, () => openDialog('rp-assign-dialog', { assignment })),
-        button('Unassign', title, () => openDialog('rp-unassign-dialog', { assignment })),
-      ),
+      h('div', null, h('h3', null, title), kindOfWork),
+      h('p', { class: deadline ? '' : 'muted' }, dueText),
+      progress,
+      this.#renderActions(assignment),
+    )
+  }
+
+  /**
+   * Renders the buttons of an assignment's row. Each names the assignment for screen readers.
+   * @param {Assignment} assignment
+   */
+  #renderActions(assignment) {
+    const { name, title } = assignment
+    /** @type {(label: string, spokenSuffix: string, onclick: () => unknown) => VNode} */
+    const button = (label, spokenSuffix, onclick) =>
+      h('button', { class: 'btn', 'aria-label': `${label} ${spokenSuffix}`, onclick }, label)
+    return h(
+      'div',
+      { class: 'row' },
+      isStoredLesson(name) && button('Edit', title, () => this.#editLesson(name)),
+      button('Change deadline', `of ${title}`, () => openDialog('rp-assign-dialog', { assignment })),
+      button('Unassign', title, () => openDialog('rp-unassign-dialog', { assignment })),
     )
   }
 }
@@ -188,32 +208,34 @@ export class AssignDialog extends ClassDialog {
   }
 
   renderBody() {
-    const deadline = this.#deadline
-    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone.replaceAll('_', ' ')
-    const due = deadline ? `Due ${formatDeadline(deadline)}.` : 'Leave the date empty for no deadline.'
+    const date = h('input', { type: 'date', max: '2999-12-31', '.value': this.date, oninput: this.bindField('date') })
+    const time = h('input', { type: 'time', required: true, '.value': this.time, oninput: this.bindField('time') })
     return [
       !this.args.assignment && this.renderChoice(),
       this.own.render(),
       h(
         'div',
         { class: 'row', key: 'deadline' },
-        labeledField(
-          'Deadline date',
-          h('input', { type: 'date', max: '2999-12-31', '.value': this.date, oninput: this.bindField('date') }),
-        ),
-        labeledField(
-          'Deadline time',
-          h('input', { type: 'time', required: true, '.value': this.time, oninput: this.bindField('time') }),
-        ),
+        labeledField('Deadline date', date),
+        labeledField('Deadline time', time),
       ),
-      h(
-        'p',
-        { class: 'small muted', key: 'due' },
-        due,
-        !due.includes(zone) && ` Your time zone is ${zone}.`,
-        deadline && Date.parse(deadline) < Date.now() && h('strong', { class: 'warn' }, ' This time has passed.'),
-      ),
+      this.#renderDeadlineNote(),
     ]
+  }
+
+  /** Spells out the entered deadline, and names the time zone unless the formatted deadline already does. */
+  #renderDeadlineNote() {
+    const deadline = this.#deadline
+    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone.replaceAll('_', ' ')
+    const due = deadline ? `Due ${formatDeadline(deadline)}.` : 'Leave the date empty for no deadline.'
+    const hasPassed = deadline && Date.parse(deadline) < Date.now()
+    return h(
+      'p',
+      { class: 'small muted', key: 'due' },
+      due,
+      !due.includes(zone) && ` Your time zone is ${zone}.`,
+      hasPassed && h('strong', { class: 'warn' }, ' This time has passed.'),
+    )
   }
 
   /** Lists the drafts, and the stored lessons that are no longer assigned. */
@@ -232,45 +254,55 @@ export class AssignDialog extends ClassDialog {
     this.own.selectDraft(this.#drafts.find((_, i) => name === DRAFT_PREFIX + i))
   }
 
-  /** @returns {Child[]} */
+  /**
+   * Renders the field that chooses what to assign.
+   * @returns {Child[]}
+   */
   renderChoice() {
-    const card = this.#cards.find(({ name }) => name === this.name)
-    const isAssigned = (/** @type {string} */ name) =>
-      this.classroom.frame?.assignments?.some(other => other.name === name)
-    const groups = groupCatalog(this.#cards).map(({ tab, title, cards }) =>
-      h(
-        'optgroup',
-        { label: tab.groups ? `${tab.title}: ${title}` : title },
-        cards.map(listed =>
-          h(
-            'option',
-            { value: listed.name, disabled: isAssigned(listed.name) },
-            `${listed.title} (${describeWork(countExercises(listed), listed.difficulty)})`,
-          ),
-        ),
-      ),
+    const select = h(
+      'select',
+      { required: true, onchange: (/** @type {any} */ event) => this.#select(event.currentTarget.value) },
+      h('option', { value: '' }, 'Choose…'),
+      this.#renderOwnLessons(),
+      this.#renderCatalogOptions(),
     )
-    const notes = [
-      countExercises(card) > 0 &&
-        'A lesson earns 3 points for completion. A student must answer each question, correctly or not, and finish each task.',
-      card?.difficulty &&
-        (card.private
-          ? 'The challenge’s solution is private.'
-          : 'The challenge’s solution is public, so students can look it up. For graded work, write your own.'),
-    ]
     return [
-      labeledField(
-        'Lesson or challenge',
-        h(
-          'select',
-          { required: true, onchange: (/** @type {any} */ event) => this.#select(event.currentTarget.value) },
-          h('option', { value: '' }, 'Choose…'),
-          this.#renderOwnLessons(),
-          groups,
-        ),
-      ),
-      !this.own.draft && h('p', { class: 'small muted', role: 'status' }, notes.filter(Boolean).join(' ')),
+      labeledField('Lesson or challenge', select),
+      !this.own.draft && h('p', { class: 'small muted', role: 'status' }, this.#describeSelection()),
     ]
+  }
+
+  /** Lists the catalog's items by group. Those that are already assigned are disabled. */
+  #renderCatalogOptions() {
+    const renderOption = (/** @type {ScenarioCard} */ card) => {
+      const isAssigned = this.classroom.frame?.assignments?.some(({ name }) => name === card.name)
+      const work = describeWork(countExercises(card), card.difficulty)
+      return h('option', { value: card.name, disabled: isAssigned }, `${card.title} (${work})`)
+    }
+    return groupCatalog(this.#cards).map(({ tab, title, cards }) => {
+      const label = tab.groups ? `${tab.title}: ${title}` : title
+      return h('optgroup', { label }, cards.map(renderOption))
+    })
+  }
+
+  /** Returns the notes on grading the selected item of the catalog, or '' if none is selected. */
+  #describeSelection() {
+    const card = this.#cards.find(({ name }) => name === this.name)
+    const notes = []
+    if (countExercises(card) > 0) {
+      notes.push(
+        'A lesson earns 3 points for completion. A student must answer each question, correctly or not, and finish each task.',
+      )
+    }
+    // Only a challenge has a difficulty.
+    if (card?.difficulty) {
+      notes.push(
+        card.private
+          ? 'The challenge’s solution is private.'
+          : 'The challenge’s solution is public, so students can look it up. For graded work, write your own.',
+      )
+    }
+    return notes.join(' ')
   }
 
   async submit() {

@@ -87,10 +87,13 @@ class ClassActivity extends ClassComponent {
     if (inOwnRun) return renderOwnRunBar(classroom)
     if (frame.role !== 'teacher' && !classroom.projector) return this.#renderStudentQuestion()
     if (viewedStudent) return [renderPrivateViewNotice(classroom)]
-    const results = frame.question && !frame.question.puzzle && renderQuestionResults(classroom, frame.question)
-    if (!classroom.projector && !this.state.presenting) {
-      return [renderPresentedRunNotice(classroom), renderLessonControls(classroom), results]
-    }
+
+    // A puzzle is shown in place of the run, not here.
+    const { question } = frame
+    const results = question && !question.puzzle && renderQuestionResults(classroom, question)
+    const isProjected = classroom.projector || this.state.presenting
+    if (!isProjected) return [renderPresentedRunNotice(classroom), renderLessonControls(classroom), results]
+
     // Hide the question until the run has loaded, because the presentation remote does not work before then.
     const isLoaded = this.state.page === 'session' && this.app.store.branch
     return results && isLoaded ? [h('div', { 'aria-live': 'polite', tabindex: 0 }, results)] : []

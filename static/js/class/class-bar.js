@@ -17,6 +17,17 @@ import { renderLinkReminder } from './teacher-link.js'
 
 const TABS = { live: 'Live', assignments: 'Assignments', gradebook: 'Gradebook' }
 
+/** Renders the product's name, with the page's icon as its logo. */
+function renderBrand() {
+  const logo = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel="icon"]')).href
+  return h(
+    'h1',
+    { class: 'brand', key: 'brand' },
+    h('img', { src: logo, alt: '', width: 24, height: 24 }),
+    h('span', { class: 'brand-name' }, 'Raftplay'),
+  )
+}
+
 class ClassBar extends ClassComponent {
   static watchedKeys = stateKeys('page', 'breakpoint', 'cursor', 'branch', 'connection', 'revision', 'sessionScreen')
 
@@ -27,23 +38,11 @@ class ClassBar extends ClassComponent {
   }
 
   render() {
-    const { frame, isTeacher, projector, code, connection } = this.classroom
+    const { frame, isTeacher, projector, connection } = this.classroom
+    if (projector) return this.#renderProjectorBar()
+
     const title = h('p', { class: 'run-title', key: 'title' }, frame?.title)
-    const logo = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel="icon"]')).href
-    if (projector) {
-      return [
-        h('h1', { class: 'grow' }, frame?.title),
-        h('span', { class: 'muted' }, `Join at ${withoutScheme(pageUrl('c'))}`),
-        h('strong', { class: 'class-code', translate: 'no' }, formatClassCode(code)),
-        h('span', { class: 'chip' }, `${frame?.online ?? 0} online`),
-      ]
-    }
-    const brand = h(
-      'h1',
-      { class: 'brand', key: 'brand' },
-      h('img', { src: logo, alt: '', width: 24, height: 24 }),
-      h('span', { class: 'brand-name' }, 'Raftplay'),
-    )
+    const brand = renderBrand()
     const hasNoAccess = connection === 'ended' || frame?.self?.ownRequest
     if (hasNoAccess) return [brand, title]
     if (isTeacher) {
@@ -53,14 +52,27 @@ class ClassBar extends ClassComponent {
         h('div', { class: 'class-bar-end' }, this.#renderTeacherControls()),
       ]
     }
+
+    const isAdmitted = frame?.self?.waiting === false
     return [
       frame?.self ? this.#renderIdentity(frame.self) : brand,
       title,
       h('span', { class: 'grow' }),
       this.#renderFollowStatus(),
-      frame?.self?.waiting === false &&
+      isAdmitted &&
         h('button', { class: 'btn', key: 'work', onclick: () => openDialog('rp-my-work-dialog') }, 'My work'),
       renderMenuButton(this.classroom),
+    ]
+  }
+
+  /** Renders the bar of a projector window, which tells the room how to join. */
+  #renderProjectorBar() {
+    const { frame, code } = this.classroom
+    return [
+      h('h1', { class: 'grow' }, frame?.title),
+      h('span', { class: 'muted' }, `Join at ${withoutScheme(pageUrl('c'))}`),
+      h('strong', { class: 'class-code', translate: 'no' }, formatClassCode(code)),
+      h('span', { class: 'chip' }, `${frame?.online ?? 0} online`),
     ]
   }
 
@@ -102,36 +114,28 @@ class ClassBar extends ClassComponent {
     const { classroom } = this
     const { frame, code } = classroom
     if (!frame) return null
-    const narrow = this.state.breakpoint === 'phone'
-    return [
-      renderLinkReminder(frame, narrow),
-      h(
-        'button',
-        {
-          key: 'code',
-          class: 'btn class-code',
-          translate: 'no',
-          title: 'Show the class code',
-          onclick: () => openDialog('rp-class-code-dialog'),
-        },
-        h('span', { class: 'visually-hidden' }, 'Class code '),
-        formatClassCode(code),
-      ),
-      !narrow &&
-        h(
-          'a',
-          {
-            class: 'btn ghost',
-            key: 'projector',
-            href: `#/class/${code}?projector`,
-            target: '_blank',
-            rel: 'noopener',
-          },
-          icon('present'),
-          'Projector',
-        ),
-      renderMenuButton(classroom),
-    ]
+
+    const codeButton = h(
+      'button',
+      {
+        key: 'code',
+        class: 'btn class-code',
+        translate: 'no',
+        title: 'Show the class code',
+        onclick: () => openDialog('rp-class-code-dialog'),
+      },
+      h('span', { class: 'visually-hidden' }, 'Class code '),
+      formatClassCode(code),
+    )
+    const projectorLink = h(
+      'a',
+      { class: 'btn ghost', key: 'projector', href: `#/class/${code}?projector`, target: '_blank', rel: 'noopener' },
+      icon('present'),
+      'Projector',
+    )
+
+    const isPhone = this.state.breakpoint === 'phone'
+    return [renderLinkReminder(frame, isPhone), codeButton, !isPhone && projectorLink, renderMenuButton(classroom)]
   }
 }
 defineComponent('rp-class-bar', ClassBar)

@@ -62,8 +62,8 @@ export function parseClassRoute(hash) {
   if (prefix === 'class' && name === 'new') return { to: 'new', code: '', key: '' }
   const code = parseClassCode(name)
   if (!code) return { to: 'code', code: '', key: '' }
-  const to = prefix === 'c' ? 'join' : query === 'projector' ? 'projector' : 'class'
-  return { to, code, key }
+  if (prefix === 'c') return { to: 'join', code, key }
+  return { to: query === 'projector' ? 'projector' : 'class', code, key }
 }
 
 /**

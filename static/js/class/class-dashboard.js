@@ -16,6 +16,7 @@ import { studentButton } from './student-button.js'
 import { clusterThumbnail } from './cluster-thumbnail.js'
 import { pluralWord } from '../model/text/names.js'
 
+/** @import { Student } from '../net/classes.js' */
 /** @import { StudentGroup as Group, StudentStatus } from './student-status.js' */
 
 const SORT_ORDERS = { needs: 'by priority', name: 'by name' }
@@ -25,6 +26,12 @@ const REFRESH_INTERVAL_MS = 15_000
 const SMALL_CLASS_SIZE = 6
 /** The maximum number of names listed in an expanded group. */
 const MAX_NAMES_PER_GROUP = 60
+/** The maximum number of badges on a group's tile. */
+const MAX_BADGES_PER_GROUP = 18
+
+/** @param {Student[]} students */
+const confirmRemoval = students =>
+  openDialog('rp-remove-students-dialog', { who: students.map(({ studentId }) => studentId) })
 
 /**
  * Returns the screen reader announcement for waiting students and raised hands. It omits names and counts, so that it
@@ -69,137 +76,147 @@ class ClassDashboard extends ClassComponent {
 
   render() {
     const { classroom } = this
-    const { serverNow, isTeacher, frame } = classroom
-    if (!isTeacher || classroom.connection === 'ended') return []
-    const students = [...classroom.students.values()].filter(student => !student.unclaimed)
-    const sought = this.#nameFilter.trim().toLowerCase()
-    const found = students.filter(({ name }) => name.toLowerCase().includes(sought))
-    const groups = groupStudents(found, { order: this.#order, now: serverNow })
-    const counts = countByStatus(students, serverNow)
+    if (!classroom.isTeacher || classroom.connection === 'ended') return []
+
+    const now = classroom.serverNow
+    const joined = [...classroom.students.values()].filter(student => !student.unclaimed)
+    const query = this.#nameFilter.trim().toLowerCase()
+    const matches = joined.filter(({ name }) => name.toLowerCase().includes(query))
+    const groups = groupStudents(matches, { order: this.#order, now })
+
+    return [
+      this.#renderHeader(joined.length, countByStatus(joined, now), matches),
+      h('div', { role: 'status' }, renderPendingDevicesNotice(classroom)),
+      joined.length === 0 ? this.#renderEmptyClass() : this.#renderTiles(groups),
+      h('div', { class: 'dashboard-footer' }, this.#renderLockButton()),
+    ]
+  }
+
+  /**
+   * Renders the summary of the class, and the controls that its size calls for.
+   * @param {number} joinedCount
+   * @param {Record<StudentStatus, number>} counts
+   * @param {Student[]} matches  the students who match the name filter
+   */
+  #renderHeader(joinedCount, counts, matches) {
+    const admitAll = () => void this.classroom.request({ do: 'admit' })
+    const rejectMatches = () => confirmRemoval(matches.filter(student => student.waiting))
+    const setOrder = (/** @type {keyof typeof SORT_ORDERS} */ order) => {
+      this.#order = order
+      this.refresh()
+    }
+
+    return h(
+      'div',
+      { class: 'dashboard-header' },
+      h('h2', null, 'Students'),
+      h('p', { class: 'small muted grow' }, this.#summarize(joinedCount, counts)),
+      h('p', { class: 'visually-hidden', role: 'status' }, attentionAnnouncement(counts)),
+      counts.waiting > 1 && h('button', { class: 'btn', onclick: admitAll }, `Admit all ${counts.waiting}`),
+      counts.waiting > 1 && h('button', { class: 'btn', onclick: rejectMatches }, 'Reject all…'),
+      joinedCount > MAX_INDIVIDUAL_TILES && this.#renderNameFilter(),
+      joinedCount > SMALL_CLASS_SIZE && segmentedControl('Sort order', SORT_ORDERS, this.#order, setOrder),
+    )
+  }
+
+  /**
+   * Returns a summary such as "12 online, 1 hand raised". It omits counts of 0.
+   * @param {number} joinedCount
+   * @param {Record<StudentStatus, number>} counts
+   */
+  #summarize(joinedCount, counts) {
+    const { frame, students } = this.classroom
     /** @type {[number, string][]} */
-    const summary = [
+    const parts = [
       [frame?.online ?? 0, 'online'],
       [counts.waiting, 'waiting to join'],
       [counts.hand, `${pluralWord(counts.hand, 'hand')} raised`],
       [counts.idle, 'idle'],
       [counts.done, 'done'],
-      [classroom.students.size - students.length, 'not joined'],
+      [students.size - joinedCount, 'not joined'],
     ]
-    return [
-      h(
-        'div',
-        { class: 'dashboard-header' },
-        h('h2', null, 'Students'),
-        h(
-          'p',
-          { class: 'small muted grow' },
-          summary
-            .filter(([count]) => count)
-            .map(([count, label]) => `${count} ${label}`)
-            .join(', '),
-        ),
-        h('p', { class: 'visually-hidden', role: 'status' }, attentionAnnouncement(counts)),
-        counts.waiting > 1 &&
-          h(
-            'button',
-            { class: 'btn', onclick: () => void classroom.request({ do: 'admit' }) },
-            `Admit all ${counts.waiting}`,
-          ),
-        counts.waiting > 1 &&
-          h(
-            'button',
-            {
-              class: 'btn',
-              onclick: () =>
-                openDialog('rp-remove-students-dialog', {
-                  who: found.filter(student => student.waiting).map(({ studentId }) => studentId),
-                }),
-            },
-            'Reject all…',
-          ),
-        students.length > MAX_INDIVIDUAL_TILES &&
-          h('input', {
-            type: 'search',
-            class: 'dashboard-search',
-            placeholder: 'Search by name',
-            'aria-label': 'Search by name',
-            '.value': this.#nameFilter,
-            oninput: (/** @type {any} */ event) => {
-              this.#nameFilter = event.currentTarget.value
-              this.refresh()
-            },
-          }),
-        students.length > SMALL_CLASS_SIZE &&
-          segmentedControl('Sort order', SORT_ORDERS, this.#order, order => {
-            this.#order = order
-            this.refresh()
-          }),
-      ),
-      h('div', { role: 'status' }, renderPendingDevicesNotice(classroom)),
-      students.length === 0
-        ? h(
-            'div',
-            { class: 'dashboard-empty' },
-            renderInvitation(classroom.code),
-            frame?.retention === 0 && renderMemoryWarning(),
-          )
-        : h(
-            'ul',
-            { class: 'tiles' },
-            renderInvitationTile(classroom.code),
-            groups.map(group =>
-              group.students.length > 1 ? this.#renderGroupTile(group) : this.#renderStudentTile(group),
-            ),
-          ),
-      h(
-        'div',
-        { class: 'dashboard-footer' },
-        h(
-          'button',
-          {
-            class: 'btn',
-            'aria-pressed': String(Boolean(frame?.locked)),
-            title: 'While student controls are locked, students can only watch your run',
-            onclick: () => void classroom.request({ do: 'lock', on: !frame?.locked }),
-          },
-          'Lock controls',
-        ),
-      ),
-    ]
+    return parts
+      .filter(([count]) => count > 0)
+      .map(([count, label]) => `${count} ${label}`)
+      .join(', ')
   }
 
-  /** @param {Group} group */
+  #renderNameFilter() {
+    return h('input', {
+      type: 'search',
+      class: 'dashboard-search',
+      placeholder: 'Search by name',
+      'aria-label': 'Search by name',
+      '.value': this.#nameFilter,
+      oninput: (/** @type {any} */ event) => {
+        this.#nameFilter = event.currentTarget.value
+        this.refresh()
+      },
+    })
+  }
+
+  #renderLockButton() {
+    const { classroom } = this
+    const isLocked = Boolean(classroom.frame?.locked)
+    return h(
+      'button',
+      {
+        class: 'btn',
+        'aria-pressed': String(isLocked),
+        title: 'While student controls are locked, students can only watch your run',
+        onclick: () => void classroom.request({ do: 'lock', on: !isLocked }),
+      },
+      'Lock controls',
+    )
+  }
+
+  #renderEmptyClass() {
+    const { code, frame } = this.classroom
+    const isInMemory = frame?.retention === 0
+    return h('div', { class: 'dashboard-empty' }, renderInvitation(code), isInMemory && renderMemoryWarning())
+  }
+
+  /** @param {Group[]} groups */
+  #renderTiles(groups) {
+    const renderTile = (/** @type {Group} */ group) =>
+      group.students.length > 1 ? this.#renderGroupTile(group) : this.#renderStudentTile(group)
+    return h('ul', { class: 'tiles' }, renderInvitationTile(this.classroom.code), groups.map(renderTile))
+  }
+
+  /**
+   * Renders the tile for a group that has only one student.
+   * @param {Group} group
+   */
   #renderStudentTile({ status, students: [student] }) {
     const { classroom } = this
-    const { question } = classroom.frame ?? {}
+    const picture = student.cluster
+      ? clusterThumbnail(student.cluster)
+      : h('span', { class: 'tile-placeholder', 'aria-hidden': 'true' })
     return h(
       'li',
       { key: student.studentId, class: `tile status-${status}` },
-      student.cluster
-        ? clusterThumbnail(student.cluster)
-        : h('span', { class: 'tile-placeholder', 'aria-hidden': 'true' }),
-      studentButton(this.classroom, student),
+      picture,
+      studentButton(classroom, student),
       h('span', { class: 'tile-status' }, describeStatus(student, classroom.serverNow)),
-      question &&
-        student.answer !== undefined &&
-        h(
-          'span',
-          { class: 'tile-answer' },
-          h('span', { class: 'visually-hidden' }, 'answered '),
-          answerLabel(question, student.answer),
-        ),
+      this.#renderAnswer(student),
       status === 'hand' && handIcon(),
-      status === 'waiting' &&
-        h(
-          'button',
-          {
-            class: 'btn primary tile-admit',
-            onclick: () => void classroom.request({ do: 'admit', studentId: student.studentId }),
-          },
-          'Admit',
-          h('span', { class: 'visually-hidden' }, ` ${student.name}`),
-        ),
+      status === 'waiting' && this.#renderAdmitButton(student),
     )
+  }
+
+  /** @param {Student} student */
+  #renderAnswer({ answer }) {
+    const question = this.classroom.frame?.question
+    if (!question || answer === undefined) return null
+    const spokenPrefix = h('span', { class: 'visually-hidden' }, 'answered ')
+    return h('span', { class: 'tile-answer' }, spokenPrefix, answerLabel(question, answer))
+  }
+
+  /** @param {Student} student */
+  #renderAdmitButton({ studentId, name }) {
+    const onclick = () => void this.classroom.request({ do: 'admit', studentId })
+    const spokenName = h('span', { class: 'visually-hidden' }, ` ${name}`)
+    return h('button', { class: 'btn primary tile-admit', onclick }, 'Admit', spokenName)
   }
 
   /**
@@ -207,56 +224,58 @@ class ClassDashboard extends ClassComponent {
    * @param {Group} group
    */
   #renderGroupTile({ key, status, students }) {
+    // Students who are following or offline are grouped regardless of their clusters.
     const [first] = students
-    const open = key === this.#expandedGroup
+    const sharesCluster = status !== 'following' && status !== 'offline'
+    const picture =
+      first.cluster && sharesCluster
+        ? clusterThumbnail(first.cluster)
+        : h(
+            'span',
+            { class: 'tile-badges', 'aria-hidden': 'true' },
+            students.slice(0, MAX_BADGES_PER_GROUP).map(renderBadge),
+          )
+
+    const isExpanded = key === this.#expandedGroup
+    const toggle = () => {
+      this.#expandedGroup = isExpanded ? '' : key
+      this.refresh()
+    }
+    const toggleButton = h(
+      'button',
+      { class: 'tile-name', 'aria-expanded': String(isExpanded), onclick: toggle },
+      h('strong', { class: 'tabular-nums' }, students.length),
+      h('span', null, groupLabel(status)),
+    )
+
+    const answerCount = students.filter(student => student.answer !== undefined).length
     return h(
       'li',
-      { key, class: `tile tile-group status-${status} ${open ? 'open' : ''}` },
-      first.cluster && status !== 'following' && status !== 'offline'
-        ? clusterThumbnail(first.cluster)
-        : h('span', { class: 'tile-badges', 'aria-hidden': 'true' }, students.slice(0, 18).map(renderBadge)),
-      h(
-        'button',
-        {
-          class: 'tile-name',
-          'aria-expanded': String(open),
-          onclick: () => {
-            this.#expandedGroup = open ? '' : key
-            this.refresh()
-          },
-        },
-        h('strong', { class: 'tabular-nums' }, students.length),
-        h('span', null, groupLabel(status)),
-      ),
+      { key, class: `tile tile-group status-${status} ${isExpanded ? 'open' : ''}` },
+      picture,
+      toggleButton,
       first.cluster && h('span', { class: 'tile-status' }, first.status),
-      this.classroom.frame?.question &&
-        h(
-          'span',
-          { class: 'tile-status' },
-          `${students.filter(student => student.answer !== undefined).length} answered`,
-        ),
-      open &&
-        h(
-          'div',
-          { class: 'tile-students' },
-          students.slice(0, MAX_NAMES_PER_GROUP).map(student => studentButton(this.classroom, student)),
-          students.length > MAX_NAMES_PER_GROUP &&
-            h(
-              'p',
-              { class: 'small muted' },
-              `and ${students.length - MAX_NAMES_PER_GROUP} more (search by name to find them)`,
-            ),
-          (status === 'waiting' || status === 'offline') &&
-            h(
-              'button',
-              {
-                class: 'btn',
-                onclick: () =>
-                  openDialog('rp-remove-students-dialog', { who: students.map(({ studentId }) => studentId) }),
-              },
-              `Remove all ${students.length}…`,
-            ),
-        ),
+      this.classroom.frame?.question && h('span', { class: 'tile-status' }, `${answerCount} answered`),
+      isExpanded && this.#renderGroupMembers(students, status),
+    )
+  }
+
+  /**
+   * Renders the names in an expanded group.
+   * @param {Student[]} students
+   * @param {StudentStatus} status
+   */
+  #renderGroupMembers(students, status) {
+    const listed = students.slice(0, MAX_NAMES_PER_GROUP)
+    const omittedCount = students.length - listed.length
+    const isRemovable = status === 'waiting' || status === 'offline'
+    const removeAll = () => confirmRemoval(students)
+    return h(
+      'div',
+      { class: 'tile-students' },
+      listed.map(student => studentButton(this.classroom, student)),
+      omittedCount > 0 && h('p', { class: 'small muted' }, `and ${omittedCount} more (search by name to find them)`),
+      isRemovable && h('button', { class: 'btn', onclick: removeAll }, `Remove all ${students.length}…`),
     )
   }
 }

@@ -117,6 +117,7 @@ class NameDialog extends ClassDialog {
     return students.find(other => other !== this.#student && other.schoolId?.toLowerCase() === sought)
   }
 
+  /** Saves the changes, and returns whether the dialog is done. If the ID is another student's, it offers a merge. */
   async submit() {
     const { classroom, name, schoolId } = this
     const holder = this.#findOtherHolder(schoolId)
@@ -125,17 +126,21 @@ class NameDialog extends ClassDialog {
       openDialog('rp-merge-students-dialog', { student: this.#student, into: holder.studentId })
       return true
     }
+
     const changesId = this.#student && schoolId !== (this.#student.schoolId ?? '')
-    if (changesId && !(await classroom.request({ do: 'set-school-id', studentId: this.args.who, schoolId }))) {
-      return false
+    if (changesId) {
+      const saved = await classroom.request({ do: 'set-school-id', studentId: this.args.who, schoolId })
+      if (!saved) return false
     }
+
     if (name === this.#student?.name) return true
-    const frame = this.#student
-      ? { do: 'rename', studentId: this.args.who, name }
-      : classroom.isTeacher
-        ? { do: 'title', title: name }
-        : { do: 'name', name }
-    return Boolean(await classroom.request(frame))
+    return Boolean(await classroom.request(this.#buildRenameRequest(name)))
+  }
+
+  /** @param {string} name */
+  #buildRenameRequest(name) {
+    if (this.#student) return { do: 'rename', studentId: this.args.who, name }
+    return this.classroom.isTeacher ? { do: 'title', title: name } : { do: 'name', name }
   }
 }
 defineComponent('rp-class-name-dialog', NameDialog)

@@ -66,6 +66,7 @@ function withConnection(code, key, use) {
       eventCounts: () => undefined,
       onFrame: (/** @type {any} */ frame) => {
         if (frame.type !== 'class') return
+        // `use` starts with the first state of the class. Later frames keep that state current.
         const isFirst = !connection.frame
         connection.frame = frame
         if (isFirst) use(connection).then(resolve, reject)
@@ -220,29 +221,36 @@ export class Membership {
   }
 
   /**
+   * Saves the student's identity from the class, sends the work that the class lacks, and fetches the scores.
    * @param {Connection} connection
    * @returns {Promise<MembershipState>}
    */
   async #exchange(connection) {
     const { self, assignments = [] } = connection.frame ?? {}
     if (!self) return 'unreachable'
+
     if (self.name) this.#save({ name: self.name, schoolId: self.schoolId })
     this.#save({ awaitsApproval: self.waiting })
+    // Without saved work, there is nothing that could belong to someone else.
     if (countWork() === 0) this.#save({ ownsProgress: true })
     if (self.waiting) return this.keys?.ownsProgress ? 'waiting' : 'unclaimed'
+
+    // A failure for one assignment does not hold back the others.
     const rejections = new Map()
-    let isIncomplete = false
+    let needsRetry = false
     for (const assignment of assignments) {
       await this.#sendWork(connection, assignment).catch(error => {
-        if (isTemporary(error)) isIncomplete = true
+        if (isTemporary(error)) needsRetry = true
         else rejections.set(assignment.name, toSentence(errorMessage(error)))
       })
     }
-    this.rejections = rejections
+    this.rejections = rejections // getStatus reads these below.
+
     const unfinished = assignments.filter(assignment => !isFinished(this.getStatus(assignment, connection.frame)))
     this.#save({ unfinished: unfinished.map(({ name }) => name) })
     this.grades = await fetchGradebook(this.code, this.#key)
-    if (isIncomplete) return 'unreachable'
+
+    if (needsRetry) return 'unreachable'
     return this.keys?.ownsProgress ? 'current' : 'unclaimed'
   }
 
@@ -257,6 +265,7 @@ export class Membership {
   }
 
   /**
+   * Sends the exercises and the solution of an assignment that the class lacks. It throws if either is not accepted.
    * @param {Connection} connection
    * @param {Assignment} assignment
    */
@@ -265,9 +274,12 @@ export class Membership {
     const work = this.findWork(name)
     if (!work) return
     const status = computeStatus(assignment, connection.frame?.self, work)
-    const exercises = status.exercises.flatMap((state, i) => (state === 'pending' ? [i + 1] : []))
     const { contentHash, solution, stars = 0 } = work
+
+    // The class numbers the exercises from 1.
+    const exercises = status.exercises.flatMap((state, i) => (state === 'pending' ? [i + 1] : []))
     if (exercises.length > 0) await connection.send({ do: 'lesson-progress', name, exercises, contentHash })
+
     if (!solution || !status.hasPendingSolution) return
     try {
       const link = await loadSolutionLink(name, solution)

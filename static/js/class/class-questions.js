@@ -55,15 +55,16 @@ function guessSubjectNode(text) {
 export function questionFromLesson({ key, question, message }) {
   const [section, step] = key.split('.').map(Number)
   const { prompt, puzzle, choices, node, explanation, incorrect, incorrectDefault } = question
-  const subjectNode = puzzle ? 0 : guessSubjectNode(prompt) // The nodes of a puzzle are not those of the run.
-  return {
-    prompt,
-    ...(puzzle ? { puzzle } : {}),
-    lesson: { section, step },
-    ...(choices
-      ? { choices, ...(subjectNode ? { at: { node: subjectNode } } : {}) }
-      : { ...(message ? { message } : { node }), explanation, incorrect, incorrectDefault }),
+  const common = { prompt, ...(puzzle ? { puzzle } : {}), lesson: { section, step } }
+
+  if (!choices) {
+    const correctAnswer = message ? { message } : { node }
+    return { ...common, ...correctAnswer, explanation, incorrect, incorrectDefault }
   }
+
+  const subjectNode = puzzle ? 0 : guessSubjectNode(prompt) // The nodes of a puzzle are not those of the run.
+  const anchor = subjectNode ? { at: { node: subjectNode } } : {}
+  return { ...common, choices, ...anchor }
 }
 
 /**
@@ -73,7 +74,8 @@ export function questionFromLesson({ key, question, message }) {
  */
 export function questionFromMessage(message) {
   const { from, to, id } = message
-  const [sender, receiver] = [nodeName(from), nodeName(to)]
+  const sender = nodeName(from)
+  const receiver = nodeName(to)
   const intro = `${sender} sends ${receiver} a ${messageDisplayName(message)}.`.replace(/ a ([aeiou])/i, ' an $1')
   if (isReply(message) || isClient(to)) {
     return {
@@ -95,7 +97,8 @@ export function questionFromMessage(message) {
  * @param {number} answer
  */
 export function answerLabel({ answerKind }, answer) {
-  return answerKind === 'choice' ? CHOICE_LETTERS[answer] : answerKind === 'node' ? nodeName(answer) : '✓'
+  if (answerKind === 'choice') return CHOICE_LETTERS[answer]
+  return answerKind === 'node' ? nodeName(answer) : '✓'
 }
 
 /**
@@ -150,8 +153,9 @@ export function explainAnswer(
   if (correct === undefined) return []
   if (answerKind === 'choice') return [choices[correct]?.explanation ?? ''].filter(Boolean)
   if (ownAnswer === undefined || ownAnswer === correct) return [explanation].filter(Boolean)
-  return [
-    incorrect[answerKind === 'message' ? receiverOf(ownAnswer) : ownAnswer] ?? incorrectDefault,
-    explanation,
-  ].filter(Boolean)
+
+  // The feedback is keyed by node, so a message gets that of its receiver.
+  const pickedNode = answerKind === 'message' ? receiverOf(ownAnswer) : ownAnswer
+  const feedback = incorrect[pickedNode] ?? incorrectDefault
+  return [feedback, explanation].filter(Boolean)
 }

@@ -41,29 +41,33 @@ export function clusterThumbnail(summary) {
   return picture
 }
 
-/** @param {ClusterSummary} look */
+/**
+ * Draws the nodes in a ring, and circles those in a partition that is smaller than the largest one.
+ * @param {ClusterSummary} summary
+ */
 function drawThumbnail({ nodes, partitions = [] }) {
-  const positions = ringPositions(nodes.length)
   const largestGroupSize = Math.max(...partitions.map(group => group.length))
-  const partitioned = new Set(
-    partitions.length > 1 ? partitions.filter(group => group.length < largestGroupSize).flat() : [],
-  )
-  return h(
-    'svg',
-    { class: 'cluster-thumbnail', viewBox: `0 0 ${WIDTH} ${HEIGHT}`, 'aria-hidden': 'true' },
-    nodes.map((node, i) => {
-      const [x, y] = positions[i]
-      return h(
-        'g',
-        { transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})` },
-        partitioned.has(i + 1) && h('circle', { class: 'thumbnail-partition', r: NODE_RADIUS + 4 }),
-        drawNode(node),
-      )
-    }),
-  )
+  const smallerGroups = partitions.filter(group => group.length < largestGroupSize)
+  const partitioned = new Set(smallerGroups.flat())
+
+  const positions = ringPositions(nodes.length)
+  const shapes = nodes.map((node, i) => {
+    const id = i + 1
+    const [x, y] = positions[i]
+    return h(
+      'g',
+      { transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})` },
+      partitioned.has(id) && h('circle', { class: 'thumbnail-partition', r: NODE_RADIUS + 4 }),
+      drawNode(node),
+    )
+  })
+  return h('svg', { class: 'cluster-thumbnail', viewBox: `0 0 ${WIDTH} ${HEIGHT}`, 'aria-hidden': 'true' }, shapes)
 }
 
-/** @param {ClusterSummaryNode} node */
+/**
+ * Draws a node at the origin: a cross if it is down, an icon for a leader or a candidate, and otherwise its term.
+ * @param {ClusterSummaryNode} node
+ */
 function drawNode({ role, term, running }) {
   const color = `var(${termColorVar(term)})`
   if (!running) {
@@ -72,23 +76,21 @@ function drawNode({ role, term, running }) {
       h('path', { class: 'thumbnail-down', d: 'M-4-4 4 4M4-4-4 4' }),
     ]
   }
-  const shape = role === 'leader' ? 'leader' : role.includes('candidate') ? 'candidate' : ''
-  if (!shape) {
-    return [
-      h('circle', { r: NODE_RADIUS, style: { fill: color } }),
-      h('text', { class: 'thumbnail-term', 'text-anchor': 'middle', dy: '.36em' }, term),
-    ]
-  }
+  if (role === 'leader') return drawRoleIcon('leader', color)
+  if (role.includes('candidate')) return drawRoleIcon('candidate', 'var(--vote)')
   return [
-    h('circle', {
-      class: `thumbnail-${shape}`,
-      r: NODE_RADIUS,
-      style: { stroke: shape === 'leader' ? color : 'var(--vote)' },
-    }),
-    h('path', {
-      d: ROLE_ICONS[shape],
-      transform: 'scale(.85)',
-      style: { fill: shape === 'leader' ? color : 'var(--vote)' },
-    }),
+    h('circle', { r: NODE_RADIUS, style: { fill: color } }),
+    h('text', { class: 'thumbnail-term', 'text-anchor': 'middle', dy: '.36em' }, term),
+  ]
+}
+
+/**
+ * @param {'leader'|'candidate'} role
+ * @param {string} color
+ */
+function drawRoleIcon(role, color) {
+  return [
+    h('circle', { class: `thumbnail-${role}`, r: NODE_RADIUS, style: { stroke: color } }),
+    h('path', { d: ROLE_ICONS[role], transform: 'scale(.85)', style: { fill: color } }),
   ]
 }

@@ -37,37 +37,47 @@ class DeviceRequestsDialog extends ClassDialog {
     const { classroom } = this
     const requests = listDeviceRequests(classroom.students.values())
     if (requests.length === 0) return [h('p', { role: 'status' }, 'No device is waiting.')]
-    const devices = requests.filter(({ conflict }) => !conflict).map(({ device }) => device)
-    const skipped = requests.length - devices.length
-    const approveAll = () => void classroom.request({ do: 'approve-devices', devices })
-    const rejectMismatches = () => void classroom.request({ do: 'reject-mismatches' })
+
+    const hasMismatch = requests.some(({ rowHasMismatch }) => rowHasMismatch)
+    const items = requests.map(request => this.#renderRequest(request))
     return [
       h(
         'p',
         null,
         'An approved device can see the student’s scores and answer in their name. Anyone who knows an ID can ask, so compare the code with the student’s screen. If someone else has taken the ID, choose “Move to this device…”, which signs out the other devices.',
       ),
-      requests.some(({ rowHasMismatch }) => rowHasMismatch) &&
-        h(
-          'p',
-          { class: 'row', key: 'mismatches' },
-          h('button', { class: 'btn', onclick: rejectMismatches }, 'Reject all mismatched names'),
-          h('span', { class: 'small' }, 'You can then approve the rest.'),
-        ),
-      devices.length > 0 &&
-        requests.length > 1 &&
-        h(
-          'p',
-          { class: 'row', key: 'all' },
-          h('button', { class: 'btn primary', onclick: approveAll }, 'Approve all'),
-          skipped > 0 && h('span', { class: 'small' }, `Skips ${pluralize(skipped, 'request')} with a warning.`),
-        ),
-      h(
-        'ul',
-        { class: 'device-requests', key: 'list' },
-        requests.map(request => this.#renderRequest(request)),
-      ),
+      hasMismatch && this.#renderRejectMismatches(),
+      requests.length > 1 && this.#renderApproveAll(requests),
+      h('ul', { class: 'device-requests', key: 'list' }, items),
     ]
+  }
+
+  #renderRejectMismatches() {
+    const onclick = () => void this.classroom.request({ do: 'reject-mismatches' })
+    return h(
+      'p',
+      { class: 'row', key: 'mismatches' },
+      h('button', { class: 'btn', onclick }, 'Reject all mismatched names'),
+      h('span', { class: 'small' }, 'You can then approve the rest.'),
+    )
+  }
+
+  /**
+   * Renders the button that approves the requests without a conflict, if there are any.
+   * @param {DeviceRequest[]} requests
+   */
+  #renderApproveAll(requests) {
+    const devices = requests.filter(({ conflict }) => !conflict).map(({ device }) => device)
+    if (devices.length === 0) return null
+
+    const skipped = requests.length - devices.length
+    const onclick = () => void this.classroom.request({ do: 'approve-devices', devices })
+    return h(
+      'p',
+      { class: 'row', key: 'all' },
+      h('button', { class: 'btn primary', onclick }, 'Approve all'),
+      skipped > 0 && h('span', { class: 'small' }, `Skips ${pluralize(skipped, 'request')} with a warning.`),
+    )
   }
 
   /** @param {DeviceRequest} request */

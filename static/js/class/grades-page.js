@@ -92,6 +92,7 @@ export class GradesPage extends ClassComponent {
     super.refresh()
   }
 
+  /** Fetches the gradebook. When it expires or the request fails, clearing #revision makes `refresh` fetch it again. */
   async #fetch() {
     const { code, keys, gradesRevision } = this.classroom
     this.#isFetching = true
@@ -109,6 +110,8 @@ export class GradesPage extends ClassComponent {
       this.#error = toSentence(errorMessage(error))
     }
     this.refresh()
+
+    // #isFetching stays set during the pause, which limits the rate of requests.
     const pause = this.#error ? RETRY_DELAY_MS : PAUSE_PER_ROW_MS * (this.book?.rows.length ?? 0)
     await new Promise(resolve => setTimeout(resolve, pause))
     this.#isFetching = false

@@ -78,10 +78,21 @@ export function describeSubmission({ state, homework }, { name, classTitle, reje
       text: `Cannot reach ${title}. Your work is saved on this device, and will be sent when you open Raftplay online.`,
     }
   }
+
+  // The class has answered, so its record decides.
   const assigned = homework.find(other => other.name === name)
   if (!assigned) return { text: `${title} has no graded assignment for this yet. Your work is saved on this device.` }
   if (rejection) return { text: `${title} rejected this work. ${rejection}`, link: 'Do it in the class' }
-  const { finished, late, lesson, submission } = assigned.score ?? {}
+  return describeRecordedWork(assigned.score, title)
+}
+
+/**
+ * Says how much of an assignment a class has recorded.
+ * @param {Score|null} score
+ * @param {string} title  the class's title in quotation marks
+ */
+function describeRecordedWork(score, title) {
+  const { finished, late, lesson, submission } = score ?? {}
   if (finished) {
     const best = submission ? ` Your best is ${submission.stars ?? 0} of 3 stars.` : ''
     return { text: `Submitted ${late ? 'late ' : ''}to ${title}.${best}`, isSubmitted: true }

@@ -6,10 +6,12 @@ import { h } from '../components/vdom.js'
 import { site } from '../net/site.js'
 import { formatClassCode, getAddressScope } from './class-code.js'
 
-/** @param {string} code */
+/**
+ * Renders the ways to join a class, with a warning if phones cannot reach this address.
+ * @param {string} code
+ */
 export function renderInvitation(code) {
   const scope = getAddressScope(location.hostname)
-  const port = location.port || '8080'
   return h(
     'section',
     { class: 'class-invite', key: 'invitation', 'aria-label': 'Invitation' },
@@ -21,20 +23,25 @@ export function renderInvitation(code) {
       h('p', { class: 'class-code-large', translate: 'no' }, formatClassCode(code)),
       scope === 'network' && h('p', { class: 'small muted' }, 'Phones must be on the same network as this server.'),
     ),
-    scope === 'machine' &&
-      h(
-        'div',
-        { class: 'class-warning', role: 'note' },
-        h(
-          'p',
-          null,
-          h('strong', null, `Phones cannot reach ${location.hostname}. `),
-          'Restart “raftplay serve” with these flags, replacing IP with this computer’s network address. ',
-          'Keep your files and your other flags, except --exec and --lab.',
-        ),
-        h('code', null, `--addr :${port} --host IP:${port}${site.persistent ? '' : ' --data ~/raftplay'}`),
-        h('p', null, `Then open http://IP:${port} and create the class there.`),
-      ),
+    scope === 'machine' && renderUnreachableWarning(),
+  )
+}
+
+/** Explains how to restart a server whose address works only on its own computer. */
+function renderUnreachableWarning() {
+  const port = location.port || '8080'
+  return h(
+    'div',
+    { class: 'class-warning', role: 'note' },
+    h(
+      'p',
+      null,
+      h('strong', null, `Phones cannot reach ${location.hostname}. `),
+      'Restart “raftplay serve” with these flags, replacing IP with this computer’s network address. ',
+      'Keep your files and your other flags, except --exec and --lab.',
+    ),
+    h('code', null, `--addr :${port} --host IP:${port}${site.persistent ? '' : ' --data ~/raftplay'}`),
+    h('p', null, `Then open http://IP:${port} and create the class there.`),
   )
 }
 

@@ -67,41 +67,39 @@ class LectureDialog extends ClassDialog {
     )
   }
 
-  /** @param {LectureQuestion} question */
-  #renderQuestion({ id, number, prompt, open, excluded, options }) {
-    const setAnswer = (/** @type {any} */ { target: { value } }) =>
-      this.#changes.set(`answer ${id}`, {
-        do: 'correct-answer',
-        question: number,
-        answer: value ? Number(value) : null,
-      })
+  /**
+   * Renders the field that changes a question's correct answer, or makes the question a poll.
+   * @param {LectureQuestion} question
+   */
+  #renderAnswerField({ id, number, options }) {
+    const onchange = (/** @type {any} */ { target }) => {
+      const answer = target.value ? Number(target.value) : null
+      this.#changes.set(`answer ${id}`, { do: 'correct-answer', question: number, answer })
+    }
+    const pollOption = h('option', { value: '' }, 'None (a poll)')
+    const answerOptions = options.map(({ answer, text, students, correct }) => {
+      const label = `${stripMarkup(text)} (${pluralize(students, 'student')})`
+      return h('option', { value: String(answer), selected: correct }, label)
+    })
+    return labeledField('Correct answer', h('select', { onchange }, pollOption, answerOptions))
+  }
+
+  /**
+   * Renders the settings for grading one question.
+   * @param {LectureQuestion} question
+   */
+  #renderQuestion(question) {
+    const { id, number, prompt, open, excluded } = question
     const setCounted = (/** @type {any} */ { target }) =>
       this.#changes.set(`count ${id}`, { do: 'count', column: id, counted: target.checked })
+    const checkbox = h('input', { type: 'checkbox', checked: !excluded, onchange: setCounted })
+
     return h(
       'fieldset',
       { class: 'field-group lecture-question', key: id },
       h('legend', null, `Q${number}: ${stripMarkup(prompt)}`),
-      labeledField(
-        'Correct answer',
-        h(
-          'select',
-          { onchange: setAnswer },
-          h('option', { value: '' }, 'None (a poll)'),
-          options.map(({ answer, text, students, correct }) =>
-            h(
-              'option',
-              { value: String(answer), selected: correct },
-              `${stripMarkup(text)} (${pluralize(students, 'student')})`,
-            ),
-          ),
-        ),
-      ),
-      h(
-        'label',
-        { class: 'check' },
-        h('input', { type: 'checkbox', checked: !excluded, onchange: setCounted }),
-        'Include',
-      ),
+      this.#renderAnswerField(question),
+      h('label', { class: 'check' }, checkbox, 'Include'),
       open && h('p', { class: 'small warn' }, 'This question is still open. It counts after you reveal or end it.'),
     )
   }

@@ -50,8 +50,10 @@ export function listUpcomingStops(store) {
   }
   const current = findScriptBranch(store.view)
   return listStops(store).filter(stop => {
-    const distance = stop.branch - current || stop.event - cursor
-    return stop.task ? distance > 0 : distance >= 0 && !isAskedInClass(store.view, stop.key)
+    // Stops are ordered by branch, and then by event.
+    const distance = stop.branch === current ? stop.event - cursor : stop.branch - current
+    if (stop.task) return distance > 0
+    return distance >= 0 && !isAskedInClass(store.view, stop.key)
   })
 }
 
@@ -74,17 +76,26 @@ export async function skipToStop(app, key) {
   const { store } = app
   const { view } = store
   const { session } = view
-  const branch = view.scenario ? findSectionBranch(view.scenario, key ? parseInt(key) : Infinity) : 1
+  const section = key ? parseInt(key) : Infinity // A key is "section.step".
+  const branch = view.scenario ? findSectionBranch(view.scenario, section) : 1
+
+  // The view changes during each await, so these read it anew. A stop's event is Infinity until it is reached.
+  const getScript = () => view.branches?.info(branch)?.script
   const findEvent = () => listStops(store).find(stop => stop.key === key)?.event ?? Infinity
+  const needsMoreEvents = () => findEvent() === Infinity && !getScript()?.done
+
   app.playback.pause()
   // Wait for playback's pending requests. One of them may reach the stop, and a further request would then go past it.
   while (view.pendingRequests > 0) await waitForChange(store)
+
   store.set({ followEnd: false })
-  while (view.session === session && findEvent() === Infinity && !view.branches?.info(branch)?.script?.done) {
-    if (!(await app.request({ do: 'script', branch, to: 'end', stopAtQuestions: true }))) return false
+  while (view.session === session && needsMoreEvents()) {
+    const response = await app.request({ do: 'script', branch, to: 'end', stopAtQuestions: true })
+    if (!response) return false
   }
   if (view.session !== session) return false
-  const event = Math.min(findEvent(), view.branches?.info(branch)?.script?.events ?? Infinity)
+
+  const event = Math.min(findEvent(), getScript()?.events ?? Infinity)
   app.comparison.close()
   app.showPanel('cluster')
   app.switchBranch(branch)

@@ -31,45 +31,64 @@ let unsubscribeStore = () => {}
  * that class.
  * @param {App} app
  * @param {string} code
- * @param {boolean} projector
+ * @param {boolean} projector  whether the page is a projector window, which hides the teacher's controls
  */
 export function enterClass(app, code, projector) {
   const existing = currentClassroom()
-  if (existing?.code === code && existing.projector === projector && existing.keys.key === loadClassKeys(code)?.key) {
-    return existing
-  }
+  const isSameView = existing?.code === code && existing.projector === projector
+  if (isSameView && existing.keys.key === loadClassKeys(code)?.key) return existing
+
   leaveClass(app)
   const classroom = new Classroom(app, code, { projector })
   setCurrentClassroom(classroom)
   if (classroom.keys.leads) {
+    // Show only the cluster, to leave room for the dashboard.
     app.store.set({ viewMode: 'cluster' })
-  } // Show only the cluster, to leave room for the dashboard.
-  else {
+  } else {
+    // A student's screens use the player's style sheet.
     void loadComponent('rp-player')
-  } // A student's screens use the player's style sheet.
-  mountedComponents = Object.entries(CLASS_COMPONENTS).map(([name, attributes]) => {
-    const part = document.createElement(name)
-    part.className = name.replace('rp-', '')
-    for (const [attribute, value] of Object.entries(attributes)) part.setAttribute(attribute, value)
-    if (name === 'rp-class-bar') document.querySelector('rp-screen')?.before(part)
-    else document.body.append(part)
-    return part
-  })
+  }
+
+  mountedComponents = mountComponents()
   classroom.subscribe(() => updateLayout(classroom))
   updateLayout(classroom)
   unsubscribeStore = app.store.subscribe(() => updateLayout(classroom))
-  addEventListener('hashchange', leaveOnNavigation)
+
+  leaveOnNavigation(classroom)
   addEventListener('storage', leaveIfSignedOut)
   document.body.addEventListener('keydown', blockShortcuts)
+
   classroom.start()
   return classroom
+}
 
-  function leaveOnNavigation() {
+/** Adds the class's components to the page, and returns them. */
+function mountComponents() {
+  return Object.entries(CLASS_COMPONENTS).map(([name, attributes]) => {
+    const element = document.createElement(name)
+    element.className = name.replace('rp-', '')
+    for (const [attribute, value] of Object.entries(attributes)) element.setAttribute(attribute, value)
+
+    if (name === 'rp-class-bar') document.querySelector('rp-screen')?.before(element)
+    else document.body.append(element)
+    return element
+  })
+}
+
+/**
+ * Arranges to leave the class when the user navigates away from the pages for joining and attending classes.
+ * @param {Classroom} classroom
+ */
+function leaveOnNavigation(classroom) {
+  const onHashChange = () => {
     const { to } = parseClassRoute(location.hash)
-    if (/^#\/(class|c)\//.test(location.hash) && to !== 'new') return
-    removeEventListener('hashchange', leaveOnNavigation)
-    if (currentClassroom() === classroom) leaveClass(app)
+    const isClassAddress = /^#\/(class|c)\//.test(location.hash) && to !== 'new'
+    if (isClassAddress) return
+
+    removeEventListener('hashchange', onHashChange)
+    if (currentClassroom() === classroom) leaveClass(classroom.app)
   }
+  addEventListener('hashchange', onHashChange)
 }
 
 /** Keeps the next user of the browser from answering in the name of a student who signed out in another tab. */
@@ -116,10 +135,14 @@ function updateLayout(classroom) {
   const { app, isTeacher, projector, inOwnRun } = classroom
   const { store } = app
   const { dataset } = document.body
-  dataset.classRole = projector ? 'projector' : isTeacher ? 'teacher' : 'student'
-  dataset.classTab = classroom.tab
   const { page, sessionScreen } = store.view
-  dataset.classView = page !== 'session' ? 'lobby' : inOwnRun ? 'own-run' : sessionScreen
+
+  const userRole = isTeacher ? 'teacher' : 'student'
+  const runView = inOwnRun ? 'own-run' : sessionScreen
+  dataset.classRole = projector ? 'projector' : userRole
+  dataset.classTab = classroom.tab
+  dataset.classView = page === 'session' ? runView : 'lobby'
+
   if (isTeacher && store.view.breakpoint === 'wide') store.set({ breakpoint: 'middle' })
   if (projector && store.view.page === 'session' && !store.view.presenting) setPresenting(app, true)
 }

@@ -92,6 +92,40 @@ const renderSecretField = isRejected => [
   ),
 ]
 
+/** Renders the collapsed choice of who can join a new class. */
+function renderJoinPolicyField() {
+  const choices = Object.entries(JOIN_POLICIES).map(([value, [label, description]]) =>
+    h(
+      'label',
+      { class: 'check multiline' },
+      h('input', { type: 'radio', name: 'joinPolicy', value, checked: value === 'open' }),
+      h('span', null, h('strong', null, label), ' ', h('span', { class: 'muted' }, description)),
+    ),
+  )
+  const fieldset = h('fieldset', { class: 'unstyled', 'aria-label': 'Who can join' }, choices)
+  return h('details', null, h('summary', null, 'Who can join'), fieldset)
+}
+
+/**
+ * Returns the new class's settings, the request for the first run to present, and the operator's secret.
+ * @param {HTMLFormElement} element
+ */
+function readClassForm(element) {
+  const form = new FormData(element)
+  const chosen = String(form.get('scenario') ?? '')
+  const firstRun = chosen === SHARED_RUN_OPTION ? { link: getSharedRunFromUrl() } : buildSessionRequest(chosen)
+  const { scenario } = firstRun
+
+  const settings = {
+    title: String(form.get('title')).trim(),
+    joinPolicy: /** @type {AdmissionPolicy} */ (form.get('joinPolicy')),
+    requireSchoolId: form.has('schoolId'),
+    ...(scenario ? { scenario } : {}),
+  }
+  const secret = String(form.get('secret') ?? '').trim()
+  return { settings, firstRun, secret }
+}
+
 class NewClassForm extends Component {
   /** @type {ScenarioCard[]} */
   #cards = []
@@ -116,62 +150,42 @@ class NewClassForm extends Component {
   }
 
   render() {
-    const shared = getSharedRunFromUrl()
-    return [
-      h('h2', null, 'Create a class'),
-      h(
-        'form',
-        { class: 'class-form', onsubmit: (/** @type {SubmitEvent} */ event) => void this.#createClass(event) },
-        labeledField(
-          'Title',
-          h('input', {
-            type: 'text',
-            name: 'title',
-            required: true,
-            maxlength: 80,
-            placeholder: 'Distributed systems, week 5',
-          }),
-        ),
-        labeledField(
-          'First run to present',
-          h(
-            'select',
-            { name: 'scenario' },
-            shared && h('option', { value: SHARED_RUN_OPTION }, 'The run you just shared'),
-            renderRunOptions(this.#cards),
-          ),
-        ),
-        h('label', { class: 'check' }, h('input', { type: 'checkbox', name: 'schoolId' }), 'Ask for a student ID'),
-        h(
-          'details',
-          null,
-          h('summary', null, 'Who can join'),
-          h(
-            'fieldset',
-            { class: 'unstyled', 'aria-label': 'Who can join' },
-            Object.entries(JOIN_POLICIES).map(([value, [label, description]]) =>
-              h(
-                'label',
-                { class: 'check multiline' },
-                h('input', { type: 'radio', name: 'joinPolicy', value, checked: value === 'open' }),
-                h('span', null, h('strong', null, label), ' ', h('span', { class: 'muted' }, description)),
-              ),
-            ),
-          ),
-        ),
-        site.needsOperatorSecret && renderSecretField(this.#isSecretRejected),
-        !site.persistent && renderMemoryWarning(),
-        h('p', { id: 'new-class-error', class: 'warn', role: 'alert' }, toSentence(this.#errorMessage)),
-        h(
-          'button',
-          { type: 'submit', class: 'btn primary large', 'aria-disabled': this.#busy ? 'true' : null },
-          'Create class',
-        ),
-      ),
-    ]
+    const titleInput = h('input', {
+      type: 'text',
+      name: 'title',
+      required: true,
+      maxlength: 80,
+      placeholder: 'Distributed systems, week 5',
+    })
+    const submitButton = h(
+      'button',
+      { type: 'submit', class: 'btn primary large', 'aria-disabled': this.#busy ? 'true' : null },
+      'Create class',
+    )
+
+    // A run from the share dialog comes first, which makes it the default.
+    const sharedOption = getSharedRunFromUrl() && h('option', { value: SHARED_RUN_OPTION }, 'The run you just shared')
+    const runSelect = h('select', { name: 'scenario' }, sharedOption, renderRunOptions(this.#cards))
+
+    const form = h(
+      'form',
+      { class: 'class-form', onsubmit: (/** @type {SubmitEvent} */ event) => void this.#createClass(event) },
+      labeledField('Title', titleInput),
+      labeledField('First run to present', runSelect),
+      h('label', { class: 'check' }, h('input', { type: 'checkbox', name: 'schoolId' }), 'Ask for a student ID'),
+      renderJoinPolicyField(),
+      site.needsOperatorSecret && renderSecretField(this.#isSecretRejected),
+      !site.persistent && renderMemoryWarning(),
+      h('p', { id: 'new-class-error', class: 'warn', role: 'alert' }, toSentence(this.#errorMessage)),
+      submitButton,
+    )
+    return [h('h2', null, 'Create a class'), form]
   }
 
-  /** @param {SubmitEvent} event */
+  /**
+   * Creates the class and opens it. After a success, the form stays busy until the class replaces it.
+   * @param {SubmitEvent} event
+   */
   async #createClass(event) {
     event.preventDefault()
     if (this.#busy) return
@@ -179,20 +193,11 @@ class NewClassForm extends Component {
     this.#errorMessage = '' // A screen reader announces a repeated error only if the text changes in between.
     this.#isSecretRejected = false
     this.refresh()
-    const form = new FormData(/** @type {HTMLFormElement} */ (event.target))
-    const title = String(form.get('title')).trim()
-    const chosen = String(form.get('scenario') ?? '')
-    const begins = chosen === SHARED_RUN_OPTION ? { link: getSharedRunFromUrl() } : buildSessionRequest(chosen)
-    const { scenario } = begins
-    const joinPolicy = /** @type {AdmissionPolicy} */ (form.get('joinPolicy'))
+
+    const { settings, firstRun, secret } = readClassForm(/** @type {HTMLFormElement} */ (event.target))
     try {
-      const requireSchoolId = form.has('schoolId')
-      const secret = String(form.get('secret') ?? '').trim()
-      const created = await createClass(
-        { title, joinPolicy, requireSchoolId, ...(scenario ? { scenario } : {}) },
-        secret,
-      )
-      saveClassKeys(created.class, { key: created.key, title, leads: true, begins })
+      const created = await createClass(settings, secret)
+      saveClassKeys(created.class, { key: created.key, title: settings.title, leads: true, begins: firstRun })
       if (this.isConnected) location.replace(`#/class/${created.class}`)
     } catch (error) {
       this.#errorMessage = errorMessage(error)
@@ -232,29 +237,21 @@ class RunSelector extends Component {
   }
 
   render() {
-    return [
-      h(
-        'form',
-        {
-          class: 'row',
-          onsubmit: (/** @type {SubmitEvent} */ event) => {
-            event.preventDefault()
-            const chosen = new FormData(/** @type {HTMLFormElement} */ (event.target)).get('scenario')
-            void this.#presentScenario(String(chosen ?? ''))
-          },
-        },
-        h('select', { name: 'scenario', class: 'grow', 'aria-label': 'Run to present' }, renderRunOptions(this.#cards)),
-        h(
-          'button',
-          {
-            type: 'submit',
-            class: currentClassroom() ? 'btn primary' : 'btn',
-            'aria-disabled': this.#busy ? 'true' : null,
-          },
-          'Present',
-        ),
-      ),
-    ]
+    const onsubmit = (/** @type {SubmitEvent} */ event) => {
+      event.preventDefault()
+      const form = new FormData(/** @type {HTMLFormElement} */ (event.target))
+      void this.#presentScenario(String(form.get('scenario') ?? ''))
+    }
+
+    const options = renderRunOptions(this.#cards)
+    const select = h('select', { name: 'scenario', class: 'grow', 'aria-label': 'Run to present' }, options)
+    const buttonClass = currentClassroom() ? 'btn primary' : 'btn'
+    const button = h(
+      'button',
+      { type: 'submit', class: buttonClass, 'aria-disabled': this.#busy ? 'true' : null },
+      'Present',
+    )
+    return [h('form', { class: 'row', onsubmit }, select, button)]
   }
 
   /** @param {string} scenario */

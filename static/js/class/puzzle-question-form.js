@@ -26,43 +26,45 @@ export class PuzzleQuestionForm {
     return this.#text.trim() ? '' : 'Paste a puzzle link, or enter one log for each node.'
   }
 
-  render() {
-    /** @param {(value: string) => void} assign */
-    const bind = assign => (/** @type {any} */ event) => {
+  /**
+   * Returns an event handler that passes a field's value to `assign`, and clears the error.
+   * @param {(value: string) => void} assign
+   */
+  #bind(assign) {
+    return (/** @type {any} */ event) => {
       assign(event.currentTarget.value)
       this.#error = ''
       this.#refresh()
     }
-    const setText = bind(value => (this.#text = value))
+  }
+
+  render() {
+    // The list of presets and the text field edit the same text.
+    const setText = this.#bind(value => (this.#text = value))
+    const isPreset = PUZZLE_PRESETS.some(({ text }) => text === this.#text)
+    const presetSelect = h(
+      'select',
+      { '.value': isPreset ? this.#text : '', onchange: setText },
+      PUZZLE_PRESETS.map(({ text, title }) => h('option', { value: text }, title)),
+      h('option', { value: '' }, 'Your own'),
+    )
+    const textInput = h('input', {
+      type: 'text',
+      maxlength: 2000,
+      placeholder: '1,1,2 1,1,1,3 1',
+      spellcheck: 'false',
+      '.value': this.#text,
+      oninput: setText,
+    })
+
+    const setTopic = this.#bind(value => (this.#topic = value))
+    const topicOptions = Object.entries(QUIZ_TOPICS).map(([value, label]) => h('option', { value }, label))
+    const topicSelect = h('select', { '.value': this.#topic, onchange: setTopic }, topicOptions)
+
     return [
-      labeledField(
-        'Puzzle',
-        h(
-          'select',
-          { '.value': PUZZLE_PRESETS.find(({ text }) => text === this.#text)?.text ?? '', onchange: setText },
-          PUZZLE_PRESETS.map(({ text, title }) => h('option', { value: text }, title)),
-          h('option', { value: '' }, 'Your own'),
-        ),
-      ),
-      labeledField(
-        'Link or logs',
-        h('input', {
-          type: 'text',
-          maxlength: 2000,
-          placeholder: '1,1,2 1,1,1,3 1',
-          spellcheck: 'false',
-          '.value': this.#text,
-          oninput: setText,
-        }),
-      ),
-      labeledField(
-        'Question',
-        h(
-          'select',
-          { '.value': this.#topic, onchange: bind(value => (this.#topic = value)) },
-          Object.entries(QUIZ_TOPICS).map(([value, label]) => h('option', { value }, label)),
-        ),
-      ),
+      labeledField('Puzzle', presetSelect),
+      labeledField('Link or logs', textInput),
+      labeledField('Question', topicSelect),
       h('p', { class: 'small warn', role: 'alert' }, this.#error),
       h('p', { class: 'small muted' }, 'Raftplay writes the choices and explains the correct answer.'),
       renderPuzzleLogs(this.#text),

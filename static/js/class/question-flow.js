@@ -36,16 +36,23 @@ export class QuestionFlow {
     const { store } = app
     if (frame?.role !== 'teacher' || viewedStudent) return null
     if (store.view.access !== 'act' || !store.branch) return null
+
+    // A question that is current or due comes before the lesson's next part.
     const stop = listUpcomingStops(store).find(({ question }) => question)
+    const isDue = stop && isAtStop(store, stop)
+    const isAsking = frame.question || isDue
     const nextRun = findNextRun(store)
-    const isAsking = frame.question || (stop && isAtStop(store, stop))
     if (nextRun && !isAsking) return { label: 'Next part', run: () => void showRun(app, nextRun) }
-    const isFinished = store.atEnd && store.branch.info.script?.done && !nextRun
-    if (!stop && (isFinished || !listStops(store).some(({ question }) => question))) return null
-    return {
-      label: !stop ? 'Skip to the end' : isAtStop(store, stop) && !frame.question ? 'Ask the class' : 'Next question',
-      run: () => void this.moveTo(stop?.key ?? ''),
+
+    if (stop) {
+      const label = isDue && !frame.question ? 'Ask the class' : 'Next question'
+      return { label, run: () => void this.moveTo(stop.key) }
     }
+
+    const isFinished = store.atEnd && store.branch.info.script?.done && !nextRun
+    if (isFinished) return null
+    const hasQuestions = listStops(store).some(({ question }) => question)
+    return hasQuestions ? { label: 'Skip to the end', run: () => void this.moveTo('') } : null
   }
 
   /**
@@ -60,18 +67,26 @@ export class QuestionFlow {
     classroom.notify()
     try {
       // The question must stop accepting answers before the run shows what happens.
-      if (!(await this.#endQuestion()) || !(await skipToStop(classroom.app, key))) return
-      const open = getQuestion(view.scenario, findScriptOfStep(view, key), key)
-      if (open) await classroom.request({ do: 'ask', ...questionFromLesson(open) })
-      clearTimeout(this.#doublePressTimer)
-      this.#doublePressTimer = window.setTimeout(() => {
-        this.#doublePressTimer = 0
-        classroom.notify()
-      }, DOUBLE_PRESS_MS)
+      const hasEnded = await this.#endQuestion()
+      if (!hasEnded) return
+      const hasArrived = await skipToStop(classroom.app, key)
+      if (!hasArrived) return
+
+      const question = getQuestion(view.scenario, findScriptOfStep(view, key), key)
+      if (question) await classroom.request({ do: 'ask', ...questionFromLesson(question) })
+      this.#restartDoublePressTimer()
     } finally {
       this.#isMoving = false
       classroom.notify()
     }
+  }
+
+  #restartDoublePressTimer() {
+    clearTimeout(this.#doublePressTimer)
+    this.#doublePressTimer = window.setTimeout(() => {
+      this.#doublePressTimer = 0
+      this.#classroom.notify()
+    }, DOUBLE_PRESS_MS)
   }
 
   /** Keeps the run from going on while students can answer a graded question, because it would show them the answer. */

@@ -39,26 +39,27 @@ class RemoveStudentsDialog extends ClassDialog {
 
   renderBody() {
     const { frame, students } = this.classroom
-    const open = frame?.joinPolicy === 'open' && !frame.hasRoster
+    const areAllWaiting = this.#studentIds.every(id => students.get(id)?.waiting)
+    const isAnyOnRoster = this.#studentIds.some(id => students.get(id)?.onRoster)
+    const canRejoin = frame?.joinPolicy === 'open' && !frame.hasRoster
+
     return [
-      this.#studentIds.every(id => this.classroom.students.get(id)?.waiting)
+      areAllWaiting
         ? h('p', null, 'They have not been admitted, so they have no grades.')
         : renderGradesWarning(this, 'Their grades, answers and submissions will be deleted.'),
-      this.#studentIds.some(id => students.get(id)?.onRoster) &&
+      isAnyOnRoster &&
         h('p', { class: 'muted' }, 'They are also removed from the roster, and cannot join until you import it again.'),
-      open &&
-        h('p', { class: 'muted' }, 'Removed students can join again, because anyone with the class code can join.'),
-      open &&
-        h(
-          'label',
-          { class: 'check' },
-          h('input', {
-            type: 'checkbox',
-            '.checked': this.requireApproval,
-            onchange: (/** @type {any} */ event) => (this.requireApproval = event.currentTarget.checked),
-          }),
-          h('span', null, 'Require my approval for new students'),
-        ),
+      canRejoin && this.#renderApprovalOffer(),
+    ]
+  }
+
+  /** Warns that the students can join again, and offers to require approval. */
+  #renderApprovalOffer() {
+    const onchange = (/** @type {any} */ event) => (this.requireApproval = event.currentTarget.checked)
+    const checkbox = h('input', { type: 'checkbox', '.checked': this.requireApproval, onchange })
+    return [
+      h('p', { class: 'muted' }, 'Removed students can join again, because anyone with the class code can join.'),
+      h('label', { class: 'check' }, checkbox, h('span', null, 'Require my approval for new students')),
     ]
   }
 

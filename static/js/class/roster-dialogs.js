@@ -20,6 +20,15 @@ const renderNames = names =>
     names.map(name => h('li', null, name)),
   )
 
+/**
+ * Renders one effect of an import. Its names are collapsed unless it is a warning.
+ * @param {ReturnType<typeof describeChanges>[number]} change
+ */
+function renderChange({ text, names, isWarning }) {
+  if (names.length === 0) return h('p', null, text)
+  return h('details', { open: isWarning }, h('summary', { class: isWarning ? 'warn' : '' }, text), renderNames(names))
+}
+
 class RosterDialog extends ClassDialog {
   text = ''
   /** The file or the pasted text that was sent last. */
@@ -55,12 +64,23 @@ class RosterDialog extends ClassDialog {
     ]
   }
 
+  /** Renders the first step, in which the teacher uploads or pastes the roster. */
   #renderInput() {
     const onchange = async (/** @type {any} */ { currentTarget: input }) => {
       const [file] = input.files
       if (file) await this.#preview(file)
       input.value = '' // Choosing the file again after correcting it must read it again.
     }
+    const fileInput = h('input', { type: 'file', accept: '.csv,.tsv,.txt,text/csv,text/plain', onchange })
+    const textArea = h('textarea', {
+      rows: 6,
+      wrap: 'off',
+      spellcheck: 'false',
+      placeholder: '20001 Ada Byron\n20002 Ben Ng',
+      '.value': this.text,
+      oninput: this.bindField('text'),
+    })
+
     return h(
       'div',
       { key: 'input', class: 'roster-form' },
@@ -69,66 +89,53 @@ class RosterDialog extends ClassDialog {
         null,
         'With a roster, students join with their name and ID, and nobody else can join. Grades in the file are not stored.',
       ),
-      labeledField(
-        'Upload the gradebook CSV from Canvas or Moodle',
-        h('input', { type: 'file', accept: '.csv,.tsv,.txt,text/csv,text/plain', onchange }),
-      ),
-      labeledField(
-        'Paste the roster instead, one student per line',
-        h('textarea', {
-          rows: 6,
-          wrap: 'off',
-          spellcheck: 'false',
-          placeholder: '20001 Ada Byron\n20002 Ben Ng',
-          '.value': this.text,
-          oninput: this.bindField('text'),
-        }),
-      ),
-      this.classroom.frame?.hasRoster &&
-        h(
-          'p',
-          { class: 'small muted' },
-          'Include all current students. Those who have joined keep their scores, even if you ',
-          h('button', { class: 'link', onclick: () => void this.#removeRoster() }, 'stop using a roster'),
-          '.',
-        ),
+      labeledField('Upload the gradebook CSV from Canvas or Moodle', fileInput),
+      labeledField('Paste the roster instead, one student per line', textArea),
+      this.classroom.frame?.hasRoster && this.#renderReplacementNote(),
     )
   }
 
-  /** @param {RosterChanges} changes */
-  #renderPreview(changes) {
-    const { idColumn, idColumns, headings } = changes
+  #renderReplacementNote() {
+    return h(
+      'p',
+      { class: 'small muted' },
+      'Include all current students. Those who have joined keep their scores, even if you ',
+      h('button', { class: 'link', onclick: () => void this.#removeRoster() }, 'stop using a roster'),
+      '.',
+    )
+  }
+
+  /**
+   * Renders the choice of the column that has the IDs, and says why any other column cannot be used.
+   * @param {RosterChanges} changes
+   */
+  #renderIdColumnField({ idColumn, idColumns }) {
     const onchange = (/** @type {any} */ event) => void this.#preview(this.#file, event.currentTarget.value)
     const options = idColumns
       .filter(({ problem }) => !problem)
       .map(({ heading, example }) =>
         h('option', { value: heading, '.selected': heading === idColumn }, `${heading}, such as ${example}`),
       )
+    const problems = idColumns
+      .filter(({ problem }) => problem)
+      .map(({ heading, problem }) => h('p', { class: 'small muted' }, `${heading} cannot be used (${problem}).`))
+    return [labeledField('Students join with their', h('select', { onchange }, options)), problems]
+  }
+
+  /**
+   * Renders the second step, which shows what the import would change.
+   * @param {RosterChanges} changes
+   */
+  #renderPreview(changes) {
+    const storageNote = changes.headings
+      ? `Only these columns are stored, and the export starts with them: ${changes.headings.join(', ')}.`
+      : 'Only the names and IDs are stored.'
     return h(
       'div',
       { key: 'preview', class: 'roster-form' },
-      labeledField('Students join with their', h('select', { onchange }, options)),
-      idColumns.map(
-        ({ heading, problem }) =>
-          problem && h('p', { class: 'small muted' }, `${heading} cannot be used (${problem}).`),
-      ),
-      describeChanges(changes).map(({ text, names, isWarning }) =>
-        names.length
-          ? h(
-              'details',
-              { open: isWarning },
-              h('summary', { class: isWarning ? 'warn' : '' }, text),
-              renderNames(names),
-            )
-          : h('p', null, text),
-      ),
-      h(
-        'p',
-        { class: 'small muted' },
-        headings
-          ? `Only these columns are stored, and the export starts with them: ${headings.join(', ')}.`
-          : 'Only the names and IDs are stored.',
-      ),
+      this.#renderIdColumnField(changes),
+      describeChanges(changes).map(renderChange),
+      h('p', { class: 'small muted' }, storageNote),
       h('p', null, h('button', { class: 'link', onclick: () => this.#startOver() }, 'Use another file or list')),
     )
   }

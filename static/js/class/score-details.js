@@ -62,9 +62,13 @@ export class ScoreDetails extends Component {
     void this.#load(true)
   }
 
-  /** Fetches the details. The popover opens only after that, so that a screen reader announces all of it. */
+  /**
+   * Fetches the details. The popover opens only after that, so that a screen reader announces all of it.
+   * @param {boolean} opens  whether to open the popover, provided that its cell still has the focus
+   */
   async #load(opens = false) {
-    const [classroom, selected] = [currentClassroom(), this.#selected]
+    const classroom = currentClassroom()
+    const selected = this.#selected
     if (!classroom || !selected) return
     const content = await fetchGradebook(classroom.code, classroom.keys.key, selected.studentId).then(
       book => this.#renderDetails(book, selected.columnId),
@@ -99,40 +103,49 @@ export class ScoreDetails extends Component {
   }
 
   /**
+   * Renders the student's score in a column, with its explanation and the ways to correct it.
    * @param {Gradebook} book  the gradebook of one student
    * @param {string} columnId
    * @returns {Child[]}
    */
   #renderDetails({ columns, rows: [row] }, columnId) {
-    const at = columns.findIndex(({ id }) => id === columnId)
-    if (!row || at < 0) return [h('p', { id: 'score-title' }, 'This score no longer exists.')]
-    const [column, score] = [columns[at], row.scores[at]]
-    const payload = score?.submission?.link
-    const lecture = column.kind === 'lecture' && this.#book?.columns.find(({ id }) => id === columnId)
+    const index = columns.findIndex(({ id }) => id === columnId)
+    if (!row || index < 0) return [h('p', { id: 'score-title' }, 'This score no longer exists.')]
+
+    const column = columns[index]
+    const score = row.scores[index]
+    const explanation = describeScore(column, score).map(line => h('p', { class: 'muted' }, line))
+    const answers = score?.answers?.map(renderAnswer)
     return [
       h('h3', { id: 'score-title' }, `${row.name}: ${summarizeScore(column, score)}`),
-      h(
-        'div',
-        { id: 'score-text', tabindex: score?.answers && 0 },
-        describeScore(column, score).map(line => h('p', { class: 'muted' }, line)),
-        score?.answers?.map(renderAnswer),
-      ),
-      h(
-        'div',
-        { class: 'score-actions' },
-        payload &&
-          h(
-            'a',
-            { class: 'btn', href: getRunHref(payload, column.name), target: '_blank' },
-            'Open this run',
-            icon('external'),
-          ),
-        column.maxPoints > 0 &&
-          this.#renderAction('Adjust score…', () => openDialog('rp-adjust-dialog', { row, column, score })),
-        lecture && this.#renderAction('Regrade lecture…', () => openDialog('rp-lecture-dialog', { column: lecture })),
-        this.#renderUndoButtons(row, column, score),
-      ),
+      h('div', { id: 'score-text', tabindex: answers ? 0 : undefined }, explanation, answers),
+      this.#renderActions(row, column, score),
     ]
+  }
+
+  /**
+   * Renders the link to the submitted run, and the buttons that correct the score.
+   * @param {GradebookRow} row
+   * @param {GradebookColumn} column
+   * @param {Score|null} score
+   */
+  #renderActions(row, column, score) {
+    const payload = score?.submission?.link
+    const runHref = payload && getRunHref(payload, column.name)
+    const adjust = () => openDialog('rp-adjust-dialog', { row, column, score })
+
+    // `column` is from one student's gradebook, but a regrade concerns the whole class.
+    const lecture = column.kind === 'lecture' && this.#book?.columns.find(({ id }) => id === column.id)
+    const regrade = () => openDialog('rp-lecture-dialog', { column: lecture })
+
+    return h(
+      'div',
+      { class: 'score-actions' },
+      runHref && h('a', { class: 'btn', href: runHref, target: '_blank' }, 'Open this run', icon('external')),
+      column.maxPoints > 0 && this.#renderAction('Adjust score…', adjust),
+      lecture && this.#renderAction('Regrade lecture…', regrade),
+      this.#renderUndoButtons(row, column, score),
+    )
   }
 
   /**

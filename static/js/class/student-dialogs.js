@@ -56,28 +56,22 @@ class MyWorkDialog extends ClassDialog {
   renderBody() {
     const { assignments, frame } = this.classroom
     const { scores, grades } = assignments
-    const others = scores.filter(({ column }) => !assignments.find(column.name))
-    const { name, schoolId } = frame?.self ?? {}
     const { points = 0, maxPoints = 0 } = grades?.rows[0] ?? {}
-    const summary = maxPoints > 0 ? `Total: ${formatPoints(points, maxPoints)}` : 'Nothing is graded yet.'
-    const total = grades ? summary : 'Loading…'
-    return [
-      h(
-        'p',
-        null,
-        h('strong', null, total),
-        h('br'),
-        h('span', { class: 'muted' }, name, schoolId && ` · ${schoolId}`),
-      ),
-      renderAssignments(this.classroom),
-      others.length > 0 &&
-        h(
-          'section',
-          { class: 'assignments' },
-          h('h2', null, 'Other scores'),
-          h('ul', null, others.map(renderOtherScore)),
-        ),
-    ]
+    const total = maxPoints > 0 ? `Total: ${formatPoints(points, maxPoints)}` : 'Nothing is graded yet.'
+    const { name, schoolId } = frame?.self ?? {}
+    const identity = h('span', { class: 'muted' }, name, schoolId && ` · ${schoolId}`)
+    const summary = h('p', null, h('strong', null, grades ? total : 'Loading…'), h('br'), identity)
+
+    // These are the scores for lectures and former assignments.
+    const otherScores = scores.filter(({ column }) => !assignments.find(column.name)).map(renderOtherScore)
+    const otherSection = h(
+      'section',
+      { class: 'assignments' },
+      h('h2', null, 'Other scores'),
+      h('ul', null, otherScores),
+    )
+
+    return [summary, renderAssignments(this.classroom), otherScores.length > 0 && otherSection]
   }
 }
 defineComponent('rp-my-work-dialog', MyWorkDialog)

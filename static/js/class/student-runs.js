@@ -52,13 +52,20 @@ export function describeRun({ title = 'Untitled run', begun, left }) {
 export function restorePosition(app, { session, left }, onRestored) {
   const unsubscribe = app.store.subscribe(() => {
     const { session: currentSession, branches } = app.store.view
-    const last = branches?.list().find(branch => branch.info.last)
-    if (currentSession === session && (!last || last.journal.length < last.info.length)) return
+    if (currentSession !== session) {
+      unsubscribe()
+      return
+    }
+
+    const latest = branches?.list().find(branch => branch.info.last)
+    const isLoading = !latest || latest.journal.length < latest.info.length
+    if (isLoading) return
     unsubscribe()
-    if (currentSession !== session || !last) return
-    const { id, length } = last.info
+
+    const { id, length } = latest.info
     if (id !== app.store.view.branch) app.switchBranch(id)
-    if (left?.branch === id && (left.length ?? length) === length) app.seek(left.cursor)
+    const savedLength = left?.length ?? length // A new copy's position has no length.
+    if (left?.branch === id && savedLength === length) app.seek(left.cursor)
     onRestored()
   })
 }

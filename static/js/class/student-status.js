@@ -99,25 +99,37 @@ export function countByStatus(students, now) {
 export function groupStudents(students, { order, now }) {
   const all = [...students].sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   const counts = countByStatus(all, now)
+  const isSmallClass = all.length <= MAX_INDIVIDUAL_TILES
+
   /** @type {Map<string, StudentGroup>} */
   const groups = new Map()
   for (const student of all) {
     const status = getStudentStatus(student, now)
-    const few = (status === 'hand' || status === 'waiting') && counts[status] <= MAX_INDIVIDUAL_TILES / 2
-    const key = all.length <= MAX_INDIVIDUAL_TILES || few ? String(student.studentId) : groupKey(status, student)
+    const needsAttention = status === 'hand' || status === 'waiting'
+    const hasOwnTile = isSmallClass || (needsAttention && counts[status] <= MAX_INDIVIDUAL_TILES / 2)
+    const key = hasOwnTile ? String(student.studentId) : groupKey(status, student)
     const group = groups.get(key) ?? { key, status, students: [] }
     group.students.push(student)
     groups.set(key, group)
   }
-  const list = [...groups.values()]
-  if (order === 'name') return list
-  const since = (/** @type {StudentGroup} */ { status, students: [first] }) =>
+
+  const byName = [...groups.values()]
+  return order === 'name' ? byName : sortByUrgency(byName, now)
+}
+
+/**
+ * Sorts groups in place by status. Within a status, the largest come first, and then those that have been idle longest.
+ * @param {StudentGroup[]} groups
+ * @param {number} now  the server's time in seconds
+ */
+function sortByUrgency(groups, now) {
+  const idleSince = (/** @type {StudentGroup} */ { status, students: [first] }) =>
     status === 'idle' ? (first.lastAction ?? now) : now
-  return list.sort(
+  return groups.sort(
     (a, b) =>
       STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status) ||
       b.students.length - a.students.length ||
-      since(a) - since(b),
+      idleSince(a) - idleSince(b),
   )
 }
 

@@ -74,40 +74,42 @@ export function renderLessonControls(classroom) {
 }
 
 /**
+ * Renders the buttons that ask, reveal and end questions. The usual next step is the primary button.
  * @param {Classroom} classroom
  * @param {PlayerAction|null} next  The command that moves on within the lesson.
  * @param {PlayerAction|null} nextLesson  The command that opens the next lesson, if this one has finished.
  */
 function renderLessonButtons({ questionFlow: flow, frame }, next, nextLesson) {
-  const asked = frame?.question
-  const isOpen = asked && !asked.revealed
-  /**
-   * @param {string} key
-   * @param {string} label
-   * @param {() => unknown} run
-   * @param {unknown} [isPrimary]
-   */
-  const button = (key, label, run, isPrimary) =>
-    h(
-      'button',
-      {
-        class: `btn ${key === 'next' ? 'next' : ''} ${isPrimary ? 'primary' : ''}`,
-        key,
-        'aria-disabled': flow.isBusy ? 'true' : null,
-        'aria-keyshortcuts': run === next?.run ? 'N' : null,
-        onclick: () => flow.isBusy || run(),
+  /** @param {{key: string, label: string, run: () => unknown, isPrimary?: boolean}} action */
+  const renderButton = ({ key, label, run, isPrimary }) => {
+    const props = {
+      class: `btn ${key === 'next' ? 'next' : ''} ${isPrimary ? 'primary' : ''}`,
+      key,
+      'aria-disabled': flow.isBusy ? 'true' : null,
+      'aria-keyshortcuts': run === next?.run ? 'N' : null,
+      onclick: () => {
+        if (!flow.isBusy) run()
       },
-      label,
-    )
+    }
+    return h('button', props, label)
+  }
+
+  const question = frame?.question
+  const awaitsReveal = question && !question.revealed
+  const actions = []
+  if (!question) {
+    actions.push({ key: 'own', label: 'Ask a question…', run: () => openDialog('rp-ask-dialog') })
+  } else if (awaitsReveal) {
+    actions.push({ key: 'reveal', label: 'Reveal answer', run: () => flow.toggleAnswer(), isPrimary: true })
+    actions.push({ key: 'end', label: 'End question', run: () => flow.finish() })
+  } else {
+    actions.push({ key: 'reveal', label: 'Hide answer', run: () => flow.toggleAnswer() })
+    actions.push({ key: 'end', label: 'Continue', run: () => flow.finish(), isPrimary: !next })
+  }
+
   const forward = next ?? nextLesson
-  return h(
-    'div',
-    { class: 'class-step lesson-actions', key: 'actions' },
-    !asked && button('own', 'Ask a question…', () => openDialog('rp-ask-dialog')),
-    asked && button('reveal', isOpen ? 'Reveal answer' : 'Hide answer', () => flow.toggleAnswer(), isOpen),
-    asked && button('end', isOpen ? 'End question' : 'Continue', () => flow.finish(), !isOpen && !next),
-    forward && button('next', forward.label, forward.run, !isOpen),
-  )
+  if (forward) actions.push({ key: 'next', label: forward.label, run: forward.run, isPrimary: !awaitsReveal })
+  return h('div', { class: 'class-step lesson-actions', key: 'actions' }, actions.map(renderButton))
 }
 
 /**

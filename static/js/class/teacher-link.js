@@ -68,6 +68,7 @@ class TeacherLinkDialog extends ClassDialog {
     const saveFile = () => download(new Blob([text], { type: 'text/plain' }), `raftplay-teacher-link-${code}.txt`)
     /** @param {() => unknown} take */
     const takeWith = take => () => void this.#takeLink(take)
+
     return [
       h('p', null, 'This link is your password for the class and its grades. Save it outside this browser.'),
       h(
@@ -78,27 +79,32 @@ class TeacherLinkDialog extends ClassDialog {
         h('button', { class: 'btn', type: 'button', onclick: takeWith(() => print()) }, 'Print…'),
         h('span', { class: 'small', role: 'status' }, this.#copyStatus),
       ),
-      h(
-        'details', // The link is hidden at first, because this screen may be on a projector.
-        null,
-        h('summary', null, 'Show the link'),
-        h('input', {
-          type: 'text',
-          class: 'teacher-link-field',
-          readonly: true,
-          'aria-label': 'Teacher link',
-          '.value': link,
-          onfocus: (/** @type {any} */ event) => {
-            event.currentTarget.select()
-            void this.#takeLink(() => {})
-          },
-        }),
-      ),
+      this.#renderLinkField(link),
       listLinkAdvice(details).map(([topic, advice]) =>
         h('p', { class: 'small muted' }, h('strong', null, topic), ` ${advice}`),
       ),
       h('pre', { class: 'teacher-link-printed', translate: 'no' }, text),
     ]
+  }
+
+  /**
+   * Renders the link for copying by hand. It is hidden at first, because this screen may be on a projector.
+   * @param {string} link
+   */
+  #renderLinkField(link) {
+    const onfocus = (/** @type {any} */ event) => {
+      event.currentTarget.select()
+      void this.#takeLink(() => {}) // Selecting the link counts as taking a copy.
+    }
+    const input = h('input', {
+      type: 'text',
+      class: 'teacher-link-field',
+      readonly: true,
+      'aria-label': 'Teacher link',
+      '.value': link,
+      onfocus,
+    })
+    return h('details', null, h('summary', null, 'Show the link'), input)
   }
 
   /**

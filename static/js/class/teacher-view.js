@@ -128,6 +128,7 @@ export class TeacherView {
     this.#options.onChange()
   }
 
+  /** Moves as close to the teacher's position as the loaded events allow, and records whether any are missing. */
   #seekToTeacher() {
     const { app } = this.#options
     const { store } = app
@@ -140,10 +141,13 @@ export class TeacherView {
     } = this.state
     const branch = branches.get(id)
     if (!branch) return
+
     const end = branch.info.length
-    const cursor = Math.min(at ?? end, branch.journal.length)
-    this.#reachedTeacherCursor = branch.journal.length >= Math.min(at ?? end, end)
-    this.#isMissingEvents = cursor < (at ?? end)
+    const target = at ?? end
+    const loaded = branch.journal.length
+    const cursor = Math.min(target, loaded)
+    this.#reachedTeacherCursor = loaded >= Math.min(target, end)
+    this.#isMissingEvents = cursor < target
     this.#lastNavigationCount = app.navigationCount
     store.set({ branch: id, cursor, followEnd: false, ...(viewName ? { viewMode: viewName } : {}) })
   }
@@ -156,21 +160,28 @@ export class TeacherView {
   #onStoreChange(layoutChanged = false) {
     const { app, isTeacher, onChange } = this.#options
     if (!this.active || !this.hasRun) return
-    const { viewMode } = app.store.view
+
     const userSeeked = app.navigationCount !== this.#lastNavigationCount
-    this.#trackActing()
-    // Broadcast only moves that were made on this page. Another teacher's page broadcasts its own moves.
-    const userChoseLayout = layoutChanged && viewMode !== this.state?.viewName
-    if (userSeeked || userChoseLayout || this.#isActing) this.#needsBroadcast = true
     this.#lastNavigationCount = app.navigationCount
+    this.#trackActing()
+
+    // Broadcast only moves that were made on this page. Another teacher's page broadcasts its own moves.
+    const userChoseLayout = layoutChanged && app.store.view.viewMode !== this.state?.viewName
+    if (userSeeked || userChoseLayout || this.#isActing) this.#needsBroadcast = true
+
+    // Until a page has reached the class's position, it only catches up, even if it is a teacher's.
     if (this.#reachedTeacherCursor && isTeacher()) {
       this.#showSectionStage()
       if (this.#needsBroadcast) void this.#broadcastPosition()
       else if (this.#isMissingEvents) this.#seekToTeacher()
-    } else if (userSeeked && this.#reachedTeacherCursor && this.following) {
+      return
+    }
+
+    if (!this.following) return
+    if (userSeeked && this.#reachedTeacherCursor) {
       this.following = this.#isAtTeacherPosition()
       if (!this.following) onChange()
-    } else if (this.following && !this.#isAtTeacherPosition()) {
+    } else if (!this.#isAtTeacherPosition()) {
       this.#seekToTeacher()
     }
   }
