@@ -58,9 +58,11 @@ export class MessageAnimator {
     const pillsOf = (/** @type {PillView[]} */ views) => views.map(({ pill }) => pill)
     const { crossfade, moves } = planMessageAnimations(step, pillsOf(this.#previousViews), pillsOf(shown))
     if (crossfade) this.#startAnimation(root, [{ opacity: 0.35 }, { opacity: 1 }], SEEK_FADE_MS)
+
     const viewsById = new Map(
       [...this.#previousViews, ...shown].map(view => [view.pill.flight.messages[0].message.id, view]),
     )
+
     /** @type {Promise<unknown>[]} */
     const arrivals = []
     for (const move of moves) {
@@ -75,33 +77,39 @@ export class MessageAnimator {
         if (move.kind === 'arrives') arrivals.push(finished)
       }
     }
+
     this.#renderQueue.add(renderNodes, arrivals)
   }
 
   /**
+   * Animates a message that leaves the view. It animates an inert copy, because the button has been removed or now
+   * stands for other messages.
    * @param {PillView} view  The message that has just been removed from the view.
    * @param {MessageAnimation} move
    * @returns {Animation}
    */
   #animateExit({ pill, button }, { kind, node, duration }) {
-    const to = this.nodes.button(node)
     const ghost = /** @type {HTMLElement} */ (button.cloneNode(true))
     ghost.inert = true
     ghost.style.opacity = '0'
     for (const key of Object.keys(ghost.dataset)) delete ghost.dataset[key]
     // A bundle's label stays in place for its remaining messages.
     if (!pill.flight.isBundle) this.pills.root.append(ghost)
-    const path =
-      kind === 'falls'
-        ? [{ transform: button.style.transform }]
-        : kind === 'unsent'
-          ? followCurve(pill, pill.behind[0]).reverse()
-          : followCurve(pill, pill.ahead[0])
-    const frames = [...path.map(frame => ({ ...frame, opacity: 1 })), { ...path[path.length - 1], opacity: 0 }]
-    if (to && kind === 'arrives') {
-      this.#startAnimation(to, [{ scale: 1 }, { scale: 1.08 }, { scale: 1 }], FLASH_MS, CONTACT_FRACTION * duration)
+
+    let path
+    if (kind === 'falls') path = [{ transform: button.style.transform }]
+    else if (kind === 'unsent') path = followCurve(pill, pill.behind[0]).reverse()
+    else path = followCurve(pill, pill.ahead[0])
+    const travelFrames = path.map(frame => ({ ...frame, opacity: 1 }))
+    const fadedFrame = { ...path.at(-1), opacity: 0 }
+
+    const receiver = this.nodes.button(node)
+    if (receiver && kind === 'arrives') {
+      const pulse = [{ scale: 1 }, { scale: 1.08 }, { scale: 1 }]
+      this.#startAnimation(receiver, pulse, FLASH_MS, CONTACT_FRACTION * duration)
     }
-    const animation = this.#startAnimation(ghost, frames, duration)
+
+    const animation = this.#startAnimation(ghost, [...travelFrames, fadedFrame], duration)
     animation.onfinish = () => ghost.remove()
     return animation
   }
@@ -116,18 +124,15 @@ export class MessageAnimator {
   }
 
   /**
+   * Fades a message in while it moves out of its sender or, when stepping backward, out of its receiver.
    * @param {PillView} view  The message that has just been added to the view.
    * @param {MessageAnimation} move
    */
   #animateEntry({ pill, button, path }, { kind, delay, duration }) {
     const [start, ...rest] =
       kind === 'leaves' ? followCurve(pill, pill.behind[0]) : followCurve(pill, pill.ahead[0]).reverse()
-    this.#startAnimation(
-      button,
-      [{ ...start, opacity: 0 }, ...rest.map(frame => ({ ...frame, opacity: 1 }))],
-      duration,
-      delay,
-    )
+    const frames = [{ ...start, opacity: 0 }, ...rest.map(frame => ({ ...frame, opacity: 1 }))]
+    this.#startAnimation(button, frames, duration, delay)
     this.#startAnimation(path, [{ opacity: 0 }, { opacity: 1 }], duration, delay)
   }
 

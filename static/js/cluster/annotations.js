@@ -37,6 +37,7 @@ function namesOfDistantPeers(groups, id) {
 }
 
 /**
+ * Lists the facts that may be displayed beside each node.
  * @param {Journal} journal
  * @param {State} state
  * @param {{groups: number[], inMinority: boolean[]}} sides
@@ -45,23 +46,28 @@ function namesOfDistantPeers(groups, id) {
  */
 export function buildRemarks(journal, state, { groups, inMinority }, candidates) {
   return state.nodes.map(node => {
-    if (!node.id) return []
+    if (!node.id) return [] // Node IDs start at 1.
+
     const votedForCandidate =
       candidates.has(node.votedFor) && state.nodes[node.votedFor].term === node.term && node.votedFor !== node.id
+    const isCampaigning = node.role === CANDIDATE || node.role === PRE_CANDIDATE
+    const memberStatus = nonVoterStatus(journal, state, node)
+    const partitionText = ['partitioned', ...namesOfDistantPeers(groups, node.id)].join(' with ')
+
     /** @type {[applies: boolean | number, text: string, tone: NodeRemark['tone']][]} */
-    const all = [
+    const remarks = [
       [!node.up, 'down', 'warn'],
       [node.paused, node.paused === CLOCK_FROZEN ? 'frozen (clock included)' : 'paused', 'warn'],
-      [inMinority[node.id], ['partitioned', ...namesOfDistantPeers(groups, node.id)].join(' with '), 'warn'],
+      [inMinority[node.id], partitionText, 'warn'],
       [node.transferTarget, `transferring leadership to ${nodeName(node.transferTarget)}`, 'vote'],
-      [node.up && nonVoterStatus(journal, state, node) !== '', nonVoterStatus(journal, state, node), 'muted'],
+      [node.up && memberStatus !== '', memberStatus, 'muted'],
       [node.unflushedWrites, pluralize(node.unflushedWrites, 'unflushed write'), 'muted'],
-      [node.up && node.role === CANDIDATE, nodeRoleName(node), 'vote'],
-      [node.up && node.role === PRE_CANDIDATE, nodeRoleName(node), 'vote'],
+      [node.up && isCampaigning, nodeRoleName(node), 'vote'],
       [node.up && votedForCandidate, `voted for ${nodeName(node.votedFor)}`, 'vote'],
     ]
-    return all
-      .filter(([applies, , tone]) => applies && !(tone === 'vote' && isHidden('roles')))
+    return remarks
+      .filter(([applies]) => applies)
+      .filter(([, , tone]) => tone !== 'vote' || !isHidden('roles'))
       .map(([, text, tone]) => ({ text, tone }))
   })
 }
@@ -86,22 +92,44 @@ const MIN_WIDTH_FOR_INSIDE = 300
  * @returns {{outside: Box[], inside: Box[]}}
  */
 function listSpots(node, width, height, ring) {
-  const [side, up] = [node.x < ring.x - 1 ? -1 : 1, node.y < ring.y - 1 ? -1 : 1]
-  const [dx, dy] = [node.radius + 5 * ring.scale + width / 2, node.radius + 2 + height / 2]
-  const [cornerX, cornerY] = [0.72 * node.radius + 2 + width / 2, 0.72 * node.radius + 2 + height / 2]
+  // In the offsets below, positive values lead away from the ring's center.
+  const outwardX = node.x < ring.x - 1 ? -1 : 1
+  const outwardY = node.y < ring.y - 1 ? -1 : 1
+  /** @param {number[]} offset */
+  const toBox = ([x, y]) => ({ x: node.x + outwardX * x, y: node.y + outwardY * y, width, height })
+  const roomX = outwardX < 0 ? node.x : ring.width - node.x
+  const roomY = outwardY < 0 ? node.y : ring.height - node.y
+
+  // At these offsets, the label just clears the node horizontally, vertically or diagonally.
+  const clearX = node.radius + 5 * ring.scale + width / 2
+  const clearY = node.radius + 2 + height / 2
+  const diagonal = 0.72 * node.radius + 2
+  const cornerX = diagonal + width / 2
+  const cornerY = diagonal + height / 2
+
   // The highest or lowest position beside the node that stays within the view.
-  const edgeY = Math.min(cornerY, (up < 0 ? node.y : ring.height - node.y) - height / 2 - 1.1)
+  const edgeY = Math.min(cornerY, roomY - height / 2 - 1.1)
   const edgeX = Math.sqrt((node.radius + 1.2) ** 2 - Math.max(0, edgeY - height / 2) ** 2) + width / 2
-  /** @param {number[]} offset  The offset toward the outside of the ring. */
-  const toBox = ([x, y]) => ({ x: node.x + side * x, y: node.y + up * y, width, height })
   // A label above or below a node at the edge of the view slides inward.
-  const inward = Math.min(0, (side < 0 ? node.x : ring.width - node.x) - width / 2 - 2 - sideMargin(ring))
-  // prettier-ignore
-  const outside = [[dx, 0], [dx - 3, 0.5 * node.radius], [edgeX, edgeY], [inward, dy], [width / 3, dy], [cornerX, -cornerY]]
-  // prettier-ignore
-  const inside = [[-dx, 0], [inward, -dy], [-cornerX, -cornerY], [-cornerX, cornerY], [-width / 3, -dy]]
-  const needsInside = !ring.compact && !isClient(node.id) && ring.width < MIN_WIDTH_FOR_INSIDE * ring.scale
-  return { outside: outside.map(toBox), inside: needsInside ? [] : inside.map(toBox) }
+  const inward = Math.min(0, roomX - width / 2 - 2 - sideMargin(ring))
+
+  const outside = [
+    [clearX, 0],
+    [clearX - 3, 0.5 * node.radius],
+    [edgeX, edgeY],
+    [inward, clearY],
+    [width / 3, clearY],
+    [cornerX, -cornerY],
+  ]
+  const inside = [
+    [-clearX, 0],
+    [inward, -clearY],
+    [-cornerX, -cornerY],
+    [-cornerX, cornerY],
+    [-width / 3, -clearY],
+  ]
+  const messagesNeedInside = !ring.compact && !isClient(node.id) && ring.width < MIN_WIDTH_FOR_INSIDE * ring.scale
+  return { outside: outside.map(toBox), inside: messagesNeedInside ? [] : inside.map(toBox) }
 }
 
 /**
@@ -113,16 +141,17 @@ function listSpots(node, width, height, ring) {
  */
 function canPlace(box, node, { ring, barriers, occupied }) {
   const { x, y, width, height } = box
+  const gapToViewEdge = Math.min(x, ring.width - x) - width / 2
+  if (gapToViewEdge < sideMargin(ring) || !occupied.isFree(box, 1)) return false
+
   const corners = [-1, 1].flatMap(i =>
     [-1, 1].map(j => /** @type {Point} */ ([x + (i * width) / 2, y + (j * height) / 2])),
   )
-  if (Math.min(x, ring.width - x) - width / 2 < sideMargin(ring)) return false
-  const gap = distanceFromBox(box, node.x, node.y)
-  return (
-    occupied.isFree(box, 1) &&
-    corners.every(corner => findBarrierCrossing(barriers, [node.x, node.y], corner) >= 1) &&
-    ring.nodes.every(other => other.id === node.id || distanceFromBox(box, other.x, other.y) > gap)
-  )
+  const isOnNodeSide = corners.every(corner => findBarrierCrossing(barriers, [node.x, node.y], corner) >= 1)
+  if (!isOnNodeSide) return false
+
+  const distance = distanceFromBox(box, node.x, node.y)
+  return ring.nodes.every(other => other.id === node.id || distanceFromBox(box, other.x, other.y) > distance)
 }
 
 /**
@@ -149,15 +178,20 @@ export function placeBox(area, width, height, node, surroundings) {
  */
 export function placeValue({ labels, isUnset }, node, surroundings) {
   const { ring, measure } = surroundings
-  const font = Math.max(11, (ring.nodes.length > 7 ? 11 : 12.5) * ring.scale)
+  const isLargeCluster = ring.nodes.length > 7
+  const font = Math.max(11, (isLargeCluster ? 11 : 12.5) * ring.scale)
+  const backgroundPadding = isUnset ? 0 : font
   const sizes = labels.map(text => {
     const lines = text.split('\n')
-    const width = Math.max(...lines.map(line => measure(line, font, 600))) + (isUnset ? 0 : font)
+    const width = Math.max(...lines.map(line => measure(line, font, 600))) + backgroundPadding
     return { width, height: (lines.length * ANNOTATION_LINE_SPACING + 0.4) * font }
   })
+
+  // Even the shortest label outside the ring is better than one inside, where the messages travel.
   for (const area of /** @type {const} */ (['outside', 'inside'])) {
     for (const [i, { width, height }] of sizes.entries()) {
-      if (width > MAX_VALUE_WIDTH * ring.scale && i < labels.length - 1) continue
+      const hasShorterLabel = i < labels.length - 1
+      if (width > MAX_VALUE_WIDTH * ring.scale && hasShorterLabel) continue
       const box = placeBox(area, width, height, node, surroundings)
       if (box) return [{ ...box, text: labels[i], tone: isUnset ? 'muted' : 'text', font }]
     }
@@ -178,17 +212,22 @@ export function placeAnnotation(remarks, node, surroundings, line) {
   const font = 12.5 * ring.scale
   // The partition line makes a plain "partitioned" redundant. A remark such as "partitioned with N-4" is kept.
   const shown = remarks.filter(({ text }) => text !== 'partitioned')
+
   for (let count = Math.min(2, shown.length); count > 0; count--) {
     const texts = shown.slice(0, count).map(remark => remark.text)
     const text = capitalize(texts.join(', '))
     const { outside, inside } = listSpots(node, measure(text, font, 500), LINE_HEIGHT * ring.scale, ring)
-    const spots = isClient(node.id) ? [...inside, ...outside] : text === 'Down' ? [...outside, ...inside] : outside
+    let spots = outside
+    if (isClient(node.id)) spots = [...inside, ...outside]
+    else if (text === 'Down') spots = [...outside, ...inside]
     const free = spots.filter(spot => canPlace(spot, node, surroundings))
+
     /** @param {number} gap */
     const findClearSpot = gap => free.find(spot => line.every(([x, y]) => distanceFromBox(spot, x, y) > gap))
     // A message's label needs room beside its line. Without that room, its arrow bends, possibly through the text.
     const box = findClearSpot(LABEL_ROOM * ring.scale) ?? findClearSpot(2) ?? free[0]
     if (!box) continue
+
     occupied.add(box)
     return [{ ...box, text, tone: shown[0].tone, font }]
   }

@@ -25,23 +25,32 @@ function findConnectedGroups(state) {
   const group = state.nodes.map((_, id) => id)
   for (let a = 2; a < group.length; a++) {
     for (let b = 1; b < a; b++) {
-      if (linkStatus(state, a, b) || linkStatus(state, b, a)) continue
-      const [merged, kept] = [Math.max(group[a], group[b]), Math.min(group[a], group[b])]
-      group.forEach((current, id) => current === merged && (group[id] = kept))
+      const isCut = linkStatus(state, a, b) || linkStatus(state, b, a)
+      if (isCut) continue
+
+      // Merge the two nodes' groups into the one with the lower number.
+      const kept = Math.min(group[a], group[b])
+      const merged = Math.max(group[a], group[b])
+      for (const id of group.keys()) {
+        if (group[id] === merged) group[id] = kept
+      }
     }
   }
   return group
 }
 
 /**
+ * Divides the network's faults into the sides of a partition and the cut links that those sides do not explain.
  * @param {State} state
  * @returns {{groups: number[], inMinority: boolean[], cuts: CutLink[]}} each node's group, whether each node is in a
  *   minority, and the individually cut links
  */
 export function analyzePartition(state) {
   if (!state.links.some(Boolean)) return { groups: state.nodes.map(() => 1), inMinority: [], cuts: [] }
+
   const groups = findConnectedGroups(state)
   const inMinority = findMinorityNodes(state)
+
   /** @type {CutLink[]} */
   const cuts = []
   for (let from = 1; from < groups.length; from++) {
@@ -65,6 +74,7 @@ export function listPartitionSides(state) {
 }
 
 /**
+ * Returns a barrier around each run of adjacent nodes that belong to the same minority.
  * @param {Ring} ring
  * @param {{groups: number[], inMinority: boolean[]}} sides
  * @returns {Barrier[]}
@@ -72,23 +82,23 @@ export function listPartitionSides(state) {
 export function layoutBarriers(ring, { groups, inMinority }) {
   const count = ring.nodes.length
   if (count < 2 || !inMinority.some(Boolean)) return []
-  const ids = ring.nodes.map(node => node.id)
-  /** @type {Barrier[]} */
-  const barriers = []
-  const starts = ids.filter(id => groups[id] !== groups[ids[(id + count - 2) % count]])
+
+  // The nodes are numbered clockwise from 1.
+  const nextId = (/** @type {number} */ id) => (id % count) + 1
+  const previousId = (/** @type {number} */ id) => (id > 1 ? id - 1 : count)
+  const runStarts = ring.nodes.map(node => node.id).filter(id => groups[id] !== groups[previousId(id)])
+
   // If neither of two groups is a majority, only the upper one is tinted, so that <rp-stage> can tint its logs to
   // match.
-  const enclosed = starts.filter(id => inMinority[id]).sort((a, b) => ring.nodes[a - 1].y - ring.nodes[b - 1].y)
-  for (const first of enclosed) {
-    const nodeIds = [first]
-    while (groups[(nodeIds[nodeIds.length - 1] % count) + 1] === groups[first] && nodeIds.length < count) {
-      nodeIds.push((nodeIds[nodeIds.length - 1] % count) + 1)
-    }
-    // With only two groups, a single barrier separates them.
-    if (starts.length === 2 && barriers.length) break
-    barriers.push(buildBarrier(ring, nodeIds, starts.length === 2))
-  }
-  return barriers
+  const topToBottom = runStarts.filter(id => inMinority[id]).sort((a, b) => ring.nodes[a - 1].y - ring.nodes[b - 1].y)
+  const needsOneBarrier = runStarts.length === 2
+  const enclosedStarts = needsOneBarrier ? topToBottom.slice(0, 1) : topToBottom
+
+  return enclosedStarts.map(first => {
+    const run = [first]
+    for (let id = nextId(first); id !== first && groups[id] === groups[first]; id = nextId(id)) run.push(id)
+    return buildBarrier(ring, run, needsOneBarrier)
+  })
 }
 
 /**
@@ -100,10 +110,12 @@ export function layoutBarriers(ring, { groups, inMinority }) {
  * @returns {Barrier}
  */
 function buildBarrier({ x, y, radius, nodeRadius, startAngle, nodes, width, height, scale }, nodeIds, isOnlyBarrier) {
+  // Adjacent nodes are two half steps apart, and the group's sector starts half a step before its first node.
   const halfStep = Math.PI / nodes.length
   const halfSpan = nodeIds.length * halfStep
-  const middle = startAngle + (2 * nodeIds[0] - 3) * halfStep + halfSpan
-  const far = 2 * (width + height)
+  const sectorStart = startAngle + (2 * nodeIds[0] - 3) * halfStep
+  const middle = sectorStart + halfSpan
+  const far = 2 * (width + height) // Any point at this distance is outside the view.
   /**
    * @param {number} outward
    * @param {number} across
@@ -113,20 +125,27 @@ function buildBarrier({ x, y, radius, nodeRadius, startAngle, nodes, width, heig
     x + outward * Math.cos(middle) - across * Math.sin(middle),
     y + outward * Math.sin(middle) + across * Math.cos(middle),
   ]
-  const [inner, outer] = [-1, 1].map(side => radius * Math.cos(halfSpan + side * halfStep))
-  if (isOnlyBarrier && inner - outer > 2 * nodeRadius + 6 * scale) {
-    const line = [at((inner + outer) / 2, -far), at((inner + outer) / 2, far)]
+
+  // A straight line must pass between the group's end nodes and their neighbors, measured along that axis.
+  const endNodeOffset = radius * Math.cos(halfSpan - halfStep)
+  const neighborOffset = radius * Math.cos(halfSpan + halfStep)
+  const fitsStraightLine = endNodeOffset - neighborOffset > 2 * nodeRadius + 6 * scale
+  if (isOnlyBarrier && fitsStraightLine) {
+    const lineOffset = (endNodeOffset + neighborOffset) / 2
+    const line = [at(lineOffset, -far), at(lineOffset, far)]
     return { nodes: nodeIds, line, area: [...line, at(far, far), at(far, -far)] }
   }
+
   /** @param {number} distance */
   const arc = distance =>
     Array.from({ length: ARC_SEGMENTS + 1 }, (_, i) => {
       const angle = halfSpan * ((2 * i) / ARC_SEGMENTS - 1)
       return at(distance * Math.cos(angle), distance * Math.sin(angle))
     })
-  const outside = arc(far)
-  const line = [outside[0], ...arc(0.72 * (radius - nodeRadius)), outside[ARC_SEGMENTS]]
-  return { nodes: nodeIds, line, area: [...line, ...outside.reverse()] }
+  const outerArc = arc(far)
+  const innerArc = arc(0.72 * (radius - nodeRadius))
+  const line = [outerArc[0], ...innerArc, outerArc[ARC_SEGMENTS]]
+  return { nodes: nodeIds, line, area: [...line, ...outerArc.reverse()] }
 }
 
 /**
@@ -140,9 +159,12 @@ export function findBarrierCrossing(barriers, [ax, ay], [bx, by]) {
   let first = 1
   for (const { line } of barriers) {
     for (let i = 1; i < line.length; i++) {
-      const [[px, py], [qx, qy]] = [line[i - 1], line[i]]
+      const [px, py] = line[i - 1]
+      const [qx, qy] = line[i]
       const cross = (bx - ax) * (qy - py) - (by - ay) * (qx - px)
-      if (!cross) continue
+      if (!cross) continue // The segments are parallel.
+
+      // The lines meet at the fraction `along` of a to b, and at the fraction `across` of p to q.
       const along = ((px - ax) * (qy - py) - (py - ay) * (qx - px)) / cross
       const across = ((px - ax) * (by - ay) - (py - ay) * (bx - ax)) / cross
       const hitsSegment = across >= 0 && across <= 1

@@ -55,7 +55,7 @@ import { findViolationMarks } from '../model/why/violation-marks.js'
 /** @import { NodeState, State } from '../model/journal/types.js' */
 /** @import { Message } from '../model/schema/schema.js' */
 /** @import { ViolationMarks } from '../model/why/violation-marks.js' */
-/** @import { Annotation, NodeRemark } from './annotations.js' */
+/** @import { Annotation, NodeRemark, Surroundings } from './annotations.js' */
 /** @import { Barrier, CutLink } from './barriers.js' */
 /** @import { Curve, Point } from './curves.js' */
 /** @import { Flight } from './flights.js' */
@@ -72,87 +72,62 @@ const REQUEST_SEARCH_EVENTS = 1000
 /** The kinds of events that can follow a drop without hiding the dropped message. */
 const DROP_PRESERVING_EVENTS = new Set(['send', 'hold-at-link', 'lose', 'drop', 'section'])
 
+/** The fraction of its path that a dropped message travels if no barrier stops it. */
+const DROP_FRACTION = 0.75
+
 /**
+ * Lays out everything in the cluster view but the pills. Each part reserves its area in `occupied`, so the parts
+ * that are placed first get the best positions.
  * @param {DiagramModel} model
  * @param {Ring} ring  The ring layout, which must have a position for every node.
  * @param {TextMeasurer} measure
  * @returns {ClusterScene}
  */
 export function layoutCluster(model, ring, measure) {
-  const { journal, cursor, config, lessonKey, access } = model
+  const { journal, cursor, config, lessonKey } = model
   const state = journal.at(cursor)
   const flights = groupPendingMessages(journal, state)
   const pending = flights.flatMap(flight => flight.messages.map(({ message }) => message))
   const dropped = findDroppedMessages(journal, cursor)
-  const activity = ring.clients.map(client => {
-    const [hasPending, hasDropped] = [pending, dropped].map(messages =>
-      messages.some(({ from, to }) => from === client.id || to === client.id),
-    )
-    const waitsFor = hasPending ? undefined : ring.nodes[findAwaitedNode(journal, cursor, client.id) - 1]
-    const hasJustActed = cursor && journal.event(cursor).node === client.id
-    const hasMessages = hasPending || hasDropped
-    return { client, waitsFor, hasDropped, isActive: hasMessages || waitsFor || hasJustActed }
-  })
+
+  const activity = ring.clients.map(client => findClientActivity(client, model, ring, pending, dropped))
   const clients = activity.filter(({ isActive }) => isActive || ring.nodes.length === 1).map(({ client }) => client)
   const occupied = mapOccupancy(ring)
   for (const client of clients) occupied.add(clientBox(client, ring))
+
   const sides = analyzePartition(state)
   const barriers = layoutBarriers(ring, sides)
+  const surroundings = { ring, barriers, occupied, measure }
+
   const elections = computeTallies(journal, state).filter(tally => tally.family === 'vote')
   const remarks = buildRemarks(journal, state, sides, new Set(elections.map(tally => tally.node)))
   const timers = computeTimers(journal, state, config)
   const values = formatNodeValues(state.nodes, model.hidesUnset ? '' : lessonKey)
-  const surroundings = { ring, barriers, occupied, measure }
+
   // A waiting client's line would cover the line of its dropped message.
   const waits = activity.flatMap(({ client, waitsFor, hasDropped }) =>
     waitsFor && !hasDropped ? [connectAroundDiscs(client, waitsFor, ring.nodes)] : [],
   )
-  const drops = dropped.flatMap(message => {
-    const [curve] = findPath(ring, message)
-    if (!curve) return []
-    const crossing = findBarrierCrossing(barriers, curve[0], curve[2])
-    return [{ curve: sliceCurve(curve, 0, crossing < 1 ? crossing : 0.75), family: messageFamily(message) }]
-  })
+  const drops = layoutDrops(dropped, surroundings)
   const lines = [...waits, ...drops.map(drop => drop.curve)]
   const linePoints = lines.flatMap(curve => sampleCurve(curve, 8))
-  const paths = [...new Map(pending.map(message => [`${message.from} ${message.to}`, message])).values()].flatMap(
-    message => findPath(ring, message),
-  )
-  const pathPoints = [...lines, ...paths].flatMap(curve => sampleCurve(curve, 32))
+  const pathPoints = [...lines, ...listDistinctPaths(ring, pending)].flatMap(curve => sampleCurve(curve, 32))
+
   const quorums = findQuorums(model)
   const tallies = ring.isPlayground ? listRingTallies(journal, state) : []
   const placedTallies = tallies.flatMap(tally => placeTally(tally, surroundings))
   const quorumLayout = layoutQuorums(quorums, { ...surroundings, linePoints, hasMessages: pending.length > 0 })
   const overflowBox = findOverflowBox(ring, quorumLayout, occupied)
-  const legend = timerLegendBox(ring)
-  const showsTimers = state.running > 0 && !isHidden('timers') && !state.nodes.some(node => node.foreign)
-  const hasTimerLegend = showsTimers && occupied.isFree(legend, 0) && !isCrossed(legend, barriers, pathPoints)
-  if (hasTimerLegend) occupied.add(legend)
+  const hasTimerLegend = placeTimerLegend(state, surroundings, pathPoints)
+
   // The values are placed before the remarks, so that they stay in place while remarks come and go.
   const annotations = [
-    ...ring.nodes.flatMap(node => {
-      const value = values[node.id]
-      return value && !model.hidesValues
-        ? placeBeside(node, quorumLayout, spot => placeValue(value, spot, surroundings))
-        : []
-    }),
-    ...activity.flatMap(({ client, waitsFor }) => {
-      if (!waitsFor || ring.compact) return []
-      // The client's name can be wider than its circle, and would then block the spots beside it.
-      const widened = { ...client, radius: clientBox(client, ring).width / 2 }
-      return placeAnnotation([{ text: 'waiting', tone: 'client' }], widened, surroundings, pathPoints)
-    }),
-    ...ring.nodes.flatMap(node => {
-      const shown = remarks[node.id]
-        .filter(({ text }) => !ring.compact || text === 'down' || text === 'paused')
-        .filter(remark => !isRedundant(remark, state.nodes[node.id], quorums))
-      return placeBeside(node, quorumLayout, spot => placeAnnotation(shown, spot, surroundings, pathPoints))
-    }),
+    ...placeValues(model.hidesValues ? [] : values, quorumLayout, surroundings),
+    ...placeWaitingRemarks(activity, surroundings, pathPoints),
+    ...placeNodeRemarks({ state, remarks, quorums, quorumLayout }, surroundings, pathPoints),
   ]
-  const offersLinks = ring.isPlayground && access === 'act' && ring.nodes.length > 1
-  const hasRoomForHint = ring.corners.length > 0 || occupied.isFree(linkHintBox(ring), 0)
-  const hasChangedLinks = state.links.some(Boolean) || state.nodes.some(node => node.linkOverrides.length > 0)
-  const hasLinkHint = offersLinks && hasRoomForHint && !hasChangedLinks
+  const hasLinkHint = model.access === 'act' && showsLinkHint(state, surroundings)
+
   return {
     state,
     ring,
@@ -183,6 +158,128 @@ export function layoutCluster(model, ring, measure) {
 }
 
 /**
+ * Determines what a client is doing at the cursor. In the result, `waitsFor` is the node that owes the client a
+ * response, and is set only while the client has no pending message.
+ * @param {NodePosition} client
+ * @param {DiagramModel} model
+ * @param {Ring} ring
+ * @param {Message[]} pending
+ * @param {Message[]} dropped
+ */
+function findClientActivity(client, { journal, cursor }, ring, pending, dropped) {
+  /** @param {Message} message */
+  const involvesClient = ({ from, to }) => from === client.id || to === client.id
+  const hasPending = pending.some(involvesClient)
+  const hasDropped = dropped.some(involvesClient)
+  const hasMessages = hasPending || hasDropped
+
+  const waitsFor = hasPending ? undefined : ring.nodes[findAwaitedNode(journal, cursor, client.id) - 1]
+  const hasJustActed = cursor > 0 && journal.event(cursor).node === client.id
+  return { client, waitsFor, hasDropped, isActive: hasMessages || waitsFor || hasJustActed }
+}
+
+/**
+ * Returns the paths of dropped messages, which end at the first barrier or else short of the receiver.
+ * @param {Message[]} dropped
+ * @param {Surroundings} surroundings
+ */
+function layoutDrops(dropped, { ring, barriers }) {
+  return dropped.flatMap(message => {
+    const [curve] = findPath(ring, message)
+    if (!curve) return []
+
+    const [start, , end] = curve
+    const crossing = findBarrierCrossing(barriers, start, end)
+    const traveled = crossing < 1 ? crossing : DROP_FRACTION
+    return [{ curve: sliceCurve(curve, 0, traveled), family: messageFamily(message) }]
+  })
+}
+
+/**
+ * Returns one path for each link that carries any of the messages.
+ * @param {Ring} ring
+ * @param {Message[]} messages
+ */
+function listDistinctPaths(ring, messages) {
+  const byLink = new Map(messages.map(message => [`${message.from} ${message.to}`, message]))
+  return [...byLink.values()].flatMap(message => findPath(ring, message))
+}
+
+/**
+ * Reserves the area of the election timer's legend, if timers are shown and nothing is in the way.
+ * @param {State} state
+ * @param {Surroundings} surroundings
+ * @param {Point[]} pathPoints  Points along the lines that must not cross the legend.
+ * @returns {boolean} whether the view has the legend
+ */
+function placeTimerLegend(state, { ring, barriers, occupied }, pathPoints) {
+  const showsTimers = state.running > 0 && !isHidden('timers') && !state.nodes.some(node => node.foreign)
+  if (!showsTimers) return false
+
+  const legend = timerLegendBox(ring)
+  if (!occupied.isFree(legend, 0) || isCrossed(legend, barriers, pathPoints)) return false
+  occupied.add(legend)
+  return true
+}
+
+/**
+ * Reports whether to show the hint about cutting links to a user who can act.
+ * @param {State} state
+ * @param {Surroundings} surroundings
+ */
+function showsLinkHint(state, { ring, occupied }) {
+  const offersLinks = ring.isPlayground && ring.nodes.length > 1
+  const hasRoom = ring.corners.length > 0 || occupied.isFree(linkHintBox(ring), 0)
+  const hasChangedLinks = state.links.some(Boolean) || state.nodes.some(node => node.linkOverrides.length > 0)
+  return offersLinks && hasRoom && !hasChangedLinks
+}
+
+/**
+ * Places each state machine's value beside its node.
+ * @param {ClusterScene['values']} values
+ * @param {QuorumLayout} quorumLayout
+ * @param {Surroundings} surroundings
+ */
+function placeValues(values, quorumLayout, surroundings) {
+  return surroundings.ring.nodes.flatMap(node => {
+    const value = values[node.id]
+    return value ? placeBeside(node, quorumLayout, spot => placeValue(value, spot, surroundings)) : []
+  })
+}
+
+/**
+ * Places the remark "waiting" beside each client that waits for a node, unless the ring is compact.
+ * @param {ReturnType<typeof findClientActivity>[]} activity
+ * @param {Surroundings} surroundings
+ * @param {Point[]} pathPoints  Points along the lines that the text avoids if it can.
+ */
+function placeWaitingRemarks(activity, surroundings, pathPoints) {
+  const { ring } = surroundings
+  return activity.flatMap(({ client, waitsFor }) => {
+    if (!waitsFor || ring.compact) return []
+    // The client's name can be wider than its circle, and would then block the spots beside it.
+    const widened = { ...client, radius: clientBox(client, ring).width / 2 }
+    return placeAnnotation([{ text: 'waiting', tone: 'client' }], widened, surroundings, pathPoints)
+  })
+}
+
+/**
+ * Places each node's remarks beside it. A compact ring says only that a node is down or paused.
+ * @param {Pick<ClusterScene, 'state'|'remarks'|'quorums'|'quorumLayout'>} scene
+ * @param {Surroundings} surroundings
+ * @param {Point[]} pathPoints  Points along the lines that the text avoids if it can.
+ */
+function placeNodeRemarks({ state, remarks, quorums, quorumLayout }, surroundings, pathPoints) {
+  const { ring } = surroundings
+  return ring.nodes.flatMap(node => {
+    const shown = remarks[node.id]
+      .filter(({ text }) => !ring.compact || text === 'down' || text === 'paused')
+      .filter(remark => !isRedundant(remark, state.nodes[node.id], quorums))
+    return placeBeside(node, quorumLayout, spot => placeAnnotation(shown, spot, surroundings, pathPoints))
+  })
+}
+
+/**
  * Places an annotation beyond a node's quorum outlines, so that their lines do not cross it, or else next to the node.
  * @param {NodePosition} node
  * @param {ClusterScene['quorumLayout']} quorumLayout
@@ -202,12 +299,17 @@ function placeBeside(node, { outlines }, place) {
  * @returns {Box}
  */
 function findOverflowBox({ width, height, scale }, { labels, tags }, occupied) {
-  const [dx, dy] = [22 * scale, 14 * scale]
-  const [usual, ...others] = [width - dx, dx].flatMap(x =>
-    [height - dy, dy].map(y => ({ x, y, width: 40 * scale, height: 24 * scale })),
-  )
-  if (![...labels, ...tags].some(box => boxesOverlap(box, usual, 0))) return usual
-  const corner = others.find(box => occupied.isFree(box, 0)) ?? usual
+  const insetX = 22 * scale
+  const insetY = 14 * scale
+  const size = { width: 40 * scale, height: 24 * scale }
+  const xs = [width - insetX, insetX]
+  const ys = [height - insetY, insetY]
+  const [lowerRight, ...otherCorners] = xs.flatMap(x => ys.map(y => ({ x, y, ...size })))
+
+  const isCovered = [...labels, ...tags].some(box => boxesOverlap(box, lowerRight, 0))
+  if (!isCovered) return lowerRight
+
+  const corner = otherCorners.find(box => occupied.isFree(box, 0)) ?? lowerRight
   occupied.add(corner)
   return corner
 }
@@ -230,7 +332,8 @@ function isRedundant({ text }, { id, votedFor }, { groups }) {
  * @returns {Curve[]} the most direct path of the message, or none unless it connects two places in the view
  */
 function findPath(ring, message) {
-  const [from, to] = [findPosition(ring, message.from), findPosition(ring, message.to)]
+  const from = findPosition(ring, message.from)
+  const to = findPosition(ring, message.to)
   return from && to && from !== to ? [connectAroundDiscs(from, to, ring.nodes)] : []
 }
 
@@ -241,12 +344,11 @@ function findPath(ring, message) {
  * @param {Point[]} points
  */
 function isCrossed(box, barriers, points) {
-  const [left, right] = [box.x - box.width / 2, box.x + box.width / 2]
-  return (
-    [box.y - box.height / 2, box.y, box.y + box.height / 2].some(
-      y => findBarrierCrossing(barriers, [left, y], [right, y]) < 1,
-    ) || points.some(([x, y]) => distanceFromBox(box, x, y) < 2)
-  )
+  const left = box.x - box.width / 2
+  const right = box.x + box.width / 2
+  const probeYs = [box.y - box.height / 2, box.y, box.y + box.height / 2]
+  const crossesBarrier = probeYs.some(y => findBarrierCrossing(barriers, [left, y], [right, y]) < 1)
+  return crossesBarrier || points.some(([x, y]) => distanceFromBox(box, x, y) < 2)
 }
 
 /**
@@ -272,15 +374,21 @@ function findDroppedMessages(journal, cursor) {
  * @returns {number} the node to which the client sent its latest request, or 0 if the client is no longer waiting
  */
 function findAwaitedNode(journal, cursor, client) {
-  const answered = new Set()
+  // The search runs backward, so it sees a request's response or abandonment before the request itself.
+  const closedSerials = new Set()
   for (let seq = cursor; seq > Math.max(0, cursor - REQUEST_SEARCH_EVENTS); seq--) {
     const { kind, messageId, causeSeq } = journal.event(seq)
     if (kind !== 'client-request' && kind !== 'handle' && kind !== 'abandon') continue
+
+    // An abandoned request is the message of the event's cause.
     const id = kind === 'abandon' ? journal.event(causeSeq ?? seq).messageId : messageId
     const message = id && journal.message(id).message
     if (!message) continue
-    if (kind === 'client-request' && message.from === client) return answered.has(message.serial) ? 0 : message.to
-    if ((kind === 'abandon' ? message.from : message.to) === client) answered.add(message.serial)
+
+    const isOwnRequest = kind === 'client-request' && message.from === client
+    if (isOwnRequest) return closedSerials.has(message.serial) ? 0 : message.to
+    const closedBy = kind === 'abandon' ? message.from : message.to
+    if (closedBy === client) closedSerials.add(message.serial)
   }
   return 0
 }
@@ -292,12 +400,14 @@ function findAwaitedNode(journal, cursor, client) {
  * @returns {[number, number] | null}
  */
 function placeTimeDisplay({ width, height, scale }, occupied) {
-  const [boxWidth, boxHeight] = [64 * scale, LINE_HEIGHT * scale]
-  const x = width - boxWidth / 2 - 4
-  const y = [boxHeight / 2 + 4, height - boxHeight / 2 - 4].find(candidate =>
-    occupied.isFree({ x, y: candidate, width: boxWidth, height: boxHeight }),
-  )
+  const margin = 4
+  const size = { width: 64 * scale, height: LINE_HEIGHT * scale }
+  const x = width - size.width / 2 - margin
+  const topY = size.height / 2 + margin
+  const bottomY = height - size.height / 2 - margin
+
+  const y = [topY, bottomY].find(candidate => occupied.isFree({ x, y: candidate, ...size }))
   if (y === undefined) return null
-  occupied.add({ x, y, width: boxWidth, height: boxHeight })
+  occupied.add({ x, y, ...size })
   return [x, y]
 }

@@ -50,6 +50,7 @@ export function fitLanes(nodes, hasFacts, { width, height }) {
 }
 
 /**
+ * Chooses the comparisons to show, most relevant first. Without reserved space, only the focused message has one.
  * @param {DiagramModel} model
  * @param {LaneLayout} reserved  The layout for which the view has reserved space, or ''.
  * @param {boolean} isAsking  Whether a question is open.
@@ -59,15 +60,16 @@ export function chooseLanes({ journal, cursor, focusedMessage = 0, explanation, 
   if (!reserved) {
     // The answer to "Why?" marks entries in every log.
     const comparison = explanation ? null : compareMessage(journal, cursor, focusedMessage)
-    return comparison && !comparison.isPast
-      ? { layout: 'pair', comparisons: [comparison] }
-      : { layout: '', comparisons: [] }
+    if (!comparison || comparison.isPast) return { layout: '', comparisons: [] }
+    return { layout: 'pair', comparisons: [comparison] }
   }
+
   const comparisons = listComparisons(journal, cursor, {
     focused: focusedMessage,
     prefersPending: isAsking,
     highlights,
   })
+
   // Another receiver could answer the question in the opposite way. The frames that lead to the
   // question narrate any node.
   const showsOnlySubjects = isAsking && highlights.length > 0 && cursor === journal.length
@@ -76,10 +78,12 @@ export function chooseLanes({ journal, cursor, focusedMessage = 0, explanation, 
     ...focusOnMessages(comparisons, highlights),
     ...(showsOnlySubjects ? [] : comparisons),
   ])
-  return { layout: reserved, comparisons: [...ranked].slice(0, reserved === 'every-row' ? undefined : 1) }
+  const laneCount = reserved === 'every-row' ? ranked.size : 1
+  return { layout: reserved, comparisons: [...ranked].slice(0, laneCount) }
 }
 
 /**
+ * Returns a line with one cell that spans the table and shows the comparison, if there is one.
  * @param {LogComparison | undefined} comparison
  * @param {LogTable} table
  * @param {{width: number, em: number}} size  The width of the table and the verdicts, and the font size, in pixels.
@@ -91,10 +95,14 @@ function buildLane(comparison, { columns, widths, headerWidth, rows }, { width, 
   if (!comparison) {
     return { ...line, cells: [{ key: `lane ${span}`, span, class: '', name: 'No message', createChildren: () => [] }] }
   }
+
+  // A comparison is laid out at a fixed font size, and then scaled to the table's.
   const scale = em / COMPARISON_FONT_SIZE
-  const edges = widths.reduce((all, columnWidth, i) => [...all, all[i] + columnWidth / scale], [headerWidth / scale])
+  const edges = [headerWidth / scale]
+  for (const [i, columnWidth] of widths.entries()) edges.push(edges[i] + columnWidth / scale)
   const hasProgress = rows.some(({ id, marks }) => id === comparison.message.to && marks)
   const frame = { columns, edges, width: width / scale, hasProgress, measure: measureText }
+
   const createChildren = () => [
     svg('svg', {}, svg('g', { transform: `scale(${scale})` }, ...drawComparison(svg, comparison, frame))),
   ]
@@ -112,16 +120,15 @@ function buildLane(comparison, { columns, widths, headerWidth, rows }, { width, 
  */
 export function insertLanes(lines, { layout, comparisons }, table, size) {
   /** @param {TableLine} line */
-  const withLane = line => [
-    buildLane(
-      comparisons.find(({ message }) => message.to === line.id),
-      table,
-      size,
-    ),
-    line,
-  ]
+  const withLane = line => {
+    const comparison = comparisons.find(({ message }) => message.to === line.id)
+    return [buildLane(comparison, table, size), line]
+  }
+
   if (layout === 'every-row') return lines.flatMap(line => (line.isLog ? withLane(line) : line))
   if (comparisons.length === 0) return lines
+
+  // The only lane goes last. The receiver's log moves below it in a pair, and is repeated below it otherwise.
   const receiver = lines.filter(({ id, isLog }) => isLog && id === comparisons[0].message.to)
   const others = layout === 'pair' ? lines.filter(line => !receiver.includes(line)) : lines
   return [...others, ...receiver.flatMap(withLane)]

@@ -60,6 +60,7 @@ export const sampleCurve = (curve, count) => Array.from({ length: count + 1 }, (
  */
 export function connectDiscs(a, b, bend = 0) {
   const distance = Math.hypot(b.x - a.x, b.y - a.y) || 1
+  // The middle of a quadratic curve moves half as far as its control point.
   const offset = (2 * bend) / distance
   /** @type {Curve} */
   const curve = [
@@ -89,8 +90,8 @@ export function connectAroundDiscs(a, b, discs) {
  * Finds by bisection the parameter at which a curve leaves a disc.
  * @param {Curve} curve
  * @param {Disc} disc
- * @param {number} inside
- * @param {number} outside
+ * @param {number} inside  A parameter at which the curve is inside the disc.
+ * @param {number} outside  A parameter at which it is outside.
  */
 function findExit(curve, disc, inside, outside) {
   for (let i = 0; i < 10; i++) {

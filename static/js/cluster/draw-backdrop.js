@@ -15,12 +15,13 @@ import { drawRingTally } from './ring-tallies.js'
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
 /** @import { Annotation } from './annotations.js' */
 /** @import { ClusterScene } from './cluster-scene.js' */
-/** @import { Point } from './curves.js' */
+/** @import { Curve, Point } from './curves.js' */
 
 const NO_FILL = { fill: 'none' }
 const LABEL_STYLE = { 'text-anchor': 'middle', 'font-weight': 500 }
 
 /**
+ * Draws everything that lies behind the nodes and the messages, from back to front.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {ClusterScene} scene
@@ -29,48 +30,80 @@ const LABEL_STYLE = { 'text-anchor': 'middle', 'font-weight': 500 }
 export function drawBackdrop(make, scene) {
   const { ring, clients, waits, barriers, cuts, drops, annotations, placedTallies, hasTimerLegend, hasLinkHint } = scene
   const { scale } = ring
-  const [cx, cy, radius] = [ring.x, ring.y, ring.radius].map(roundToTenth)
-  const circle = {
-    class: 'cluster-ring',
-    cx,
-    cy,
-    r: radius,
-    ...NO_FILL,
-    stroke: '--border',
-    'stroke-width': 1.3 * scale,
-  }
-  const hasCircle = ring.nodes.length > 1 && !ring.isPlayground && scene.quorums.groups.length < 2
+  const platedClients = barriers.length > 0 ? clients : []
+  const namedClients = ring.compact ? [] : clients
+
   return [
-    ...barriers.map(({ area }) =>
-      make('path', { d: `M${formatPoints(area)}z`, class: 'cluster-tint', fill: '--partition', 'fill-opacity': 0.55 }),
-    ),
-    ...(hasCircle ? [make('circle', circle)] : []),
-    ...(ring.nodes.length > 1 && ring.isPlayground ? [drawLinks(make, scene)] : []),
+    ...barriers.map(({ area }) => drawPartitionTint(make, area)),
+    ...drawConnections(make, scene),
     ...barriers.map(({ line }) => drawBarrier(make, line, scale)),
-    ...(barriers.length > 0 ? clients.map(client => drawClientPlate(make, client, ring)) : []),
+    ...platedClients.map(client => drawClientPlate(make, client, ring)),
     ...drawQuorumOutlines(make, scene),
     ...drawViolationHalos(make, scene),
     ...cuts.map(cut => drawCutLink(make, cut, ring)),
-    ...waits.map(curve =>
-      make('path', {
-        d: curvePath(curve),
-        ...{ ...NO_FILL, stroke: '--client', 'stroke-width': 1.5 * scale },
-        'stroke-dasharray': `${2.5 * scale} ${2.5 * scale}`,
-      }),
-    ),
+    ...waits.map(curve => drawWaitLine(make, curve, scale)),
     ...drops.map(drop => drawDroppedMessage(make, drop, scale)),
-    ...(ring.compact ? [] : clients).map(({ id, x, y, radius: size }) =>
-      drawText(make, capitalize(nodeName(id)), x, y - size - 0.6 * LINE_HEIGHT * scale, 12.5 * scale, {
-        ...LABEL_STYLE,
-        fill: '--client',
-      }),
-    ),
+    ...namedClients.map(client => drawClientName(make, client, scale)),
     ...annotations.flatMap(annotation => drawAnnotation(make, annotation)),
     ...drawQuorumLabels(make, scene),
     ...placedTallies.map(tally => drawRingTally(make, tally, scale)),
     ...(hasTimerLegend ? drawTimerLegend(make, ring) : []),
     ...(hasLinkHint ? [drawLinkHint(make, ring)] : []),
   ]
+}
+
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Point[]} area
+ */
+const drawPartitionTint = (make, area) =>
+  make('path', { d: `M${formatPoints(area)}z`, class: 'cluster-tint', fill: '--partition', 'fill-opacity': 0.55 })
+
+/**
+ * Draws the links between the nodes in the playground. Elsewhere, it draws a circle through the nodes, unless they
+ * have two quorum outlines.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene} scene
+ * @returns {T[]}
+ */
+function drawConnections(make, scene) {
+  const { ring, quorums } = scene
+  if (ring.nodes.length < 2) return []
+  if (ring.isPlayground) return [drawLinks(make, scene)]
+  if (quorums.groups.length >= 2) return []
+
+  const [cx, cy, radius] = [ring.x, ring.y, ring.radius].map(roundToTenth)
+  const style = { ...NO_FILL, stroke: '--border', 'stroke-width': 1.3 * ring.scale }
+  return [make('circle', { class: 'cluster-ring', cx, cy, r: radius, ...style })]
+}
+
+/**
+ * Draws the dotted line from a waiting client to the node that has its request.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Curve} curve
+ * @param {number} scale
+ */
+const drawWaitLine = (make, curve, scale) =>
+  make('path', {
+    d: curvePath(curve),
+    ...NO_FILL,
+    stroke: '--client',
+    'stroke-width': 1.5 * scale,
+    'stroke-dasharray': `${2.5 * scale} ${2.5 * scale}`,
+  })
+
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene['clients'][number]} client
+ * @param {number} scale
+ */
+function drawClientName(make, { id, x, y, radius }, scale) {
+  const nameY = y - radius - 0.6 * LINE_HEIGHT * scale
+  return drawText(make, capitalize(nodeName(id)), x, nameY, 12.5 * scale, { ...LABEL_STYLE, fill: '--client' })
 }
 
 /**
@@ -91,6 +124,7 @@ function drawClientPlate(make, client, ring) {
 }
 
 /**
+ * Draws a halo behind each node and client that takes part in a violation.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {ClusterScene} scene
@@ -135,12 +169,15 @@ export function drawAnnotation(make, annotation) {
     const offset = (i - (length - 1) / 2) * ANNOTATION_LINE_SPACING * font
     return drawText(make, line, x, y + offset, font, style)
   })
+  if (!isValue) return lines
+
   const { width, height } = annotation
   const rect = roundRect(x - width / 2, y - height / 2, width, height)
-  return isValue ? [make('rect', { ...rect, rx: Math.round(0.5 * font), fill: '--surface' }), ...lines] : lines
+  return [make('rect', { ...rect, rx: Math.round(0.5 * font), fill: '--surface' }), ...lines]
 }
 
 /**
+ * Draws a small, partly elapsed timer ring with its name.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {ClusterScene['ring']} ring
@@ -205,20 +242,27 @@ function drawDroppedMessage(make, { curve, family }, scale) {
  * @returns {T}
  */
 export function drawCutLink(make, { from, to, holds }, { nodes, scale }) {
-  const [a, b] = [nodes[from - 1], nodes[to - 1]]
-  const length = roundToTenth(0.44 * (Math.hypot(b.x - a.x, b.y - a.y) - a.radius - b.radius))
-  const degrees = roundToTenth((Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI)
-  const [head, bar] = [5 * scale, 9 * scale].map(roundToTenth)
+  const sender = nodes[from - 1]
+  const receiver = nodes[to - 1]
+  const dx = receiver.x - sender.x
+  const dy = receiver.y - sender.y
+
+  // The shapes are drawn along the x axis, which the transform points from the sender's edge to the receiver.
+  const center = formatPoints([[sender.x, sender.y]])
+  const degrees = roundToTenth((Math.atan2(dy, dx) * 180) / Math.PI)
+  const transform = `translate(${center}) rotate(${degrees}) translate(${roundToTenth(sender.radius)} 0)`
+
+  const linkLength = Math.hypot(dx, dy) - sender.radius - receiver.radius
+  const barX = roundToTenth(0.44 * linkLength)
+  const halfBar = roundToTenth(9 * scale)
+  const head = roundToTenth(5 * scale)
   const stroke = { ...NO_FILL, stroke: '--warn', 'stroke-width': 2 * scale }
-  return make(
-    'g',
-    { transform: `translate(${formatPoints([[a.x, a.y]])}) rotate(${degrees}) translate(${roundToTenth(a.radius)} 0)` },
-    make('path', { d: `M0 0H${length - 3}m${-head} ${-head}l${head} ${head}l${-head} ${head}`, ...stroke }),
-    make('path', {
-      d: `M${length} ${-bar}V${bar}`,
-      ...stroke,
-      'stroke-width': 3 * scale,
-      ...(holds && { 'stroke-dasharray': '4 3' }),
-    }),
-  )
+  const arrow = make('path', { d: `M0 0H${barX - 3}m${-head} ${-head}l${head} ${head}l${-head} ${head}`, ...stroke })
+  const bar = make('path', {
+    d: `M${barX} ${-halfBar}V${halfBar}`,
+    ...stroke,
+    'stroke-width': 3 * scale,
+    ...(holds && { 'stroke-dasharray': '4 3' }),
+  })
+  return make('g', { transform }, arrow, bar)
 }

@@ -43,6 +43,9 @@ const [BADGE_MIDDLE, BADGE_HEIGHT] = [52.5, 16]
 const ROW_MIDDLE = LANE_HEIGHT + RECEIVER_ROW_HEIGHT / 2
 const ROW_BOTTOM = LANE_HEIGHT + RECEIVER_ROW_HEIGHT
 const [SMALL_FONT_SIZE, LINE_HEIGHT] = [11, 13]
+const TERM_FONT_SIZE = 13
+/** The space on each side of a badge's text, and the smallest width of a badge. */
+const [BADGE_PADDING, MIN_BADGE_WIDTH] = [6, 24]
 /** The width of the verdict's column, and the narrowest frame that has one. */
 const [VERDICT_WIDTH, MIN_WIDTH_FOR_VERDICT] = [110, 300]
 
@@ -101,6 +104,8 @@ const toRect = ({ left, right }, middle, height, rx) => ({
 /** @typedef {Span & {term: number, labels: string[], isNamed: boolean}} MessageCell */
 
 /**
+ * Lays out a cell for the entry that a message names, followed by cells for the entries that it carries. A cell with
+ * term 0 shows no term.
  * @param {LogComparison} comparison
  * @param {ComparisonFrame} frame
  * @returns {MessageCell[]} the cells from left to right
@@ -108,37 +113,39 @@ const toRect = ({ left, right }, middle, height, rx) => ({
 function layoutMessageCells({ message, referencedEntry }, frame) {
   if (!referencedEntry) return []
   const { index, term } = referencedEntry
+
   /** @type {MessageCell[]} */
   const cells = []
   /**
-   * @param {Span | null} span
-   * @param {number} term
-   * @param {string[]} labels
-   * @param {boolean} isNamed
+   * @param {Span | null} span  The cell's columns, or null if the table has none for it.
+   * @param {Omit<MessageCell, keyof Span>} content
    */
-  const add = (span, term, labels, isNamed) => span && cells.push({ ...span, term, labels, isNamed })
-  if (message.type === 'InstallSnapshot') {
-    add(findSpan(frame, 1, index), term, [`snapshot through ${index}`, 'snapshot'], true)
-  } else if (index > 0) {
-    add(
-      findSpan(frame, index),
-      term,
-      message.type === 'AppendEntries' ? ['previous', 'prev'] : ['last entry', 'last'],
-      true,
-    )
-  } else if (asksForVote(message)) {
-    add(findSpan(frame, 1), 0, ['empty log', 'empty', '–'], true)
+  const add = (span, content) => {
+    if (span) cells.push({ ...span, ...content })
   }
+
+  if (message.type === 'InstallSnapshot') {
+    add(findSpan(frame, 1, index), { term, labels: [`snapshot through ${index}`, 'snapshot'], isNamed: true })
+  } else if (index > 0) {
+    const labels = message.type === 'AppendEntries' ? ['previous', 'prev'] : ['last entry', 'last']
+    add(findSpan(frame, index), { term, labels, isNamed: true })
+  } else if (asksForVote(message)) {
+    add(findSpan(frame, 1), { term: 0, labels: ['empty log', 'empty', '–'], isNamed: true })
+  }
+
+  // The carried entries start at index + 1.
   for (const { from, to, hidden } of frame.columns) {
     const entry = from > index ? message.entries?.[from - index - 1] : undefined
     if (!entry) continue
-    const isSeveral = hidden || from < to
-    add(findSpan(frame, from), isSeveral ? 0 : entry.term, isSeveral ? ['…'] : entryLabels(entry), false)
+    const isCollapsed = hidden || from < to
+    const content = isCollapsed ? { term: 0, labels: ['…'] } : { term: entry.term, labels: entryLabels(entry) }
+    add(findSpan(frame, from), { ...content, isNamed: false })
   }
   return cells
 }
 
 /**
+ * Draws a cell with its term on the left and the longest label that fits on the right. Either one alone is centered.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {MessageCell} cell
@@ -147,24 +154,29 @@ function layoutMessageCells({ message, referencedEntry }, frame) {
  */
 function drawMessageCell(make, cell, { measure }) {
   const box = { left: cell.left + 1.5, right: cell.right - 1.5 }
-  const term = cell.term && !isHidden('terms') ? termName(cell.term) : ''
-  const termWidth = term ? measure(term, 13, 700) + 4 : 0
-  const room = box.right - box.left - 9 - termWidth
-  const label = cell.labels.find(text => measure(text, SMALL_FONT_SIZE) <= room) ?? ''
   const outline = cell.isNamed ? LINK_STYLE : {}
-  const shapes = [
-    make('rect', { ...toRect(box, BAR_MIDDLE, BAR_HEIGHT - 2 * BAR_PADDING, 5), ...outline, fill: '--panel' }),
-  ]
+  const rect = make('rect', {
+    ...toRect(box, BAR_MIDDLE, BAR_HEIGHT - 2 * BAR_PADDING, 5),
+    ...outline,
+    fill: '--panel',
+  })
+
+  const leftPadding = 5
+  const gap = 4 // It lies on both sides of the label.
+  const term = cell.term && !isHidden('terms') ? termName(cell.term) : ''
+  const termWidth = term ? measure(term, TERM_FONT_SIZE, 700) + gap : 0
+  const labelRoom = box.right - box.left - (leftPadding + gap) - termWidth
+  const label = cell.labels.find(text => measure(text, SMALL_FONT_SIZE) <= labelRoom) ?? ''
+
   const termStyle = { fill: termColorVar(cell.term), 'font-weight': 700 }
-  if (term && label) {
-    return [
-      ...shapes,
-      drawText(make, term, box.left + 5, BAR_MIDDLE, 13, termStyle),
-      drawText(make, label, box.right - 4, BAR_MIDDLE, SMALL_FONT_SIZE, { fill: '--text', 'text-anchor': 'end' }),
-    ]
-  }
-  if (term) return [...shapes, drawText(make, term, middleOf(box), BAR_MIDDLE, 13, { ...termStyle, ...CENTERED })]
-  return [...shapes, drawText(make, label, middleOf(box), BAR_MIDDLE, SMALL_FONT_SIZE, { fill: '--text', ...CENTERED })]
+  const middle = middleOf(box)
+  if (!term) return [rect, drawText(make, label, middle, BAR_MIDDLE, SMALL_FONT_SIZE, { fill: '--text', ...CENTERED })]
+  if (!label) return [rect, drawText(make, term, middle, BAR_MIDDLE, TERM_FONT_SIZE, { ...termStyle, ...CENTERED })]
+  return [
+    rect,
+    drawText(make, term, box.left + leftPadding, BAR_MIDDLE, TERM_FONT_SIZE, termStyle),
+    drawText(make, label, box.right - gap, BAR_MIDDLE, SMALL_FONT_SIZE, { fill: '--text', 'text-anchor': 'end' }),
+  ]
 }
 
 /**
@@ -181,17 +193,25 @@ function drawBar(make, message, cells, { edges, width, measure }) {
   const name = truncateText(messageName(message), VERDICT_WIDTH - 12, SMALL_FONT_SIZE, measure, 600)
   const sender = `from ${nodeName(message.from)}`
   const nameWidth = Math.max(measure(name, SMALL_FONT_SIZE, 600), measure(sender, SMALL_FONT_SIZE)) + 10
-  const bar = { left: (cells[0]?.left ?? edges[0]) - 1.5, right: (cells.at(-1)?.right ?? edges[0]) + 1.5 }
+
+  const overhang = 1.5
+  const cellsLeft = cells[0]?.left ?? edges[0]
+  const cellsRight = cells.at(-1)?.right ?? edges[0]
+  const bar = { left: cellsLeft - overhang, right: cellsRight + overhang }
   /** @param {Span} span */
   const drawBox = span => make('rect', { ...toRect(span, BAR_MIDDLE, BAR_HEIGHT, 8), fill: color })
+
   const fitsBefore = bar.left >= nameWidth
-  if (!fitsBefore && bar.right + nameWidth > width) {
+  const fitsAfter = bar.right + nameWidth <= width
+  if (!fitsBefore && !fitsAfter) {
     const title = truncateText(`${name} ${sender}`, width, SMALL_FONT_SIZE, measure)
     return [drawBox(bar), drawText(make, title, 0, BAR_TOP / 2 - 1, SMALL_FONT_SIZE, { fill: color })]
   }
+
+  const extendedBar = fitsBefore ? { ...bar, left: bar.left - nameWidth } : { ...bar, right: bar.right + nameWidth }
   const x = fitsBefore ? bar.left - nameWidth + 7 : bar.right + 3
   return [
-    drawBox(fitsBefore ? { ...bar, left: bar.left - nameWidth } : { ...bar, right: bar.right + nameWidth }),
+    drawBox(extendedBar),
     drawText(make, name, x, BAR_MIDDLE - 6, SMALL_FONT_SIZE, { fill: '--on-term', 'font-weight': 600 }),
     drawText(make, sender, x, BAR_MIDDLE + 6, SMALL_FONT_SIZE, { fill: '--on-term' }),
   ]
@@ -209,21 +229,37 @@ function drawLink(make, { referencedEntry, receiverSide, verdict }, frame) {
   // A request with nothing to compare has no line, but it is still marked as undecided.
   const labels = receiverSide?.labels ?? (verdict ? [] : ['?'])
   if (labels.length === 0) return []
-  const { edges, width, measure } = frame
+
   const start = receiverSide && referencedEntry && findSpan(frame, Math.max(1, referencedEntry.index))
   const end = receiverSide && findSpan(frame, receiverSide.index)
-  const fitting = labels.find(text => measure(text, SMALL_FONT_SIZE, 600) + 12 <= width)
-  const label = fitting ?? truncateText(labels[labels.length - 1], width - 12, SMALL_FONT_SIZE, measure, 600)
-  const half = Math.max(12, measure(label, SMALL_FONT_SIZE, 600) / 2 + 6)
-  const x = clamp(end ? middleOf(end) : edges[0] + half, half, width - half)
-  const badge = toRect({ left: x - half, right: x + half }, BADGE_MIDDLE, BADGE_HEIGHT, BADGE_HEIGHT / 2)
-  const cellTop = ROW_MIDDLE - RECEIVER_CELL_HEIGHT / 2
-  const path =
-    start &&
-    end &&
-    `M${middleOf(start)} ${BAR_TOP + BAR_HEIGHT - BAR_PADDING}V${BADGE_MIDDLE}H${middleOf(end)}V${cellTop}`
+  if (!start || !end) return drawBadge(make, labels, end, frame)
+
+  const startY = BAR_TOP + BAR_HEIGHT - BAR_PADDING
+  const endY = ROW_MIDDLE - RECEIVER_CELL_HEIGHT / 2
+  const path = `M${middleOf(start)} ${startY}V${BADGE_MIDDLE}H${middleOf(end)}V${endY}`
+  return [make('path', { d: path, ...LINK_STYLE, 'stroke-linejoin': 'round' }), ...drawBadge(make, labels, end, frame)]
+}
+
+/**
+ * Draws a badge with the longest of the labels that fits in the frame.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {string[]} labels
+ * @param {Span | null | undefined} cell  The cell below the badge. Without one, the badge starts at the first
+ *   column.
+ * @param {ComparisonFrame} frame
+ * @returns {T[]}
+ */
+function drawBadge(make, labels, cell, { edges, width, measure }) {
+  const padding = 2 * BADGE_PADDING
+  const fitting = labels.find(text => measure(text, SMALL_FONT_SIZE, 600) + padding <= width)
+  const label = fitting ?? truncateText(labels[labels.length - 1], width - padding, SMALL_FONT_SIZE, measure, 600)
+
+  const halfWidth = Math.max(MIN_BADGE_WIDTH, measure(label, SMALL_FONT_SIZE, 600) + padding) / 2
+  const preferredX = cell ? middleOf(cell) : edges[0] + halfWidth
+  const x = clamp(preferredX, halfWidth, width - halfWidth)
+  const badge = toRect({ left: x - halfWidth, right: x + halfWidth }, BADGE_MIDDLE, BADGE_HEIGHT, BADGE_HEIGHT / 2)
   return [
-    ...(path ? [make('path', { d: path, ...LINK_STYLE, 'stroke-linejoin': 'round' })] : []),
     make('rect', { ...badge, ...LINK_STYLE, 'stroke-width': 1.5, fill: '--highlight-soft' }),
     drawText(make, label, x, BADGE_MIDDLE, SMALL_FONT_SIZE, {
       class: 'comparison-badge',
@@ -235,6 +271,7 @@ function drawLink(make, { referencedEntry, receiverSide, verdict }, frame) {
 }
 
 /**
+ * Draws a bracket below the receiver's entries that match the sender's log, with a label in its middle if one fits.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {LogComparison} comparison
@@ -246,13 +283,16 @@ function drawBracket(make, { message, match }, frame) {
   if (!span) return []
   const [left, right] = [span.left + 2, span.right - 2].map(roundToTenth)
   const y = findBracketY(frame)
+
   const sender = nodeName(message.from)
-  const label = [`Same as ${sender}’s log`, `Same as ${sender}`, `= ${sender}`].find(
-    text => frame.measure(text, SMALL_FONT_SIZE) + 16 <= right - left,
-  )
+  const labels = [`Same as ${sender}’s log`, `Same as ${sender}`, `= ${sender}`]
+  const label = labels.find(text => frame.measure(text, SMALL_FONT_SIZE) + 16 <= right - left)
+
   const gap = label ? frame.measure(label, SMALL_FONT_SIZE) / 2 + 4 : 0
   const middle = middleOf(span)
-  const d = `M${left} ${y - 5}v5H${roundToTenth(middle - gap)}M${right} ${y - 5}v5H${roundToTenth(middle + gap)}`
+  const leftArm = `M${left} ${y - 5}v5H${roundToTenth(middle - gap)}`
+  const rightArm = `M${right} ${y - 5}v5H${roundToTenth(middle + gap)}`
+  const d = leftArm + rightArm
   return [
     make('path', { class: 'comparison-bracket', d, fill: 'none', stroke: '--success', 'stroke-width': 1.3 }),
     ...(label ? [drawText(make, label, middle, y, SMALL_FONT_SIZE, { fill: '--success', ...CENTERED })] : []),
@@ -260,6 +300,8 @@ function drawBracket(make, { message, match }, frame) {
 }
 
 /**
+ * Draws the verdict's icon and word above its details. They go beside the receiver's row, or below it in a narrow
+ * frame.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {Verdict} verdict
@@ -273,22 +315,24 @@ function drawVerdict(make, { outcome, word, details }, frame) {
   const lines = details.flatMap(text => wrapText(text, width - x, SMALL_FONT_SIZE, measure))
   // The details end level with the row if they can, because another lane may follow it.
   const y = isBeside ? ROW_MIDDLE - (Math.min(lines.length, 3) * LINE_HEIGHT) / 2 : findBracketY(frame) + 14
+
   const color = OUTCOME_COLORS[outcome]
   const iconStyle = { fill: 'none', stroke: color, 'stroke-width': 1.8, 'stroke-linecap': 'round' }
-  return [
-    ...(outcome ? [make('path', { d: `M${roundToTenth(x + 6)} ${y}${OUTCOME_ICONS[outcome]}`, ...iconStyle })] : []),
-    drawText(make, word, x + (outcome ? 16 : 0), y, 12.5, {
-      class: 'comparison-verdict',
-      fill: color,
-      'font-weight': 600,
-    }),
-    ...lines.map((line, i) =>
-      drawText(make, line, x, y + 1 + (i + 1) * LINE_HEIGHT, SMALL_FONT_SIZE, { fill: '--muted' }),
-    ),
-  ]
+  const icons = outcome
+    ? [make('path', { d: `M${roundToTenth(x + 6)} ${y}${OUTCOME_ICONS[outcome]}`, ...iconStyle })]
+    : []
+  const iconWidth = outcome ? 16 : 0
+
+  const headingStyle = { class: 'comparison-verdict', fill: color, 'font-weight': 600 }
+  const heading = drawText(make, word, x + iconWidth, y, 12.5, headingStyle)
+  const detailLines = lines.map((line, i) =>
+    drawText(make, line, x, y + 1 + (i + 1) * LINE_HEIGHT, SMALL_FONT_SIZE, { fill: '--muted' }),
+  )
+  return [...icons, heading, ...detailLines]
 }
 
 /**
+ * Draws a message in its lane, with the result of comparing it with the receiver's log.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {LogComparison} comparison

@@ -2,7 +2,7 @@
  * Draws the nodes and clients of the cluster view as SVG, centered on the origin.
  */
 import { formatTerm } from '../model/journal/reported-state.js'
-import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { drawText, roundRect, roundToTenth } from '../diagram/draw-shapes.js'
 import { DISK_ICON, OVERRIDES_ICON, ROLE_ICONS, displayRole, nodeIconName } from '../diagram/node-header.js'
 import { termColorVar, termStyle } from '../diagram/shape-styles.js'
 import { nodeName } from '../model/text/names.js'
@@ -42,6 +42,7 @@ export function nodeOutlineStyle(node, memberStatus, unit) {
 }
 
 /**
+ * Draws a node as a disc with its role, name and term, surrounded by its timer and badges.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {NodeState} node
@@ -56,52 +57,89 @@ export function drawNode(make, node, { nodeRadius, scale }, { memberStatus, time
     fill: node.up ? '--panel' : '--bg',
     ...nodeOutlineStyle(node, memberStatus, unit),
   })
-  // Nodes shrink below their minimum size only in clusters of more than nine, and then their text shrinks too.
-  const textScale = Math.min(scale, nodeRadius / 27)
-  const [name, chip] = [Math.max(13 * textScale, 0.39 * nodeRadius), Math.max(11 * textScale, 0.275 * nodeRadius)]
-  const termLabel = nodeRadius > 3.2 * chip && node.term < 100 ? `term ${formatTerm(node)}` : `t${formatTerm(node)}`
-  const width = 0.62 * chip * termLabel.length + 0.9 * chip
-  const style = termStyle(node.term)
-  const chipBox = {
-    x: roundToTenth(-width / 2),
-    y: roundToTenth(0.52 * nodeRadius - 0.7 * chip),
-    width: roundToTenth(width),
-  }
-  const icon = nodeIconName(node, memberStatus)
-  const [hasChip, hasIcon] = [!isHidden('terms'), icon !== 'follower' || !isHidden('roles')]
   return [
     ...drawTimerRing(make, timer, nodeRadius, now),
     disc,
-    ...(hasIcon ? [drawRoleIcon(make, node, icon, (hasChip ? -0.55 : -0.36) * nodeRadius, nodeRadius / 33)] : []),
-    drawText(make, nodeName(node.id), 0, (hasChip ? -0.04 : hasIcon ? 0.2 : 0) * nodeRadius, name, {
-      'text-anchor': 'middle',
-      'font-weight': 700,
-      fill: node.up ? '--text' : '--muted',
-    }),
-    ...(hasChip
-      ? [
-          make('rect', { ...chipBox, height: roundToTenth(1.4 * chip), rx: roundToTenth(0.7 * chip), ...style.rect }),
-          drawText(make, termLabel, 0, 0.52 * nodeRadius, chip, { 'text-anchor': 'middle', ...style.text }),
-        ]
-      : []),
+    ...drawNodeFace(make, node, memberStatus, nodeRadius, scale),
     ...(node.overrides ? [drawBadge(make, OVERRIDES_ICON, nodeRadius, -1, scale, '--accent')] : []),
     ...(node.unflushedWrites ? [drawBadge(make, DISK_ICON, nodeRadius, 1, scale, '--text')] : []),
   ]
 }
 
 /**
+ * Draws a node's role icon, name and term chip from top to bottom. If the icon or the chip is hidden, the rest stays
+ * centered.
  * @template T
  * @param {ElementFactory<T>} make
- * @param {Pick<NodeState, 'term'>} n
+ * @param {NodeState} node
+ * @param {string} memberStatus
+ * @param {number} nodeRadius
+ * @param {number} scale
+ * @returns {T[]}
+ */
+function drawNodeFace(make, node, memberStatus, nodeRadius, scale) {
+  // Nodes shrink below their minimum size only in clusters of more than nine, and then their text shrinks too.
+  const textScale = Math.min(scale, nodeRadius / 27)
+  const nameFont = Math.max(13 * textScale, 0.39 * nodeRadius)
+  const chipFont = Math.max(11 * textScale, 0.275 * nodeRadius)
+
+  const icon = nodeIconName(node, memberStatus)
+  const hasIcon = icon !== 'follower' || !isHidden('roles')
+  const hasChip = !isHidden('terms')
+  const iconY = (hasChip ? -0.55 : -0.36) * nodeRadius
+  let nameY = 0
+  if (hasChip) nameY = -0.04 * nodeRadius
+  else if (hasIcon) nameY = 0.2 * nodeRadius
+
+  const nameStyle = { 'text-anchor': 'middle', 'font-weight': 700, fill: node.up ? '--text' : '--muted' }
+  return [
+    ...(hasIcon ? [drawRoleIcon(make, node, icon, iconY, nodeRadius / 33)] : []),
+    drawText(make, nodeName(node.id), 0, nameY, nameFont, nameStyle),
+    ...(hasChip ? drawTermChip(make, node, nodeRadius, chipFont) : []),
+  ]
+}
+
+/**
+ * Draws a node's term in the lower half of its disc, as "term 2" or, if space is short, as "t2".
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {NodeState} node
+ * @param {number} nodeRadius
+ * @param {number} font  The font size, in pixels.
+ * @returns {T[]}
+ */
+function drawTermChip(make, node, nodeRadius, font) {
+  const fitsWord = nodeRadius > 3.2 * font && node.term < 100
+  const label = fitsWord ? `term ${formatTerm(node)}` : `t${formatTerm(node)}`
+
+  const characterWidth = 0.62 * font
+  const padding = 0.9 * font
+  const width = characterWidth * label.length + padding
+  const height = 1.4 * font
+  const y = 0.52 * nodeRadius
+  const rect = roundRect(-width / 2, y - height / 2, width, height, roundToTenth)
+
+  const style = termStyle(node.term)
+  return [
+    make('rect', { ...rect, rx: roundToTenth(height / 2), ...style.rect }),
+    drawText(make, label, 0, y, font, { 'text-anchor': 'middle', ...style.text }),
+  ]
+}
+
+/**
+ * Draws a role's icon, centered on (0, y) and scaled by `size`.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Pick<NodeState, 'term'>} node
  * @param {keyof typeof ROLE_ICONS} icon
  * @param {number} y
  * @param {number} size
  * @returns {T}
  */
-export function drawRoleIcon(make, n, icon, y, size) {
+export function drawRoleIcon(make, node, icon, y, size) {
   /** @type {Partial<Record<typeof icon, Style>>} */
   const styles = {
-    leader: { fill: termColorVar(n.term) },
+    leader: { fill: termColorVar(node.term) },
     candidate: { ...NO_FILL, stroke: '--vote', 'stroke-width': 2.2 },
     down: { ...NO_FILL, stroke: '--warn', 'stroke-width': 2.6 },
     paused: { ...NO_FILL, stroke: '--text', 'stroke-width': 2.6 },
@@ -116,7 +154,7 @@ export function drawRoleIcon(make, n, icon, y, size) {
  * Draws a small icon on the left or right edge of a node.
  * @template T
  * @param {ElementFactory<T>} make
- * @param {string} d
+ * @param {string} d  The icon's SVG path data.
  * @param {number} nodeRadius
  * @param {-1|1} side
  * @param {number} scale
@@ -124,7 +162,9 @@ export function drawRoleIcon(make, n, icon, y, size) {
  * @returns {T}
  */
 export function drawBadge(make, d, nodeRadius, side, scale, color) {
-  const transform = `translate(${roundToTenth(side * 0.85 * nodeRadius)} ${roundToTenth(0.62 * nodeRadius)}) scale(${scale})`
+  const x = roundToTenth(side * 0.85 * nodeRadius)
+  const y = roundToTenth(0.62 * nodeRadius)
+  const transform = `translate(${x} ${y}) scale(${scale})`
   return make(
     'g',
     { transform },
@@ -148,6 +188,8 @@ export function drawTimerRing(make, timer, nodeRadius, now) {
   const width = 0.09 * nodeRadius
   const radius = roundToTenth(outerRadius(nodeRadius) - width / 2)
   const ring = { ...NO_FILL, 'stroke-width': roundToTenth(width) }
+
+  // The arc is a full circle that starts at the top. With `pathLength`, its dash is measured in units of time.
   const halfCircle = `A${radius} ${radius} 0 0 1 0 `
   return [
     make('circle', { r: radius, ...ring, stroke: '--border' }),
@@ -164,6 +206,7 @@ export function drawTimerRing(make, timer, nodeRadius, now) {
 }
 
 /**
+ * Draws a client as a person in a dashed circle.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {number} nodeRadius

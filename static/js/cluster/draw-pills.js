@@ -14,9 +14,20 @@ import { ARROWHEAD_LENGTH } from './pill-layout.js'
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
 /** @import { Style } from '../diagram/shape-styles.js' */
 /** @import { Point } from './curves.js' */
+/** @import { PillLabel } from './pill-labels.js' */
 /** @import { Pill } from './pill-layout.js' */
 
 const CENTERED = { 'text-anchor': 'middle' }
+const PAUSE_ICON = 'M0 -4.5v9m4 0v-9'
+
+/**
+ * Returns the factor by which a label's strokes, icons and term chip shrink or grow with its font.
+ * @param {PillLabel} label
+ */
+const fontScale = label => label.font / 12.5
+
+/** @param {Pill['flight']} flight */
+const hasSolidPill = flight => !isReply(flight.messages[0].message) && !isHeld(flight)
 
 /** @param {Pick<Pill, 'label'|'flight'>} pill */
 const pillColor = ({ label, flight }) =>
@@ -29,81 +40,132 @@ const pillColor = ({ label, flight }) =>
  * @param {Pick<Pill, 'label'|'flight'>} pill
  * @returns {T[]}
  */
-export function drawPill(make, { label, flight }) {
-  const { message } = flight.messages[0]
-  const color = pillColor({ label, flight })
-  const isSolid = !isReply(message) && !isHeld(flight)
-  const isRejected = label.outcome === 'rejected'
-  const unit = label.font / 12.5
-  const left = -label.width / 2
-  /**
-   * @param {number} x
-   * @param {number} middle
-   * @param {number} width
-   * @param {number} height
-   * @param {number} radius
-   * @param {Style} style
-   */
-  const box = (x, middle, width, height, radius, style) => {
-    const rect = roundRect(left + x, middle - height / 2, width, height)
-    return make('rect', { ...rect, rx: Math.round(radius), ...style })
-  }
-  /**
-   * @param {string} d
-   * @param {number} x
-   * @param {number} width
-   */
-  const icon = (d, x, width) => {
-    const transform = `translate(${roundToTenth(left + x)} ${roundToTenth(label.wordY)}) scale(${unit.toFixed(2)})`
-    return make('path', { d, transform, fill: 'none', stroke: color, 'stroke-width': width })
-  }
-  const isPlainReply = label.word && !isSolid && !label.outcome
-  const isDashed = isHeld(flight) || isPlainReply
-  const radius = isRejected ? 3.5 * unit : label.entries.length ? 8 * unit : label.height / 2
-  const parts = [
-    box(0, 0, label.width, label.height, radius, {
-      fill: isSolid ? color : isRejected ? '--warn-soft' : '--panel',
-      stroke: color,
-      'stroke-width': roundToTenth(1.5 * unit),
-      ...(isDashed ? { 'stroke-dasharray': `${roundToTenth(4.5 * unit)} ${roundToTenth(2.5 * unit)}` } : {}),
-    }),
-  ]
+export function drawPill(make, pill) {
+  const { label, flight } = pill
+  const isSolid = hasSolidPill(flight)
+  const unit = fontScale(label)
+  const parts = [drawPillBody(make, pill)]
+
   // The icons have their own space to the left of the word, which shrinks with the font.
   const outcomeWidth = label.hasIcon ? OUTCOME_ICON_WIDTH * unit : 0
   if (label.outcome && label.hasIcon) {
-    parts.push(icon(OUTCOME_ICONS[label.outcome], label.word ? label.wordX - 0.62 * outcomeWidth : -left, 1.6))
+    const iconX = label.word ? label.wordX - 0.62 * outcomeWidth : label.width / 2
+    parts.push(drawIcon(make, pill, OUTCOME_ICONS[label.outcome], iconX, 1.6))
   }
-  const chipFont = 11 * label.scale
-  for (const { text, term, x, width } of label.entries) {
-    const stroke = termColorVar(term)
-    parts.push(
-      box(x, label.entriesY, width, CHIP_HEIGHT * label.scale, 5 * unit, { fill: '--panel', stroke }),
-      drawText(make, text, left + x + width / 2, label.entriesY, chipFont, {
-        ...CENTERED,
-        fill: stroke,
-        'font-weight': 700,
-      }),
-    )
-  }
+  parts.push(...drawEntryChips(make, label))
   if (!label.word) return parts
-  const text = { fill: isSolid ? '--panel' : color, 'font-weight': 600 }
-  parts.push(drawText(make, label.word, left + label.wordX, label.wordY, label.font, text))
+
+  const wordStyle = { fill: isSolid ? '--panel' : pillColor(pill), 'font-weight': 600 }
+  parts.push(drawText(make, label.word, label.wordX - label.width / 2, label.wordY, label.font, wordStyle))
   if (isHeld(flight)) {
-    parts.push(icon('M0 -4.5v9m4 0v-9', label.wordX - outcomeWidth - (PAUSE_ICON_WIDTH - 1) * unit, 2))
+    const iconX = label.wordX - outcomeWidth - (PAUSE_ICON_WIDTH - 1) * unit
+    parts.push(drawIcon(make, pill, PAUSE_ICON, iconX, 2))
   }
-  if (label.term < 0) return parts
-  const chip = termStyle(label.term)
-  const termFont = Math.max(11, roundToTenth(0.96 * label.font))
+
+  const showsTerm = label.term >= 0
+  if (showsTerm) parts.push(...drawTermChip(make, label, isSolid))
+  return parts
+}
+
+/**
+ * Returns the attributes of a rectangle with rounded corners.
+ * @param {number} left
+ * @param {number} middleY
+ * @param {number} width
+ * @param {number} height
+ * @param {number} radius
+ */
+const roundedBox = (left, middleY, width, height, radius) => ({
+  ...roundRect(left, middleY - height / 2, width, height),
+  rx: Math.round(radius),
+})
+
+/**
+ * Draws the shape behind a pill's text.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Pick<Pill, 'label'|'flight'>} pill
+ * @returns {T}
+ */
+function drawPillBody(make, pill) {
+  const { label, flight } = pill
+  const color = pillColor(pill)
+  const unit = fontScale(label)
+  const isSolid = hasSolidPill(flight)
+  const isRejected = label.outcome === 'rejected'
+
+  let radius = label.height / 2
+  if (isRejected) radius = 3.5 * unit
+  else if (label.entries.length) radius = 8 * unit
+
+  const background = isRejected ? '--warn-soft' : '--panel'
+  /** @type {Style} */
+  const style = { fill: isSolid ? color : background, stroke: color, 'stroke-width': roundToTenth(1.5 * unit) }
+  const isPlainReply = label.word && !isSolid && !label.outcome
+  if (isHeld(flight) || isPlainReply) {
+    style['stroke-dasharray'] = `${roundToTenth(4.5 * unit)} ${roundToTenth(2.5 * unit)}`
+  }
+
+  return make('rect', { ...roundedBox(-label.width / 2, 0, label.width, label.height, radius), ...style })
+}
+
+/**
+ * Draws an icon on the line of a pill's word.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Pick<Pill, 'label'|'flight'>} pill
+ * @param {string} d  The icon's SVG path data.
+ * @param {number} offset  The distance from the pill's left edge.
+ * @param {number} strokeWidth
+ * @returns {T}
+ */
+function drawIcon(make, pill, d, offset, strokeWidth) {
+  const { label } = pill
+  const x = roundToTenth(offset - label.width / 2)
+  const transform = `translate(${x} ${roundToTenth(label.wordY)}) scale(${fontScale(label).toFixed(2)})`
+  return make('path', { d, transform, fill: 'none', stroke: pillColor(pill), 'stroke-width': strokeWidth })
+}
+
+/**
+ * Draws the chips of the entries that a message carries, each in the color of its term.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {PillLabel} label
+ * @returns {T[]}
+ */
+function drawEntryChips(make, label) {
+  const { entries, entriesY, scale } = label
+  return entries.flatMap(({ text, term, x, width }) => {
+    const color = termColorVar(term)
+    const left = x - label.width / 2
+    const box = roundedBox(left, entriesY, width, CHIP_HEIGHT * scale, 5 * fontScale(label))
+    return [
+      make('rect', { ...box, fill: '--panel', stroke: color }),
+      drawText(make, text, left + width / 2, entriesY, 11 * scale, { ...CENTERED, fill: color, 'font-weight': 700 }),
+    ]
+  })
+}
+
+/**
+ * Draws the chip with a message's term.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {PillLabel} label
+ * @param {boolean} isSolid  Whether the pill is filled, in which case the chip has a border.
+ * @returns {T[]}
+ */
+function drawTermChip(make, label, isSolid) {
+  const { term, chipX, chipWidth, wordY } = label
+  const unit = fontScale(label)
+  const left = chipX - label.width / 2
+  const height = CHIP_HEIGHT * unit
+  const font = Math.max(11, roundToTenth(0.96 * label.font))
+
+  const style = termStyle(term)
+  const border = isSolid ? { stroke: '--panel', 'stroke-width': unit } : undefined
   return [
-    ...parts,
-    box(label.chipX, label.wordY, label.chipWidth, CHIP_HEIGHT * unit, (CHIP_HEIGHT / 2) * unit, {
-      ...chip.rect,
-      ...(isSolid ? { stroke: '--panel', 'stroke-width': unit } : {}),
-    }),
-    drawText(make, `t${label.term}`, left + label.chipX + label.chipWidth / 2, label.wordY, termFont, {
-      ...CENTERED,
-      ...chip.text,
-    }),
+    make('rect', { ...roundedBox(left, wordY, chipWidth, height, height / 2), ...style.rect, ...border }),
+    drawText(make, `t${term}`, left + chipWidth / 2, wordY, font, { ...CENTERED, ...style.text }),
   ]
 }
 
@@ -116,7 +178,8 @@ export function drawPill(make, { label, flight }) {
 export function arrowPaths({ behind, ahead }, scale) {
   const length = ARROWHEAD_LENGTH * scale
   const heads = ahead.map(curve => {
-    const [[x, y], [dx, dy]] = [curve[2], endDirection(curve)]
+    const [x, y] = curve[2]
+    const [dx, dy] = endDirection(curve)
     /**
      * @param {number} side
      * @returns {Point}
@@ -124,6 +187,7 @@ export function arrowPaths({ behind, ahead }, scale) {
     const corner = side => [x - length * (dx + side * dy), y - length * (dy - side * dx)]
     return `M${formatPoints([[x, y], corner(0.5), corner(-0.5)])}z`
   })
+
   // The dots are drawn from the receiver, so that they stay in place while the pill advances.
   const dotted = ahead.map(([start, control, end]) => curvePath([end, control, start]))
   return [behind.map(curvePath).join(''), dotted.join(''), heads.join('')]

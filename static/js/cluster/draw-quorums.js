@@ -26,16 +26,22 @@ function formatOutlinePath(corners, radius) {
     const [top, bottom] = [-1, 1].map(side => formatPoints([[x, y + side * radius]]))
     return `M${top}${arc}${bottom}${arc}${top}z`
   }
+
+  // Each edge moves outward along its normal, and an arc around the corner joins it to the next edge.
   const edges = corners.map(([ax, ay], i) => {
     const [bx, by] = corners[(i + 1) % corners.length]
     const share = radius / Math.hypot(bx - ax, by - ay)
-    const [dx, dy] = [share * (by - ay), share * (ax - bx)]
+    const dx = share * (by - ay)
+    const dy = share * (ax - bx)
     return [formatPoints([[ax + dx, ay + dy]]), formatPoints([[bx + dx, by + dy]])]
   })
-  return `M${edges.map(([start, end]) => `${start}L${end}${arc}`).join('')}${edges[0][0]}z`
+  const segments = edges.map(([start, end]) => `${start}L${end}${arc}`)
+  const [firstPoint] = edges[0]
+  return `M${segments.join('')}${firstPoint}z`
 }
 
 /**
+ * Returns the style of an outline: solid for a majority, dashed for a minority, and faint without a verdict.
  * @param {QuorumGroup['verdict']} verdict
  * @param {string} color
  * @param {number} scale
@@ -72,6 +78,7 @@ export function drawQuorumOutlines(make, { quorums, quorumLayout, ring }) {
 }
 
 /**
+ * Draws a box whose corners have the radius `rx`.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {Box} box
@@ -116,6 +123,8 @@ function dotStyle(dot, color) {
 }
 
 /**
+ * Draws an outline's label, which has the title on its first line, and the voters' dots and the status on its
+ * second.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {QuorumLabel} label
@@ -125,12 +134,16 @@ function drawLabel(make, label) {
   const { x, y, width, group, title, status, anchor } = label
   const { font, padding, lineHeight, dotSpacing } = label.metrics
   const { color, dots } = group
-  const [left, statusY] = [x - width / 2 + padding, y + lineHeight / 2]
+  const left = x - width / 2 + padding
+  const statusY = y + lineHeight / 2
+
   const circles = dots.map((dot, i) => {
     const [cx, cy, radius] = [left + (i + 0.4) * dotSpacing, statusY, 0.33 * dotSpacing].map(roundToTenth)
     return make('circle', { cx, cy, r: radius, ...dotStyle(dot, color) })
   })
-  const statusX = left + (dots.length && dots.length * dotSpacing + 0.3 * font)
+  const dotsWidth = dots.length > 0 ? dots.length * dotSpacing + 0.3 * font : 0
+  const statusX = left + dotsWidth
+
   return make(
     'g',
     { class: 'quorum-label' },
@@ -151,7 +164,9 @@ function drawLabel(make, label) {
  */
 function drawTag(make, tag) {
   const { x, y, height, text, font, anchor } = tag
-  const [background, fill] = anchor ? ['--highlight', '--on-highlight'] : ['--warn', '--panel']
+  // Only "In both" has an anchor.
+  const background = anchor ? '--highlight' : '--warn'
+  const fill = anchor ? '--on-highlight' : '--panel'
   return make(
     'g',
     { class: 'quorum-tag' },
@@ -162,6 +177,7 @@ function drawTag(make, tag) {
 }
 
 /**
+ * Draws the outlines' labels and tags.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {ClusterScene} scene

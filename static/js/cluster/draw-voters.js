@@ -53,7 +53,10 @@ function voterIndicatorStyle(state, color) {
  * @returns {T[]}
  */
 export function drawVoterIndicator(make, state, color, x, y, radius) {
-  const iconColor = state === 'yes' ? '--panel' : state === 'yesInFlight' ? color : '--warn'
+  let iconColor = '--warn'
+  if (state === 'yes') iconColor = '--panel'
+  else if (state === 'yesInFlight') iconColor = color
+
   return [
     make('circle', {
       cx: x,
@@ -65,7 +68,11 @@ export function drawVoterIndicator(make, state, color, x, y, radius) {
     make('path', {
       d: VOTER_ICONS[state],
       transform: `translate(${x} ${y}) scale(${(radius / 9.5).toFixed(2)})`,
-      ...{ ...NO_FILL, stroke: iconColor, 'stroke-width': 2, 'stroke-linecap': 'round', 'stroke-linejoin': 'round' },
+      ...NO_FILL,
+      stroke: iconColor,
+      'stroke-width': 2,
+      'stroke-linecap': 'round',
+      'stroke-linejoin': 'round',
     }),
   ]
 }

@@ -22,6 +22,7 @@ import { isReply, messageLabels } from '../model/text/format.js'
 /** @import { State } from '../model/journal/types.js' */
 
 /**
+ * Groups the identical messages that wait in the same place. A message in transit is a group of its own.
  * @param {Journal} journal
  * @param {State} state
  * @returns {Flight[]} the groups of pending messages, ordered by arrival time
@@ -30,24 +31,13 @@ export function groupPendingMessages(journal, state) {
   /** @type {Map<string, Flight>} */
   const flights = new Map()
   for (const pending of listPendingMessages(state)) {
-    const { message, due, hold, outbox } = pending
-    const location = outbox
-      ? 'inOutbox'
-      : hold === HELD_AT_LINK
-        ? 'atPartition'
-        : state.running && due > state.time && hold === FREE
-          ? 'inTransit'
-          : 'atReceiver'
+    const { message, due, hold } = pending
+    const location = locateMessage(pending, state)
     const labels = messageLabels(message)
     const { word, term } = labels[0]
-    const key = [
-      location,
-      location === 'inTransit' ? message.id : `${message.from} ${message.to}`,
-      hold,
-      word,
-      term,
-      message.type,
-    ].join()
+    const place = location === 'inTransit' ? message.id : `${message.from} ${message.to}`
+    const key = [location, place, hold, word, term, message.type].join()
+
     const stack = flights.get(key)
     if (stack) {
       stack.messages.push(pending)
@@ -57,7 +47,20 @@ export function groupPendingMessages(journal, state) {
       flights.set(key, { messages: [pending], location, sent, due, labels, key: `${message.id}`, isBundle: false })
     }
   }
+
   return [...flights.values()].sort((a, b) => a.due - b.due || a.messages[0].message.id - b.messages[0].message.id)
+}
+
+/**
+ * @param {PendingMessage} pending
+ * @param {State} state
+ * @returns {Flight['location']}
+ */
+function locateMessage({ due, hold, outbox }, state) {
+  if (outbox) return 'inOutbox'
+  if (hold === HELD_AT_LINK) return 'atPartition'
+  const isMoving = state.running && due > state.time && hold === FREE
+  return isMoving ? 'inTransit' : 'atReceiver'
 }
 
 /**
@@ -80,19 +83,15 @@ export function bundleFlights(flights, shouldBundle, ignoresTerms = false) {
   for (const flight of flights) {
     const [{ message, hold, outbox }] = flight.messages
     const { word, term } = flight.labels[0]
-    const key = [
-      isReply(message) ? message.to : message.from,
-      message.type,
-      word,
-      ignoresTerms ? '' : term,
-      hold,
-      outbox,
-    ].join()
+    const sharedNode = isReply(message) ? message.to : message.from
+    const key = [sharedNode, message.type, word, ignoresTerms ? '' : term, hold, outbox].join()
     if (!sets.has(key)) sets.set(key, [])
     sets.get(key)?.push(flight)
   }
+
   return [...sets].flatMap(([key, set]) => {
     if (set.length < 2 || !shouldBundle(key, set.length)) return set
+
     const messages = set.flatMap(flight => flight.messages)
     const [{ message: first }] = messages
     const isBundle = messages.some(

@@ -31,6 +31,7 @@ import { isHidden } from '../model/teaching/hidden.js'
 /** @import { NodeState } from '../model/journal/types.js' */
 
 /**
+ * Returns what a view may say about committed entries after event `seq`.
  * @param {Journal} journal
  * @param {number} seq
  * @param {boolean} [conceals]  Whether to leave out the commits that no node knows of, which could answer a question.
@@ -43,6 +44,7 @@ export function buildCommitView(journal, seq, conceals = false) {
 }
 
 /**
+ * Puts an entry's status into words. If `isPartial` is set, an entry that seems uncommitted may be committed.
  * @param {NodeState} node
  * @param {number} index
  * @param {CommitStatus} status
@@ -59,6 +61,7 @@ function describeStatus(node, index, status, isPartial) {
 }
 
 /**
+ * Builds the display data of one entry in a node's log.
  * @param {NodeState} node
  * @param {number} index  The index of an entry. The function throws an error if the log does not contain it.
  * @param {CommitView} commits
@@ -68,10 +71,13 @@ export function buildLogCell(node, index, { isCommitted, isPartial }) {
   const { log } = node
   const entry = log.at(index)
   if (!entry) throw new Error(`the log has no entry at index ${index}`)
+
   const unflushed = isUnflushed(node, index)
   const labels = entryLabels(entry)
+  // While commits are hidden, the same fills show whether the node has applied the entry.
   const appliedStatus = node.up && index <= node.lastApplied ? 'known' : 'uncommitted'
   const status = isHidden('commits') ? appliedStatus : getCommitStatus(node, index, isCommitted)
+
   return {
     index,
     term: isHidden('terms') ? 0 : entry.term,

@@ -60,11 +60,14 @@ function rankIndexes(logs, last, pinned, limit) {
     logs.filter(b => b.lastIndex <= a.lastIndex).map(b => findFirstDifference(a, b)),
   )
   const divergences = [...new Set(differences)].filter(index => index <= last).sort((a, b) => a - b)
+
+  // Conflicts are sought only right after each divergence and at the end, because the logs can be long.
   const tail = Array.from({ length: Math.min(last, SCANNED_INDEXES) }, (_, i) => last - i)
-  const following = divergences.flatMap(index => Array.from({ length: limit }, (_, i) => index + i))
+  const following = divergences.flatMap(index => range(index, limit))
   const conflicts = [...new Set([...following, ...tail])]
     .filter(index => hasConflict(logs, index))
     .sort((a, b) => a - b)
+
   const isIncomplete = (/** @type {number} */ index) => logs.some(log => log.lastIndex < index)
   return new Set([
     ...divergences.filter(index => conflicts.includes(index)),
@@ -74,6 +77,32 @@ function rankIndexes(logs, last, pinned, limit) {
     ...divergences,
     ...tail,
   ])
+}
+
+/**
+ * @param {number} from
+ * @param {number} length
+ */
+const range = (from, length) => Array.from({ length }, (_, i) => from + i)
+
+/**
+ * Returns a column for each index, and a hidden column for each gap before, between or after them.
+ * @param {number[]} indexes  The indexes to show, in ascending order.
+ * @param {number} compacted  The index whose column also covers all earlier indexes, or 0.
+ * @param {number} last  The last index of any log.
+ * @returns {Column[]}
+ */
+function buildColumns(indexes, compacted, last) {
+  const columns = []
+  let next = 1
+  for (const index of indexes) {
+    const from = index === compacted ? 1 : index
+    if (from > next) columns.push({ from: next, to: from - 1, hidden: true })
+    if (index <= last) columns.push({ from, to: index })
+    next = index + 1
+  }
+  if (next <= last) columns.push({ from: next, to: last, hidden: true })
+  return columns
 }
 
 /**
@@ -89,37 +118,26 @@ export function selectColumns(logs, maxColumns, { startIndex = 0, members = logs
   // One column stands for all indexes that exist only in snapshots.
   const compacted = Math.min(last, ...logs.filter(log => log.lastIndex > 0).map(log => log.snapshotIndex))
   const first = Math.max(1, compacted)
-  /**
-   * @param {number[]} indexes  The indexes to show, in ascending order.
-   * @returns {Column[]}
-   */
-  const buildColumns = indexes =>
-    [...indexes, last + 1].flatMap((index, i) => {
-      const previous = indexes[i - 1] ?? 0
-      const from = index === compacted ? 1 : index
-      return [
-        ...(from > previous + 1 ? [{ from: previous + 1, to: from - 1, hidden: true }] : []),
-        ...(index <= last ? [{ from, to: index }] : []),
-      ]
-    })
-  /**
-   * @param {number} from
-   * @param {number} length
-   */
-  const range = (from, length) => Array.from({ length }, (_, i) => from + i)
-  if (last - first + 1 <= maxColumns) return buildColumns(range(first, last - first + 1))
+  const count = last - first + 1
+  if (count <= maxColumns) return buildColumns(range(first, count), compacted, last)
+
   if (startIndex > 0) {
-    const fit = Math.max(1, Math.floor(maxColumns - 2 * HIDDEN_COLUMN_RATIO))
-    return buildColumns(range(clamp(startIndex, first, last - fit + 1), fit))
+    // A page leaves room for a hidden column on each side.
+    const pageSize = Math.max(1, Math.floor(maxColumns - 2 * HIDDEN_COLUMN_RATIO))
+    const pageStart = clamp(startIndex, first, last - pageSize + 1)
+    return buildColumns(range(pageStart, pageSize), compacted, last)
   }
+
+  // Add indexes by importance until the table is full. The first one is shown even if it does not fit.
   /** @type {number[]} */
   let shown = []
   for (const index of rankIndexes(members, last, pinned, Math.ceil(maxColumns))) {
     if (index < first || index > last) continue
     const extended = [...shown, index].sort((a, b) => a - b)
-    const width = buildColumns(extended).reduce((sum, { hidden }) => sum + (hidden ? HIDDEN_COLUMN_RATIO : 1), 0)
+    const columns = buildColumns(extended, compacted, last)
+    const width = columns.reduce((sum, { hidden }) => sum + (hidden ? HIDDEN_COLUMN_RATIO : 1), 0)
     if (shown.length && width > maxColumns) break
     shown = extended
   }
-  return buildColumns(shown)
+  return buildColumns(shown, compacted, last)
 }

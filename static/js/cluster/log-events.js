@@ -85,9 +85,9 @@ function findReplicatedPositions(journal, seq, leader, index) {
   const { matchIndex, voters, oldVoters, unflushedWrites, diskLastIndex } = journal.at(seq).nodes[leader]
   /** @param {number} node */
   const hasEntry = node => (node === leader ? !unflushedWrites || diskLastIndex >= index : matchIndex[node] >= index)
-  return matchIndex.flatMap((_, node) =>
-    (voters | oldVoters) & (1 << node) && hasEntry(node) ? [{ node, index }] : [],
-  )
+  /** @param {number} node */
+  const isVoter = node => (voters | oldVoters) & (1 << node)
+  return matchIndex.flatMap((_, node) => (isVoter(node) && hasEntry(node) ? [{ node, index }] : []))
 }
 
 /**
@@ -99,6 +99,7 @@ export function computeLogChange(event, journal) {
   const commit = changedValue(event, 'commitIndex')
   const hasChange = event.entries || commit || changedValue(event, 'logTruncatedTo') !== undefined
   if (!event.node || !hasChange) return null
+
   const before = journal.at(event.seq - 1).nodes[event.node]
   const { log } = journal.at(event.seq).nodes[event.node]
   if (!before) return null

@@ -69,22 +69,32 @@ export class LogGrid extends HTMLElement {
       Reflect.deleteProperty(this, 'model')
       this.model = model
     }
+
     if (!this.#table.isConnected) {
       this.append(this.#heading, this.#key, this.#body)
-      watchTableKeys(this.#table)
-      this.#table.addEventListener('click', event => this.#onActivate(event))
-      for (const name of ['pointerover', 'focusin']) {
-        this.#table.addEventListener(name, event => this.#pointAt(event.target))
-      }
-      this.#table.addEventListener('pointerleave', () => this.#pointAt(this.#table.querySelector(':focus')))
-      this.#table.addEventListener('focusout', () => this.#pointAt(null))
-      this.#table.addEventListener('contextmenu', event => this.#onActivate(event))
-      this.#table.addEventListener('keydown', event => {
-        if (event.key === 'Enter') this.#onActivate(event)
-      })
+      this.#watchTable()
     }
+
     this.#resizeObserver.observe(this)
     this.#resizeObserver.observe(this.#heading) // The heading's size changes with the font size.
+  }
+
+  /** Adds the table's listeners for the keyboard, the pointer and the focus. */
+  #watchTable() {
+    const table = this.#table
+    watchTableKeys(table)
+
+    table.addEventListener('click', event => this.#onActivate(event))
+    table.addEventListener('contextmenu', event => this.#onActivate(event))
+    table.addEventListener('keydown', event => {
+      if (event.key === 'Enter') this.#onActivate(event)
+    })
+
+    for (const name of ['pointerover', 'focusin']) {
+      table.addEventListener(name, event => this.#pointAt(event.target))
+    }
+    table.addEventListener('pointerleave', () => this.#pointAt(table.querySelector(':focus')))
+    table.addEventListener('focusout', () => this.#pointAt(null))
   }
 
   disconnectedCallback() {
@@ -102,10 +112,12 @@ export class LogGrid extends HTMLElement {
     return this.#model
   }
 
+  /** Renders the table, unless nothing that it depends on has changed. */
   #draw() {
     const model = this.#model
     if (!model || !this.#size.width) return
-    const { journal, cursor, selection, explanation, showsProgress, config, show = [] } = model
+
+    const { journal, cursor, selection, explanation, showsProgress, show = [] } = model
     const selected = selection?.kind === 'node' ? selection.id : 0
     const inputs = [
       journal,
@@ -124,43 +136,71 @@ export class LogGrid extends HTMLElement {
       this.groups.join(';'),
       JSON.stringify([model.quorumSelection, model.highlightedEntries, model.highlights, show]),
     ]
-    if (inputs.every((input, i) => input === this.#drawInputs[i])) return
+    const isUnchanged = inputs.every((input, i) => input === this.#drawInputs[i])
+    if (isUnchanged) return
+
     this.#drawInputs = inputs
+    this.#render(model, selected)
+    emit(this, 'rp-logs-render', {})
+  }
+
+  /**
+   * Lays out and renders the table and its key.
+   * @param {DiagramModel} model
+   * @param {number} selected  The ID of the selected node, or 0.
+   */
+  #render(model, selected) {
+    const { journal, cursor, config, show = [] } = model
     const state = journal.at(cursor)
     const lanes = chooseLanes(this.onlyNode ? { journal, cursor } : model, this.reservedLanes, Boolean(model.conceals))
+    const hasLanes = lanes.layout !== ''
     const nodes = this.#listShownNodes(state, lanes)
     const memberStatuses = nodes.map(node => nonVoterStatus(journal, state, node))
-    const commits = getShownCommits(model)
-    const progress = listShownProgress(model, Boolean(lanes.layout || model.comparison))
-    const view = {
+
+    const view = this.#buildView(model, nodes, lanes)
+    const { width, em } = this.#size
+    const scale = em / COMPARISON_FONT_SIZE
+    const verdictWidth = hasLanes ? scale * measureVerdictColumn(width / scale) : 0
+    const table = fitLogTable(view, { width: width - verdictWidth, em, measure: measureText, memberStatuses })
+    this.#layout = table
+
+    // An empty list keeps a node's row of facts, and null omits the row.
+    const reservesFacts = this.reservedLanes && showsFacts(show)
+    const factLists = listNodeFacts(nodes, model, { journal, state, config, progress: view.progress })
+    const facts = factLists.map(list => (list.length > 0 || reservesFacts ? list : null))
+
+    // The full table's height must be read before a pair of logs replaces it.
+    const switchesToPair = !this.dataset.lanes && lanes.layout === 'pair'
+    if (switchesToPair) this.style.setProperty('--logs-height', `${this.offsetHeight}px`)
+    this.dataset.lanes = lanes.layout
+
+    const groupStarts = hasLanes ? [] : this.groups.slice(1).map(group => group[0])
+    const { shared } = findQuorums(model)
+    const context = { nodes, memberStatuses, selected, groupStarts, facts, shared, hasLanes }
+    renderLogTable(this.#table, table, context, lines => insertLanes(lines, lanes, table, this.#size))
+
+    const outlineText = describeOutline(model)
+    renderLogKey(this.#key, listTableKey(table, { nodes, isPartial: view.commits.isPartial, outlineText }))
+  }
+
+  /**
+   * Collects what the table marks in the logs of `nodes`.
+   * @param {DiagramModel} model
+   * @param {State['nodes']} nodes
+   * @param {Lanes} lanes
+   */
+  #buildView(model, nodes, { layout, comparisons }) {
+    const { journal, cursor } = model
+    const hasLanes = layout !== ''
+    return {
       nodes,
-      commits,
-      progress,
+      commits: getShownCommits(model),
+      progress: listShownProgress(model, hasLanes || Boolean(model.comparison)),
       violated: findViolationMarks(model),
       from: this.#startIndex,
       change: cursor > 0 ? computeLogChange(journal.event(cursor), journal) : null,
-      decisive: [...listComparedCells(lanes.comparisons), ...listOutlinedEntries(model, lanes.layout !== '')],
+      decisive: [...listComparedCells(comparisons), ...listOutlinedEntries(model, hasLanes)],
     }
-    const { em } = this.#size
-    const scale = em / COMPARISON_FONT_SIZE
-    const width = this.#size.width - (lanes.layout ? scale * measureVerdictColumn(this.#size.width / scale) : 0)
-    const table = fitLogTable(view, { width, em, measure: measureText, memberStatuses })
-    this.#layout = table
-    const groupStarts = lanes.layout ? [] : this.groups.slice(1).map(group => group[0])
-    const reservesFacts = this.reservedLanes && showsFacts(show)
-    const facts = listNodeFacts(nodes, model, { journal, state, config, progress }).map(list =>
-      list.length > 0 || reservesFacts ? list : null,
-    )
-    if (!this.dataset.lanes && lanes.layout === 'pair') {
-      this.style.setProperty('--logs-height', `${this.offsetHeight}px`)
-    }
-    this.dataset.lanes = lanes.layout
-    const { shared } = findQuorums(model)
-    const context = { nodes, memberStatuses, selected, groupStarts, facts, shared, hasLanes: lanes.layout !== '' }
-    renderLogTable(this.#table, table, context, lines => insertLanes(lines, lanes, table, this.#size))
-    const outlineText = describeOutline(model)
-    renderLogKey(this.#key, listTableKey(table, { nodes, isPartial: commits.isPartial, outlineText }))
-    emit(this, 'rp-logs-render', {})
   }
 
   /**
@@ -193,16 +233,21 @@ export class LogGrid extends HTMLElement {
   #onActivate(event) {
     const cell = event.target instanceof Element && event.target.closest('th, td')
     if (!(cell instanceof HTMLTableCellElement) || !this.#layout || !this.#model) return
+
+    // The row of indexes has no `row`, and the header at the start of a row has no `column` or `gridCell`.
     const { columns, rows } = this.#layout
     const row = rows.find(({ id }) => `${id}` === cell.parentElement?.dataset.row)
     const column = columns[cell.cellIndex - 1]
     const gridCell = row?.cells[cell.cellIndex - 1]
-    if (event.type === 'contextmenu' && (gridCell || !row)) return
+    const isRowHeader = row && !gridCell
+    if (event.type === 'contextmenu' && !isRowHeader) return
     event.preventDefault()
+
+    // The events would be taken for the current branch, so the other branch of a comparison emits none.
+    const isOtherBranch = this.#model.comparison?.isCurrent === false
     if (gridCell?.kind === 'hidden') this.#revealColumns(gridCell)
     else if (!row && column?.hidden) this.#revealColumns(column)
-    // The events would be taken for the current branch, so the other branch of a comparison emits none.
-    else if (row && this.#model.comparison?.isCurrent !== false) emitCellEvent(cell, row.id, gridCell)
+    else if (row && !isOtherBranch) emitCellEvent(cell, row.id, gridCell)
   }
 
   /**
@@ -215,7 +260,10 @@ export class LogGrid extends HTMLElement {
     const reachesEnd = this.#startIndex > 0 && !isEarlier && to - from < shown.length
     // A page may have one column fewer than the current view, because it can have a hidden column on each side.
     const pageSize = Math.max(1, this.#startIndex ? shown.length : shown.length - 1)
-    this.#startIndex = reachesEnd ? 0 : isEarlier ? Math.max(from, to - pageSize + 1) : from
+
+    if (reachesEnd) this.#startIndex = 0
+    else if (isEarlier) this.#startIndex = Math.max(from, to - pageSize + 1)
+    else this.#startIndex = from
     this.#draw()
   }
 }

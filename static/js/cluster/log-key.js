@@ -21,6 +21,7 @@ import { isHidden } from '../model/teaching/hidden.js'
 /** @import { GridCell, LogTable } from './log-layout.js' */
 
 /**
+ * Lists the key's items for the fills and marks that the cells use, in display order.
  * @param {KeyedCell[]} cells  The cells on screen.
  * @param {KeyContext} context
  * @returns {KeyItem[]}
@@ -35,6 +36,7 @@ export function listLogKey(
   const hidesCommitIndex = nodes.some(node => node.up && isUnknown(node, 'commit'))
   const unawareText = hidesCommitIndex ? 'not applied' : 'node unaware'
   const uncommittedText = isPartial ? 'Not known to be committed' : 'Not committed'
+
   /** @type {[isDrawn: boolean, symbol: KeySymbol, text: string][]} */
   const candidates = [
     [hasStatus('known'), showsApplied ? 'applied' : 'known', showsApplied ? 'Applied' : 'Committed'],
@@ -54,6 +56,7 @@ export function listLogKey(
 }
 
 /**
+ * Lists the key's items for a whole log table.
  * @param {LogTable} table
  * @param {Omit<KeyContext, 'hasProgress'>} context
  */

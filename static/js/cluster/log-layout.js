@@ -73,24 +73,27 @@ function describeChange(change) {
 }
 
 /**
+ * Lays out a node's row, in which the columns that its snapshot covers merge into one cell.
  * @param {NodeState} node
  * @param {Column[]} columns
  * @param {number[]} widths
  * @param {LogView} view
- * @param {(labels: string[], term: number, width: number) => string} fit  Returns the longest label that fits in a
- *   cell of `width` pixels beside the term. A `term` of 0 means that no term is shown.
+ * @param {AvailableSpace} space
  * @returns {GridCell[]}
  */
-function layoutRowCells(node, columns, widths, view, fit) {
-  const span = columns.filter(column => column.to <= node.log.snapshotIndex).length
+function layoutRowCells(node, columns, widths, view, space) {
   const cells = columns.map((column, i) =>
-    layoutCell(node, column, view, (labels, term) => fit(labels, term, widths[i])),
+    layoutCell(node, column, view, (labels, term) => fitLabel(labels, term, widths[i], space)),
   )
-  cells.forEach((cell, i) => markViolation(cell, node.id, view, labels => fit(labels, 0, widths[i])))
+  cells.forEach((cell, i) => markViolation(cell, node.id, view, labels => fitLabel(labels, 0, widths[i], space)))
+
+  const span = columns.filter(column => column.to <= node.log.snapshotIndex).length
   if (!span) return cells
-  const isViolated = cells.slice(0, span).some(cell => cell.isViolated)
-  const text = fit(snapshotLabels(node.log), 0, sum(widths.slice(0, span)))
-  const decided = cells.slice(0, span).some(cell => cell.decided)
+
+  const snapshotCells = cells.slice(0, span)
+  const isViolated = snapshotCells.some(cell => cell.isViolated)
+  const decided = snapshotCells.some(cell => cell.decided)
+  const text = fitLabel(snapshotLabels(node.log), 0, sum(widths.slice(0, span)), space)
   return [{ ...cells[0], to: columns[span - 1].to, span, text, decided, isViolated }, ...cells.slice(span)]
 }
 
@@ -120,10 +123,11 @@ const covers = ({ from, to }, index) => from <= index && index <= to
 const sum = numbers => numbers.reduce((a, b) => a + b, 0)
 
 /**
+ * Lays out what a node has in one column: a snapshot, hidden entries, nothing, or an entry.
  * @param {NodeState} node
  * @param {Column} column
  * @param {LogView} view
- * @param {(labels: string[], term: number) => string} fit
+ * @param {(labels: string[], term: number) => string} fit  Returns the longest label that fits beside the term.
  * @returns {GridCell}
  */
 function layoutCell(node, { from, to, hidden }, { commits, change, decisive = [] }, fit) {
@@ -144,29 +148,24 @@ function layoutCell(node, { from, to, hidden }, { commits, change, decisive = []
     decided: decisive.some(position => position.node === node.id && position.index >= from && position.index <= to),
     isViolated: false,
   }
+
   if (to <= log.snapshotIndex) {
     return { ...cell, kind: 'snapshot', term: log.snapshotTerm, name: `${name}, ${snapshotLabels(log)[0]}` }
   }
   if (hidden && from <= log.lastIndex) {
-    return {
-      ...cell,
-      kind: 'hidden',
-      text: '…',
-      name: `${name}, entries ${from} to ${Math.min(to, log.lastIndex)}, not shown`,
-    }
+    const lastHidden = Math.min(to, log.lastIndex)
+    return { ...cell, kind: 'hidden', text: '…', name: `${name}, entries ${from} to ${lastHidden}, not shown` }
   }
+
   const changed = change?.node === node.id ? change : null
   if (from > log.lastIndex) {
     const removed = !hidden && changed?.before.at(from)
-    return removed
-      ? {
-          ...cell,
-          change: 'gone',
-          term: isHidden('terms') ? 0 : removed.term,
-          name: `${name}, entry ${from}${unlessHidden('terms', `, term ${removed.term}`)}, removed`,
-        }
-      : cell
+    if (!removed) return cell
+    const term = isHidden('terms') ? 0 : removed.term
+    const termText = unlessHidden('terms', `, term ${removed.term}`)
+    return { ...cell, change: 'gone', term, name: `${name}, entry ${from}${termText}, removed` }
   }
+
   const entry = buildLogCell(node, from, commits)
   const { term, status, unflushed } = entry
   const entryChange = changed ? classifyChange(changed, from, status === 'known') : ''
@@ -181,8 +180,11 @@ function layoutCell(node, { from, to, hidden }, { commits, change, decisive = []
  * @param {boolean} isKnown  Whether the node now knows that the entry is committed.
  * @returns {EntryChange}
  */
-const classifyChange = ({ added, oldCommit, newCommit }, index, isKnown) =>
-  index >= added ? 'new' : isKnown && index > oldCommit && index <= newCommit ? 'committed' : ''
+function classifyChange({ added, oldCommit, newCommit }, index, isKnown) {
+  if (index >= added) return 'new'
+  const isNewlyCommitted = isKnown && index > oldCommit && index <= newCommit
+  return isNewlyCommitted ? 'committed' : ''
+}
 
 /**
  * @param {Progress} progress
@@ -195,7 +197,10 @@ function placeProgressMarks(progress, columns, widths) {
    * Returns the x coordinate of a position in the log, where entry i extends from i - 1 to i.
    * @param {number} at
    */
-  const toX = at => sum(columns.map(({ from, to }, i) => widths[i] * clamp((at - from + 1) / (to - from + 1), 0, 1)))
+  const toX = at => {
+    const passedFractions = columns.map(({ from, to }) => clamp((at - from + 1) / (to - from + 1), 0, 1))
+    return sum(passedFractions.map((fraction, i) => widths[i] * fraction))
+  }
   return { ...progress, matchX: toX(progress.match), nextX: toX(progress.next - 0.5) }
 }
 
@@ -229,6 +234,9 @@ const [COLUMN_WIDTH, MAX_COLUMN_WIDTH] = [7.2, 9.7]
 /** The number of columns, including empty ones, that the table shows if they fit. */
 const INITIAL_COLUMNS = 8
 
+/** The positions of the longest and the shortest label in a cell's labels, for `Array.at`. */
+const [LONGEST_LABEL, SHORTEST_LABEL] = [0, -1]
+
 /**
  * Lays out the log table. As space runs out, it drops empty columns, then the commands in cells, and finally collapses
  * the columns where the logs agree.
@@ -236,102 +244,198 @@ const INITIAL_COLUMNS = 8
  * @param {AvailableSpace} space
  * @returns {LogTable}
  */
-export function fitLogTable(view, { width, em, measure, memberStatuses }) {
-  const { nodes, commits, decisive = [], progress = [], violated } = view
-  const violatedIndexes = violated?.cells.map(({ index }) => index) ?? []
+export function fitLogTable(view, space) {
+  const { nodes, progress = [], violated } = view
+  const { statusLabels, headerWidth, isNarrow } = layoutRowHeaders(nodes, space)
+  const { columns, widths } = layoutColumns(view, space, space.width - headerWidth)
+
+  const rows = nodes.map(node => {
+    const ownProgress = progress.find(({ node: id }) => id === node.id)
+    const marks = ownProgress && placeProgressMarks(ownProgress, columns, widths)
+    const isViolated = Boolean(violated?.names.includes(node.id))
+    return { id: node.id, cells: layoutRowCells(node, columns, widths, view, space), marks, isViolated }
+  })
+
+  const violatedIndexes = listViolatedIndexes(view)
+  const violatedColumns = [...columns.keys()].filter(i => violatedIndexes.some(index => covers(columns[i], index)))
+  return { columns, widths, rows, violatedColumns, statusLabels, headerWidth, isNarrow }
+}
+
+/** @param {LogView} view */
+const listViolatedIndexes = ({ violated }) => violated?.cells.map(({ index }) => index) ?? []
+
+/**
+ * Chooses what the row headers have room for beside the nodes' names, and measures the widest header.
+ * @param {NodeState[]} nodes
+ * @param {AvailableSpace} space
+ */
+function layoutRowHeaders(nodes, { width, em, measure, memberStatuses }) {
+  const isNarrow = width < MIN_WIDTH_FOR_ICONS * em
+  const showsStatus = width > MIN_WIDTH_FOR_STATUS * em
+  const statusLabels = memberStatuses.map((status, i) => {
+    if (isUnknown(nodes[i], 'log')) return 'log unknown'
+    return showsStatus ? (STATUS_LABELS[status] ?? '') : ''
+  })
+
+  const textWidths = nodes.map(({ id }, i) => {
+    const statusWidth = statusLabels[i] ? measure(statusLabels[i], em) + em / 2 : 0
+    return measure(nodeName(id), BOLD_FONT_SCALE * em, 700) + statusWidth
+  })
+  const iconAndPadding = (isNarrow ? 0.3 : ICON_WIDTH + 0.5) * em
+  return { statusLabels, headerWidth: Math.max(...textWidths) + iconAndPadding, isNarrow }
+}
+
+/**
+ * Selects the table's columns and divides `totalWidth` pixels among them.
+ * @param {LogView} view
+ * @param {AvailableSpace} space
+ * @param {number} totalWidth
+ * @returns {Pick<LogTable, 'columns'|'widths'>}
+ */
+function layoutColumns(view, space, totalWidth) {
+  const { nodes, decisive = [], progress = [] } = view
+  const { em, measure, memberStatuses } = space
+  const violatedIndexes = listViolatedIndexes(view)
   const logs = nodes.map(({ log }) => log)
   const members = logs.filter((_, i) => STATUS_LABELS[memberStatuses[i]] !== 'removed')
-  const isNarrow = width < MIN_WIDTH_FOR_ICONS * em
-  const statusLabels = memberStatuses.map((status, i) =>
-    isUnknown(nodes[i], 'log') ? 'log unknown' : (width > MIN_WIDTH_FOR_STATUS * em && STATUS_LABELS[status]) || '',
-  )
-  /** @param {string} text */
-  const measureBold = text => measure(text, BOLD_FONT_SCALE * em, 700)
-  const nameWidths = nodes.map(
-    ({ id }, i) => measureBold(nodeName(id)) + (statusLabels[i] ? measure(statusLabels[i], em) + em / 2 : 0),
-  )
-  const headerWidth = Math.max(...nameWidths) + (isNarrow ? 0.3 : ICON_WIDTH + 0.5) * em
   const last = Math.max(...logs.map(log => log.lastIndex))
-  const missingWidth = measure(MISSING_LABELS[0], TEXT_FONT_SCALE * em) + CELL_PADDING * em
-  // An extra column after the longest log holds a nextIndex, or the mark of a missing entry, at that index.
-  const nextWidth = progress.some(({ next }) => next > last) ? measure(indexName(last + 1), em) + 0.5 * em : 0
-  const endWidth = violatedIndexes.includes(last + 1) ? missingWidth : nextWidth
-  const available = width - headerWidth - endWidth
-  /**
-   * @param {number} term
-   * @returns {number} the width of a cell without its text
-   */
-  const cellFrame = term => CELL_PADDING * em + (term && measureBold(termName(term)) + TERM_GAP * em)
-  const narrow = Math.max(
-    cellFrame(Math.max(1, ...logs.map(log => log.lastTerm))),
-    measure(indexName(last), em) + 0.4 * em,
-  )
-  const pinned = [...violatedIndexes, ...decisive.map(({ index }) => index), ...progress.map(({ next }) => next)]
-  const columns = selectColumns(logs, available / narrow, { startIndex: view.from, members, pinned })
+  const endWidth = measureEndColumn(last + 1, view, space)
+  const available = totalWidth - endWidth
 
-  /**
-   * @param {Column} column
-   * @param {0|-1} label  Selects the longest or the shortest label.
-   */
-  const textWidth = ({ from, to, hidden }, label) => {
-    if (hidden) return HIDDEN_COLUMN_RATIO * narrow
-    if (from < to) return Math.max(narrow, measure(indexName(from, to), em) + em)
-    const cells = nodes.filter(({ log }) => log.at(to)).map(node => buildLogCell(node, to, commits))
-    const needed = cells.map(
-      ({ term, labels }) => cellFrame(term) + measure(labels.at(label) ?? '', TEXT_FONT_SCALE * em),
-    )
-    if (violatedIndexes.includes(to)) needed.push(missingWidth)
-    return Math.max(narrow, Math.min(MAX_COLUMN_WIDTH * em, Math.max(0, ...needed)))
-  }
-  const widths = columns.map(({ hidden }) => (hidden ? HIDDEN_COLUMN_RATIO : 1) * narrow)
+  // The narrowest column has room only for a term, and for the index above it.
+  const highestTerm = Math.max(1, ...logs.map(log => log.lastTerm))
+  const minWidth = Math.max(measureCellFrame(highestTerm, space), measure(indexName(last), em) + 0.4 * em)
+  const pinned = [...violatedIndexes, ...decisive.map(({ index }) => index), ...progress.map(({ next }) => next)]
+  const columns = selectColumns(logs, available / minWidth, { startIndex: view.from, members, pinned })
+  const widths = columns.map(({ hidden }) => (hidden ? HIDDEN_COLUMN_RATIO : 1) * minWidth)
+
   // If only some columns can show their commands, prefer those with conflicts and then the latest ones.
-  const conflicts = columns.map(({ to }) => Number(violatedIndexes.includes(to) || hasConflict(members, to)))
-  const order = [...columns.keys()].sort((a, b) => conflicts[b] - conflicts[a] || b - a)
-  for (const label of /** @type {const} */ ([-1, 0])) {
+  const priorities = columns.map(({ to }) => (violatedIndexes.includes(to) || hasConflict(members, to) ? 1 : 0))
+  const order = [...columns.keys()].sort((a, b) => priorities[b] - priorities[a] || b - a)
+  for (const label of [SHORTEST_LABEL, LONGEST_LABEL]) {
     for (const i of order) {
-      const wanted = Math.max(widths[i], textWidth(columns[i], label))
+      const wanted = Math.max(widths[i], measureColumnText(columns[i], label, view, space))
       if (sum(widths) - widths[i] + wanted <= available) widths[i] = wanted
     }
   }
-  /**
-   * @param {number} i
-   * @returns {number} how much narrower column `i` is than the preferred width
-   */
-  const shortfall = i => (columns[i].hidden ? 0 : Math.max(0, COLUMN_WIDTH * em - widths[i]))
-  const growth = Math.min(1, Math.max(0, available - sum(widths)) / (sum(order.map(shortfall)) || 1))
-  for (const i of order) widths[i] += growth * shortfall(i)
-  for (let index = last + 1; index <= Math.max(INITIAL_COLUMNS, last + 1); index++) {
-    const spare = available + endWidth - sum(widths)
-    if (spare < 0.8 * COLUMN_WIDTH * em || columns.some(({ hidden }) => hidden)) break
-    columns.push({ from: index, to: index })
-    widths.push(Math.min(spare, COLUMN_WIDTH * em))
-  }
-  if (endWidth && !columns.some(({ to }) => to > last)) {
+
+  const layout = { columns, widths }
+  growColumns(layout, order, available, em)
+  appendEmptyColumns(layout, last + 1, available + endWidth, em)
+
+  const hasEndColumn = columns.some(({ to }) => to > last)
+  if (endWidth && !hasEndColumn) {
     columns.push({ from: last + 1, to: last + 1 })
     widths.push(endWidth)
   }
+  return layout
+}
 
-  /**
-   * @param {string[]} labels
-   * @param {number} term
-   * @param {number} cellWidth
-   */
-  const fit = (labels, term, cellWidth) => {
-    const left = cellWidth - cellFrame(term) + 0.01
-    // A truncated label is useful only if several characters remain.
-    return (
-      labels.find(label => measure(label, TEXT_FONT_SCALE * em) <= left) ??
-      (left > 3 * em ? labels[labels.length - 1] : '')
-    )
+/**
+ * Widens the columns toward their preferred width, each by the same fraction of what it lacks.
+ * @param {Pick<LogTable, 'columns'|'widths'>} layout  It is changed in place.
+ * @param {number[]} positions  The positions of the columns.
+ * @param {number} available  The width for all columns, in pixels.
+ * @param {number} em
+ */
+function growColumns({ columns, widths }, positions, available, em) {
+  /** @param {number} i */
+  const shortfall = i => (columns[i].hidden ? 0 : Math.max(0, COLUMN_WIDTH * em - widths[i]))
+  const totalShortfall = sum(positions.map(shortfall))
+  if (!totalShortfall) return
+
+  const spare = Math.max(0, available - sum(widths))
+  const fraction = Math.min(1, spare / totalShortfall)
+  for (const i of positions) widths[i] += fraction * shortfall(i)
+}
+
+/**
+ * Adds empty columns while they fit, up to INITIAL_COLUMNS or else just one. It adds none if entries are hidden.
+ * @param {Pick<LogTable, 'columns'|'widths'>} layout  It is changed in place.
+ * @param {number} firstIndex  The index after the longest log.
+ * @param {number} available  The width for all columns, in pixels.
+ * @param {number} em
+ */
+function appendEmptyColumns({ columns, widths }, firstIndex, available, em) {
+  const hidesEntries = columns.some(({ hidden }) => hidden)
+  if (hidesEntries) return
+
+  const minWidth = 0.8 * COLUMN_WIDTH * em
+  for (let index = firstIndex; index <= Math.max(INITIAL_COLUMNS, firstIndex); index++) {
+    const spare = available - sum(widths)
+    if (spare < minWidth) break
+    columns.push({ from: index, to: index })
+    widths.push(Math.min(spare, COLUMN_WIDTH * em))
   }
-  const rows = nodes.map(node => {
-    const own = progress.find(({ node: id }) => id === node.id)
-    const marks = own && placeProgressMarks(own, columns, widths)
-    const isViolated = Boolean(violated?.names.includes(node.id))
-    return { id: node.id, cells: layoutRowCells(node, columns, widths, view, fit), marks, isViolated }
-  })
-  const violatedColumns = [...columns.keys()].filter(i => violatedIndexes.some(index => covers(columns[i], index)))
-  return { columns, widths, rows, violatedColumns, statusLabels, headerWidth, isNarrow }
+}
+
+/**
+ * Returns the width that the column after the longest log needs for the mark of a missing entry or for a nextIndex,
+ * or 0 if it has neither.
+ * @param {number} index  The column's index.
+ * @param {LogView} view
+ * @param {AvailableSpace} space
+ */
+function measureEndColumn(index, view, space) {
+  if (listViolatedIndexes(view).includes(index)) return measureCell(MISSING_LABELS[0], 0, space)
+  const { em, measure } = space
+  const hasNextIndex = view.progress?.some(({ next }) => next >= index)
+  return hasNextIndex ? measure(indexName(index), em) + 0.5 * em : 0
+}
+
+/**
+ * Returns the width that a column needs for its text, or 0 if it has none.
+ * @param {Column} column
+ * @param {number} label  LONGEST_LABEL or SHORTEST_LABEL.
+ * @param {LogView} view
+ * @param {AvailableSpace} space
+ */
+function measureColumnText({ from, to, hidden }, label, view, space) {
+  const { em, measure } = space
+  if (hidden) return 0
+  const isSnapshotRange = from < to
+  if (isSnapshotRange) return measure(indexName(from, to), em) + em
+
+  const cells = view.nodes.filter(({ log }) => log.at(to)).map(node => buildLogCell(node, to, view.commits))
+  const cellWidths = cells.map(({ term, labels }) => measureCell(labels.at(label) ?? '', term, space))
+  if (listViolatedIndexes(view).includes(to)) cellWidths.push(measureCell(MISSING_LABELS[0], 0, space))
+  return Math.min(MAX_COLUMN_WIDTH * em, Math.max(0, ...cellWidths))
+}
+
+/**
+ * Returns the width of a cell without its text.
+ * @param {number} term  The cell's term, or 0 if it shows none.
+ * @param {AvailableSpace} space
+ */
+function measureCellFrame(term, { em, measure }) {
+  const termWidth = term ? measure(termName(term), BOLD_FONT_SCALE * em, 700) + TERM_GAP * em : 0
+  return CELL_PADDING * em + termWidth
+}
+
+/**
+ * @param {string} text
+ * @param {number} term  The cell's term, or 0 if it shows none.
+ * @param {AvailableSpace} space
+ */
+const measureCell = (text, term, space) =>
+  measureCellFrame(term, space) + space.measure(text, TEXT_FONT_SCALE * space.em)
+
+/**
+ * Returns the longest label that fits in a cell beside the term.
+ * @param {string[]} labels  The labels, from longest to shortest.
+ * @param {number} term  The cell's term, or 0 if it shows none.
+ * @param {number} cellWidth
+ * @param {AvailableSpace} space
+ */
+function fitLabel(labels, term, cellWidth, space) {
+  const { em, measure } = space
+  const roundingTolerance = 0.01
+  const room = cellWidth - measureCellFrame(term, space) + roundingTolerance
+  const fitting = labels.find(label => measure(label, TEXT_FONT_SCALE * em) <= room)
+  if (fitting !== undefined) return fitting
+
+  // A truncated label is useful only if several characters remain.
+  return room > 3 * em ? labels[labels.length - 1] : ''
 }
 
 /**

@@ -49,11 +49,13 @@ const explanationEntries = new WeakMap()
  */
 export function listOutlinedEntries({ journal, cursor, explanation, highlightedEntries, highlights = [] }, hasLanes) {
   if (highlightedEntries) return highlightedEntries
+
   if (explanation) {
     const positions = explanationEntries.get(explanation) ?? findExplanationEntries(explanation, journal)
     explanationEntries.set(explanation, positions)
     return positions.filter(({ seq }) => seq <= cursor)
   }
+
   const { nodes } = journal.at(cursor)
   const marked = highlights.flatMap(({ node = 0, index }) =>
     index && nodes[node]?.log.at(index) ? { node, index } : [],

@@ -19,11 +19,10 @@ function findReplication({ nodes }) {
   const [leader] = nodes.filter(node => node.up && node.role === LEADER).sort((a, b) => b.term - a.term)
   if (!leader || isUnknown(leader, 'log')) return null
   if (isUnknown(leader, 'progress') || isInferred(leader, 'progress')) return null
+
   const peers = leader.voters | leader.oldVoters | leader.learners | leader.joining
-  return {
-    leader,
-    followers: nodes.filter(node => node !== leader && peers & (1 << node.id) && leader.nextIndex[node.id] > 0),
-  }
+  const isPeer = (/** @type {NodeState} */ node) => node !== leader && peers & (1 << node.id)
+  return { leader, followers: nodes.filter(node => isPeer(node) && leader.nextIndex[node.id] > 0) }
 }
 
 /**
@@ -37,9 +36,14 @@ function isRepairing(state) {
   const { log, term, commitIndex, nextIndex } = replication.leader
   return replication.followers.some(follower => {
     if (!follower.up || isUnknown(follower, 'log')) return false
-    const first = findFirstDifference(log, follower.log)
-    const isDivergent = first <= log.lastIndex && (first <= follower.log.lastIndex || log.term(first) !== term)
-    return isDivergent || Math.min(first, nextIndex[follower.id]) < commitIndex
+
+    const firstDifference = findFirstDifference(log, follower.log)
+    if (firstDifference <= log.lastIndex) {
+      const hasConflict = firstDifference <= follower.log.lastIndex
+      if (hasConflict || log.term(firstDifference) !== term) return true
+    }
+    const firstNeeded = Math.min(firstDifference, nextIndex[follower.id])
+    return firstNeeded < commitIndex
   })
 }
 
@@ -53,9 +57,11 @@ export function listProgress(journal, seq, always = false) {
   const state = journal.at(seq)
   const replication = findReplication(state)
   if (!replication) return []
+
   const changesMatch = journal.event(seq).changes?.some(([field]) => field === 'matchIndex')
   const showsRepair = () => isRepairing(state) || (changesMatch && isRepairing(journal.at(seq - 1)))
   if (!always && !showsRepair()) return []
+
   const { matchIndex, nextIndex } = replication.leader
   return replication.followers.map(({ id }) => ({ node: id, match: matchIndex[id], next: nextIndex[id] }))
 }

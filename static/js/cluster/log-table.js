@@ -31,46 +31,26 @@ import { hasModifier } from '../model/input/modifier-keys.js'
 /** @import { Fact } from './node-facts.js' */
 
 /**
+ * @typedef {object} TableContext
+ * @property {NodeState[]} nodes
+ * @property {string[]} memberStatuses
+ * @property {number} selected  The ID of the selected node, or 0.
+ * @property {number[]} groupStarts  The ID of the first node below each partition line.
+ * @property {(Fact[]|null)[]} facts  A node with facts has a second row for them.
+ * @property {number[]} shared  The IDs of the nodes in both quorum outlines.
+ * @property {boolean} hasLanes
+ */
+
+/**
+ * Updates `element` in place to show the log table.
  * @param {HTMLTableElement} element
  * @param {LogTable} table
- * @param {{
- *   nodes: NodeState[],
- *   memberStatuses: string[],
- *   selected: number,
- *   groupStarts: number[],
- *   facts: (Fact[]|null)[],
- *   shared: number[],
- *   hasLanes: boolean,
- * }} context `groupStarts` has the ID of the first node below each partition line. A node with `facts` has a second row
- *   for them. `shared` has the IDs of the nodes in both quorum outlines.
+ * @param {TableContext} context
  * @param {(lines: TableLine[]) => TableLine[]} addLanes  Inserts the lanes of any log comparisons.
  */
-export function renderLogTable(
-  element,
-  table,
-  { nodes, memberStatuses, selected, groupStarts, facts, shared, hasLanes },
-  addLanes,
-) {
-  const { columns, rows, statusLabels, isNarrow } = table
-  const index = { key: 'index', class: '', createChildren: () => [html('span', {}, 'Index')] }
-  const widths = [table.headerWidth, ...table.widths]
-  /** @type {TableLine[]} */
-  let lines = [{ id: 0, isLog: false, cells: [index, ...columns.map(buildColumnHeader)] }]
-  /**
-   * Reports whether a lane, a row of facts or a partition line lies below row `i`.
-   * @param {number} i
-   */
-  const hasGapBelow = i => hasLanes || facts[i] || groupStarts.includes(rows[i + 1]?.id)
-  rows.forEach(({ id, cells, marks, isViolated }, i) => {
-    const header = buildRowHeader(nodes[i], memberStatuses[i], statusLabels[i], marks)
-    const above = hasGapBelow(i - 1) ? undefined : rows[i - 1]
-    const below = hasGapBelow(i) ? undefined : rows[i + 1]
-    const entries = cells.map(cell => buildEntryCell(cell, listViolationClasses(cell, table, above, below)))
-    lines.push({ id, isLog: true, cells: [isViolated ? outlineName(header) : header, ...entries] })
-    const ownFacts = facts[i]
-    if (ownFacts) lines.push({ id, isLog: false, cells: [buildFactsCell(id, ownFacts, widths.length, isNarrow)] })
-  })
-  lines = addLanes(lines)
+export function renderLogTable(element, table, context, addLanes) {
+  const { selected, groupStarts, shared } = context
+  const lines = addLanes(buildLines(table, context))
   lines.forEach(({ id, isLog, isLane = false, cells }, i) => {
     const row = element.rows[i] ?? element.insertRow()
     renderRow(row, cells)
@@ -81,14 +61,61 @@ export function renderLogTable(
     row.classList.toggle('log-divided', isLog && groupStarts.includes(id))
   })
   while (element.rows.length > lines.length) element.deleteRow(-1)
-  widths.forEach((width, i) => (element.rows[0].cells[i].style.width = `${width}px`))
-  for (const i of columns.keys()) {
-    element.rows[0].cells[i + 1].classList.toggle('log-tinted', table.violatedColumns.includes(i))
-  }
-  element.style.width = `${widths.reduce((a, b) => a + b)}px`
-  element.style.setProperty('--header-width', `${table.headerWidth}px`)
-  element.classList.toggle('log-narrow', isNarrow)
+
+  styleColumns(element, table)
+
+  // The table needs one tab stop, which starts below the row of indexes.
   if (!element.querySelector('[tabindex="0"]')) element.rows[1].cells[0].tabIndex = 0
+}
+
+/**
+ * Sets the widths of the table and its columns, and tints the indexes that have evidence of a violation.
+ * @param {HTMLTableElement} element
+ * @param {LogTable} table
+ */
+function styleColumns(element, { widths, headerWidth, violatedColumns, isNarrow }) {
+  const [corner, ...indexCells] = element.rows[0].cells
+  corner.style.width = `${headerWidth}px`
+  indexCells.forEach((cell, i) => {
+    cell.style.width = `${widths[i]}px`
+    cell.classList.toggle('log-tinted', violatedColumns.includes(i))
+  })
+
+  const totalWidth = widths.reduce((sum, width) => sum + width, headerWidth)
+  element.style.width = `${totalWidth}px`
+  element.style.setProperty('--header-width', `${headerWidth}px`)
+  element.classList.toggle('log-narrow', isNarrow)
+}
+
+/**
+ * Returns the line of indexes, followed by each node's log and facts.
+ * @param {LogTable} table
+ * @param {TableContext} context
+ */
+function buildLines(table, { nodes, memberStatuses, groupStarts, facts, hasLanes }) {
+  const { columns, rows, statusLabels, isNarrow } = table
+  const corner = { key: 'index', class: '', createChildren: () => [html('span', {}, 'Index')] }
+  /** @type {TableLine[]} */
+  const lines = [{ id: 0, isLog: false, cells: [corner, ...columns.map(buildColumnHeader)] }]
+
+  /**
+   * Reports whether a lane, a row of facts or a partition line lies below row `i`.
+   * @param {number} i
+   */
+  const hasGapBelow = i => hasLanes || facts[i] || groupStarts.includes(rows[i + 1]?.id)
+
+  rows.forEach(({ id, cells, marks, isViolated }, i) => {
+    const header = buildRowHeader(nodes[i], memberStatuses[i], statusLabels[i], marks)
+    // A violation's outline continues only into the rows that touch this one.
+    const above = hasGapBelow(i - 1) ? undefined : rows[i - 1]
+    const below = hasGapBelow(i) ? undefined : rows[i + 1]
+    const entries = cells.map(cell => buildEntryCell(cell, listViolationClasses(cell, table, above, below)))
+    lines.push({ id, isLog: true, cells: [isViolated ? outlineName(header) : header, ...entries] })
+
+    const ownFacts = facts[i]
+    if (ownFacts) lines.push({ id, isLog: false, cells: [buildFactsCell(id, ownFacts, columns.length + 1, isNarrow)] })
+  })
+  return lines
 }
 
 /**
@@ -125,23 +152,41 @@ function renderRow(row, cells) {
     if (last === document.activeElement) row.cells[cells.length - 1].focus()
     last.remove()
   }
-  cells.forEach(({ key, span = 1, class: className, name, createChildren }, i) => {
-    const isHeader = i === 0 || !row.rowIndex
-    const cell =
-      row.cells[i] ??
-      row.appendChild(
-        html(isHeader ? 'th' : 'td', { tabindex: -1, ...(isHeader && { scope: row.rowIndex ? 'row' : 'col' }) }),
-      )
-    if (cell.dataset.key === key) return
-    cell.dataset.key = key
-    cell.className = className
-    cell.colSpan = span
-    setText(cell, name ?? '', 'title')
-    cell.replaceChildren(...createChildren())
-    if (!name) return
-    for (const part of cell.children) part.ariaHidden = 'true'
-    cell.prepend(html('span', { class: 'visually-hidden' }, name))
+
+  cells.forEach((spec, i) => {
+    if (!row.cells[i]) row.append(createCell(row.rowIndex, i))
+    renderCell(row.cells[i], spec)
   })
+}
+
+/**
+ * Creates an empty cell, which is a header if it is in the first row or column.
+ * @param {number} rowIndex
+ * @param {number} cellIndex
+ */
+function createCell(rowIndex, cellIndex) {
+  if (rowIndex === 0) return html('th', { tabindex: -1, scope: 'col' })
+  if (cellIndex === 0) return html('th', { tabindex: -1, scope: 'row' })
+  return html('td', { tabindex: -1 })
+}
+
+/**
+ * Replaces a cell's content if its key has changed.
+ * @param {HTMLTableCellElement} cell
+ * @param {CellSpec} spec
+ */
+function renderCell(cell, { key, span = 1, class: className, name, createChildren }) {
+  if (cell.dataset.key === key) return
+  cell.dataset.key = key
+  cell.className = className
+  cell.colSpan = span
+  setText(cell, name ?? '', 'title')
+  cell.replaceChildren(...createChildren())
+  if (!name) return
+
+  // Screen readers read the name instead of the visible parts.
+  for (const part of cell.children) part.ariaHidden = 'true'
+  cell.prepend(html('span', { class: 'visually-hidden' }, name))
 }
 
 /**
@@ -156,6 +201,7 @@ function buildColumnHeader({ from, to, hidden }) {
 }
 
 /**
+ * Describes the cell with a node's role icon and name.
  * @param {NodeState} node
  * @param {string} memberStatus  The node's non-voter status, or '' for a voter.
  * @param {string} statusLabel  The abbreviated status to display, or '' if it does not fit.
@@ -166,6 +212,7 @@ function buildRowHeader(node, memberStatus, statusLabel, marks) {
   const caveat = isUnknown(node, 'log') ? ', log unknown' : ''
   const progress = marks ? `, matchIndex ${marks.match}, nextIndex ${marks.next}` : ''
   const name = `${nodeName(node.id)}, ${describeNodeState(node, memberStatus)}${caveat}${progress}`
+
   const icon = nodeIconName(node, memberStatus)
   const hasIcon = icon !== 'follower' || !isHidden('roles')
   return {
@@ -182,6 +229,7 @@ function buildRowHeader(node, memberStatus, statusLabel, marks) {
 }
 
 /**
+ * Describes the cell that lists a node's facts across `span` columns.
  * @param {number} id
  * @param {Fact[]} facts
  * @param {number} span
@@ -195,13 +243,9 @@ function buildFactsCell(id, facts, span, isNarrow) {
    * @param {string} text
    */
   const format = text => (isNarrow ? abbreviateFact(text) : text).replaceAll('N-', 'N-\u2060')
-  const createChildren = () => [
-    html(
-      'p',
-      {},
-      ...facts.map(({ text, tone = '' }) => html('span', { class: tone, 'data-owner': nodeName(id) }, format(text))),
-    ),
-  ]
+  /** @param {Fact} fact */
+  const renderFact = ({ text, tone }) => html('span', { class: tone ?? '', 'data-owner': nodeName(id) }, format(text))
+  const createChildren = () => [html('p', {}, ...facts.map(renderFact))]
   return { key: [name, span, isNarrow].join(), span, class: 'log-facts', name, createChildren }
 }
 
@@ -242,35 +286,39 @@ function listViolationClasses(cell, { columns, violatedColumns }, above, below) 
 }
 
 /**
+ * Describes one cell of a log.
  * @param {GridCell} cell
- * @param {(string|false)[]} extraClasses
+ * @param {(string|false)[]} extraClasses  Class names without their "log-" prefix. False values are skipped.
  * @returns {CellSpec}
  */
 function buildEntryCell(cell, extraClasses) {
-  const gone = cell.change === 'gone'
-  const className = [
+  const modifiers = [
     cell.kind,
     cell.status !== 'known' && cell.status,
     cell.change && 'changed',
-    gone && 'removed',
+    cell.change === 'gone' && 'removed',
     cell.decided && 'decisive',
     ...extraClasses,
   ]
+  const classes = modifiers.filter(Boolean).map(name => `log-${name}`)
+
+  const createChildren = () => {
+    const showsTerm = cell.kind !== 'snapshot' && cell.term
+    const term = showsTerm ? [html('b', {}, termName(cell.term))] : []
+    return [html('span', { class: 'log-box' }, ...term, html('span', {}, cell.text))]
+  }
+
   return {
     key: JSON.stringify([cell, extraClasses]),
     span: cell.span,
-    class: [...className.filter(Boolean).map(name => `log-${name}`), `t${termColor(cell.term)}`].join(' '),
+    class: [...classes, `t${termColor(cell.term)}`].join(' '),
     name: cell.name,
-    createChildren: () => [
-      html(
-        'span',
-        { class: 'log-box' },
-        ...(cell.kind !== 'snapshot' && cell.term ? [html('b', {}, termName(cell.term))] : []),
-        html('span', {}, cell.text),
-      ),
-    ],
+    createChildren,
   }
 }
+
+/** @type {Record<string, [columns: number, rows: number] | undefined>} */
+const ARROW_KEY_STEPS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }
 
 /**
  * Makes the log table a single tab stop whose cells are navigated with the arrow keys.
@@ -280,19 +328,24 @@ export function watchTableKeys(table) {
   table.addEventListener('keydown', event => {
     const { target, key } = event
     if (hasModifier(event) || !(target instanceof HTMLTableCellElement)) return
-    const row = /** @type {HTMLTableRowElement} */ (target.parentElement)
-    const [dx, dy] = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }[key] ?? []
-    if (dx === undefined) return
+    const step = ARROW_KEY_STEPS[key]
+    if (!step) return
     event.preventDefault()
     event.stopPropagation()
-    const next = dx ? row.cells[target.cellIndex + dx] : table.rows[row.rowIndex + (dy ?? 0)]
-    if (next instanceof HTMLTableRowElement) cellAt(next, columnOf(target))?.focus()
-    else next?.focus()
-  })
-  table.addEventListener('focusin', ({ target }) => {
-    for (const cell of table.querySelectorAll('th, td')) {
-      ;/** @type {HTMLElement} */ (cell).tabIndex = cell === target ? 0 : -1
+
+    const [columnStep, rowStep] = step
+    const row = /** @type {HTMLTableRowElement} */ (target.parentElement)
+    if (columnStep) {
+      row.cells[target.cellIndex + columnStep]?.focus()
+    } else {
+      const nextRow = table.rows[row.rowIndex + rowStep]
+      if (nextRow) cellAt(nextRow, columnOf(target))?.focus()
     }
+  })
+
+  table.addEventListener('focusin', ({ target }) => {
+    const cells = /** @type {NodeListOf<HTMLElement>} */ (table.querySelectorAll('th, td'))
+    for (const cell of cells) cell.tabIndex = cell === target ? 0 : -1
   })
 }
 

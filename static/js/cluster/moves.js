@@ -24,6 +24,7 @@
  */
 
 /** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Message } from '../model/schema/schema.js' */
 /** @import { Pill } from './pill-layout.js' */
 
 const FLIGHT_MS = 250
@@ -48,58 +49,78 @@ function isSingleStep({ journal, from, to }) {
 }
 
 /**
+ * Plans how the messages leave, enter and shift when the cursor moves.
  * @param {CursorChange} step
  * @param {PlacedFlight[]} before  The messages displayed before the cursor change.
  * @param {PlacedFlight[]} after  The messages displayed after the cursor change.
  * @returns {AnimationPlan}
  */
 export function planMessageAnimations(step, before, after) {
-  const { journal, from, to, timeIsRunning, waveMs } = step
+  const { from, to, timeIsRunning, waveMs } = step
   if (from === to) return { crossfade: false, moves: [] }
-  const backward = to < from
-  const isWave = waveMs !== undefined && !backward
+
+  const isWave = waveMs !== undefined && to > from
   const movesMessages = timeIsRunning || isWave || isSingleStep(step)
   if (!movesMessages) return { crossfade: true, moves: [] }
+
+  // In a wave, the arrivals take half of the time and the replies take the other half.
   const flightMs = isWave ? waveMs / 2 : FLIGHT_MS
-  const oldPositions = indexByMessage(before)
   const newPositions = indexByMessage(after)
   const exits = before
     .map(({ flight }) => flight.messages[0].message)
     .filter(({ id }) => !newPositions.has(id))
-    .map(({ id, from, to }) => {
-      if (backward) return createMessageAnimation(id, 'unsent', from, 0, REVERSE_MS)
-      const arrives = journal.message(id).outcome === 'handle'
-      return arrives
-        ? createMessageAnimation(id, 'arrives', to, 0, timeIsRunning ? ARRIVAL_MS : flightMs)
-        : createMessageAnimation(id, 'falls', 0, 0, DROP_MS)
-    })
+    .map(message => planExit(message, step, timeIsRunning ? ARRIVAL_MS : flightMs))
   if (timeIsRunning) return { crossfade: false, moves: exits }
-  const arrivalTime = Math.max(0, ...exits.map(({ kind, duration }) => (kind === 'arrives' ? duration : 0)))
-  const others = after.flatMap(({ flight, x, y }) => {
-    const { id, from, to } = flight.messages[0].message
-    const old = oldPositions.get(id)
-    if (!old) {
-      return [
-        backward
-          ? createMessageAnimation(id, 'returns', to, 0, REVERSE_MS)
-          : createMessageAnimation(id, 'leaves', from, arrivalTime, flightMs),
-      ]
-    }
-    const offset = /** @type {[number, number]} */ ([old.x - x, old.y - y])
-    return Math.hypot(...offset) > 1 ? [{ ...createMessageAnimation(id, 'shifts', 0, 0, REVERSE_MS), offset }] : []
+
+  // New messages leave only after the delivered ones have arrived.
+  const arrivals = exits.filter(({ kind }) => kind === 'arrives')
+  const arrivalTime = Math.max(0, ...arrivals.map(({ duration }) => duration))
+  const oldPositions = indexByMessage(before)
+  const entriesAndShifts = after.flatMap(placed => {
+    const { message } = placed.flight.messages[0]
+    const old = oldPositions.get(message.id)
+    return old ? planShift(message.id, old, placed) : [planEntry(message, step, arrivalTime, flightMs)]
   })
-  return { crossfade: false, moves: [...exits, ...others] }
+  return { crossfade: false, moves: [...exits, ...entriesAndShifts] }
 }
 
 /**
- * @param {number} id
- * @param {MessageAnimation['kind']} kind
- * @param {number} node
+ * Plans the animation of a message that is no longer displayed.
+ * @param {Message} message
+ * @param {CursorChange} step
+ * @param {number} arrivalMs  The duration of the animation if the message was delivered.
+ * @returns {MessageAnimation}
+ */
+function planExit({ id, from, to }, step, arrivalMs) {
+  if (step.to < step.from) return { id, kind: 'unsent', node: from, delay: 0, duration: REVERSE_MS }
+  const isDelivered = step.journal.message(id).outcome === 'handle'
+  if (isDelivered) return { id, kind: 'arrives', node: to, delay: 0, duration: arrivalMs }
+  return { id, kind: 'falls', node: 0, delay: 0, duration: DROP_MS }
+}
+
+/**
+ * Plans the animation of a newly displayed message. `delay` and `duration` apply only to a step forward.
+ * @param {Message} message
+ * @param {CursorChange} step
  * @param {number} delay
  * @param {number} duration
  * @returns {MessageAnimation}
  */
-const createMessageAnimation = (id, kind, node, delay, duration) => ({ id, kind, node, delay, duration })
+function planEntry({ id, from, to }, step, delay, duration) {
+  if (step.to < step.from) return { id, kind: 'returns', node: to, delay: 0, duration: REVERSE_MS }
+  return { id, kind: 'leaves', node: from, delay, duration }
+}
+
+/**
+ * @param {number} id
+ * @param {PlacedFlight} before
+ * @param {PlacedFlight} after
+ * @returns {MessageAnimation[]} the animation of a message that has moved by more than a pixel, or else none
+ */
+function planShift(id, before, after) {
+  const offset = /** @type {[number, number]} */ ([before.x - after.x, before.y - after.y])
+  return Math.hypot(...offset) > 1 ? [{ id, kind: 'shifts', node: 0, delay: 0, duration: REVERSE_MS, offset }] : []
+}
 
 /**
  * @param {PlacedFlight[]} shown

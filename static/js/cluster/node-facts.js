@@ -54,6 +54,17 @@ const formatEntries = (first, last) =>
   last < first ? 'no entries' : `${first < last ? 'entries' : 'entry'} ${formatIndexRange(first, last)}`
 
 /**
+ * @param {number} term
+ * @param {number} vote
+ * @param {number} lastIndex
+ * @returns {Fact}
+ */
+function describeDisk(term, vote, lastIndex) {
+  const parts = [...formatTerm(term), formatVote(vote), formatEntries(1, lastIndex)]
+  return { text: `disk: ${parts.join(', ')}` }
+}
+
+/**
  * The facts of each item of `show`. A crashed node has only what is on its disk.
  * @type {Record<string, (n: NodeState, context: FactContext) => Fact[]>}
  */
@@ -68,26 +79,36 @@ const FACTS = {
     progress.flatMap(({ node, match, next }) =>
       node === id ? [{ text: `matchIndex ${match}` }, { text: `nextIndex ${next}` }] : [],
     ),
+  /** Describes what the node has on disk, and what a crash would lose. */
   disk({ unflushedWrites, term, votedFor, log, diskTerm, diskVotedFor, diskLastIndex }) {
-    if (!unflushedWrites) [diskTerm, diskVotedFor, diskLastIndex] = [term, votedFor, log.lastIndex]
-    const durable = [...formatTerm(diskTerm), formatVote(diskVotedFor), formatEntries(1, diskLastIndex)]
-    const volatile = [
-      ...(term === diskTerm ? [] : formatTerm(term)),
-      ...(votedFor && (votedFor !== diskVotedFor || term !== diskTerm) ? [formatVote(votedFor)] : []),
-      ...(log.lastIndex > diskLastIndex ? [formatEntries(diskLastIndex + 1, log.lastIndex)] : []),
+    if (!unflushedWrites) return [describeDisk(term, votedFor, log.lastIndex)]
+
+    const hasNewTerm = term !== diskTerm
+    const hasNewVote = votedFor && (votedFor !== diskVotedFor || hasNewTerm)
+    const volatile = []
+    if (hasNewTerm) volatile.push(...formatTerm(term))
+    if (hasNewVote) volatile.push(formatVote(votedFor))
+    if (log.lastIndex > diskLastIndex) volatile.push(formatEntries(diskLastIndex + 1, log.lastIndex))
+
+    return [
+      describeDisk(diskTerm, diskVotedFor, diskLastIndex),
+      { text: `memory only: ${volatile.join(', ') || 'a write'}`, tone: 'warn' },
     ]
-    /** @type {Fact} */
-    const unflushed = { text: `memory only: ${volatile.join(', ') || 'a write'}`, tone: 'warn' }
-    return [{ text: `disk: ${durable.join(', ')}` }, ...(unflushedWrites ? [unflushed] : [])]
   },
+  /** Says whether the node's log is up to date enough to win an election (§5.4.1). */
   winners(node, { state, config }) {
-    if (!((node.voters | node.oldVoters) & (1 << node.id))) return []
-    const voters = state.nodes.slice(1).filter(voter => {
+    const isVoter = (node.voters | node.oldVoters) & (1 << node.id)
+    if (!isVoter) return []
+
+    const supporters = state.nodes.slice(1).filter(voter => {
       const rules = { ...config?.rules, ...parseNodeOverrides(voter.overrides).rules }
       return isUpToDate(node.log.lastIndex, node.log.lastTerm, voter, rules)
     })
-    const tallies = tallyQuorums(node, toNodeSet([node, ...voters]))
-    const votes = `${tallies.map(({ count, voters }) => `${count} of ${voters.length}`).join(' and ')} votes`
+
+    // A joint configuration has two tallies, and the node must win both.
+    const tallies = tallyQuorums(node, toNodeSet([node, ...supporters]))
+    const counts = tallies.map(({ count, voters }) => `${count} of ${voters.length}`)
+    const votes = `${counts.join(' and ')} votes`
     const wins = tallies.every(({ count, needed }) => count >= needed)
     return [wins ? { text: `could win: ${votes}`, tone: 'good' } : { text: `cannot win: ${votes}` }]
   },
@@ -95,17 +116,20 @@ const FACTS = {
     const rows = responses.map(([id, result]) => `request ${requestName(id)} → ${result}`)
     return up ? [{ text: formatItems(rows) || 'no saved results' }] : []
   },
+  /** Describes the contents of the node's snapshot, if it has one. */
   snapshot(node, { journal, state }) {
     const { snapshotIndex, snapshotTerm } = node.log
     if (!snapshotIndex) return []
+
     const { stateMachine = [], responses = [] } = findSnapshotState(journal, state.seq, node) ?? {}
     const requests = formatItems(responses.map(([id]) => requestName(id)))
+    const resultsLabel = responses.length > 1 ? 'results of requests' : 'result of request'
     const parts = [
       `index ${snapshotIndex}`,
       ...formatTerm(snapshotTerm),
       formatItems(stateMachine.map(pair => pair.join(' = '))),
       `members ${formatSet(node.snapshotVoters | node.snapshotOldVoters | node.snapshotLearners)}`,
-      responses.length > 0 && `${responses.length > 1 ? 'results of requests' : 'result of request'} ${requests}`,
+      responses.length > 0 && `${resultsLabel} ${requests}`,
     ]
     return [{ text: `snapshot: ${parts.filter(Boolean).join('; ')}` }]
   },

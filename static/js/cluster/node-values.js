@@ -15,6 +15,8 @@ import { truncate } from '../model/text/message-format.js'
 const RECENT_ENTRIES = 8
 /** The most keys that a label shows, and that its description names. */
 const [MAX_LABEL_KEYS, MAX_DESCRIBED_KEYS] = [3, 8]
+/** Matches a command that writes a key, and captures the key. */
+const WRITTEN_KEY_PATTERN = /^(?:set|add|delete) +(\S+)/
 
 /**
  * Lists the keys in use. Recently written keys that some node stores come first, then the other stored keys, and then
@@ -22,18 +24,20 @@ const [MAX_LABEL_KEYS, MAX_DESCRIBED_KEYS] = [3, 8]
  * @param {NodeState[]} nodes
  */
 function listKeys(nodes) {
-  const written = nodes
+  const recentEntries = nodes
     .toSorted((a, b) => b.log.lastTerm - a.log.lastTerm || b.log.lastIndex - a.log.lastIndex)
     .flatMap(({ log }) => log.slice(log.lastIndex - RECENT_ENTRIES + 1).reverse())
-    .flatMap(entry => /^(?:set|add|delete) +(\S+)/.exec(commandOf(entry))?.[1] ?? [])
+  const writtenKeys = recentEntries.flatMap(entry => WRITTEN_KEY_PATTERN.exec(commandOf(entry))?.[1] ?? [])
+  const recent = [...new Set(writtenKeys)]
+
   const stored = nodes.flatMap(({ stateMachine }) => stateMachine.slice(0, MAX_DESCRIBED_KEYS + 1).map(([key]) => key))
-  const isStored = (/** @type {string} */ key) =>
-    nodes.some(({ stateMachine }) => stateMachine.some(([other]) => other === key))
-  const recent = [...new Set(written)]
+  /** @param {string} key */
+  const isStored = key => nodes.some(({ stateMachine }) => stateMachine.some(([other]) => other === key))
   return [...new Set([...recent.filter(isStored), ...stored, ...recent])]
 }
 
 /**
+ * Formats each node's state machine in several sizes.
  * @param {NodeState[]} nodes
  * @param {string} [lessonKey]  The key that a lesson is about. Only a lesson says that a key is unset, because its text
  *   compares the nodes that have applied a command with those that have not.
@@ -42,32 +46,42 @@ function listKeys(nodes) {
 export function formatNodeValues(nodes, lessonKey = '') {
   const usedKeys = listKeys(nodes)
   if (lessonKey && !usedKeys.length) usedKeys.push(lessonKey)
+
   return nodes.map(({ up, stateMachine }) => {
     const values = new Map(stateMachine)
     const keys = lessonKey ? usedKeys : usedKeys.filter(key => values.has(key))
     if (!up || !keys.length) return null
-    /**
-     * @param {number} count  The number of keys.
-     * @param {number} length  The longest key or value.
-     * @param {string} equals
-     */
-    const format = (count, length, equals) => {
-      const pairs = keys
-        .slice(0, count)
-        .sort()
-        .map(key => {
-          const value = values.get(key)
-          return truncate(key, length) + (value === undefined ? ' unset' : equals + truncate(value, length))
-        })
-      const hasMore = stateMachine.length > keys.slice(0, count).filter(key => values.has(key)).length
-      return pairs.join('\n') + (hasMore ? ', …' : '')
+
+    const labels = []
+    for (let count = MAX_LABEL_KEYS; count > 0; count--) {
+      labels.push(formatPairs(values, keys, { count, maxLength: 10, equals: ' = ' }))
+      labels.push(formatPairs(values, keys, { count, maxLength: 6, equals: '=' }))
     }
-    const counts = Array.from({ length: MAX_LABEL_KEYS }, (_, i) => MAX_LABEL_KEYS - i)
-    const labels = [...counts.flatMap(count => [format(count, 10, ' = '), format(count, 6, '=')]), format(1, 3, '=')]
+    labels.push(formatPairs(values, keys, { count: 1, maxLength: 3, equals: '=' }))
+
+    const description = formatPairs(values, keys, { count: MAX_DESCRIBED_KEYS, maxLength: 40, equals: ' = ' })
     return {
       labels: [...new Set(labels)],
-      description: format(MAX_DESCRIBED_KEYS, 40, ' = ').replaceAll('\n', ', '),
+      description: description.replaceAll('\n', ', '),
       isUnset: stateMachine.length === 0,
     }
   })
+}
+
+/**
+ * Formats the first `count` keys with their values, one per line. An ellipsis follows if there are other values.
+ * @param {Map<string, string>} values
+ * @param {string[]} keys
+ * @param {{count: number, maxLength: number, equals: string}} format  `maxLength` limits each key and each value.
+ */
+function formatPairs(values, keys, { count, maxLength, equals }) {
+  const shownKeys = keys.slice(0, count).sort()
+  const lines = shownKeys.map(key => {
+    const value = values.get(key)
+    const suffix = value === undefined ? ' unset' : equals + truncate(value, maxLength)
+    return truncate(key, maxLength) + suffix
+  })
+
+  const shownValueCount = shownKeys.filter(key => values.has(key)).length
+  return lines.join('\n') + (values.size > shownValueCount ? ', …' : '')
 }

@@ -59,10 +59,11 @@ export class OccupancyMap {
    */
   isFree(box, margin = 2) {
     const { x, y, width, height } = box
-    const [a, b] = [width / 2, height / 2]
-    if (x < a + 1 || x > this.bounds.width - a - 1) return false
-    if (y < b + 1 || y > this.bounds.height - b - 1) return false
-    if (this.#boxes.some(other => boxesOverlap(box, other, margin))) return false
+    if (x < width / 2 + 1 || x > this.bounds.width - width / 2 - 1) return false
+    if (y < height / 2 + 1 || y > this.bounds.height - height / 2 - 1) return false
+
+    const overlapsBox = this.#boxes.some(other => boxesOverlap(box, other, margin))
+    if (overlapsBox) return false
     return this.#discs.every(disc => distanceFromBox(box, disc.x, disc.y) >= disc.radius + margin)
   }
 }

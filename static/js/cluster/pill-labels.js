@@ -33,6 +33,13 @@ export const OUTCOME_ICON_WIDTH = 14
 export const CHIP_HEIGHT = 17
 /** The diameters of a plain dot and of a dot with an outcome icon, in pixels at scale 1. */
 const [DOT_SIZE, OUTCOME_DOT_SIZE] = [12, 16]
+/** The `term` of a label that has no term chip. */
+const NO_TERM = -1
+/** The font size and the padding of the two sizes of label, in pixels at scale 1. */
+const [LARGE, SMALL] = [
+  { fontSize: 12.5, padding: 10 },
+  { fontSize: 11, padding: 7 },
+]
 
 /**
  * @param {Flight} flight
@@ -44,16 +51,20 @@ const [DOT_SIZE, OUTCOME_DOT_SIZE] = [12, 16]
 function buildEntriesLabel(flight, scale, measure, limit) {
   const [chips, ...others] = flight.messages.map(({ message }) => entryChips(message, limit))
   const isShared = others.every(other => JSON.stringify(other) === JSON.stringify(chips))
-  let width = 3 * scale
-  const entries = (isShared ? chips : []).map(({ text, term }) => {
-    const chip = { text, term, x: width, width: measure(text, 11 * scale, 700) + 8 * scale }
-    width += chip.width + 3 * scale
-    return chip
-  })
+
+  const gap = 3 * scale
+  const entries = []
+  let width = gap
+  for (const { text, term } of isShared ? chips : []) {
+    const chipWidth = measure(text, 11 * scale, 700) + 8 * scale
+    entries.push({ text, term, x: width, width: chipWidth })
+    width += chipWidth + gap
+  }
   return { ...buildDot(flight, scale), entries, width, height: (CHIP_HEIGHT + 6) * scale }
 }
 
 /**
+ * Returns the smallest label, a dot that shows at most the icon of a reply's outcome.
  * @param {Flight} flight
  * @param {number} scale
  * @returns {PillLabel}
@@ -64,7 +75,7 @@ function buildDot({ messages }, scale) {
   const offsets = { wordX: 0, wordY: 0, entriesY: 0, chipX: 0, chipWidth: 0 }
   return {
     word: '',
-    term: -1,
+    term: NO_TERM,
     outcome,
     hasIcon: outcome !== '',
     entries: [],
@@ -100,41 +111,85 @@ export function buildCompactLabels(flight, scale, measure, length) {
  */
 export function buildPillLabels(flight, scale, measure, nodes) {
   const { labels, messages } = flight
-  const [full, merged] = [3, 1].map(limit => buildEntriesLabel(flight, scale, measure, limit))
+  const withThreeChips = buildEntriesLabel(flight, scale, measure, 3)
   /**
    * @param {string} name
    * @param {number} term
-   * @param {number} size
-   * @param {number} padding
-   * @returns {PillLabel}
+   * @param {typeof SMALL} size
    */
-  const build = (name, term, size, padding, hasIcon = full.hasIcon) => {
+  const build = (name, term, size, hasIcon = withThreeChips.hasIcon) => {
     const word = messages.length > 1 ? `${name} ×${messages.length}` : name
-    const font = size * scale
-    const wordX = (padding + (isHeld(flight) ? PAUSE_ICON_WIDTH : 0) + (hasIcon ? OUTCOME_ICON_WIDTH : 0)) * scale
-    const chipX = wordX + measure(word, font, 600) + 5 * scale
-    const chipWidth = term < 0 ? 0 : measure(`t${term}`, 0.92 * font, 600) + 10 * scale
-    const lineWidth = chipX + (chipWidth ? chipWidth + 4 * scale : (padding - 5) * scale)
-    const height = (size + 1.25 * padding) * scale
-    const line = { ...full, word, term, hasIcon, wordX, chipX, chipWidth, font, width: lineWidth, height }
-    if (!full.entries.length) return line
-    const [width, extra] = [Math.max(lineWidth, full.width + 4 * scale), (CHIP_HEIGHT + 2) * scale]
-    const entries = full.entries.map(chip => ({ ...chip, x: chip.x + (width - full.width) / 2 }))
-    const indent = (width - lineWidth) / 2
-    const offsets = {
-      wordX: wordX + indent,
-      chipX: chipX + indent,
-      wordY: -extra / 2,
-      entriesY: height / 2 - 2.5 * scale,
-    }
-    return { ...line, ...offsets, entries, width, height: height + extra }
+    const line = layoutNameLine({ ...withThreeChips, word, term, hasIcon }, size, isHeld(flight), measure)
+    return stackAboveEntries(line, withThreeChips)
   }
+
   const [{ word, term }] = labels
-  const shownTerm = messages.some(({ message }) => termToShow(message, nodes[message.to]) >= 0) ? term : -1
-  const named = [build(word, shownTerm, 12.5, 10), build(word, shownTerm, 11, 7)]
+  const showsTerm = messages.some(({ message }) => termToShow(message, nodes[message.to]) >= 0)
+  const fullLabels = [LARGE, SMALL].map(size => build(word, showsTerm ? term : NO_TERM, size))
+
   // A held message keeps its name unless it is in a bundle, whose label can be too wide for a phone.
   const mayOmitName = flight.isBundle || (messages.length === 1 && !isHeld(flight))
-  if (full.entries.length && mayOmitName) return [...named, build(word, -1, 11, 7), full, merged]
-  const short = labels.map(label => build(label.word, -1, 11, 7))
-  return [...named, ...short, ...(full.hasIcon ? [build(labels[labels.length - 1].word, -1, 11, 7, false)] : [])]
+  if (withThreeChips.entries.length && mayOmitName) {
+    const withOneChip = buildEntriesLabel(flight, scale, measure, 1)
+    return [...fullLabels, build(word, NO_TERM, SMALL), withThreeChips, withOneChip]
+  }
+
+  const shortLabels = labels.map(label => build(label.word, NO_TERM, SMALL))
+  if (withThreeChips.hasIcon) {
+    const withoutIcon = build(labels[labels.length - 1].word, NO_TERM, SMALL, false)
+    shortLabels.push(withoutIcon)
+  }
+  return [...fullLabels, ...shortLabels]
+}
+
+/**
+ * Sizes a label for one line that has, from left to right, its icons, its word and its term chip.
+ * @param {PillLabel} label
+ * @param {typeof SMALL} size
+ * @param {boolean} hasPauseIcon
+ * @param {TextMeasurer} measure
+ * @returns {PillLabel}
+ */
+function layoutNameLine(label, { fontSize, padding }, hasPauseIcon, measure) {
+  const { word, term, hasIcon, scale } = label
+  const font = fontSize * scale
+  const iconsWidth = (hasPauseIcon ? PAUSE_ICON_WIDTH : 0) + (hasIcon ? OUTCOME_ICON_WIDTH : 0)
+  const wordX = (padding + iconsWidth) * scale
+
+  const chipGap = 5
+  const chipPadding = 10 * scale
+  const chipX = wordX + measure(word, font, 600) + chipGap * scale
+  const chipWidth = term < 0 ? 0 : measure(`t${term}`, 0.92 * font, 600) + chipPadding
+
+  // Without a chip, the gap before it counts toward the right padding.
+  const rightPadding = (chipWidth ? 4 : padding - chipGap) * scale
+  const width = chipX + (chipWidth + rightPadding)
+  const height = (fontSize + 1.25 * padding) * scale
+  return { ...label, wordX, chipX, chipWidth, font, width, height }
+}
+
+/**
+ * Returns a label with the line of the name above the line of the entries, if there are any. Both are centered.
+ * @param {PillLabel} nameLine
+ * @param {PillLabel} entriesLine
+ * @returns {PillLabel}
+ */
+function stackAboveEntries(nameLine, entriesLine) {
+  if (!entriesLine.entries.length) return nameLine
+
+  const { scale, height } = nameLine
+  const width = Math.max(nameLine.width, entriesLine.width + 4 * scale)
+  const entriesHeight = (CHIP_HEIGHT + 2) * scale
+  const nameIndent = (width - nameLine.width) / 2
+  const entriesIndent = (width - entriesLine.width) / 2
+  return {
+    ...nameLine,
+    wordX: nameLine.wordX + nameIndent,
+    chipX: nameLine.chipX + nameIndent,
+    wordY: -entriesHeight / 2,
+    entriesY: height / 2 - 2.5 * scale,
+    entries: entriesLine.entries.map(chip => ({ ...chip, x: chip.x + entriesIndent })),
+    width,
+    height: height + entriesHeight,
+  }
 }

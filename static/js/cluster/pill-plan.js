@@ -28,6 +28,7 @@ export class PillPlan {
   #scene
 
   /**
+   * Plans equal steps from `now` until shortly after the first arrival. The fastest flight sets their length.
    * @param {Pill[]} pills  The pills at the time `now`.
    * @param {ClusterScene} scene
    * @param {number} now
@@ -36,8 +37,10 @@ export class PillPlan {
     this.times = [now]
     this.#steps = [pills]
     this.#scene = scene
+
     const flights = pills.map(pill => pill.flight).filter(({ location, due }) => location === 'inTransit' && due > now)
     if (flights.length === 0) return
+
     const latency = Math.min(...flights.map(({ sent, due }) => due - sent))
     const span = Math.min(...flights.map(({ due }) => due)) - now + OVERRUN * latency
     const count = Math.ceil((STEPS_PER_FLIGHT * span) / latency)
@@ -57,6 +60,7 @@ export class PillPlan {
     const index = times.findLastIndex((time, i) => i === 0 || time <= now)
     const [pills, next] = this.#steps.slice(index)
     if (!next || now <= times[index]) return pills
+
     const fraction = (now - times[index]) / (times[index + 1] - times[index])
     return pills.map((pill, i) => slidePill(pill, fraction * (next[i].slot.fraction - pill.slot.fraction), this.#scene))
   }

@@ -39,6 +39,7 @@ function countSupport({ nodes, unconfirmed }, voters, conceals) {
   const configuration = { voters, oldVoters: 0 }
   const [{ count, needed }] = tallyQuorums(configuration, nodes)
   const [{ count: confirmed }] = tallyQuorums(configuration, nodes & ~unconfirmed)
+
   /**
    * @param {number} position
    * @returns {Dot}
@@ -49,8 +50,10 @@ function countSupport({ nodes, unconfirmed }, voters, conceals) {
     return position < needed && !conceals ? 'needed' : 'spare'
   }
   const dots = Array.from({ length: countNodes(voters) }, (_, position) => dotAt(position))
+
   /** @type {QuorumGroup['verdict']} */
-  const verdict = conceals ? 'none' : count < needed ? 'minority' : 'majority'
+  let verdict = 'none'
+  if (!conceals) verdict = count < needed ? 'minority' : 'majority'
   return { count, needed, confirmed, dots, verdict }
 }
 
@@ -83,16 +86,16 @@ function formatTitles({ election, entry }) {
   }
   const { index, term, isContested } = /** @type {NonNullable<Support['entry']>} */ (entry)
   if (!isContested) return [`Stores entry ${index}`, `Stores #${index}`]
-  return [
-    `Stores entry ${index}${unlessHidden('terms', ` from term ${term}`)}`,
-    `Stores #${index}${unlessHidden('terms', `, term ${term}`)}`,
-  ]
+
+  const fullTerm = unlessHidden('terms', ` from term ${term}`)
+  const shortTerm = unlessHidden('terms', `, term ${term}`)
+  return [`Stores entry ${index}${fullTerm}`, `Stores #${index}${shortTerm}`]
 }
 
 /**
  * Returns the group of the nodes that support a decision, whose configuration must not be joint.
  * @param {Support} support
- * @param {boolean} conceals
+ * @param {boolean} conceals  Whether to give only the count, and not say whether it is a majority.
  * @param {string} [votersName]  Text such as "the old voters", if another set of voters is also in use.
  * @returns {QuorumGroup}
  */
@@ -107,18 +110,16 @@ export function buildSupportGroup(support, conceals, votersName) {
     titles: formatTitles(support),
     candidate: support.election?.candidate,
   }
+
   if (conceals) {
-    return {
-      ...group,
-      statuses: [
-        `${count} of ${pluralize(dots.length, support.election ? 'voter' : 'node')}`,
-        `${count} of ${dots.length}`,
-      ],
-    }
+    const total = pluralize(dots.length, support.election ? 'voter' : 'node')
+    return { ...group, statuses: [`${count} of ${total}`, `${count} of ${dots.length}`] }
   }
+
   const [full, short] = formatVerdict(support, tally, votersName && ` of ${votersName}`)
-  const outsiders = support.nodes & ~voters
-  return { ...group, statuses: [outsiders ? `${full}, without ${formatNodes(outsiders)}` : full, short] }
+  const nonVoters = support.nodes & ~voters
+  const caveat = nonVoters ? `, without ${formatNodes(nonVoters)}` : ''
+  return { ...group, statuses: [full + caveat, short] }
 }
 
 /**
@@ -126,17 +127,17 @@ export function buildSupportGroup(support, conceals, votersName) {
  * @param {string} title
  * @param {number} voters
  * @param {Support} support
- * @param {boolean} conceals
+ * @param {boolean} conceals  Whether to give only the count, and not say whether it is a majority.
  * @returns {QuorumGroup}
  */
 export function buildVoterGroup(title, voters, support, conceals) {
   const tally = countSupport(support, voters, conceals)
   const { count, dots, verdict } = tally
   const { election, entry } = support
-  const action = election
-    ? `${count} voted for ${nodeName(election.candidate)}`
-    : `${count} ${count === 1 ? 'stores' : 'store'} #${entry?.index}`
+  const verb = count === 1 ? 'stores' : 'store'
+  const action = election ? `${count} voted for ${nodeName(election.candidate)}` : `${count} ${verb} #${entry?.index}`
   const [full, short] = formatVerdict(support, tally)
+
   return {
     members: nodeIdsInSet(voters),
     verdict,

@@ -156,18 +156,23 @@ function buildOutlines(groups, ring) {
    */
   const center = id => [ring.nodes[id - 1].x, ring.nodes[id - 1].y]
   const gaps = outlineGaps(ring)
+
   // The nodes lie on a circle in ID order, so the members are the corners of a convex polygon.
   const hulls = groups.map((group, i) => ({
     group,
     shapes: [group.members.map(center)],
     radius: ring.nodeRadius + gaps[i],
   }))
+
   /** @param {Outline} outline */
-  const cutsNode = ({ group, shapes, radius }) =>
-    ring.nodes
-      .filter(({ id }) => !group.members.includes(id))
-      .some(({ id }) => distance(findNearestPoint(shapes, center(id)), center(id)) < radius + 0.85 * ring.nodeRadius)
+  const cutsNode = ({ group, shapes, radius }) => {
+    const clearance = radius + 0.85 * ring.nodeRadius
+    const outsiders = ring.nodes.filter(({ id }) => !group.members.includes(id)).map(({ id }) => center(id))
+    return outsiders.some(point => distance(findNearestPoint(shapes, point), point) < clearance)
+  }
   if (ring.nodes.length < MIN_NODES_FOR_HALOS && !hulls.some(cutsNode)) return hulls
+
+  // The halos shrink, within a limit, until the outer one reaches only halfway to the next node.
   const room = distance(center(1), center(2)) / 2 - ring.nodeRadius
   const shrink = clamp(room / gaps[groups.length - 1], 0.6, 1)
   return groups.map((group, i) => ({
@@ -187,10 +192,17 @@ function placeChips(groups, { ring, occupied, measure }) {
   return ring.nodes.flatMap(node => {
     const { chip, color = '' } = groups.find(group => group.chip?.nodes.includes(node.id)) ?? {}
     if (!chip) return []
-    const [width, height] = [measure(chip.text, font, 700) + 0.7 * font, 1.45 * font]
+
+    const width = measure(chip.text, font, 700) + 0.7 * font
+    const height = 1.45 * font
     const side = node.x < ring.x - 1 ? -1 : 1
-    const x = clamp(node.x + side * (0.45 * ring.nodeRadius + width / 2), width / 2 + 1, ring.width - width / 2 - 1)
-    const box = { x, y: Math.max(node.y - 0.75 * ring.nodeRadius, height / 2 + 1), width, height }
+    const preferredX = node.x + side * (0.45 * ring.nodeRadius + width / 2)
+    const preferredY = node.y - 0.75 * ring.nodeRadius
+
+    // The chip stays a pixel inside the view.
+    const x = clamp(preferredX, width / 2 + 1, ring.width - width / 2 - 1)
+    const y = Math.max(preferredY, height / 2 + 1)
+    const box = { x, y, width, height }
     occupied.add(box)
     return [{ ...box, text: chip.text, font, color }]
   })
@@ -205,12 +217,15 @@ function placeChips(groups, { ring, occupied, measure }) {
  * @returns {{box: Box, cost: number}[]}
  */
 function listFreeSpots(width, height, { ring, occupied }, getCost) {
+  const margin = 1.5
   /**
+   * Returns the center of a box of length `size` at one step of the grid, along a side of length `total`.
    * @param {number} size
    * @param {number} total
    * @param {number} step
    */
-  const position = (size, total, step) => size / 2 + 1.5 + ((total - size - 3) * step) / GRID_SIZE
+  const position = (size, total, step) => size / 2 + margin + ((total - size - 2 * margin) * step) / GRID_SIZE
+
   const paddedWidth = width + 2 * sideMargin(ring)
   const spots = []
   for (let column = 0; column <= GRID_SIZE; column++) {
@@ -229,14 +244,22 @@ function listFreeSpots(width, height, { ring, occupied }, getCost) {
  */
 function measureObstruction(box, { ring, barriers, linePoints }) {
   const { x, y, width, height } = box
-  const [left, right, top, bottom] = [x - width / 2, x + width / 2, y - height / 2, y + height / 2]
+  const left = x - width / 2
+  const right = x + width / 2
+  const top = y - height / 2
+  const bottom = y + height / 2
+
+  // A barrier that passes through the box crosses one of its diagonals.
   const coversBarrier =
     findBarrierCrossing(barriers, [left, top], [right, bottom]) < 1 ||
     findBarrierCrossing(barriers, [left, bottom], [right, top]) < 1
   const coversLine = coversBarrier || linePoints.some(point => distanceToBox(box, point) < 4)
+
+  // This is the radius of the largest circle inside the polygon of the nodes.
   const innerRadius = ring.radius * Math.cos(Math.PI / Math.max(ring.nodes.length, 3))
   const isInside = distanceToBox(box, [ring.x, ring.y]) < innerRadius
   const coversClient = ring.clients.some(client => boxesOverlap(box, clientBox(client, ring), 0))
+
   return (isInside ? COSTS.insideRing : 0) + (coversLine ? COSTS.coversLine : 0) + (coversClient ? COSTS.idleClient : 0)
 }
 
@@ -250,8 +273,12 @@ function measureObstruction(box, { ring, barriers, linePoints }) {
 function listPreferredPoints({ group: { members }, radius }, { nodes, x, y }) {
   const next = (/** @type {number} */ id) => (id % nodes.length) + 1
   const neighbors = members.filter(id => members.includes(next(id))).map(id => [id, next(id)])
-  return (neighbors.length > 0 ? neighbors : members.map(id => [id, id])).map(([a, b]) => {
-    const [from, to] = [nodes[a - 1], nodes[b - 1]]
+  const pairs = neighbors.length > 0 ? neighbors : members.map(id => [id, id])
+
+  return pairs.map(([a, b]) => {
+    const from = nodes[a - 1]
+    const to = nodes[b - 1]
+    // A negative length moves the pair's midpoint away from the ring's center, onto the outline.
     return moveToward([(from.x + to.x) / 2, (from.y + to.y) / 2], [x, y], -radius)
   })
 }
@@ -270,7 +297,7 @@ function measureGap(box, { shapes, radius }) {
 /**
  * Lists the possible labels of an outline in one form, cheapest first.
  * @param {Outline} outline
- * @param {Outline | undefined} other
+ * @param {Outline | undefined} other  The second outline, to which the label should not seem to belong.
  * @param {typeof LABEL_FORMS[number]} form
  * @param {QuorumSurroundings} surroundings
  */
@@ -278,19 +305,25 @@ function listLabelSpots(outline, other, form, surroundings) {
   const { ring, measure } = surroundings
   const { group } = outline
   const scale = Math.max(ring.scale, 1)
-  const [font, padding, lineHeight, dotSpacing] = [form.font, form.padding, form.lineHeight, form.dotSpacing].map(
-    size => size * scale,
-  )
-  const [title, status] = [group.titles[form.wording], form.hasStatus ? group.statuses[form.wording] : '']
+  const font = form.font * scale
+  const padding = form.padding * scale
+  const lineHeight = form.lineHeight * scale
+  const dotSpacing = form.dotSpacing * scale
+
+  const title = group.titles[form.wording]
+  const status = form.hasStatus ? group.statuses[form.wording] : ''
   const statusWidth = group.dots.length * dotSpacing + (status ? 0.3 * font + measure(status, font, 500) : 0)
   const width = Math.max(measure(title, font, 600), statusWidth) + 2 * padding
+  const height = 2 * lineHeight + padding
+
+  const idealGap = -4 * scale // The label slightly overlaps its outline.
   const preferred = listPreferredPoints(outline, ring)
-  const spots = listFreeSpots(width, 2 * lineHeight + padding, surroundings, box => {
+  const spots = listFreeSpots(width, height, surroundings, box => {
     const { gap } = measureGap(box, outline)
     const isNearerToOther = other && measureGap(box, other).gap < Math.max(gap, 0)
     const offCenter = Math.min(...preferred.map(point => distance(point, [box.x, box.y])))
-    const fit = Math.abs(gap + 4 * scale) + COSTS.offCenter * offCenter
-    return fit / scale + (isNearerToOther ? COSTS.nearerToOther : 0) + measureObstruction(box, surroundings)
+    const distanceCost = (Math.abs(gap - idealGap) + COSTS.offCenter * offCenter) / scale
+    return distanceCost + (isNearerToOther ? COSTS.nearerToOther : 0) + measureObstruction(box, surroundings)
   })
   return { spots, content: { group, title, status, metrics: { font, padding, lineHeight, dotSpacing } } }
 }
@@ -304,7 +337,11 @@ function chooseSpots([first, second]) {
   let best = { boxes: /** @type {Box[]} */ ([]), cost: Infinity }
   for (const { box, cost } of first) {
     if (!second) return { boxes: [box], cost }
-    if (cost + (second[0]?.cost ?? Infinity) >= best.cost) break
+
+    // The lists are sorted, so no later pair can cost less than this bound.
+    const lowerBound = cost + (second[0]?.cost ?? Infinity)
+    if (lowerBound >= best.cost) break
+
     const partner = second.find(spot => !boxesOverlap(box, spot.box, 2))
     if (partner && cost + partner.cost < best.cost) best = { boxes: [box, partner.box], cost: cost + partner.cost }
   }
@@ -317,10 +354,14 @@ function chooseSpots([first, second]) {
  * @param {QuorumSurroundings} surroundings
  */
 function placeLabels(outlines, surroundings) {
+  if (outlines.length === 0) return []
+
   let best = { labels: /** @type {QuorumLabel[]} */ ([]), cost: Infinity }
   for (const form of LABEL_FORMS) {
     const formCost = outlines.length * form.cost
-    if (outlines.length === 0 || formCost >= best.cost) break
+    if (formCost >= best.cost) break // The remaining forms cost even more.
+
+    // There are at most two outlines, so the other one is at 1 - i.
     const options = outlines.map((outline, i) => listLabelSpots(outline, outlines[1 - i], form, surroundings))
     const { boxes, cost } = chooseSpots(options.map(({ spots }) => spots))
     const labels = boxes.map((box, i) => ({
@@ -330,11 +371,13 @@ function placeLabels(outlines, surroundings) {
     }))
     if (cost + formCost < best.cost) best = { labels, cost: cost + formCost }
   }
+
   for (const label of best.labels) surroundings.occupied.add(label)
   return best.labels
 }
 
 /**
+ * Reserves the cheapest free spot for a tag. An infinite cost rules a spot out.
  * @param {string} text
  * @param {Surroundings} surroundings
  * @param {(box: Box) => number} getCost
@@ -343,7 +386,10 @@ function placeLabels(outlines, surroundings) {
 function placeTag(text, surroundings, getCost) {
   const { ring, occupied, measure } = surroundings
   const font = Math.max(11, Math.min(12.5 * ring.scale, 0.36 * ring.nodeRadius))
-  const [spot] = listFreeSpots(measure(text, font, 600) + 1.4 * font, 1.9 * font, surroundings, getCost)
+  const width = measure(text, font, 600) + 1.4 * font
+  const height = 1.9 * font
+
+  const [spot] = listFreeSpots(width, height, surroundings, getCost)
   if (!spot || spot.cost === Infinity) return []
   occupied.add(spot.box)
   return [{ ...spot.box, text, font }]
@@ -363,22 +409,35 @@ function placeDisjointTag(surroundings) {
 function placeSharedTag(shared, surroundings) {
   if (shared.length === 0) return []
   const { ring } = surroundings
-  /** @param {Box} box */
-  const findNearestNode = box =>
-    ring.nodes
-      .map(({ id, x, y }) => ({
-        id,
-        center: /** @type {Point} */ ([x, y]),
-        gap: distanceToBox(box, [x, y]) - ring.nodeRadius,
-      }))
-      .reduce((a, b) => (b.gap < a.gap ? b : a))
-  const [, idealGap] = outlineGaps(ring)
+
+  const [, outerGap] = outlineGaps(ring)
   const tags = placeTag('In both', surroundings, box => {
-    const { id, gap } = findNearestNode(box)
+    const { id, gap } = findNearestNode(box, ring)
     if (!shared.includes(id) || gap > 2 * ring.nodeRadius) return Infinity
+
     const obstruction = measureObstruction(box, surroundings)
-    if (surroundings.hasMessages && obstruction >= COSTS.insideRing) return Infinity
-    return Math.abs(gap - idealGap - 4) + obstruction
+    const blocksMessages = surroundings.hasMessages && obstruction >= COSTS.insideRing
+    if (blocksMessages) return Infinity
+
+    // The best spot is 4 pixels beyond the outer outline.
+    return Math.abs(gap - outerGap - 4) + obstruction
   })
-  return tags.map(tag => ({ ...tag, anchor: moveToward(findNearestNode(tag).center, [tag.x, tag.y], ring.nodeRadius) }))
+
+  return tags.map(tag => {
+    const { center } = findNearestNode(tag, ring)
+    return { ...tag, anchor: moveToward(center, [tag.x, tag.y], ring.nodeRadius) }
+  })
+}
+
+/**
+ * Returns the node that is nearest to a box, with the gap between their edges.
+ * @param {Box} box
+ * @param {Ring} ring
+ */
+function findNearestNode(box, { nodes, nodeRadius }) {
+  const candidates = nodes.map(({ id, x, y }) => {
+    const center = /** @type {Point} */ ([x, y])
+    return { id, center, gap: distanceToBox(box, center) - nodeRadius }
+  })
+  return candidates.reduce((nearest, node) => (node.gap < nearest.gap ? node : nearest))
 }

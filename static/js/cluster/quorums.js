@@ -48,6 +48,7 @@ const NO_GROUPS = [undefined, undefined]
 export function findQuorums({ journal, cursor, show = [], highlights = [], conceals = false, quorumSelection }) {
   if (quorumSelection) return compareGroups(findSelectedGroups(journal, journal.at(cursor), quorumSelection), false)
   if (!show.includes('quorums') || isHidden('roles')) return compareGroups(NO_GROUPS, conceals)
+
   const state = journal.at(cursor)
   const [highlighted] = highlights.flatMap(
     ({ node = 0, index = 0 }) => findCopies(journal, state, state.nodes[node], index) ?? [],
@@ -56,6 +57,7 @@ export function findQuorums({ journal, cursor, show = [], highlights = [], conce
   const marked = listHighlightedNodes(highlights)
   const pair = voterGroups ?? buildPair(...chooseDecisions(journal, state, highlighted, marked), conceals)
   const quorums = compareGroups(pair, conceals)
+
   // A highlighted entry is named by one of its holders, which need not be the node that the text is about.
   const nodeHighlights = marked.map(node => ({ node }))
   return { ...quorums, tagged: focusOnNodes(quorums.shared, nodeHighlights, id => id) }
@@ -77,11 +79,14 @@ function chooseDecisions(journal, state, copies, marked) {
     .sort((a, b) => b.term - a.term)
     .flatMap(({ id, term }) => findVotes(journal, state, id, term) ?? [])
   if (copies && markedVotes.length > 0) return [copies, markedVotes[0]]
+
+  // The latest election is outlined, unless it would leave out a highlighted node's votes.
   const hasMarkedVotes = markedVotes.every(({ election }) =>
-    latest.some(any => any.election?.startedSeq === election?.startedSeq),
+    latest.some(support => support.election?.startedSeq === election?.startedSeq),
   )
   const [votes, rivalVotes] = hasMarkedVotes ? latest : markedVotes
-  return rivalVotes ? [rivalVotes, votes] : [copies ?? findLatestCopies(journal, state), votes]
+  if (rivalVotes) return [rivalVotes, votes]
+  return [copies ?? findLatestCopies(journal, state), votes]
 }
 
 /**
@@ -123,37 +128,30 @@ function buildPair(blue, purple, conceals) {
  * @param {State} state
  * @param {Support | undefined} highlighted  The copies of the highlighted entry, which are counted
  *   if the leader has one.
- * @param {boolean} conceals
+ * @param {boolean} conceals  Whether to leave out what could answer an open question.
  * @returns {GroupPair | undefined}
  */
 function findVoterGroups(journal, state, highlighted, conceals) {
   const users = listConfigurationUsers(state)
-  const [main] = users
+  const [main] = users // It is the candidate or leader of the highest term, if there is one.
   if (!main?.voters) return undefined
+  // A joint configuration has two sets of voters by itself.
+  const other = main.oldVoters ? main : findDissenter(main, users)
+  if (!other) return undefined
+
   const support = isContender(main) ? findOwnSupport(journal, state, main) : undefined
   const leadsWithHighlighted = main.role === LEADER && highlighted && highlighted.nodes & (1 << main.id)
   const counted = leadsWithHighlighted ? highlighted : support
-  // A count would give away that a leader outside its own configuration does not count itself.
-  const hidesCount = conceals && !getVoterSets(main).some(voters => voters & (1 << main.id))
-  /**
-   * @param {string} name
-   * @param {number} voters
-   */
-  const buildGroup = (name, voters) => {
-    const title = capitalize(name.replace(/^the /, ''))
-    if (counted && !hidesCount && getVoterSets(main).includes(voters)) {
-      return buildVoterGroup(title, voters, counted, conceals)
-    }
-    const usedBy = toNodeSet(users.filter(node => getVoterSets(node).includes(voters)))
-    return buildIdleGroup(title, voters, usedBy)
-  }
-  const other = main.oldVoters ? main : findDissenter(main, users)
-  if (!other) return undefined
+
   // A leader leaves the joint configuration in the event that commits it, but that commit took both majorities.
   const joint = counted && users.find(node => usesJointEntry(node, counted))
   if (joint) return buildPair({ ...counted, configuration: joint }, undefined, conceals)
+
+  /** @type {(name: string, voters: number) => QuorumGroup} */
+  const buildGroup = (name, voters) => buildConfigurationGroup(name, voters, users, counted, conceals)
   const sharesJointSet = other.oldVoters && getVoterSets(other).includes(main.voters)
   if (sharesJointSet) return [buildGroup('the old voters', other.oldVoters), buildGroup('the new voters', other.voters)]
+
   const sides = nameConfigurations(main, other)
   const hasRival = support && isContender(other) && !other.oldVoters
   const rivalSupport = hasRival ? findOwnSupport(journal, state, other) : undefined
@@ -164,6 +162,28 @@ function findVoterGroups(journal, state, highlighted, conceals) {
       : buildGroup(name, node.voters),
   )
   return [blue, purple]
+}
+
+/**
+ * Returns the group for one set of voters. It counts the support if the first of `users` uses that set, and
+ * otherwise says which nodes do.
+ * @param {string} name  Text such as "the old voters".
+ * @param {number} voters  A bitset of node IDs.
+ * @param {NodeState[]} users  The result of listConfigurationUsers.
+ * @param {Support | undefined} support
+ * @param {boolean} conceals  Whether to leave out what could answer an open question.
+ */
+function buildConfigurationGroup(name, voters, users, support, conceals) {
+  const title = capitalize(name.replace(/^the /, ''))
+  const [main] = users
+  const mainSets = getVoterSets(main)
+
+  // A count would give away that a leader outside its own configuration does not count itself.
+  const hidesCount = conceals && !mainSets.some(set => set & (1 << main.id))
+  if (support && !hidesCount && mainSets.includes(voters)) return buildVoterGroup(title, voters, support, conceals)
+
+  const usedBy = toNodeSet(users.filter(node => getVoterSets(node).includes(voters)))
+  return buildIdleGroup(title, voters, usedBy)
 }
 
 /**
@@ -202,7 +222,8 @@ function findDissenter(main, users) {
 function nameConfigurations(a, b) {
   const [[older, olderIndex], [newer, newerIndex]] = [a, b]
     .map(node => /** @type {const} */ ([node, findConfigurationIndex(node)]))
-    .sort((first, second) => first[1] - second[1])
+    .sort(([, indexA], [, indexB]) => indexA - indexB)
+
   const isOrdered = olderIndex < newerIndex && hasEntry(newer, olderIndex, older.log.term(olderIndex))
   if (!isOrdered) return [older, newer].map(node => ({ node, name: `${nodeName(node.id)}’s voters` }))
   return [
@@ -229,6 +250,7 @@ function usesJointEntry(node, { entry, nodes }) {
 }
 
 /**
+ * Colors the groups that have members and, unless `conceals` is set, finds their overlap.
  * @param {GroupPair} pair
  * @param {boolean} conceals
  * @returns {Quorums}
@@ -236,6 +258,7 @@ function usesJointEntry(node, { entry, nodes }) {
 function compareGroups(pair, conceals) {
   const groups = pair.flatMap((group, i) => (group?.members.length ? { ...group, color: COLORS[i] } : []))
   if (groups.length < 2 || conceals) return { groups, shared: [], areDisjoint: false }
+
   const shared = groups[0].members.filter(id => groups[1].members.includes(id))
   // The two sets of voters of a joint configuration need not overlap, because every decision needs both.
   const areMajorities = groups.every(({ verdict, chip }) => verdict === 'majority' && !chip)
@@ -249,8 +272,11 @@ function compareGroups(pair, conceals) {
 export function describeQuorums({ groups, shared, areDisjoint }) {
   const sentences = groups.map(({ titles, members, statuses, chip }) => {
     const marked = chip?.nodes.length ? ` (${nodeNames(chip.nodes)})` : ''
-    return `${titles[0]}: ${nodeNames(members)}; ${statuses[0].replace('#', 'entry ').replace(/,|$/, `${marked}$&`)}.`
+    // The marked nodes follow the first clause, as in "2 store entry 3 (N-1 and N-2), a majority".
+    const status = statuses[0].replace('#', 'entry ').replace(/,|$/, `${marked}$&`)
+    return `${titles[0]}: ${nodeNames(members)}; ${status}.`
   })
+
   if (shared.length > 0) sentences.push(`In both: ${nodeNames(shared)}.`)
   if (areDisjoint) sentences.push('No node is in both.')
   return sentences.join(' ')

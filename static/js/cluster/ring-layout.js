@@ -70,6 +70,7 @@ const MIN_OUTLINED_DIAMETER = 208
 const SHRINK_STEP = 8
 
 /**
+ * Lays out the largest ring that leaves room for the buttons in the corners and for the quorum outlines.
  * @param {RingOptions} options
  * @returns {Ring}
  */
@@ -78,11 +79,14 @@ export function layoutRing(options) {
   const corners = options.hasCornerButtons ? listCornerBoxes(width, height, scale) : []
   /** @param {Ring} ring */
   const touchesCorner = ring => corners.some(box => !new OccupancyMap(ring, ring.nodes).isFree(box, 0))
+
   let ring = placeNodes(options, corners, MAX_DIAMETER * scale)
   let diameter = 2 * (ring.radius + ring.nodeRadius) - SHRINK_STEP
-  for (; diameter >= MIN_DIAMETER * ring.scale && touchesCorner(ring); diameter -= SHRINK_STEP) {
+  while (diameter >= MIN_DIAMETER * ring.scale && touchesCorner(ring)) {
     ring = placeNodes(options, corners, diameter)
+    diameter -= SHRINK_STEP
   }
+
   if (options.hasQuorums) ring = makeRoomForQuorums(ring, options)
   return { ...ring, clients: placeClients(ring, clients) }
 }
@@ -95,19 +99,29 @@ export function layoutRing(options) {
  */
 function makeRoomForQuorums(ring, options) {
   const { width, height, scale, nodes } = ring
-  const reach = ring.nodeRadius + outlineGaps(ring)[1] + 0.5
-  const [xs, ys] = [nodes.map(node => node.x), nodes.map(node => node.y)]
-  const [top, bottom] = [Math.min(...ys) - reach, Math.max(...ys) + reach]
+  const [, outerGap] = outlineGaps(ring)
+  const reach = ring.nodeRadius + outerGap + 0.5
+  const xs = nodes.map(node => node.x)
+  const ys = nodes.map(node => node.y)
+  const top = Math.min(...ys) - reach
+  const bottom = Math.max(...ys) + reach
+
+  // A label that does not fit beside the ring needs room below it.
   const sideRoom = Math.min(Math.min(...xs), width - Math.max(...xs)) - reach
   const labelRoom = sideRoom < LABEL_WIDTH * scale ? LABEL_HEIGHT * scale : 0
   const spare = height - (bottom - top) - labelRoom
-  const smaller = 2 * (ring.radius + ring.nodeRadius) - SHRINK_STEP / 2
-  if (Math.min(spare, sideRoom) < 0 && smaller >= MIN_OUTLINED_DIAMETER * scale) {
-    const shrunk = placeNodes(options, ring.corners, smaller)
+
+  const overflows = spare < 0 || sideRoom < 0
+  const smallerDiameter = 2 * (ring.radius + ring.nodeRadius) - SHRINK_STEP / 2
+  if (overflows && smallerDiameter >= MIN_OUTLINED_DIAMETER * scale) {
+    const shrunk = placeNodes(options, ring.corners, smallerDiameter)
     if (shrunk.nodeRadius >= MIN_NODE_RADIUS * scale) return makeRoomForQuorums(shrunk, options)
   }
   if (nodes.length < 3) return ring
-  const shift = Math.max(spare / 2, Math.min(0, (spare + labelRoom) / 2)) - top
+
+  // If the height is short, the label's room goes first. Only then do the outlines overflow, equally at both ends.
+  const minTop = Math.min(0, (spare + labelRoom) / 2)
+  const shift = Math.max(spare / 2, minTop) - top
   return { ...ring, y: ring.y + shift, nodes: nodes.map(node => ({ ...node, y: node.y + shift })) }
 }
 
@@ -121,8 +135,8 @@ function makeRoomForQuorums(ring, options) {
  */
 function listCornerBoxes(width, height, scale) {
   /**
-   * @param {-1|1} side
-   * @param {-1|1} edge
+   * @param {-1|1} side  Left (-1) or right (1).
+   * @param {-1|1} edge  Top (-1) or bottom (1).
    * @param {number} boxWidth
    * @param {number} boxHeight
    */
@@ -136,6 +150,33 @@ function listCornerBoxes(width, height, scale) {
 }
 
 /**
+ * Chooses the scale, the radius of a node, and the radius of the circle through the nodes' centers.
+ * @param {RingOptions} options
+ * @param {number} maxDiameter  The largest size of the ring, including its nodes.
+ */
+function sizeRing({ width, height, nodes: count, compact, scale: preferredScale }, maxDiameter) {
+  // A single node and its clients are in one row, so they need little height.
+  const size = Math.min(width, count === 1 ? 2.4 * height : height)
+  const scale = Math.min(preferredScale ?? 1, size / MIN_DIAMETER)
+  const spare = size - MIN_DIAMETER * scale
+  const preferredMargin = compact ? 12 * scale : 10 * scale + 0.25 * spare
+  const diameter = Math.min(size - Math.min(spare, preferredMargin), MAX_DIAMETER * scale, maxDiameter)
+
+  // Adjacent nodes touch when their radius is `sine` times the circle's radius.
+  const sine = Math.sin(Math.PI / Math.max(count, 3))
+  /** @param {number} share  The node's radius as a fraction of the radius at which adjacent nodes touch. */
+  const radiusForShare = share => ((diameter / 2) * share * sine) / (1 + share * sine)
+  const roomyRadius = radiusForShare(0.56)
+  const tightRadius = radiusForShare(0.86)
+
+  // Nodes give up the room between them to keep their minimum size, but they shrink below it rather than overlap.
+  const proportionalRadius = (compact ? 0.098 : 0.092) * diameter
+  const preferredRadius = Math.min(proportionalRadius, MAX_NODE_RADIUS * scale, roomyRadius)
+  const nodeRadius = Math.min(Math.max(preferredRadius, MIN_NODE_RADIUS * scale), tightRadius)
+  return { scale, nodeRadius, radius: diameter / 2 - nodeRadius }
+}
+
+/**
  * Returns a ring without clients.
  * @param {RingOptions} options
  * @param {Box[]} corners
@@ -144,30 +185,21 @@ function listCornerBoxes(width, height, scale) {
  */
 function placeNodes(options, corners, maxDiameter) {
   const { width, height, nodes: count, compact = false, isPlayground = false, topNodes = [] } = options
-  // A single node and its clients are in one row, so they need little height.
-  const size = Math.min(width, count === 1 ? 2.4 * height : height)
-  const scale = Math.min(options.scale ?? 1, size / MIN_DIAMETER)
-  const spare = size - MIN_DIAMETER * scale
-  const margin = compact ? Math.min(spare, 12 * scale) : Math.min(spare, 10 * scale + 0.25 * spare)
-  const diameter = Math.min(size - margin, MAX_DIAMETER * scale, maxDiameter)
-  // Adjacent nodes touch when their radius is `sine` times the circle's radius.
-  const sine = Math.sin(Math.PI / Math.max(count, 3))
-  /** @param {number} share  The node's radius as a fraction of the radius at which adjacent nodes touch. */
-  const radiusForShare = share => ((diameter / 2) * share * sine) / (1 + share * sine)
-  const comfortable = Math.min((compact ? 0.098 : 0.092) * diameter, MAX_NODE_RADIUS * scale, radiusForShare(0.56))
-  const nodeRadius = Math.min(Math.max(comfortable, MIN_NODE_RADIUS * scale), radiusForShare(0.86))
-  const radius = diameter / 2 - nodeRadius
+  const { scale, nodeRadius, radius } = sizeRing(options, maxDiameter)
   const startAngle = findStartAngle(count, topNodes)
   const angles = Array.from({ length: count }, (_, i) => startAngle + (2 * Math.PI * i) / count)
+
   /**
    * @param {-1|1} side
    * @returns {number} how far the ring extends above or below its center
    */
   const extent = side => Math.max(radius, ...angles.map(angle => side * radius * Math.sin(angle) + nodeRadius))
   const slack = height - extent(-1) - extent(1)
-  const topBias = compact ? 0 : clamp(0.26 * slack, 0, 24 * scale)
   // The clients are at the top, so most of the spare height goes there.
-  const [x, y] = [width / 2, extent(-1) + slack / 2 + topBias]
+  const topBias = compact ? 0 : clamp(0.26 * slack, 0, 24 * scale)
+  const x = width / 2
+  const y = extent(-1) + slack / 2 + topBias
+
   const nodes = angles.map((angle, i) => ({
     id: i + 1,
     x: x + radius * Math.cos(angle),
@@ -199,10 +231,17 @@ function placeNodes(options, corners, maxDiameter) {
  * @param {number[]} topNodes
  */
 function findStartAngle(count, topNodes) {
+  const topAngle = -Math.PI / 2
   const members = topNodes.filter(id => id <= count)
-  const starts = members.filter(id => !members.includes(id > 1 ? id - 1 : count))
-  if (starts.length !== 1) return count === 1 ? 0 : count === 2 ? Math.PI : -Math.PI / 2
-  return -Math.PI / 2 - (2 * Math.PI * (starts[0] - 1 + (members.length - 1) / 2)) / count
+  const runStarts = members.filter(id => !members.includes(id > 1 ? id - 1 : count))
+  const areAdjacent = runStarts.length === 1
+  if (areAdjacent) {
+    const stepsToMiddle = runStarts[0] - 1 + (members.length - 1) / 2
+    return topAngle - (2 * Math.PI * stepsToMiddle) / count
+  }
+
+  if (count === 1) return 0
+  return count === 2 ? Math.PI : topAngle
 }
 
 /**
@@ -273,50 +312,79 @@ export function mapOccupancy(ring) {
  * @returns {NodePosition[]}
  */
 function placeClients(ring, count) {
-  const { width, height, scale, radius, nodes } = ring
-  const nodeRadius = 0.5 * ring.nodeRadius
-  if (nodes.length === 1) {
-    const gap = Math.min(0.7 * radius, height / (count + 0.5))
-    return clientIds(count).map((id, i) => ({
-      id,
-      x: ring.x - 0.9 * radius,
-      y: ring.y + (i - (count - 1) / 2) * gap,
-      radius: nodeRadius,
-    }))
-  }
-  const [idealX, idealY] = [ring.x - 1.08 * radius - nodeRadius, ring.y - 1.12 * radius - nodeRadius]
-  const step = Math.max(width, height) / 60
-  /** @type {{x: number, y: number, radius: number, cost: number}[]} */
-  const spots = []
-  for (let x = step; x < width; x += step) {
-    for (let y = step; y < height; y += step) {
-      const isInside = Math.hypot(x - ring.x, y - ring.y) < radius + nodeRadius
-      spots.push({
-        x,
-        y,
-        radius: nodeRadius,
-        cost: Math.hypot(x - idealX, y - idealY) + (isInside ? width + height : 0),
-      })
-    }
-  }
-  spots.sort((a, b) => a.cost - b.cost)
+  const clientRadius = 0.5 * ring.nodeRadius
+  if (ring.nodes.length === 1) return stackClients(ring, count, clientRadius)
+
+  const spots = listClientSpots(ring, clientRadius)
   const occupied = mapOccupancy(ring)
-  const labels = nodes.map(({ x, y, radius: size }) => {
-    const width = 56 * scale
-    return { x: x + (x < ring.x - 1 ? -1 : 1) * (size + width / 2), y, width, height: 22 * scale }
-  })
-  const reserved = [timerLegendBox(ring), ...labels]
+  const reserved = [timerLegendBox(ring), ...ring.nodes.map(node => estimateValueBox(node, ring))]
+  /** @param {typeof spots[number]} spot */
+  const isFree = spot => occupied.isFree(clientBox(spot, ring), 2 * ring.scale)
+  /** @param {typeof spots[number]} spot */
+  const isPreferred = spot => {
+    const isNearCorner = spot.cost < ring.radius
+    return isNearCorner && !reserved.some(box => boxesOverlap(box, clientBox(spot, ring), 0))
+  }
+
   return clientIds(count).flatMap(id => {
-    /** @param {typeof spots[number]} candidate */
-    const isFree = candidate => occupied.isFree(clientBox(candidate, ring), 2 * scale)
-    /** @param {typeof spots[number]} candidate */
-    const leavesRoom = candidate =>
-      candidate.cost < radius && !reserved.some(box => boxesOverlap(box, clientBox(candidate, ring), 0))
-    const spot = spots.find(candidate => leavesRoom(candidate) && isFree(candidate)) ?? spots.find(isFree)
+    const spot = spots.find(candidate => isPreferred(candidate) && isFree(candidate)) ?? spots.find(isFree)
     if (!spot) return []
     occupied.add(clientBox(spot, ring))
-    return [{ id, x: spot.x, y: spot.y, radius: nodeRadius }]
+    return [{ id, x: spot.x, y: spot.y, radius: clientRadius }]
   })
+}
+
+/**
+ * Places the clients in a vertically centered column on the left, across from a single node.
+ * @param {Ring} ring
+ * @param {number} count
+ * @param {number} clientRadius
+ * @returns {NodePosition[]}
+ */
+function stackClients({ x, y, radius, height }, count, clientRadius) {
+  const spacing = Math.min(0.7 * radius, height / (count + 0.5))
+  const middle = (count - 1) / 2
+  return clientIds(count).map((id, i) => ({
+    id,
+    x: x - 0.9 * radius,
+    y: y + (i - middle) * spacing,
+    radius: clientRadius,
+  }))
+}
+
+/**
+ * Lists a grid of positions for a client, cheapest first. The cost is the distance from the ring's upper left
+ * corner, plus a penalty inside the ring.
+ * @param {Ring} ring
+ * @param {number} clientRadius
+ */
+function listClientSpots(ring, clientRadius) {
+  const { width, height, radius } = ring
+  const idealX = ring.x - 1.08 * radius - clientRadius
+  const idealY = ring.y - 1.12 * radius - clientRadius
+  const insidePenalty = width + height // It exceeds any distance within the view.
+  const gridStep = Math.max(width, height) / 60
+
+  const spots = []
+  for (let x = gridStep; x < width; x += gridStep) {
+    for (let y = gridStep; y < height; y += gridStep) {
+      const isInside = Math.hypot(x - ring.x, y - ring.y) < radius + clientRadius
+      const cost = Math.hypot(x - idealX, y - idealY) + (isInside ? insidePenalty : 0)
+      spots.push({ x, y, radius: clientRadius, cost })
+    }
+  }
+  return spots.sort((a, b) => a.cost - b.cost)
+}
+
+/**
+ * @param {NodePosition} node
+ * @param {Ring} ring
+ * @returns {Box} the area that a short value would occupy on the node's outer side
+ */
+function estimateValueBox({ x, y, radius }, ring) {
+  const width = 56 * ring.scale
+  const side = x < ring.x - 1 ? -1 : 1
+  return { x: x + side * (radius + width / 2), y, width, height: 22 * ring.scale }
 }
 
 /**

@@ -63,9 +63,12 @@ export function listRingTallies(journal, state) {
         const rows = listWinningVotes(journal, state, node)
         return { node: node.id, rows, text: `Won with ${formatCounts(rows)}` }
       }
+
       const tallies = candidateTallies(state, node)
       const rows = tallies.map(({ pips }) => pips.map(pip => pip.state))
-      return { node: node.id, rows, text: `${formatCounts(rows)} ${tallies[0]?.subject.split(', ')[0]}` }
+      // A subject is "votes" or "pre-votes", which a comma and the set of voters may follow.
+      const noun = tallies[0]?.subject.split(', ')[0]
+      return { node: node.id, rows, text: `${formatCounts(rows)} ${noun}` }
     })
     .filter(({ rows }) => rows.length > 0)
 }
@@ -93,6 +96,7 @@ export function placeTally(tally, surroundings) {
 }
 
 /**
+ * Draws a tally as rows of circles above its text.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {PlacedTally} tally
@@ -103,17 +107,12 @@ export function drawRingTally(make, { rows, text, x, y, width, height }, scale) 
   const left = x - width / 2
   /** @param {number} line */
   const lineY = line => roundToTenth(y - height / 2 + (line + 0.5) * LINE_HEIGHT * scale)
+
   const pips = rows.flatMap((row, line) =>
-    row.flatMap((vote, i) =>
-      drawVoterIndicator(
-        make,
-        vote,
-        '--vote',
-        roundToTenth(left + (i + 0.5) * PIP_SPACING * scale),
-        lineY(line),
-        5.6 * scale,
-      ),
-    ),
+    row.flatMap((vote, i) => {
+      const pipX = roundToTenth(left + (i + 0.5) * PIP_SPACING * scale)
+      return drawVoterIndicator(make, vote, '--vote', pipX, lineY(line), 5.6 * scale)
+    }),
   )
   const label = drawText(make, text, left, lineY(rows.length), FONT_SIZE * scale, {
     fill: '--vote',

@@ -68,13 +68,17 @@ export class Stage extends HTMLElement {
     const [barrier] = barriers
     const isHorizontal = barriers.length === 1 && barrier.line.every(([, y]) => Math.abs(y - barrier.line[0][1]) < 1)
     const lineY = isHorizontal ? barrier.line[0][1] : null
+
+    // Beside a horizontal partition line, the logs' groups have the same order as the ring's.
     const sides = listPartitionSides(state)
     /** @param {number[]} side */
-    const height = side => ring.nodes[side[0] - 1].y
-    this.#logs.groups = isHorizontal ? sides.sort((a, b) => height(a) - height(b)) : sides
+    const sideY = side => ring.nodes[side[0] - 1].y
+    if (isHorizontal) sides.sort((a, b) => sideY(a) - sideY(b))
+    this.#logs.groups = sides
+
     this.#reserveLanes(model, ring.nodes.length)
     this.#lineY = lineY
-    this.#tintsTop = lineY === null || height(barrier.nodes) < lineY
+    this.#tintsTop = lineY === null || sideY(barrier.nodes) < lineY
     this.#logs.model = model
     this.#arrangeIfChanged()
   }
@@ -122,46 +126,68 @@ export class Stage extends HTMLElement {
   #arrangeSide() {
     const side = this.#side
     const rows = [...this.#logs.querySelectorAll('.log-divided')]
-    const fits = () => side.scrollHeight <= side.clientHeight
-    /**
-     * @param {Element} row
-     * @returns {number} the middle of the gap above the row, relative to the side column
-     */
-    const gapY = row => {
-      const padding = parseFloat(getComputedStyle(row.children[0]).paddingTop)
-      return row.getBoundingClientRect().top + padding / 2 - side.getBoundingClientRect().top + side.scrollTop
-    }
-    /**
-     * Moves the logs so that the gap between the partition's sides is at `lineY`.
-     * @param {number} lineY
-     * @returns {boolean} whether the logs still fit
-     */
-    const alignGap = lineY => {
-      this.#logs.style.marginTop = '0'
-      const offset = lineY - gapY(rows[0])
-      this.#logs.style.marginTop = `${offset}px`
-      return offset >= 0 && fits()
-    }
-    /** @param {() => boolean} test */
-    const findDensity = test => DENSITIES.some(density => (side.dataset.density = density) && test())
-    const lineY = rows.length === 1 && side.offsetTop === 0 ? this.#lineY : null
+    const canJoinLines = rows.length === 1 && side.offsetTop === 0
+    const lineY = canJoinLines ? this.#lineY : null
     this.#dividers.replaceChildren()
+
+    // The class must be set while the joined layout is measured.
     side.classList.add('joined')
-    const isJoined = lineY !== null && findDensity(() => alignGap(lineY))
+    let isJoined = false
+    if (lineY !== null) isJoined = this.#chooseDensity(() => this.#alignGap(rows[0], lineY))
     if (!isJoined) {
       side.classList.remove('joined')
       this.#logs.style.marginTop = ''
-      findDensity(fits)
+      this.#chooseDensity(() => this.#sideFits())
     }
+
     side.classList.toggle('tints-bottom', !this.#tintsTop)
-    this.#dividers.replaceChildren(
-      ...rows.map(row => {
-        const divider = html('p', { class: 'stage-divider' }, html('span', {}, 'Network partition'))
-        divider.style.top = `${gapY(row)}px`
-        return divider
-      }),
-    )
+    const dividers = rows.map(row => {
+      const divider = html('p', { class: 'stage-divider' }, html('span', {}, 'Network partition'))
+      divider.style.top = `${this.#measureGapY(row)}px`
+      return divider
+    })
+    this.#dividers.replaceChildren(...dividers)
     if (isJoined) side.style.setProperty('--line-y', `${lineY}px`)
+  }
+
+  /**
+   * Applies each density in turn until the side column fits. If it never does, the last density stays.
+   * @param {() => boolean} fits
+   * @returns {boolean} whether the column fits
+   */
+  #chooseDensity(fits) {
+    for (const density of DENSITIES) {
+      this.#side.dataset.density = density
+      if (fits()) return true
+    }
+    return false
+  }
+
+  #sideFits() {
+    return this.#side.scrollHeight <= this.#side.clientHeight
+  }
+
+  /**
+   * Moves the logs so that the gap above `row` is at `lineY`.
+   * @param {Element} row
+   * @param {number} lineY
+   * @returns {boolean} whether the logs still fit
+   */
+  #alignGap(row, lineY) {
+    this.#logs.style.marginTop = '0'
+    const offset = lineY - this.#measureGapY(row)
+    this.#logs.style.marginTop = `${offset}px`
+    return offset >= 0 && this.#sideFits()
+  }
+
+  /**
+   * @param {Element} row
+   * @returns {number} the middle of the gap above the row, relative to the side column
+   */
+  #measureGapY(row) {
+    const side = this.#side
+    const padding = parseFloat(getComputedStyle(row.children[0]).paddingTop)
+    return row.getBoundingClientRect().top + padding / 2 - side.getBoundingClientRect().top + side.scrollTop
   }
 }
 

@@ -48,13 +48,18 @@ export function computeTallies(journal, state) {
 }
 
 /**
+ * Returns the tally of a candidate's votes or pre-votes, or two tallies during joint consensus.
  * @param {State} state
  * @param {NodeState} node
  * @returns {Tally[]}
  */
 export function candidateTallies(state, node) {
   if (node.foreign) return [] // Another implementation does not report which votes it has counted.
-  const [type, subject] = node.role === PRE_CANDIDATE ? ['PreVoteReply', 'pre-votes'] : ['RequestVoteReply', 'votes']
+
+  const isPreVote = node.role === PRE_CANDIDATE
+  const type = isPreVote ? 'PreVoteReply' : 'RequestVoteReply'
+  const subject = isPreVote ? 'pre-votes' : 'votes'
+
   /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
   for (const message of pendingReplies(state, node, type)) {
@@ -62,6 +67,7 @@ export function candidateTallies(state, node) {
       inFlight.set(message.from, message.ok ? 'yesInFlight' : 'noInFlight')
     }
   }
+
   return tallyQuorums(node, node.granted, node.rejected).map(quorum =>
     buildTally(node, 'vote', subject, quorum, inFlight),
   )
@@ -84,30 +90,45 @@ const isCurrentReply = (message, node) => node.role !== CANDIDATE || message.ter
 function leaderTallies(journal, state, node) {
   const { lastIndex } = node.log
   if (lastIndex <= node.commitIndex || !knowsReplication(node)) return []
+
+  const stored = replicationTallies(node, lastIndex)
+  const isUnreplicated = stored.every(({ count }) => count < 2)
+  if (isUnreplicated && !node.foreign) {
+    const wonSeq = findRecentWin(journal, state, node)
+    if (wonSeq) return winnerTallies(journal, state, node, wonSeq)
+  }
+
   /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
-  const stored = replicationTallies(node, lastIndex)
-  if (!node.foreign && stored.every(({ count }) => count < 2)) {
-    const elected = findRecentWin(journal, state, node)
-    if (elected) {
-      for (const message of pendingReplies(state, node, 'RequestVoteReply')) {
-        if (message.term === node.term) inFlight.set(message.from, message.ok ? 'yesInFlight' : 'noInFlight')
-      }
-      return electionTallies(journal, elected).map(quorum => buildTally(node, 'vote', 'votes', quorum, inFlight))
-    }
-  }
   for (const message of pendingReplies(state, node, 'AppendEntriesReply')) {
     if (message.ok && (message.matchIndex ?? 0) >= lastIndex) inFlight.set(message.from, 'yesInFlight')
   }
+
   const hasRival = state.nodes.some(other => other !== node && other.up && other.role === LEADER)
+  /** @param {number} id */
+  const storesEntry = id => state.nodes[id] && hasEntry(state.nodes[id], lastIndex, node.log.lastTerm)
   return stored.map(quorum => ({
     ...buildTally(node, 'append', `entry ${lastIndex}`, quorum, inFlight),
-    holders: quorum.voters
-      .map(({ id }) => id)
-      .filter(id => state.nodes[id] && hasEntry(state.nodes[id], lastIndex, node.log.lastTerm)),
+    holders: quorum.voters.map(({ id }) => id).filter(storesEntry),
     index: lastIndex,
     hasRival,
   }))
+}
+
+/**
+ * Returns the tallies of the election that a leader won, including the votes that are still in flight.
+ * @param {Journal} journal
+ * @param {State} state
+ * @param {NodeState} node
+ * @param {number} wonSeq  The event that elected the node.
+ */
+function winnerTallies(journal, state, node, wonSeq) {
+  /** @type {Map<number, VoterResponse>} */
+  const inFlight = new Map()
+  for (const message of pendingReplies(state, node, 'RequestVoteReply')) {
+    if (message.term === node.term) inFlight.set(message.from, message.ok ? 'yesInFlight' : 'noInFlight')
+  }
+  return electionTallies(journal, wonSeq).map(quorum => buildTally(node, 'vote', 'votes', quorum, inFlight))
 }
 
 /** The maximum number of events after an election during which its vote count is still shown. */
@@ -124,11 +145,13 @@ function findRecentWin(journal, { seq }, node) {
   const recent = listMomentsEndingIn(journal, seq - RECENT_ELECTION_EVENTS + 1, seq)
   const won = recent.findLast(moment => moment.kind === 'win' && moment.node === node.id)?.seq ?? 0
   if (journal.event(won)?.kind !== 'handle') return 0
+
   /** @param {Event} event */
   const isReplicating = event =>
     event.entries ||
     (event.kind === 'handle' && journal.message(event.messageId ?? 0).message.type === 'AppendEntriesReply')
-  return journal.events(won, seq).some(event => event.node === node.id && isReplicating(event)) ? 0 : won
+  const hasMovedOn = journal.events(won, seq).some(event => event.node === node.id && isReplicating(event))
+  return hasMovedOn ? 0 : won
 }
 
 /**
@@ -143,6 +166,7 @@ const pendingReplies = (state, { id }, type) =>
     .flatMap(({ message }) => (message.to === id && message.type === type ? [message] : []))
 
 /**
+ * Builds the tally of one set of voters. A voter that has not been counted shows its reply in flight, if any.
  * @param {NodeState} node
  * @param {Tally['family']} family
  * @param {string} subject
@@ -151,7 +175,10 @@ const pendingReplies = (state, { id }, type) =>
  * @returns {Tally}
  */
 function buildTally(node, family, subject, { group, needed, count, voters }, inFlight) {
-  const pips = voters.map(({ id, status }) => ({ id, state: (status === 'pending' && inFlight.get(id)) || status }))
+  const pips = voters.map(({ id, status }) => {
+    const reply = status === 'pending' ? inFlight.get(id) : undefined
+    return { id, state: reply ?? status }
+  })
   pips.sort((a, b) => RESPONSE_ORDER.indexOf(a.state) - RESPONSE_ORDER.indexOf(b.state))
   return {
     node: node.id,
@@ -168,8 +195,11 @@ function buildTally(node, family, subject, { group, needed, count, voters }, inF
  * @param {Tally} tally
  * @returns {string} text such as "2 of 5, needs 3"
  */
-const formatTallyCount = ({ family, count, needed, pips }) =>
-  `${family === 'append' ? 'on ' : ''}${count} of ${pips.length}${count < needed ? `, needs ${needed}` : ', a majority'}`
+function formatTallyCount({ family, count, needed, pips }) {
+  const prefix = family === 'append' ? 'on ' : ''
+  const verdict = count < needed ? `needs ${needed}` : 'a majority'
+  return `${prefix}${count} of ${pips.length}, ${verdict}`
+}
 
 /**
  * @param {Tally} tally
@@ -178,12 +208,13 @@ const formatTallyCount = ({ family, count, needed, pips }) =>
 export function formatTallyTitle({ node, family, subject, count, pips, holders = [], hasRival }) {
   const [noun, group] = subject.split(', ')
   const fraction = `${count} of ${pips.length}`
+  const suffix = group ? ` (${group})` : ''
+  if (family === 'vote') return `${nodeName(node)} has ${fraction} ${noun}${suffix}`
+
   const entry = hasRival ? `${nodeName(node)}’s ${noun}` : capitalize(noun)
-  const title =
-    family === 'vote'
-      ? `${nodeName(node)} has ${fraction} ${noun}`
-      : `${entry} is ${holders.length === count ? 'on' : 'confirmed on'} ${fraction} nodes`
-  return group ? `${title} (${group})` : title
+  // The count is the leader's, and it can differ from the number of nodes that store the entry.
+  const relation = holders.length === count ? 'on' : 'confirmed on'
+  return `${entry} is ${relation} ${fraction} nodes${suffix}`
 }
 
 /** @type {Record<VoterResponse, string>} */
@@ -200,12 +231,10 @@ const RESPONSE_LABELS = {
  * @returns {string} a description of the tally for screen readers
  */
 export function describeTally(tally) {
-  const groups = RESPONSE_ORDER.map(state => [state, tally.pips.filter(pip => pip.state === state).map(pip => pip.id)])
-  const parts = groups.flatMap(([state, ids]) =>
-    ids.length
-      ? [`${RESPONSE_LABELS[/** @type {VoterResponse} */ (state)]}: ${nodeNames(/** @type {number[]} */ (ids))}`]
-      : [],
-  )
+  const parts = RESPONSE_ORDER.flatMap(response => {
+    const ids = tally.pips.filter(pip => pip.state === response).map(pip => pip.id)
+    return ids.length ? [`${RESPONSE_LABELS[response]}: ${nodeNames(ids)}`] : []
+  })
   const term = isHidden('terms') ? '' : `, term ${tally.term}`
   return `${nodeName(tally.node)}${term}, ${tally.subject}: ${formatTallyCount(tally)}. ${parts.join('; ')}.`
 }
