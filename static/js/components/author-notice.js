@@ -17,17 +17,17 @@ export function renderAuthorNotice(store) {
   if (!scenario || !hasProse(scenario)) return null
   // A handout is a file from its author, so it has no site to be mistaken for.
   if (isInCatalog(store.view) || page === 'handout' || dismissedNotices.includes(AUTHOR_NOTICE)) return null
-  const kind = store.isFinding ? 'report' : store.challenge ? 'challenge' : 'lesson'
+
+  let kind = 'lesson'
+  if (store.isFinding) kind = 'report'
+  else if (store.challenge) kind = 'challenge'
+  const origin = h('strong', null, `This ${kind} comes from someone else,`)
+
   const onclick = () => store.set({ dismissedNotices: [...dismissedNotices, AUTHOR_NOTICE] })
   return h(
     'section',
     { class: 'notice author-notice', key: 'author', 'aria-label': 'Author' },
-    h(
-      'p',
-      null,
-      h('strong', null, `This ${kind} comes from someone else,`),
-      ' not from this site. Be careful with its links.',
-    ),
+    h('p', null, origin, ' not from this site. Be careful with its links.'),
     h('button', { class: 'btn ghost icon', 'aria-label': 'Hide the notice about the author', onclick }, '✕'),
   )
 }

@@ -19,6 +19,9 @@ import { h } from './vdom.js'
 
 export const MIN_CHOICES = 2
 
+/** The radio buttons that mark the correct choice form one group. */
+const CORRECT_RADIO = { type: 'radio', name: 'correct' }
+
 /** @param {EditedChoice} choice */
 const isCorrect = choice => 'correct' in choice
 
@@ -31,24 +34,21 @@ const isCorrect = choice => 'correct' in choice
 export function renderChoiceFields(fields, choices, rules) {
   const isPoll = !choices.some(isCorrect)
   const error = isPoll && !rules.allowsPoll && 'Mark the correct choice.'
-  return fields.group(
-    'Choices',
-    error,
-    choices.map((_, index) => renderChoice(fields, choices, index, rules)),
-    h(
-      'div',
-      { class: 'row', key: 'footer' },
-      rules.allowsPoll &&
-        fields.check('No choice is correct (a poll)', isPoll, () => markCorrect(choices, null), {
-          type: 'radio',
-          name: 'correct',
-        }),
-      choices.length < rules.maxChoices && fields.button('Add a choice', () => choices.push({ incorrect: '' })),
-    ),
+  const rows = choices.map((_, index) => renderChoice(fields, choices, index, rules))
+
+  const makePoll = () => markCorrect(choices, null)
+  const addChoice = () => choices.push({ incorrect: '' })
+  const footer = h(
+    'div',
+    { class: 'row', key: 'footer' },
+    rules.allowsPoll && fields.check('No choice is correct (a poll)', isPoll, makePoll, CORRECT_RADIO),
+    choices.length < rules.maxChoices && fields.button('Add a choice', addChoice),
   )
+  return fields.group('Choices', error, rows, footer)
 }
 
 /**
+ * Renders the fields and the buttons of the choice at `index`.
  * @param {FormFields} fields
  * @param {EditedChoice[]} choices
  * @param {number} index
@@ -57,24 +57,23 @@ export function renderChoiceFields(fields, choices, rules) {
 function renderChoice(fields, choices, index, rules) {
   const choice = choices[index]
   const number = index + 1
+
   const moveUp = () => choices.splice(index - 1, 2, choice, choices[index - 1])
   const remove = () => choices.splice(index, 1)
+  const radioProps = { ...CORRECT_RADIO, 'aria-label': `Choice ${number} is correct` }
+  const controls = [
+    fields.check('Correct', isCorrect(choice), () => markCorrect(choices, index), radioProps),
+    index > 0 && fields.button('Move up', moveUp, `Move up: choice ${number}`),
+    choices.length > MIN_CHOICES && fields.button('Remove', remove, `Remove choice ${number}`),
+  ]
+
+  const textKey = isCorrect(choice) ? 'correct' : 'incorrect'
   return h(
     'div',
     { class: 'choice-fields', key: index },
-    fields.text(`Choice ${number}`, choice, isCorrect(choice) ? 'correct' : 'incorrect', rules.textFormat),
+    fields.text(`Choice ${number}`, choice, textKey, rules.textFormat),
     rules.hasFeedback && fields.text(`Feedback for choice ${number}`, choice, 'explanation'),
-    h(
-      'div',
-      { class: 'row', key: 'controls' },
-      fields.check('Correct', isCorrect(choice), () => markCorrect(choices, index), {
-        type: 'radio',
-        name: 'correct',
-        'aria-label': `Choice ${number} is correct`,
-      }),
-      index > 0 && fields.button('Move up', moveUp, `Move up: choice ${number}`),
-      choices.length > MIN_CHOICES && fields.button('Remove', remove, `Remove choice ${number}`),
-    ),
+    h('div', { class: 'row', key: 'controls' }, controls),
   )
 }
 

@@ -77,10 +77,10 @@ export class Component extends HTMLElement {
     const watched = new Set(/** @type {typeof Component} */ (this.constructor).watchedKeys)
     this.#unsubscribe = this.app.store.subscribe(changed => {
       for (const key of changed) {
-        if (watched.has(key)) {
-          if (!this.updateInPlace(changed)) this.refresh()
-          return
-        }
+        if (!watched.has(key)) continue
+        const isHandled = this.updateInPlace(changed)
+        if (!isHandled) this.refresh()
+        return
       }
     })
     this.refresh()
@@ -96,9 +96,12 @@ export class Component extends HTMLElement {
    */
   refresh() {
     if (this.#isRendering) {
-      queueMicrotask(() => this.isConnected && this.refresh())
+      queueMicrotask(() => {
+        if (this.isConnected) this.refresh()
+      })
       return
     }
+
     this.#isRendering = true
     try {
       patch(this, this.render())

@@ -70,15 +70,19 @@ export class Dialog extends Component {
   connectedCallback() {
     this.#closeWithSession()
     super.connectedCallback()
+
     const dialog = this.dialog
     dialog.addEventListener('close', () => this.#handleClose())
     // A dialog that has just closed can keep the focus for another frame, and must not swallow the page's shortcuts.
-    dialog.addEventListener('keydown', event => dialog.open && event.stopPropagation())
+    dialog.addEventListener('keydown', event => {
+      if (dialog.open) event.stopPropagation()
+    })
     dialog.addEventListener('input', () => (this.#hasInput = true), true)
+
     dialog.showModal()
-    const first =
-      dialog.querySelector('[autofocus]') ?? dialog.querySelector(INITIAL_FOCUS_SELECTOR) ?? dialog.querySelector('h2')
-    ;/** @type {HTMLElement} */ (first).focus()
+    const control = dialog.querySelector('[autofocus]') ?? dialog.querySelector(INITIAL_FOCUS_SELECTOR)
+    const first = /** @type {HTMLElement} */ (control ?? dialog.querySelector('h2'))
+    first.focus()
     if (first instanceof HTMLInputElement) first.select() // Typing replaces a prefilled value.
   }
 
@@ -114,8 +118,9 @@ export class Dialog extends Component {
   bindField(field) {
     return event => {
       const input = event.currentTarget
-      const value =
-        input.type === 'checkbox' ? input.checked : input.type === 'number' ? input.valueAsNumber : input.value
+      let { value } = input
+      if (input.type === 'checkbox') value = input.checked
+      else if (input.type === 'number') value = input.valueAsNumber
       Object.assign(this, { [field]: value })
       this.refresh()
     }
@@ -123,39 +128,32 @@ export class Dialog extends Component {
 
   render() {
     const reason = this.disabledReason
-    return [
-      h(
-        'dialog',
-        { class: `dialog ${this.sizeCssClass}`, 'aria-labelledby': this.#titleId },
-        h(
-          // A dialog without a submit button uses a div, so that its body can contain forms.
-          this.submitLabel ? 'form' : 'div',
-          {
-            class: 'dialog-frame',
-            onsubmit: this.submitLabel ? (/** @type {SubmitEvent} */ event) => this.#handleSubmit(event) : null,
-          },
-          h(
-            'header',
-            { class: 'dialog-header' },
-            h('h2', { id: this.#titleId, tabindex: -1 }, this.heading),
-            h('button', { class: 'btn ghost icon', 'aria-label': 'Close', onclick: () => this.close() }, icon('close')),
-          ),
-          h('div', { class: 'dialog-body' }, this.renderBody()),
-          this.submitLabel &&
-            h(
-              'footer',
-              { class: 'dialog-footer' },
-              h('p', { class: `small grow ${this.#hasInput ? 'warn' : 'muted'}`, role: 'status' }, reason),
-              h('button', { class: 'btn', onclick: () => this.close() }, 'Cancel'),
-              h(
-                'button',
-                { type: 'submit', class: 'btn primary', 'aria-disabled': reason ? 'true' : null },
-                this.submitLabel,
-              ),
-            ),
-        ),
-      ),
-    ]
+    const header = h(
+      'header',
+      { class: 'dialog-header' },
+      h('h2', { id: this.#titleId, tabindex: -1 }, this.heading),
+      h('button', { class: 'btn ghost icon', 'aria-label': 'Close', onclick: () => this.close() }, icon('close')),
+    )
+    const body = h('div', { class: 'dialog-body' }, this.renderBody())
+
+    // A dialog without a submit button uses a div, so that its body can contain forms.
+    const isForm = Boolean(this.submitLabel)
+    const onsubmit = isForm ? this.#handleSubmit.bind(this) : null
+    const footer = isForm && this.#renderFooter(reason)
+    const frame = h(isForm ? 'form' : 'div', { class: 'dialog-frame', onsubmit }, header, body, footer)
+
+    return [h('dialog', { class: `dialog ${this.sizeCssClass}`, 'aria-labelledby': this.#titleId }, frame)]
+  }
+
+  /** @param {string} reason  Why the form cannot be submitted, or '' if it can. */
+  #renderFooter(reason) {
+    return h(
+      'footer',
+      { class: 'dialog-footer' },
+      h('p', { class: `small grow ${this.#hasInput ? 'warn' : 'muted'}`, role: 'status' }, reason),
+      h('button', { class: 'btn', onclick: () => this.close() }, 'Cancel'),
+      h('button', { type: 'submit', class: 'btn primary', 'aria-disabled': reason ? 'true' : null }, this.submitLabel),
+    )
   }
 
   /** @param {SubmitEvent} event */
@@ -164,7 +162,8 @@ export class Dialog extends Component {
     if (this.disabledReason || this.#isSubmitting || !this.dialog.open) return
     this.#isSubmitting = true // A double click must not send the request twice.
     try {
-      if (await this.submit()) this.close()
+      const shouldClose = await this.submit()
+      if (shouldClose) this.close()
     } finally {
       this.#isSubmitting = false
     }

@@ -64,7 +64,11 @@ export class FormFields {
   text(label, object, key, { maxLength = 1000, isSingleLine = false } = {}) {
     const isOptional = label.endsWith('(optional)')
     const value = typeof object[key] === 'string' ? object[key] : ''
-    const oninput = this.handle(({ value }) => (object[key] = isOptional && !value.trim() ? undefined : value))
+    const oninput = this.handle(control => {
+      const isOmitted = isOptional && !control.value.trim()
+      object[key] = isOmitted ? undefined : control.value
+    })
+
     const error = !isOptional && !value.trim() && 'Fill in this field.'
     const props = { maxlength: maxLength, '.value': value, oninput }
     if (isSingleLine) return this.control(label, 'input', { type: 'text', ...props }, error)
@@ -113,11 +117,13 @@ export class FormFields {
    * Renders a button. If the click removes it, the focus moves to its group.
    * @param {string} label
    * @param {() => unknown} run
-   * @param {string} [name]
+   * @param {string} [name]  The accessible name, if it differs from the label.
    */
   button(label, run, name) {
     const onclick = (/** @type {any} */ { currentTarget: button }) => {
-      const groups = [button.closest('fieldset'), button.closest('fieldset')?.parentElement.closest('fieldset')]
+      // The groups must be found before the button is removed. The click may remove the inner one too.
+      const innerGroup = button.closest('fieldset')
+      const groups = [innerGroup, innerGroup?.parentElement.closest('fieldset')]
       run()
       this.refresh()
       if (!button.isConnected) groups.find(group => group?.isConnected)?.focus()

@@ -52,14 +52,19 @@ export function findSyntaxTree(text, owner) {
  */
 function flattenBlocks(blocks) {
   return blocks.flatMap(({ kind, text, children = [] }, i) => {
+    const punctuation = { cell: ' | ', row: '; ' }[kind] ?? ' '
     /** @type {MarkdownNode[]} */
-    const separator = i > 0 ? [{ kind: 'text', text: { cell: ' | ', row: '; ' }[kind] ?? ' ' }] : []
+    const separator = i > 0 ? [{ kind: 'text', text: punctuation }] : []
     if (kind === 'codeBlock') return [...separator, { kind: 'code', text }]
-    return [...separator, ...(['paragraph', 'heading', 'cell'].includes(kind) ? children : flattenBlocks(children))]
+
+    const hasInlineChildren = ['paragraph', 'heading', 'cell'].includes(kind)
+    const content = hasInlineChildren ? children : flattenBlocks(children)
+    return [...separator, ...content]
   })
 }
 
 /**
+ * Renders the text, code, emphasis and links within a block.
  * @param {MarkdownNode[]} nodes
  * @param {TextRenderer} renderText
  * @returns {Child[]}

@@ -56,11 +56,13 @@ let loadingCount = 0
  */
 export async function showLoading(task) {
   const root = document.documentElement
-  root.toggleAttribute('data-loading', ++loadingCount > 0)
+  loadingCount++
+  root.toggleAttribute('data-loading', true)
   try {
     return await task
   } finally {
-    root.toggleAttribute('data-loading', --loadingCount > 0)
+    loadingCount--
+    root.toggleAttribute('data-loading', loadingCount > 0)
   }
 }
 
@@ -100,27 +102,45 @@ let dialogLoading = false
 export async function openDialog(element, args = {}) {
   if (dialogLoading) return
   dialogLoading = true
-  let typed = ''
-  // These keys are meant for the dialog, so they must not trigger the page's shortcuts.
-  const capture = (/** @type {KeyboardEvent} */ event) => {
-    if (event.key?.length !== 1 || event.ctrlKey || event.metaKey) return
-    typed += event.key
-    event.preventDefault()
-    event.stopPropagation()
-  }
-  addEventListener('keydown', capture, true)
+  const stopCapturing = captureTyping()
   const app = getApp()
   const { store } = app
   const session = store.shownSession
-  const loaded = await loadComponent(element)
-  removeEventListener('keydown', capture, true)
+
+  const isLoaded = await loadComponent(element)
+  const typed = stopCapturing()
   dialogLoading = false
-  if (!loaded || (session && session !== store.shownSession)) return
+  const hasLeftSession = session && session !== store.shownSession
+  if (!isLoaded || hasLeftSession) return
+
   if (element === 'rp-share-dialog' && store.view.preview) {
     // A link needs a session.
     return app.afterPreview(() => document.querySelector(element) ?? openDialog(element, args))
   }
+
   const dialog = /** @type {Dialog} */ (document.createElement(element))
   dialog.args = { typed, ...args }
   document.body.append(dialog)
+}
+
+/**
+ * Collects the characters that the user types for a loading dialog, so that they do not trigger the page's
+ * shortcuts.
+ * @returns {() => string} a function that stops collecting and returns the text
+ */
+function captureTyping() {
+  let typed = ''
+  const capture = (/** @type {KeyboardEvent} */ event) => {
+    const isCharacter = event.key?.length === 1 && !event.ctrlKey && !event.metaKey
+    if (!isCharacter) return
+    typed += event.key
+    event.preventDefault()
+    event.stopPropagation()
+  }
+
+  addEventListener('keydown', capture, true)
+  return () => {
+    removeEventListener('keydown', capture, true)
+    return typed
+  }
 }

@@ -14,6 +14,8 @@ import { h } from './vdom.js'
 
 export { renderInline } from './inline-markdown.js'
 
+const MAX_HEADING_LEVEL = 4
+
 /**
  * Renders a text as paragraphs, lists and other blocks.
  * @param {string} text
@@ -35,8 +37,8 @@ export function renderBlocks(blocks, renderText = noWrapNames, minHeadingLevel =
   return blocks.map(({ kind, text, level = 1, start = 0, children = [] }) => {
     switch (kind) {
       case 'heading': {
-        const tag = `h${Math.min(Math.max(level + 1, minHeadingLevel), 4)}`
-        return h(tag, { class: 'markdown-heading' }, renderInlineNodes(children, noWrapNames))
+        const htmlLevel = Math.min(Math.max(level + 1, minHeadingLevel), MAX_HEADING_LEVEL)
+        return h(`h${htmlLevel}`, { class: 'markdown-heading' }, renderInlineNodes(children, noWrapNames))
       }
       case 'codeBlock':
         return h('pre', { class: 'markdown-code', tabindex: 0 }, h('code', null, text))
@@ -63,6 +65,7 @@ export function renderBlocks(blocks, renderText = noWrapNames, minHeadingLevel =
 }
 
 /**
+ * Renders a table whose first row is its header.
  * @param {MarkdownNode[]} rows
  * @param {TextRenderer} renderText
  * @returns {Child}
@@ -73,20 +76,12 @@ function renderTable([header, ...body], renderText) {
    * @param {string} tag
    * @param {Props|null} props
    */
-  const renderRow = (row, tag, props) =>
-    h(
-      'tr',
-      null,
-      row.children?.map(cell => h(tag, props, renderInlineNodes(cell.children ?? [], renderText))),
-    )
-  return h(
-    'table',
-    { class: 'small markdown-table' },
-    h('thead', null, renderRow(header, 'th', { scope: 'col' })),
-    h(
-      'tbody',
-      null,
-      body.map(row => renderRow(row, 'td', null)),
-    ),
-  )
+  const renderRow = (row, tag, props) => {
+    const cells = row.children?.map(cell => h(tag, props, renderInlineNodes(cell.children ?? [], renderText)))
+    return h('tr', null, cells)
+  }
+
+  const headerRow = renderRow(header, 'th', { scope: 'col' })
+  const bodyRows = body.map(row => renderRow(row, 'td', null))
+  return h('table', { class: 'small markdown-table' }, h('thead', null, headerRow), h('tbody', null, bodyRows))
 }

@@ -48,8 +48,12 @@ export class Menu extends HTMLElement {
     this.popover = 'manual'
     this.addEventListener('keydown', event => this.#handleKey(event))
     document.addEventListener('pointerdown', event => this.#closeOnOutsideClick(event), true)
+
     // The browser's Back button can leave the run or the class that the items refer to.
-    addEventListener('hashchange', () => this.matches(':popover-open') && this.hidePopover())
+    addEventListener('hashchange', () => {
+      if (this.matches(':popover-open')) this.hidePopover()
+    })
+
     // Use 'beforetoggle' because 'toggle' fires later, and a key pressed in between would go to the closed menu.
     this.addEventListener('beforetoggle', event => {
       if (/** @type {ToggleEvent} */ (event).newState !== 'closed') return
@@ -58,7 +62,10 @@ export class Menu extends HTMLElement {
     })
   }
 
-  /** @param {MenuOptions} request */
+  /**
+   * Opens the menu in place of any open one, and keeps its items up to date until it closes.
+   * @param {MenuOptions} request
+   */
   open(request) {
     if (this.matches(':popover-open')) this.hidePopover()
     this.#request = request
@@ -66,6 +73,7 @@ export class Menu extends HTMLElement {
     this.setAttribute('role', 'menu')
     this.showPopover()
     request.opener.setAttribute('aria-expanded', 'true')
+
     /** @type {{subscribe: (listener: (changed?: Set<string>) => void) => () => void}} */
     const source = request.source ?? getApp().store
     this.#unsubscribe = source.subscribe(changed => {
@@ -79,28 +87,42 @@ export class Menu extends HTMLElement {
   #refresh() {
     if (!this.#request) return
     const { title, opener, items: listItems } = this.#request
-    let items = typeof listItems === 'function' ? listItems() : listItems
-    if (items.length === 0 || !opener.isConnected) return this.hidePopover()
-    for (const [depth, label] of this.#submenuPath.entries()) {
-      const parent = items.find(item => item.label === label)
-      if (!parent?.items || parent.disabledReason) {
-        this.#submenuPath = this.#submenuPath.slice(0, depth)
-        break
-      }
-      items = parent.items
-    }
-    this.#visibleItems = items
-    const parent = this.#submenuPath.at(-1)
-    const focused = this.#buttons().findIndex(button => button === document.activeElement)
-    this.setAttribute('aria-label', parent ? `${title}: ${parent}` : title)
+    const topItems = typeof listItems === 'function' ? listItems() : listItems
+    if (topItems.length === 0 || !opener.isConnected) return this.hidePopover()
+    this.#followSubmenuPath(topItems)
+
+    const focusedIndex = this.#buttons().findIndex(button => button === document.activeElement)
+    const submenuTitle = this.#submenuPath.at(-1)
+    const backItem = { label: 'Back', separatorBefore: true, run: () => {} }
+    this.setAttribute('aria-label', submenuTitle ? `${title}: ${submenuTitle}` : title)
     patch(this, [
-      h('div', { class: 'menu-title', role: 'presentation' }, parent ?? title),
-      items.map(item => this.#renderItem(item)),
-      parent && this.#renderItem({ label: 'Back', separatorBefore: true, run: () => {} }, () => this.#leaveSubmenu()),
+      h('div', { class: 'menu-title', role: 'presentation' }, submenuTitle ?? title),
+      this.#visibleItems.map(item => this.#renderItem(item)),
+      submenuTitle && this.#renderItem(backItem, () => this.#leaveSubmenu()),
     ])
     this.#position()
-    if (focused >= 0 && !this.contains(document.activeElement)) {
-      ;(this.#buttons()[focused] ?? this.#buttons().at(-1))?.focus()
+
+    const hasLostFocus = focusedIndex >= 0 && !this.contains(document.activeElement)
+    if (hasLostFocus) {
+      const buttons = this.#buttons()
+      const replacement = buttons[focusedIndex] ?? buttons.at(-1)
+      replacement?.focus()
+    }
+  }
+
+  /**
+   * Makes the open submenu's items the visible ones. It cuts the path at the first submenu that is gone or disabled.
+   * @param {MenuItem[]} topItems
+   */
+  #followSubmenuPath(topItems) {
+    this.#visibleItems = topItems
+    for (const [depth, label] of this.#submenuPath.entries()) {
+      const parent = this.#visibleItems.find(item => item.label === label)
+      if (!parent?.items || parent.disabledReason) {
+        this.#submenuPath = this.#submenuPath.slice(0, depth)
+        return
+      }
+      this.#visibleItems = parent.items
     }
   }
 
@@ -112,12 +134,8 @@ export class Menu extends HTMLElement {
   #showSubmenu(path, focusLabel) {
     this.#submenuPath = path
     this.#refresh()
-    this.#buttons()[
-      Math.max(
-        0,
-        this.#visibleItems.findIndex(item => item.label === focusLabel),
-      )
-    ]?.focus()
+    const index = this.#visibleItems.findIndex(item => item.label === focusLabel)
+    this.#buttons()[Math.max(0, index)]?.focus()
   }
 
   #leaveSubmenu() {
@@ -125,34 +143,31 @@ export class Menu extends HTMLElement {
   }
 
   /**
+   * Renders an item's button, preceded by its separator if it has one.
    * @param {MenuItem} item
    * @param {() => void} [onClick]
    */
   #renderItem(item, onClick = () => this.#activateItem(item)) {
-    const role = item.checked === undefined ? 'menuitem' : 'menuitemradio'
-    return [
-      item.separatorBefore && h('div', { role: 'separator', class: 'menu-separator' }),
-      h(
-        'button',
-        {
-          // The key keeps the focus on the same command when items come and go. Labels may repeat, as branch names do.
-          key:
-            this.#visibleItems.filter(other => other.label === item.label).length > 1
-              ? undefined
-              : `${this.#submenuPath.length} ${item.label}`,
-          role,
-          tabindex: -1,
-          class: 'menu-item',
-          'aria-checked': item.checked === undefined ? null : String(item.checked),
-          'aria-disabled': item.disabledReason ? 'true' : null,
-          'aria-haspopup': item.items ? 'menu' : null,
-          'aria-description': item.disabledReason || item.note || null,
-          'aria-keyshortcuts': item.key?.toUpperCase() || null,
-          onclick: onClick,
-        },
-        renderItemContent(item),
-      ),
-    ]
+    // The key keeps the focus on the same command when items come and go. Labels may repeat, as branch names do.
+    const hasRepeatedLabel = this.#visibleItems.filter(other => other.label === item.label).length > 1
+    const key = hasRepeatedLabel ? undefined : `${this.#submenuPath.length} ${item.label}`
+
+    const isRadio = item.checked !== undefined
+    const props = {
+      key,
+      role: isRadio ? 'menuitemradio' : 'menuitem',
+      tabindex: -1,
+      class: 'menu-item',
+      'aria-checked': isRadio ? String(item.checked) : null,
+      'aria-disabled': item.disabledReason ? 'true' : null,
+      'aria-haspopup': item.items ? 'menu' : null,
+      'aria-description': item.disabledReason || item.note || null,
+      'aria-keyshortcuts': item.key?.toUpperCase() || null,
+      onclick: onClick,
+    }
+
+    const separator = item.separatorBefore && h('div', { role: 'separator', class: 'menu-separator' })
+    return [separator, h('button', props, renderItemContent(item))]
   }
 
   /** @param {MenuItem} item */
@@ -184,33 +199,46 @@ export class Menu extends HTMLElement {
     return [...this.querySelectorAll('button')]
   }
 
-  /** @param {KeyboardEvent} event */
+  /**
+   * Handles the keys for navigation and the items' shortcuts. No key propagates from the open menu to the page.
+   * @param {KeyboardEvent} event
+   */
   #handleKey(event) {
-    const buttons = this.#buttons()
-    const at = buttons.indexOf(/** @type {HTMLButtonElement} */ (document.activeElement))
-    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: buttons.length - 1 }[event.key]
     event.stopPropagation()
-    if (to !== undefined) {
+
+    const { key } = event
+    const buttons = this.#buttons()
+    const current = buttons.indexOf(/** @type {HTMLButtonElement} */ (document.activeElement))
+    const next = { ArrowDown: current + 1, ArrowUp: current - 1, Home: 0, End: buttons.length - 1 }[key]
+    const isInSubmenu = this.#submenuPath.length > 0
+
+    if (next !== undefined) {
       event.preventDefault()
-      buttons[(to + buttons.length) % buttons.length].focus()
-    } else if (this.#submenuPath.length && (event.key === 'ArrowLeft' || event.key === 'Escape')) {
+      buttons[(next + buttons.length) % buttons.length].focus()
+    } else if (isInSubmenu && (key === 'ArrowLeft' || key === 'Escape')) {
       event.preventDefault()
       this.#leaveSubmenu()
-    } else if (event.key === 'ArrowRight') {
-      const item = this.#visibleItems[at]
+    } else if (key === 'ArrowRight') {
+      const item = this.#visibleItems[current]
       if (item?.items) this.#activateItem(item)
-    } else if (event.key === 'Tab' || event.key === 'Escape') {
+    } else if (key === 'Tab' || key === 'Escape') {
       event.preventDefault()
       this.hidePopover()
     } else if (typesCharacter(event)) {
-      const item = this.#visibleItems
-        .flatMap(candidate => [candidate, ...(candidate.items ?? [])])
-        .find(candidate => candidate.key === event.key.toLowerCase())
-      if (item) {
-        event.preventDefault()
-        this.#activateItem(item)
-      }
+      this.#handleShortcut(event)
     }
+  }
+
+  /**
+   * Activates the item that has the key as its shortcut, among the visible items and their direct submenus.
+   * @param {KeyboardEvent} event
+   */
+  #handleShortcut(event) {
+    const candidates = this.#visibleItems.flatMap(item => [item, ...(item.items ?? [])])
+    const match = candidates.find(item => item.key === event.key.toLowerCase())
+    if (!match) return
+    event.preventDefault()
+    this.#activateItem(match)
   }
 
   #position() {
@@ -228,21 +256,15 @@ customElements.define('rp-menu', Menu)
  * @param {MenuItem} item
  */
 function renderItemContent({ label, checked, key, items, disabledReason, note }) {
+  const isRadio = checked !== undefined
+  const checkMark = isRadio && h('span', { class: 'menu-check', 'aria-hidden': 'true' }, checked ? '✓' : '')
+  const shortcut = key && h('kbd', null, key.toUpperCase())
+  const submenuArrow = items && ' ›'
   const secondaryText = disabledReason || note
+
   return [
-    h(
-      'span',
-      { class: 'menu-label' },
-      checked !== undefined && h('span', { class: 'menu-check', 'aria-hidden': 'true' }, checked ? '✓' : ''),
-      label,
-    ),
-    (key || items) &&
-      h(
-        'span',
-        { class: 'menu-shortcut', 'aria-hidden': 'true' },
-        key && h('kbd', null, key.toUpperCase()),
-        items && ' ›',
-      ),
+    h('span', { class: 'menu-label' }, checkMark, label),
+    (shortcut || submenuArrow) && h('span', { class: 'menu-shortcut', 'aria-hidden': 'true' }, shortcut, submenuArrow),
     secondaryText && h('span', { class: 'menu-note', 'aria-hidden': 'true' }, secondaryText),
   ]
 }
@@ -261,5 +283,6 @@ function typesCharacter({ key, ctrlKey, metaKey }) {
  * @param {MenuOptions} request
  */
 export function openMenu(request) {
-  ;/** @type {Menu} */ (document.querySelector('rp-menu')).open(request)
+  const menu = /** @type {Menu} */ (document.querySelector('rp-menu'))
+  menu.open(request)
 }

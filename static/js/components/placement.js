@@ -29,10 +29,12 @@ export function placeMenu(anchor, { width, height }, windowWidth, windowHeight) 
   const left = clamp(anchor.left, MARGIN, windowWidth - MARGIN - width)
   if (height <= below) return { left, top: anchor.bottom + MENU_GAP }
   if (height <= above) return { left, top: anchor.top - MENU_GAP - height }
+
   const beside = [anchor.right + MENU_GAP, anchor.left - MENU_GAP - width].find(
     x => x >= MARGIN && x + width <= windowWidth - MARGIN,
   )
   if (beside !== undefined) return { left: beside, top: clamp(anchor.top, MARGIN, windowHeight - MARGIN - height) }
+
   return below >= above
     ? { left, top: anchor.bottom + MENU_GAP, maxHeight: below }
     : { left, top: MARGIN, maxHeight: above }
@@ -75,26 +77,37 @@ export const KEEP_VISIBLE = 1e6
  * @returns {Box}
  */
 export function placePopover(anchor, { width, height }, bounds, obstacles, docked = false) {
-  const all = [
+  // Covering the anchor is worse than covering any obstacle.
+  const padded = [
     { box: grow(anchor, POPOVER_GAP), cost: 100 * KEEP_VISIBLE },
     ...obstacles.map(({ box, cost }) => ({ box: grow(box, OBSTACLE_GAP), cost })),
   ]
   const area = grow(bounds, docked ? 0 : -MARGIN)
+
+  // On each axis, the best place is centered on the anchor, or touches an obstacle or the edge of the area.
   const centeredLeft = (anchor.left + anchor.right - width) / 2
   const centeredTop = (anchor.top + anchor.bottom - height) / 2
-  // On each axis, the best place is centered on the anchor, or touches an obstacle or the edge of the area.
-  const lefts = [centeredLeft, ...all.flatMap(({ box }) => [box.left - width, box.right])]
-  const tops = [docked ? area.bottom : centeredTop, ...all.flatMap(({ box }) => [box.top - height, box.bottom])]
+  const lefts = [centeredLeft, ...padded.flatMap(({ box }) => [box.left - width, box.right])]
+  const tops = [docked ? area.bottom : centeredTop, ...padded.flatMap(({ box }) => [box.top - height, box.bottom])]
+  const uniqueLefts = new Set(lefts.map(left => clamp(left, area.left, area.right - width)))
   const uniqueTops = new Set(tops.map(top => clamp(top, area.top, area.bottom - height)))
+
+  /** @param {Box} box */
+  const getDistanceCost = box => {
+    if (docked) return area.bottom - box.bottom
+    // The small terms break ties in favor of a place that is centered beside the anchor.
+    return distanceBetween(box, anchor) + Math.abs(box.left - centeredLeft) / 100 + Math.abs(box.top - centeredTop) / 10
+  }
+
   let best = { box: area, cost: Infinity }
-  for (const left of new Set(lefts.map(x => clamp(x, area.left, area.right - width)))) {
+  for (const left of uniqueLefts) {
     for (const top of uniqueTops) {
       const box = { left, top, right: left + width, bottom: top + height }
-      // The second term breaks ties in favor of a place that is centered beside the anchor.
-      let cost = docked
-        ? area.bottom - box.bottom
-        : distanceBetween(box, anchor) + Math.abs(left - centeredLeft) / 100 + Math.abs(top - centeredTop) / 10
-      for (let i = 0; i < all.length && cost < best.cost; i++) if (overlaps(box, all[i].box)) cost += all[i].cost
+      let cost = getDistanceCost(box)
+      for (const obstacle of padded) {
+        if (cost >= best.cost) break
+        if (overlaps(box, obstacle.box)) cost += obstacle.cost
+      }
       if (cost < best.cost) best = { box, cost }
     }
   }
@@ -110,7 +123,8 @@ export function placePopover(anchor, { width, height }, bounds, obstacles, docke
  */
 export function findArrow(box, anchor) {
   if (distanceBetween(box, anchor) > 2 * POPOVER_GAP) return null
-  const [x, y] = [(anchor.left + anchor.right) / 2, (anchor.top + anchor.bottom) / 2]
+  const x = (anchor.left + anchor.right) / 2
+  const y = (anchor.top + anchor.bottom) / 2
   const straight = grow(box, -POPOVER_GAP) // The arrow cannot sit on a rounded corner.
   if (y >= straight.top && y <= straight.bottom) return { side: x < box.left ? 'left' : 'right', offset: y - box.top }
   if (x >= straight.left && x <= straight.right) return { side: y < box.top ? 'top' : 'bottom', offset: x - box.left }

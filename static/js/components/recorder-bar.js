@@ -6,7 +6,10 @@ import { h } from './vdom.js'
 
 /** @import { App } from '../app/app.js' */
 
-/** @param {App} app */
+/**
+ * Renders the bar with the buttons that end a recording, or returns null if nothing is being recorded.
+ * @param {App} app
+ */
 export function renderRecorderBar(app) {
   const recorder = findRecorder(app)
   if (!recorder) return null

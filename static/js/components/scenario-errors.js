@@ -44,7 +44,10 @@ export function renderScenarioErrorPage(saved) {
   )
 }
 
-/** @param {LocalScenario} saved */
+/**
+ * Renders a file's errors, each after its position.
+ * @param {LocalScenario} saved
+ */
 export function renderErrorList({ file, errors }) {
   return h(
     'ul',

@@ -3,6 +3,7 @@
 import { h } from './vdom.js'
 
 /**
+ * Renders a button for each of `options`, which maps values to their labels.
  * @template {string} T
  * @param {string} label
  * @param {Partial<Record<T, string>>} options

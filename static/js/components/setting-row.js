@@ -16,6 +16,7 @@ export const highlightMatches = (text, query) =>
   splitAtMatches(text, query).map((part, i) => (i % 2 ? h('mark', null, part) : part))
 
 /**
+ * Renders one setting, with its title and summary beside its control.
  * @param {object} row
  * @param {string} row.id  A prefix for element IDs that is unique in the document.
  * @param {string} row.title
@@ -44,6 +45,7 @@ export function renderSettingRow({ id, title, summary, query, changed, source, t
 }
 
 /**
+ * Renders a checkbox as an on/off switch.
  * @param {Record<string, unknown>} attributes
  * @param {boolean} on
  * @param {(on: boolean) => void} onChange
@@ -59,6 +61,7 @@ export const renderSwitch = (attributes, on, onChange) =>
   })
 
 /**
+ * Renders a search field that reports every change of its text.
  * @param {string} label
  * @param {string} query
  * @param {(query: string) => void} onInput
@@ -76,11 +79,14 @@ export const renderSearchField = (label, query, onInput) =>
       '.value': query,
       oninput: (/** @type {any} */ event) => onInput(event.currentTarget.value),
       // Enter would submit the surrounding form.
-      onkeydown: (/** @type {KeyboardEvent} */ event) => void (event.key === 'Enter' && event.preventDefault()),
+      onkeydown: (/** @type {KeyboardEvent} */ event) => {
+        if (event.key === 'Enter') event.preventDefault()
+      },
     }),
   )
 
 /**
+ * Renders a drop-down list in which `value` is selected.
  * @param {Record<string, string>} attributes
  * @param {Record<string, string>} choices  The label of each value.
  * @param {unknown} value

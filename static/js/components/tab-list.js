@@ -14,6 +14,7 @@ export function findTabForKey(key, at, tabCount) {
 }
 
 /**
+ * Renders a row of tabs with a single tab stop, which is the selected tab or else the first one.
  * @template {string} T
  * @param {string} label
  * @param {Partial<Record<T, string>>} tabs  The label of each tab.
@@ -22,29 +23,27 @@ export function findTabForKey(key, at, tabCount) {
  */
 export function renderTabList(label, tabs, selected, onSelect) {
   const names = /** @type {T[]} */ (Object.keys(tabs))
-  const at = selected ? names.indexOf(selected) : 0
+  const tabStop = selected ? names.indexOf(selected) : 0
+
   const onkeydown = (/** @type {KeyboardEvent} */ event) => {
-    const index = findTabForKey(event.key, at, names.length)
+    const index = findTabForKey(event.key, tabStop, names.length)
     if (index < 0) return
     event.preventDefault()
-    ;/** @type {any} */ (event.currentTarget).children[index].focus()
+    const list = /** @type {HTMLElement} */ (event.currentTarget)
+    const button = /** @type {HTMLElement} */ (list.children[index])
+    button.focus()
     onSelect(names[index])
   }
-  return h(
-    'div',
-    { class: 'tabs', key: 'tabs', role: 'tablist', 'aria-label': label, onkeydown },
-    names.map((name, i) =>
-      h(
-        'button',
-        {
-          class: 'tab',
-          role: 'tab',
-          'aria-selected': String(name === selected),
-          tabindex: i === at ? 0 : -1,
-          onclick: () => onSelect(name),
-        },
-        tabs[name],
-      ),
-    ),
-  )
+
+  const buttons = names.map((name, i) => {
+    const props = {
+      class: 'tab',
+      role: 'tab',
+      'aria-selected': String(name === selected),
+      tabindex: i === tabStop ? 0 : -1,
+      onclick: () => onSelect(name),
+    }
+    return h('button', props, tabs[name])
+  })
+  return h('div', { class: 'tabs', key: 'tabs', role: 'tablist', 'aria-label': label, onkeydown }, buttons)
 }

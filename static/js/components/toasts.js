@@ -23,11 +23,16 @@ function listControlsBeside(toast) {
     const isBeside = box.top < bottom && box.bottom > top
     if (!isBeside || toast.contains(element)) return []
     if (!element.matches(CONTROLS) && getComputedStyle(element).cursor !== 'pointer') return []
+
     // A control that is scrolled out of its container, or is behind a modal dialog, is not at this point.
     const y = (Math.max(box.top, top) + Math.min(box.bottom, bottom)) / 2
     return document.elementsFromPoint((box.left + box.right) / 2, y).includes(element) ? box : []
   })
 }
+
+/** @param {() => void} onclick */
+const renderDismissButton = onclick =>
+  h('button', { class: 'btn ghost icon', 'aria-label': 'Dismiss', onclick }, icon('close'))
 
 class Toasts extends Component {
   static watchedKeys = stateKeys('toasts', 'connection', 'connectionError', 'isCatchingUp', 'limitNotice', 'page')
@@ -62,16 +67,22 @@ class Toasts extends Component {
     cancelAnimationFrame(this.#frame)
     const { style } = document.documentElement
     const toast = /** @type {HTMLElement|null} */ (this.querySelector('.transient'))
-    if (!toast) return void style.removeProperty('--toast-row')
+    if (!toast) {
+      style.removeProperty('--toast-row')
+      return
+    }
+
+    // Without a place between the controls, the toast is centered in a row of its own.
     const hasRow = style.getPropertyValue('--toast-row') !== ''
     const left = hasRow ? undefined : placeToast(toast.offsetWidth, innerWidth, listControlsBeside(toast))
     toast.style.left = `${left ?? (innerWidth - toast.offsetWidth) / 2}px`
+
     if (left === undefined) style.setProperty('--toast-row', `${toast.offsetHeight + 2 * toast.offsetTop}px`)
     else this.#frame = requestAnimationFrame(() => this.#keepControlsClear())
   }
 
   render() {
-    const { toasts, page } = this.state
+    const { page } = this.state
     return [
       this.#renderOutdatedNotice(),
       page === 'session' && [
@@ -80,22 +91,24 @@ class Toasts extends Component {
         this.#renderEndedNotice(),
         this.#renderLimitNotice(),
       ],
-      // Only the newest toast is visible, because a stack of them would cover the run.
-      toasts.map(({ id, text, tone }, i) =>
-        i < toasts.length - 1
-          ? h('div', { class: 'visually-hidden', key: id }, h('p', null, text))
-          : h(
-              'div',
-              { class: `toast transient ${tone === 'warn' ? 'toast-warning' : ''}`, key: id },
-              h('p', { class: 'grow' }, text),
-              h(
-                'button',
-                { class: 'btn ghost icon', 'aria-label': 'Dismiss', onclick: () => this.app.store.set({ toasts: [] }) },
-                icon('close'),
-              ),
-            ),
-      ),
+      this.#renderTransientToasts(),
     ]
+  }
+
+  /** Only the newest toast is visible, because a stack of them would cover the run. */
+  #renderTransientToasts() {
+    const { toasts } = this.state
+    const dismissAll = () => this.app.store.set({ toasts: [] })
+    return toasts.map(({ id, text, tone }, i) => {
+      const isNewest = i === toasts.length - 1
+      if (!isNewest) return h('div', { class: 'visually-hidden', key: id }, h('p', null, text))
+      return h(
+        'div',
+        { class: `toast transient ${tone === 'warn' ? 'toast-warning' : ''}`, key: id },
+        h('p', { class: 'grow' }, text),
+        renderDismissButton(dismissAll),
+      )
+    })
   }
 
   /** The text has no progress figure, because a screen reader would speak every change. */
@@ -149,11 +162,7 @@ class Toasts extends Component {
       { class: 'toast', key: 'limit' },
       h('p', { class: 'grow' }, toSentence(limitNotice), ' This run is paused and stays saved.'),
       h('button', { class: 'btn primary', onclick: () => void this.app.continueInNewRun() }, 'Continue in a new run'),
-      h(
-        'button',
-        { class: 'btn ghost icon', 'aria-label': 'Dismiss', onclick: () => this.app.store.set({ limitNotice: '' }) },
-        icon('close'),
-      ),
+      renderDismissButton(() => this.app.store.set({ limitNotice: '' })),
     )
   }
 }

@@ -12,6 +12,7 @@ import { isLiteral } from '../model/text/literals.js'
 /** @typedef {VNode|string|number|boolean|null|undefined|Child[]} Child */
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
+const TEXT_NODE = 3
 
 /**
  * Maps each DOM element to the virtual node that it was last rendered from.
@@ -52,19 +53,28 @@ export function h(tag, props, ...children) {
 export function patch(parent, children) {
   const newChildren = flattenChildren(children, [])
   const last = renderedChildren.get(parent)
-  const isInPlace = (/** @type {VNode|string} */ child, /** @type {number} */ i) => {
+
+  // If the texts and the elements' tags and keys are unchanged, no node moves, so a translation stays intact.
+  /** @type {(child: VNode|string, i: number) => boolean} */
+  const isInPlace = (child, i) => {
     const old = last?.children[i]
     if (typeof child === 'string' || typeof old !== 'object') return child === old
     return child.tag === old.tag && child.key === old.key && parent.contains(last?.nodes[i] ?? null)
   }
   if (last?.children.length === newChildren.length && newChildren.every(isInPlace)) {
     last.children = newChildren
-    newChildren.forEach((child, i) => typeof child === 'string' || patchNode(last.nodes[i], child, parent))
+    newChildren.forEach((child, i) => {
+      if (typeof child !== 'string') patchNode(last.nodes[i], child, parent)
+    })
     return
   }
-  if (last && (isAltered(parent) || [...parent.children].some(isAltered))) restoreSentence(parent)
+
+  const isTranslated = last && (isAltered(parent) || [...parent.children].some(isAltered))
+  if (isTranslated) restoreSentence(parent)
+
   renderedChildren.delete(parent) // A descendant that restores its sentence must not undo the changes in progress.
-  renderedChildren.set(parent, { children: newChildren, nodes: reconcile(parent, newChildren) })
+  const nodes = reconcile(parent, newChildren)
+  renderedChildren.set(parent, { children: newChildren, nodes })
 }
 
 /**
@@ -107,50 +117,77 @@ function restoreChildren(element) {
     // The text nodes are new, because a translator that is turned off writes the old text back to
     // the nodes that it knows.
     last.nodes = last.children.map((child, i) => (typeof child === 'string' ? new Text(child) : last.nodes[i]))
-    for (const node of [...element.childNodes]) if (!last.nodes.includes(node)) node.remove()
-    last.nodes.forEach(
-      (node, i) => node === element.childNodes[i] || element.insertBefore(node, element.childNodes[i] ?? null),
-    )
+
+    for (const node of [...element.childNodes]) {
+      if (!last.nodes.includes(node)) node.remove()
+    }
+    for (const [i, node] of last.nodes.entries()) {
+      const occupant = element.childNodes[i] ?? null
+      if (node !== occupant) element.insertBefore(node, occupant)
+    }
   }
-  for (const child of element.children) if (isInline(child)) restoreChildren(child)
+
+  for (const child of element.children) {
+    if (isInline(child)) restoreChildren(child)
+  }
 }
 
+/** @param {VNode|string} child */
+const keyOf = child => (typeof child === 'object' ? child.key : undefined)
+
 /**
- * Creates, moves, updates and removes the child nodes of `parent`.
+ * Removes the child nodes of `parent` that no new child can reuse, and returns the others.
  * @param {Element} parent
  * @param {(VNode|string)[]} newChildren
- * @returns {ChildNode[]} the node of each child
  */
-function reconcile(parent, newChildren) {
+function removeSurplusNodes(parent, newChildren) {
   /** @type {Map<string|number, Node>} */
   const keyed = new Map()
   /** @type {Node[]} */
   const unkeyed = []
-  const newKeys = new Set(newChildren.map(child => (typeof child === 'object' ? child.key : undefined)))
+  const newKeys = new Set(newChildren.map(keyOf))
   for (const node of [...parent.childNodes]) {
     const key = renderedNodes.get(node)?.key
     if (key === undefined) unkeyed.push(node)
     else if (newKeys.has(key)) keyed.set(key, node)
     else node.remove()
   }
-  // Removing the surplus nodes first keeps the nodes after them in place. A node that is moved loses the focus.
-  const unkeyedCount = newChildren.filter(child => typeof child !== 'object' || child.key === undefined).length
+
+  const unkeyedCount = newChildren.filter(child => keyOf(child) === undefined).length
   for (const node of unkeyed.splice(unkeyedCount)) node.parentNode?.removeChild(node)
-  let next = 0
+  return { keyed, unkeyed }
+}
+
+/**
+ * Creates, moves, updates and removes the child nodes of `parent`. A child with a key reuses the node that had that
+ * key, and the other children reuse the unkeyed nodes in order.
+ * @param {Element} parent
+ * @param {(VNode|string)[]} newChildren
+ * @returns {ChildNode[]} the node of each child
+ */
+function reconcile(parent, newChildren) {
+  // Removing the surplus nodes first keeps the nodes after them in place. A node that is moved loses the focus.
+  const { keyed, unkeyed } = removeSurplusNodes(parent, newChildren)
+
+  let nextUnkeyed = 0
   /** @type {ChildNode|null} */
   let insertionPoint = parent.firstChild
   return newChildren.map(child => {
+    const key = keyOf(child)
     let old
-    if (typeof child === 'object' && child.key !== undefined) {
-      old = keyed.get(child.key)
-      keyed.delete(child.key)
+    if (key === undefined) {
+      old = unkeyed[nextUnkeyed]
+      nextUnkeyed++
     } else {
-      old = unkeyed[next++]
+      old = keyed.get(key)
+      keyed.delete(key)
     }
+
     const node = /** @type {ChildNode} */ (patchNode(old, child, parent))
     if (node === old && canStay(node, insertionPoint)) {
       insertionPoint = node.nextSibling
     } else {
+      // The old node is about to be removed, so it cannot remain the insertion point.
       if (old === insertionPoint && insertionPoint) insertionPoint = insertionPoint.nextSibling
       parent.insertBefore(node, insertionPoint)
     }
@@ -170,12 +207,17 @@ function canStay(node, insertionPoint) {
   const hasFocus = (/** @type {Node} */ node) => node.contains(document.activeElement)
   const isKeyed = (/** @type {Node} */ node) => renderedNodes.get(node)?.key !== undefined
   if (node === insertionPoint || hasFocus(node)) return true
+
+  if (!isKeyed(node)) return false
+
   let sibling = insertionPoint
-  if (isKeyed(node)) while (sibling && !isKeyed(sibling) && !hasFocus(sibling)) sibling = sibling.nextSibling
+  while (sibling && !isKeyed(sibling) && !hasFocus(sibling)) sibling = sibling.nextSibling
   return sibling === node
 }
 
 /**
+ * Appends the children to `out` and returns it. Nested arrays are flattened, and values that render nothing are
+ * skipped.
  * @param {Child[]} children
  * @param {(VNode|string)[]} out
  * @returns {(VNode|string)[]}
@@ -192,6 +234,8 @@ function flattenChildren(children, out) {
 }
 
 /**
+ * Updates `old` to match `child` and returns it. If it cannot be reused, it returns a new node for the caller to
+ * insert.
  * @param {Node|undefined} old
  * @param {VNode|string} child
  * @param {Element} parent
@@ -199,25 +243,37 @@ function flattenChildren(children, out) {
  */
 function patchNode(old, child, parent) {
   if (typeof child === 'string') {
-    if (old?.nodeType === 3) {
-      if (old.nodeValue !== child) old.nodeValue = child
-      return old
-    }
-    return document.createTextNode(child)
+    if (old?.nodeType !== TEXT_NODE) return document.createTextNode(child)
+    if (old.nodeValue !== child) old.nodeValue = child
+    return old
   }
+
   const before = old && renderedNodes.get(old)
   if (old && before === child) return old // The same virtual node needs no update.
-  const same = before && before.tag === child.tag && before.key === child.key
-  const element = same ? /** @type {HTMLElement} */ (old) : createElement(child.tag, parent)
+
+  const canReuse = before && before.tag === child.tag && before.key === child.key
+  const element = canReuse ? /** @type {HTMLElement} */ (old) : createElement(child.tag, parent)
   renderedNodes.set(element, child)
-  const previous = same ? before.props : {}
-  // A <select> needs its options before its value can be set.
-  if (child.tag === 'select') patch(element, child.children)
-  for (const name in previous) if (!(name in child.props)) setProp(element, name, undefined, previous[name])
-  for (const name in child.props) setProp(element, name, child.props[name], previous[name])
-  // Custom elements render their own children.
-  if (child.tag !== 'select' && !child.tag.includes('-')) patch(element, child.children)
+
+  // A <select> needs its options before its value can be set. Custom elements render their own children.
+  const isSelect = child.tag === 'select'
+  const isCustom = child.tag.includes('-')
+  if (isSelect) patch(element, child.children)
+  patchProps(element, child.props, canReuse ? before.props : {})
+  if (!isSelect && !isCustom) patch(element, child.children)
   return element
+}
+
+/**
+ * @param {HTMLElement} element
+ * @param {Props} current
+ * @param {Props} previous
+ */
+function patchProps(element, current, previous) {
+  for (const name in previous) {
+    if (!(name in current)) setProp(element, name, undefined, previous[name])
+  }
+  for (const name in current) setProp(element, name, current[name], previous[name])
 }
 
 /**
@@ -232,6 +288,7 @@ function createElement(tag, parent) {
 }
 
 /**
+ * Applies one prop, which is a DOM property (`.name`), an event handler (`on…`), the style or an attribute.
  * @param {any} element
  * @param {string} name
  * @param {unknown} value

@@ -19,6 +19,7 @@ export const VIEWER_ICON_PATHS = {
 const FILLED_ICONS = ['first', 'forward', 'last', 'more', 'pause', 'play']
 
 /**
+ * Renders an icon that screen readers ignore.
  * @param {string} name
  * @param {string} path  an SVG path in a 16 by 16 view box
  * @returns {VNode}
