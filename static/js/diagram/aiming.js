@@ -50,7 +50,9 @@ export class AimAssist {
   /** @param {HTMLElement} body  The element that contains the drawing. */
   constructor(body) {
     this.#body = body
-    body.addEventListener('pointermove', event => event.pointerType === 'mouse' && this.#trackMouse(event))
+    body.addEventListener('pointermove', event => {
+      if (event.pointerType === 'mouse') this.#trackMouse(event)
+    })
     body.addEventListener('pointerleave', () => this.#stopAiming())
     // The menu that a click opens has its own hold, and closing it must let time pass at once.
     body.addEventListener('click', () => this.#stopAiming(), true)
@@ -67,6 +69,7 @@ export class AimAssist {
     const hasMovingTargets = isAdvancing && picture.metrics.showsText
     this.#mayHold = Boolean(hasMovingTargets && playing && isWorkbench)
     if (!this.#mayHold) this.#releaseTime()
+
     // The same ID is another message in another journal.
     if (!hasMovingTargets || journal !== this.#journal) this.#pictures = []
     this.#journal = journal
@@ -84,14 +87,19 @@ export class AimAssist {
   pickSeenMessage(event) {
     // Folds are the only buttons that move with the history.
     if (/** @type {Element} */ (event.target).closest('button:not(.diagram-fold)')) return undefined
+
     const recent = this.#listPicturesSince(event.timeStamp - MAX_REACTION_MS)
     const isTouch = event.pointerType !== 'mouse'
     const lookTime = event.timeStamp - USUAL_REACTION_MS
     const { x, y } = this.#locate(event)
+
     const candidates = recent.flatMap(({ scene, metrics, top, time }, i) => {
+      // The same spot on screen was another point of the diagram when this picture was shown.
       const point = { x, y: y + top - recent[0].top }
       const message = pickPastMessage(scene, point, metrics.scale, isTouch)
       if (!message) return []
+
+      // The pictures are newest first, so each one was shown until the one before it in the list appeared.
       const endTime = recent[i - 1]?.time ?? Infinity
       const timeError = Math.max(0, time - lookTime, lookTime - endTime) / REACTION_DEVIATION_MS
       const distanceError = measureArrowDistance(scene, point, message) / (isTouch ? TAP_DEVIATION : CLICK_DEVIATION)
@@ -114,13 +122,17 @@ export class AimAssist {
     return { x: clientX - left, y: clientY - top }
   }
 
-  /** @param {PointerEvent} event */
+  /**
+   * Holds time when the mouse makes a deliberate movement near an arrow.
+   * @param {PointerEvent} event
+   */
   #trackMouse(event) {
     const { clientX: x, clientY: y } = event
     // Entering the diagram is not always a movement, because a menu can close under a resting mouse.
     this.#mouse ??= { x: x - event.movementX, y: y - event.movementY }
     if (Math.hypot(x - this.#mouse.x, y - this.#mouse.y) < MIN_MOVEMENT) return
     this.#mouse = { x, y }
+
     if (!this.#mayHold) return
     const [{ scene, metrics }] = this.#pictures
     if (isNearArrow(scene, this.#locate(event), metrics.scale)) this.#holdTime()

@@ -73,9 +73,13 @@ class PaddedHeights {
     return place && { ...place, y: this.yOf(seq), exitY: this.exitOf(seq), top: place.top + this.#spaceAbove(seq) }
   }
 
-  /** @param {number} y */
+  /**
+   * Returns the last event whose height is at most `y`, or 0.
+   * @param {number} y
+   */
   findEventAt(y) {
-    let [low, high] = [0, this.index.journal.length]
+    let low = 0
+    let high = this.index.journal.length
     while (low < high) {
       const middle = (low + high + 1) >> 1
       if (this.yOf(middle) <= y) low = middle
@@ -148,25 +152,31 @@ class PaddedHeights {
 }
 
 /**
+ * Groups the events that take space into steps, whose moments strictly increase.
  * @param {ComparedRun} run
  * @param {Heights} heights
  * @returns {Step[]}
  */
 function listSteps(run, heights) {
   heights.extendTo(run.journal.length)
+
   /** @type {Step[]} */
   const steps = []
   /** The action that brought the run to its current time. */
   let waitingAction = -1
   for (let seq = 1; seq <= run.journal.length; seq++) {
     const { time = 0, action = 0 } = run.journal.event(seq)
-    if (time > (run.journal.event(seq - 1)?.time ?? 0)) waitingAction = action
+    const previousTime = run.journal.event(seq - 1)?.time ?? 0
+    if (time > previousTime) waitingAction = action
+
     const takesSpace = heights.yOf(seq) > heights.yOf(seq - 1) || heights.isDrawn(seq)
     if (!takesSpace) continue
+
     // Two runs can reach the same millisecond after different numbers of moves.
     const isScheduled = action === waitingAction && !run.ignoresTime
     /** @type {Moment} */
     const moment = isScheduled ? [time, 0, 0] : momentOf(run, seq)
+
     const previous = steps.at(-1)
     if (previous && compareMoments(moment, previous.moment) <= 0) previous.last = seq
     else steps.push({ moment, first: seq, last: seq })
@@ -175,20 +185,25 @@ function listSteps(run, heights) {
 }
 
 /**
+ * Merges the steps of two runs in the order of their moments, and lowers each to the height that both have reached.
  * @param {ComparedRun[]} runs  Two runs.
  * @param {Heights[]} heights  The layout that each run has on its own.
  * @returns {HeightLookup[]} the heights of each run on the common axis. They are valid until either run grows.
  */
 export function alignHeights(runs, heights) {
+  // The steps are reversed, so that each run's next one can be popped.
   const sides = runs.map((run, i) => ({
     steps: listSteps(run, heights[i]).reverse(),
     padded: new PaddedHeights(heights[i]),
   }))
+
   /** The height of the latest event in either run. */
   let floor = 0
   for (;;) {
     const next = sides.flatMap(side => side.steps.slice(-1).map(step => ({ ...side, ...step })))
     if (next.length === 0) return sides.map(({ padded }) => padded)
+
+    // If both runs have a step at the earliest moment, the two get the same height.
     const due = next.filter(({ moment }) => next.every(other => compareMoments(moment, other.moment) <= 0))
     const y = Math.max(floor, ...due.map(({ padded, first }) => padded.yOf(first)))
     for (const { steps, padded, first, last } of due) {

@@ -21,6 +21,7 @@ export class Announcer {
   root = html('div', { class: 'diagram-announcer' }, this.#list, this.#live)
 
   /**
+   * Schedules an announcement of the state at the cursor, in place of any that is still waiting. The first is silent.
    * @param {Journal} journal
    * @param {number} cursor
    * @param {boolean} isSilent  Whether to update only the list.
@@ -29,6 +30,7 @@ export class Announcer {
   update(journal, cursor, isSilent, describesRoutine = false) {
     const last = this.#announced
     if (last?.journal === journal && last.cursor === cursor && last.isSilent === isSilent) return
+
     const isFirstUpdate = !last
     this.#announced = { journal, cursor, isSilent }
     clearTimeout(this.#timer)
@@ -39,6 +41,7 @@ export class Announcer {
   }
 
   /**
+   * Lists the recent events and, unless `isSilent` is set, announces the caption.
    * @param {Journal} journal
    * @param {number} cursor
    * @param {boolean} isSilent
@@ -48,6 +51,7 @@ export class Announcer {
     const events = journal.events(Math.max(0, cursor - MAX_LISTED_EVENTS), Math.min(cursor, journal.length))
     const listed = events.filter(event => event.kind !== 'send')
     this.#list.replaceChildren(...listed.map(event => html('li', { value: event.seq }, eventSentence(event, journal))))
+
     const caption = captionAt(journal, cursor, describesRoutine)
     const announcement = caption && !isSilent && `Event ${caption.seq}. ${caption.text}`
     // The editor creates a new journal after each pause in typing, so skip announcements that have not changed.

@@ -29,11 +29,8 @@ const renderParagraph = ({ kind, text }) => html('p', { class: kind }, ...render
  */
 function renderStep({ seq, text, kind, isSelected }, index) {
   const number = html('span', { class: `event-number ${kind}` }, String(index + 1))
-  const words = html(
-    'span',
-    {},
-    html('span', { class: isSelected ? 'step-words selected' : 'step-words' }, ...renderWords(text)),
-  )
+  const wordsClass = isSelected ? 'step-words selected' : 'step-words'
+  const words = html('span', {}, html('span', { class: wordsClass }, ...renderWords(text)))
   const button = html('button', { type: 'button', 'data-seq': seq }, number, ' ', words)
   return html('li', { class: kind }, button)
 }
@@ -63,10 +60,12 @@ export class Article {
     const key = JSON.stringify(text)
     if (key === this.#key) return
     this.#key = key
+
     for (const part of [this.lead, this.steps, this.tail]) part.hidden = !text
     this.lead.replaceChildren(...(text?.lead.map(renderParagraph) ?? []))
     this.steps.replaceChildren(...(text?.steps.map(renderStep) ?? []))
     this.tail.replaceChildren(...(text?.tail.map(renderParagraph) ?? []))
+
     this.#resizeObserver.disconnect()
     for (const item of this.#items) this.#resizeObserver.observe(item)
   }
@@ -82,7 +81,9 @@ export class Article {
    */
   place(bands) {
     const items = this.#items
-    for (const { captions, top } of items.length > 0 ? bands : []) {
+    if (items.length === 0) return
+
+    for (const { captions, top } of bands) {
       let y = top
       for (const { number, height = 0 } of captions) {
         items[number - 1].style.top = `${y}px`

@@ -34,9 +34,11 @@ const identifyRound = ({ node, time }) => `${node} ${time}`
 function getHeartbeatIndex(journal) {
   const index = indexes.get(journal) ?? { length: 0, rounds: new Map(), eventful: new Set() }
   indexes.set(journal, index)
+
   const repeats = getRepeatIndex(journal)
   while (index.length < journal.length) {
-    const event = journal.event(++index.length)
+    index.length++
+    const event = journal.event(index.length)
     if (event.kind === 'heartbeat') index.rounds.set(identifyRound(event), event.seq)
     // The folded messages that a crash or a cut loses or holds have no marks.
     if (repeats.has(event.seq) || event.kind === 'lose' || event.kind === 'hold-at-link') continue
@@ -56,6 +58,7 @@ function listRoundsInProgress(journal, cursor) {
     repeats.roundOf(journal.message(message.id).createdSeq),
   )
   const latest = [...new Set(rounds)].sort((a, b) => b - a).slice(0, MAX_PENDING_ROUNDS)
+
   let current = cursor
   while (journal.event(current).kind === 'clock') current-- // The passing of time has no mark.
   return [repeats.roundOf(current), ...latest]
@@ -74,6 +77,8 @@ export function listUnfoldedRounds(sides) {
     const rounds = [...getHeartbeatIndex(journal).eventful, repeats.roundOf(divergence), ...inProgress].filter(Boolean)
     return rounds.map(seq => journal.event(seq)).filter(event => event.kind === 'heartbeat')
   })
+
+  // A round has different event numbers in the two runs, so it is matched by its node and time.
   const keys = [...new Set(heartbeats.map(identifyRound))]
   return sides.map(({ journal }) => {
     const { rounds } = getHeartbeatIndex(journal)

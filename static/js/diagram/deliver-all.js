@@ -24,7 +24,8 @@ export function createDeliverAllButton() {
  * @param {DiagramModel} model
  * @param {State} state
  */
-export const offersDeliverAll = ({ isWorkbench, playing }, state) =>
-  Boolean(isWorkbench && !playing) &&
-  (listPendingMessages(state).some(({ deliverable }) => deliverable) ||
-    state.nodes.some(node => node.diskDue > 0 && !node.paused))
+export function offersDeliverAll({ isWorkbench, playing }, state) {
+  if (!isWorkbench || playing) return false
+  const hasMessage = listPendingMessages(state).some(({ deliverable }) => deliverable)
+  return hasMessage || state.nodes.some(node => node.diskDue > 0 && !node.paused)
+}

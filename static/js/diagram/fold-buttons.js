@@ -20,21 +20,27 @@ export class FoldButtons {
     })
   }
 
-  /** @param {PlacedFold[]} folds */
+  /**
+   * Gives each fold a button, reusing the buttons by position.
+   * @param {PlacedFold[]} folds
+   */
   update(folds) {
     const previous = this.#folds
     this.#folds = folds
+
     while (this.buttons.length > folds.length) this.buttons.pop()?.remove()
     while (this.buttons.length < folds.length) {
       const button = html('button', { class: 'diagram-fold', type: 'button', tabindex: -1 })
       this.buttons.push(button)
       this.root.append(button)
     }
+
     folds.forEach(({ fullText, open, range, x, y, width, height }, i) => {
       const button = this.buttons[i]
       button.style.transform = `translate(${(x - width / 2).toFixed(1)}px, ${(y - height / 2).toFixed(1)}px)`
       button.style.width = `${width}px`
       button.style.height = `${height}px`
+
       // A screen reader would speak the focused fold's name again after every heartbeat round that it gains.
       const isSameFold = range !== null && range.first === previous[i]?.range?.first
       if (!isSameFold || button !== document.activeElement) {
@@ -42,6 +48,8 @@ export class FoldButtons {
       }
       button.ariaExpanded = String(open)
     })
-    if (folds.length && !this.buttons.some(button => button.tabIndex === 0)) this.buttons[0].tabIndex = 0
+
+    const hasTabStop = this.buttons.some(button => button.tabIndex === 0)
+    if (folds.length && !hasTabStop) this.buttons[0].tabIndex = 0
   }
 }

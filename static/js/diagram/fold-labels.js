@@ -25,6 +25,7 @@ const MIN_UNANSWERED_ROUNDS = 2
 export function describeRepeats(journal, first, last, cuts = []) {
   const repeats = getRepeatIndex(journal)
   /**
+   * Returns one phrase such as "3 elections", or none if the count is 0.
    * @param {Tally} tally
    * @param {string} noun
    * @param {string} [plural]
@@ -33,26 +34,46 @@ export function describeRepeats(journal, first, last, cuts = []) {
     const count = repeats.count(tally, first, last)
     return count ? [pluralize(count, noun, plural)] : []
   }
+
   const rounds = [
     ...counted('heartbeats', 'heartbeat round'),
     ...counted('elections', 'election'),
     ...counted('preVotes', 'pre-vote round'),
     ...counted('retries', 'client retry', 'client retries'),
   ]
-  const title = formatList(rounds) || (counted('arrivals', 'message')[0] ?? pluralize(last - first + 1, 'event'))
+  const [messages] = counted('arrivals', 'message')
+  const fallbackTitle = messages ?? pluralize(last - first + 1, 'event')
+  const title = formatList(rounds) || fallbackTitle
+  const shortTitle = rounds[0] ?? title
+
+  const details = addCutLinks(listDetails(journal, repeats, first, last), cuts)
+  const labels = details.map(detail => `${title}. ${detail}`)
+  return [...new Set([...labels, title, shortTitle])]
+}
+
+/**
+ * Returns the alternative texts that follow a fold's title, best first. They give its outcome, its faults or both.
+ * @param {Journal} journal
+ * @param {RepeatIndex} repeats
+ * @param {number} first
+ * @param {number} last
+ */
+function listDetails(journal, repeats, first, last) {
   const ms = (journal.event(last).time ?? 0) - (journal.event(first).time ?? 0)
   const duration = ms < 100 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`
   const hasChanges = repeats.count('changes', first, last) > 0
   const outcome = hasChanges ? 'No leader was elected' : 'Nothing changed'
   const timedOutcome = ms ? `${outcome} in ${duration}.` : `${outcome}.`
-  const campaigns = describeCampaigns(journal, repeats, first, last)
-  const faults = campaigns || describeSilence(repeats, first, last)
+
   // While a leader sends heartbeats, the lack of a new one is not news.
-  const isLed = hasChanges && repeats.count('heartbeats', first, last) > 0
-  const outcomes = isLed && campaigns ? [] : [`${timedOutcome} ${faults}`.trim()]
-  const details = [...outcomes, faults, ...(isLed ? [] : [timedOutcome, `${outcome}.`])].filter(Boolean)
-  const labels = addCutLinks(details, cuts).map(detail => `${title}. ${detail}`)
-  return [...new Set([...labels, title, rounds[0] ?? title])]
+  const keepsLeader = hasChanges && repeats.count('heartbeats', first, last) > 0
+  const campaigns = describeCampaigns(journal, repeats, first, last)
+  if (keepsLeader && campaigns) return [campaigns]
+
+  const faults = campaigns || describeSilence(repeats, first, last)
+  const details = faults ? [`${timedOutcome} ${faults}`, faults] : [timedOutcome]
+  if (!keepsLeader) details.push(timedOutcome, `${outcome}.`)
+  return details
 }
 
 /**
@@ -62,13 +83,16 @@ export function describeRepeats(journal, first, last, cuts = []) {
  */
 function addCutLinks(details, cuts) {
   if (!cuts.length) return details
+
   const names = cuts.flatMap(([from, to]) => {
     const isTwoWay = cuts.some(([a, b]) => a === to && b === from)
-    if (isTwoWay && from > to) return []
+    if (isTwoWay && from > to) return [] // The other direction names this link.
     return `${nodeName(from)} ${isTwoWay ? '⇄' : '→'} ${nodeName(to)}`
   })
+
   const sentences = names.length === 1 ? [`${names[0]} is cut.`] : [`${formatList(names)} are cut.`, 'Links are cut.']
-  return [...sentences.flatMap(sentence => [...details.map(detail => `${sentence} ${detail}`), sentence]), ...details]
+  const withCuts = sentences.flatMap(sentence => [...details.map(detail => `${sentence} ${detail}`), sentence])
+  return [...withCuts, ...details]
 }
 
 /**
@@ -83,7 +107,8 @@ function describeCampaigns(journal, repeats, first, last) {
   const candidates = latest.flatMap((seq, id) => (seq ? [id] : []))
   if (!candidates.length) return ''
   const term = Math.max(...candidates.map(id => changedValue(journal.event(latest[id]), 'term') ?? 0))
-  return `${nodeNames(candidates)} campaigned${isHidden('terms') ? '' : ` up to term ${term}`} without winning.`
+  const termText = isHidden('terms') ? '' : ` up to term ${term}`
+  return `${nodeNames(candidates)} campaigned${termText} without winning.`
 }
 
 /**
@@ -100,12 +125,15 @@ function describeSilence(repeats, first, last) {
    * @param {number[]} rounds  The rounds of one leader.
    */
   const isOverdue = rounds => countOf(rounds) >= MIN_UNANSWERED_ROUNDS
+
   // Two leaders that cannot reach each other are better described by their lost messages.
   const silent = repeats.nodes.flatMap(({ requests, replies, heartbeats }, id) =>
     requests.some(isOverdue) && !countOf(replies) && !countOf(heartbeats) ? [id] : [],
   )
   if (silent.length) return `${nodeNames(silent)} did not respond.`
-  const [lost, held] = [repeats.count('lost', first, last), repeats.count('held', first, last)]
+
+  const lost = repeats.count('lost', first, last)
+  const held = repeats.count('held', first, last)
   const count = lost || held
   return count ? `${pluralize(count, 'message was', 'messages were')} ${lost ? 'lost' : 'held'}.` : ''
 }

@@ -43,8 +43,9 @@ const isTrack = target => target instanceof Element && target.matches('.message-
  */
 export function findMessageButton(target) {
   const part = target instanceof Element && target.closest('[data-message]')
-  const selector = part && `[data-pending-message="${part.getAttribute('data-message')}"]`
-  return (selector && part.closest('rp-diagram, rp-cluster')?.querySelector(selector)) || null
+  if (!part) return null
+  const selector = `[data-pending-message="${part.getAttribute('data-message')}"]`
+  return part.closest('rp-diagram, rp-cluster')?.querySelector(selector) ?? null
 }
 
 /**
@@ -79,46 +80,58 @@ const SHORTCUT_ACTIONS = {
 }
 
 /**
+ * Handles clicks, presses and keys on the buttons of nodes and messages within `root`.
  * @param {HTMLElement} root
  * @param {Handles} handles
  */
 export function watchGestures(root, handles) {
-  let longPressTimer = 0
+  watchLongPressAndDrag(root, handles)
+
   let isTouch = matchMedia('(hover: none)').matches // A screen reader on a phone may click without a pointer event.
-  let suppressClick = false // When true, the next click is ignored because it ends a long press or a drag.
-  root.addEventListener(
-    'click',
-    event => {
-      if (!suppressClick) return
-      suppressClick = false
-      event.stopPropagation()
-    },
-    true,
-  )
-  root.addEventListener('click', event => {
-    const button = closestButton(event.target)
-    const trackOwner = isTrack(event.target) && findMessageButton(event.target)
-    if (trackOwner) openMenu(trackOwner)
-    if (!button) return
-    const pending = handles.pendingMessage(selectionOf(button).id)
-    if (button.dataset.node || button.dataset.mergedMessages || isTouch) openMenu(button)
-    else if (pending) deliverOrOpenMenu(button, pending)
+  root.addEventListener('pointerdown', event => {
+    isTouch = event.pointerType !== 'mouse'
   })
+  root.addEventListener('click', event => handleClick(event, handles, isTouch))
+  root.addEventListener('keydown', event => {
+    isTouch = false
+    handleKeyDown(event, handles)
+  })
+
   // Moving the focus to the view would close the message's actions between the press and the click.
-  root.addEventListener('mousedown', event => isTrack(event.target) && event.preventDefault())
+  root.addEventListener('mousedown', event => {
+    if (isTrack(event.target)) event.preventDefault()
+  })
   root.addEventListener('contextmenu', event => {
     const button = closestButton(event.target) ?? findMessageButton(event.target)
     if (!button) return
     event.preventDefault()
     openMenu(button)
   })
-  root.addEventListener('pointerdown', event => {
-    const button = closestButton(event.target)
-    isTouch = event.pointerType !== 'mouse'
+}
+
+/**
+ * Opens a button's menu on a long touch, and lets the user drag messages. It swallows the click that ends either.
+ * @param {HTMLElement} root
+ * @param {Handles} handles
+ */
+function watchLongPressAndDrag(root, handles) {
+  let longPressTimer = 0
+  let suppressClick = false
+  const cancelLongPress = () => clearTimeout(longPressTimer)
+
+  const swallowClick = (/** @type {Event} */ event) => {
+    if (suppressClick) event.stopPropagation()
     suppressClick = false
-    clearTimeout(longPressTimer)
+  }
+  root.addEventListener('click', swallowClick, { capture: true })
+
+  root.addEventListener('pointerdown', event => {
+    suppressClick = false
+    cancelLongPress()
+    const button = closestButton(event.target)
     if (!button || event.button !== 0 || !event.isPrimary) return
-    if (isTouch) {
+
+    if (event.pointerType !== 'mouse') {
       longPressTimer = window.setTimeout(() => {
         suppressClick = true
         openMenu(button)
@@ -126,36 +139,56 @@ export function watchGestures(root, handles) {
     }
     if (button.dataset.message) {
       trackDrag(button, event, handles, () => {
-        clearTimeout(longPressTimer)
+        cancelLongPress()
         suppressClick = true
       })
     }
   })
-  for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(longPressTimer))
-  root.addEventListener('keydown', event => {
-    isTouch = false
-    handleKeyDown(event, handles)
-  })
+  root.addEventListener('pointerup', cancelLongPress)
+  root.addEventListener('pointercancel', cancelLongPress)
+}
+
+/**
+ * Delivers a single message whose button is clicked. A tap, or a click on a node, a merged label or a track, opens a
+ * menu instead.
+ * @param {MouseEvent} event
+ * @param {Handles} handles
+ * @param {boolean} isTouch
+ */
+function handleClick({ target }, handles, isTouch) {
+  const button = closestButton(target)
+  const trackOwner = isTrack(target) && findMessageButton(target)
+  if (trackOwner) openMenu(trackOwner)
+  if (!button) return
+
+  const pending = handles.pendingMessage(selectionOf(button).id)
+  if (button.dataset.node || button.dataset.mergedMessages || isTouch) openMenu(button)
+  else if (pending) deliverOrOpenMenu(button, pending)
 }
 
 /** @param {string} letter */
 const isMessageShortcut = letter => Boolean(SHORTCUT_ACTIONS[letter]) || letter === MESSAGE_KEYS.inspect.key
 
 /**
+ * Handles the shortcuts of the focused node or message. Any other key propagates.
  * @param {KeyboardEvent} event
  * @param {Handles} handles
  */
 function handleKeyDown(event, handles) {
   const button = closestButton(event.target)
   if (!button || event.ctrlKey || event.metaKey) return
+
   const pending = button.dataset.message ? handles.pendingMessage(selectionOf(button).id) : undefined
   const letter = event.key.toLowerCase()
-  if (button.dataset.mergedMessages && !event.altKey && isMessageShortcut(letter)) {
-    openMenu(button)
-  } else if (event.altKey) {
-    const hasMoved = pending && event.key === 'ArrowDown' && moveBehindNext(button, handles)
+  const isMenuKey = event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)
+  // A shortcut cannot say which of a merged label's messages it is for.
+  const needsChoice = button.dataset.mergedMessages && isMessageShortcut(letter)
+
+  if (event.altKey) {
+    if (!pending || event.key !== 'ArrowDown') return
+    const hasMoved = moveBehindNext(button, handles)
     if (!hasMoved) return
-  } else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
+  } else if (isMenuKey || needsChoice) {
     openMenu(button)
   } else if (pending && letter === MESSAGE_KEYS.inspect.key) {
     emit(button, 'rp-select', selectionOf(button))
@@ -187,9 +220,12 @@ export function watchRovingFocus(root, headers, folds, handles) {
     event.stopPropagation()
     next.focus()
   })
+
   root.addEventListener('focusin', event => {
     for (const group of [headers(), folds(), handles()]) {
-      if (group.some(b => b === event.target)) for (const b of group) b.tabIndex = b === event.target ? 0 : -1
+      const hasFocus = group.some(button => button === event.target)
+      if (!hasFocus) continue
+      for (const button of group) button.tabIndex = button === event.target ? 0 : -1
     }
   })
 }
@@ -206,6 +242,8 @@ function nextInColumn(key, from, column) {
 }
 
 /**
+ * Returns the button to which an arrow key moves, if any. The headers form a row that wraps around, and the handles
+ * form a column below it.
  * @param {string} key
  * @param {HTMLElement} from
  * @param {HTMLElement[]} headers
@@ -213,17 +251,19 @@ function nextInColumn(key, from, column) {
  * @returns {HTMLElement | undefined}
  */
 function nextHeaderOrHandle(key, from, headers, handles) {
-  const height = headers.indexOf(from)
-  if (height >= 0) {
-    if (key === 'ArrowRight') return headers[(height + 1) % headers.length]
-    if (key === 'ArrowLeft') return headers[(height + headers.length - 1) % headers.length]
+  const headerIndex = headers.indexOf(from)
+  if (headerIndex >= 0) {
+    if (key === 'ArrowRight') return headers[(headerIndex + 1) % headers.length]
+    if (key === 'ArrowLeft') return headers[(headerIndex + headers.length - 1) % headers.length]
     return key === 'ArrowDown' ? handles[0] : undefined
   }
-  const i = handles.indexOf(from)
-  if (i < 0) return undefined
-  if (key === 'ArrowDown') return handles[Math.min(i + 1, handles.length - 1)]
-  if (key === 'ArrowUp') return i ? handles[i - 1] : (headers.find(b => b.tabIndex === 0) ?? headers[0])
-  return undefined
+
+  const handleIndex = handles.indexOf(from)
+  if (handleIndex < 0) return undefined
+  if (key === 'ArrowDown') return handles[Math.min(handleIndex + 1, handles.length - 1)]
+  if (key !== 'ArrowUp') return undefined
+  if (handleIndex > 0) return handles[handleIndex - 1]
+  return headers.find(header => header.tabIndex === 0) ?? headers[0]
 }
 
 /** The factor by which the distance between two fingers must change to zoom by one step. */
@@ -258,29 +298,31 @@ export function watchZoom(root, zoom) {
  * @param {(steps: number) => void} zoom
  */
 function watchPinch(root, zoom) {
+  // The distance between the fingers at the start or at the latest zoom step, or 0 if there is no pinch.
   let startDistance = 0
   /** @param {TouchEvent} e */
   const touchDistance = ({ touches: [a, b] }) => Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY)
+
   /** @param {Event} event */
   const move = event => {
     const touchEvent = /** @type {TouchEvent} */ (event)
     if (touchEvent.touches.length !== 2 || !startDistance) return
     touchEvent.preventDefault()
+
     const ratio = touchDistance(touchEvent) / startDistance
-    if (ratio < PINCH_STEP_RATIO && ratio > 1 / PINCH_STEP_RATIO) return
+    const isLessThanStep = ratio < PINCH_STEP_RATIO && ratio > 1 / PINCH_STEP_RATIO
+    if (isLessThanStep) return
     startDistance = touchDistance(touchEvent)
     zoom(ratio > 1 ? -1 : 1)
   }
-  root.addEventListener(
-    'touchstart',
-    event => {
-      startDistance = event.touches.length === 2 ? touchDistance(event) : 0
-      // Listen on the touched elements, because a zoom step removes them from the DOM and their events then stop
-      // bubbling to the root.
-      if (startDistance) {
-        for (const { target } of event.touches) target.addEventListener('touchmove', move, { passive: false })
-      }
-    },
-    { passive: true },
-  )
+
+  /** @param {TouchEvent} event */
+  const start = event => {
+    startDistance = event.touches.length === 2 ? touchDistance(event) : 0
+    if (!startDistance) return
+    // Listen on the touched elements, because a zoom step removes them from the DOM and their events then stop
+    // bubbling to the root.
+    for (const { target } of event.touches) target.addEventListener('touchmove', move, { passive: false })
+  }
+  root.addEventListener('touchstart', start, { passive: true })
 }

@@ -70,57 +70,61 @@ export class MessageHandles {
     const { heights, cursor, metrics } = view
     for (const [id, button] of this.#buttons) {
       const lifecycle = heights.index.journal.message(id)
-      if (
-        !lifecycle?.endedSeq ||
-        lifecycle.endedSeq > cursor ||
-        lifecycle.message !== this.#messages.get(id)?.message
-      ) {
-        continue
-      }
+      const hasEnded = lifecycle?.endedSeq && lifecycle.endedSeq <= cursor
+      // The same ID is another message in another journal.
+      if (!hasEnded || lifecycle.message !== this.#messages.get(id)?.message) continue
+
       const copy = html('div', { class: `diagram-ghost ${messageFamily(lifecycle.message)}` })
       copy.style.cssText = button.style.cssText
       this.root.after(copy)
-      const x = metrics.x(lifecycle.message.to) - parseFloat(button.style.width) / 2
-      const y = toPixels(view, heights.yOf(lifecycle.endedSeq)) - metrics.handleHeight / 2
-      const animation =
-        lifecycle.outcome === 'handle'
-          ? copy.animate(
-              { transform: `translate(${x}px, ${y}px) scale(0.1)`, opacity: 0.3 },
-              { duration: DELIVERY_MS, easing: 'ease-out' },
-            )
-          : copy.animate({ opacity: 0 }, FADE_MS)
-      animation.onfinish = animation.oncancel = () => copy.remove()
+
+      let animation
+      if (lifecycle.outcome === 'handle') {
+        const x = metrics.x(lifecycle.message.to) - parseFloat(button.style.width) / 2
+        const y = toPixels(view, heights.yOf(lifecycle.endedSeq)) - metrics.handleHeight / 2
+        const arrived = { transform: `translate(${x}px, ${y}px) scale(0.1)`, opacity: 0.3 }
+        animation = copy.animate(arrived, { duration: DELIVERY_MS, easing: 'ease-out' })
+      } else {
+        animation = copy.animate({ opacity: 0 }, FADE_MS)
+      }
+      animation.onfinish = () => copy.remove()
+      animation.oncancel = () => copy.remove()
     }
   }
 
   /**
+   * Gives each handle a button, reusing those of the messages that remain.
    * @param {Handle[]} handles
    * @param {{readOnly: boolean, selected: number} & Partial<DiagramModel>} state  Only the playground
    *   suggests a message, because on any other screen the suggestion could answer a question or solve a task.
    */
   update(handles, { readOnly, selected, playing, isWorkbench, highlights = [] }) {
-    const focused = document.activeElement
-    const focusedIndex = this.buttons.findIndex(b => b === focused)
+    const focusedIndex = this.buttons.findIndex(button => button === document.activeElement)
+
     const old = this.#buttons
     this.#buttons = new Map()
     this.#messages = new Map()
     for (const handle of handles) {
       const { id } = handle.message.message
-      const button =
-        old.get(id) ??
-        html('button', { class: 'diagram-handle', type: 'button', 'data-message': id, 'data-pending-message': id })
+      const button = old.get(id) ?? createButton(id)
       old.delete(id)
       this.#buttons.set(id, button)
       this.#messages.set(id, handle.message)
+
       const hint = handle.hint && Boolean(isWorkbench) && !playing
       renderHandle(button, { ...handle, hint }, readOnly, selected === id)
       button.classList.toggle('highlighted', isHighlighted(handle.message.message, highlights))
     }
     for (const stale of old.values()) stale.remove()
     this.#reorderButtons()
-    // During playback, the focus would hop from message to message, and Space would deliver one instead of pausing.
-    const next = (!playing && this.buttons[Math.min(focusedIndex, this.buttons.length - 1)]) || this.focusFallback
-    if (focusedIndex >= 0 && !this.root.contains(document.activeElement)) next.focus({ preventScroll: true })
+
+    const hasLostFocus = focusedIndex >= 0 && !this.root.contains(document.activeElement)
+    if (hasLostFocus) {
+      // During playback, the focus would hop from message to message, and Space would deliver one instead of pausing.
+      const neighbor = this.buttons[focusedIndex] ?? this.buttons.at(-1)
+      const next = neighbor && !playing ? neighbor : this.focusFallback
+      next.focus({ preventScroll: true })
+    }
   }
 
   /** Sorts the buttons into queue order. It moves as few as possible because moving a button drops its focus. */
@@ -130,13 +134,19 @@ export class MessageHandles {
       if (button === next) next = next.nextSibling
       else this.root.insertBefore(button, next)
     }
+
     const all = this.buttons
     const tabStop = all.find(b => b === document.activeElement) ?? all[0]
     for (const b of all) b.tabIndex = b === tabStop ? 0 : -1
   }
 }
 
+/** @param {number} id  The message's ID. */
+const createButton = id =>
+  html('button', { class: 'diagram-handle', type: 'button', 'data-message': id, 'data-pending-message': id })
+
 /**
+ * Moves a button over its handle, and updates its state and its accessible name.
  * @param {HTMLButtonElement} button
  * @param {Handle} handle
  * @param {boolean} readOnly
@@ -149,6 +159,7 @@ function renderHandle(button, handle, readOnly, selected) {
   button.style.height = `${handle.height}px`
   button.classList.toggle('hint', hint && !readOnly)
   button.classList.toggle('selected', selected)
+
   const name = nameMessageButton(pending)
   setText(button, name, 'aria-label')
   setText(button, readOnly ? name : '', 'title') // Otherwise the action popover describes the message.

@@ -13,7 +13,10 @@ export class HoldIndex {
   /** @type {Map<number, Hold[]>} The holds of each message, by ID. */
   #holds = new Map()
 
-  /** @param {Event} event */
+  /**
+   * Records the hold that an event starts, copies or ends.
+   * @param {Event} event
+   */
   add({ kind, seq, messageId = 0, newMessages = [] }) {
     if (kind === 'hold-at-link') {
       this.#holds.set(messageId, [...this.list(messageId, seq), { heldSeq: seq, releasedSeq: Infinity }])

@@ -18,6 +18,7 @@ import { emptyScene } from './scene.js'
 const OVERHANG = 30
 
 /**
+ * Lays out the part of a run that a view shows.
  * @param {View} view
  * @returns {Scene}
  */
@@ -27,11 +28,16 @@ export function layoutDiagram(view) {
   scene.nodes = heights.index.journal.at(cursor).nodes.length - 1
   const overhang = OVERHANG * metrics.scale
   const { from, to } = view.events ?? findEventRange(view, top - overhang, bottom + overhang)
+
+  // The order matters, because labels look up the key bands, and arrows look up the marks.
   layoutKeyBands(scene, view)
   layoutLifelines(scene, view, from, to)
   layoutFolds(scene, view, from, to)
-  if (metrics.showsText) for (const seq of heights.listDrawn(from, to)) layoutMark(scene, view, seq)
-  else layoutOverview(scene, view, from, to)
+  if (metrics.showsText) {
+    for (const seq of heights.listDrawn(from, to)) layoutMark(scene, view, seq)
+  } else {
+    layoutOverview(scene, view, from, to)
+  }
   layoutArrows(scene, view, from, to)
   layoutPendingTargets(scene, view)
   layoutLinesToCut(scene, view)
@@ -39,6 +45,7 @@ export function layoutDiagram(view) {
 }
 
 /**
+ * Adds the bands of the key events up to the cursor.
  * @param {Scene} scene
  * @param {View} view
  */
@@ -69,11 +76,14 @@ function layoutOverview(scene, view, from, to) {
   /** @param {number} seq */
   const yOf = seq => toPixels(view, heights.yOf(seq))
   scene.milestones = layoutMilestones(heights.index, { from, to }, yOf, metrics.smallFontSize * 1.5)
+
   for (const [seq, tags] of heights.options.findings) {
     const isViolation = tags.some(({ style }) => style === 'violation')
     if (isViolation && from <= seq && seq <= to) scene.rules.push({ y: yOf(seq), color: '--warn' })
   }
-  for (let section = heights.index.sectionAt(to); section && section.seq >= from;) {
+
+  let section = heights.index.sectionAt(to)
+  while (section && section.seq >= from) {
     scene.rules.push({ y: yOf(section.seq), color: '--text' })
     section = heights.index.sectionAt(section.seq - 1)
   }

@@ -40,6 +40,7 @@ export function layoutMilestones(index, { from, to }, yOf, minSpacing) {
     const { seq, kind } = moment
     const text = MILESTONE_KINDS[kind]?.label(moment)
     if (!text || (kind === 'win' && isHidden('roles'))) continue
+
     const milestone = { seq, kind, text, term: index.nodeAt(seq).term, y: yOf(seq) }
     const last = shown.at(-1)
     const fitsInPlaceOfLast = milestone.y - (shown.at(-2)?.y ?? -minSpacing) >= minSpacing

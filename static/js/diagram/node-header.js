@@ -34,33 +34,27 @@ export const OVERRIDES_ICON = 'M-5 -2.5H5M-5 2.5H5M-2 -4.7v4.4M2 .3v4.4'
 export const DISK_ICON = 'M-4 -3c0 -2 8 -2 8 0s-8 2 -8 0v6c0 2 8 2 8 0v-6'
 
 /**
+ * Returns the role that a node is drawn with. A pre-candidate looks like a candidate.
  * @param {NodeState} node
  * @returns {DisplayRole}
  */
-export const displayRole = node =>
-  !node.up
-    ? 'down'
-    : node.role === FOLLOWER || isHidden('roles')
-      ? 'follower'
-      : node.role === LEADER
-        ? 'leader'
-        : 'candidate'
+export function displayRole(node) {
+  if (!node.up) return 'down'
+  if (node.role === FOLLOWER || isHidden('roles')) return 'follower'
+  return node.role === LEADER ? 'leader' : 'candidate'
+}
 
 /**
  * @param {NodeState} node
  * @param {string} memberStatus  The node's non-voter status, or '' for a voter.
  * @returns {keyof typeof ROLE_ICONS} the name of the icon for the node's current state
  */
-export const nodeIconName = (node, memberStatus) =>
-  !node.up
-    ? 'down'
-    : node.paused
-      ? 'paused'
-      : memberStatus
-        ? 'outside'
-        : isUnknown(node, 'role')
-          ? 'unknown'
-          : displayRole(node)
+export function nodeIconName(node, memberStatus) {
+  if (!node.up) return 'down'
+  if (node.paused) return 'paused'
+  if (memberStatus) return 'outside'
+  return isUnknown(node, 'role') ? 'unknown' : displayRole(node)
+}
 
 /**
  * @param {NodeState} node
@@ -90,14 +84,20 @@ export const formatStatusLine = (node, memberStatus, partitioned, holds) =>
  * @returns {'wide'|'mid'|'slim'} the header's layout: 'wide' has a single line, 'mid' puts the term below the name,
  *   and 'slim' also omits the icons
  */
-export const headerSize = width => (width >= 94 ? 'wide' : width >= 50 ? 'mid' : 'slim')
+export function headerSize(width) {
+  if (width >= 94) return 'wide'
+  return width >= 50 ? 'mid' : 'slim'
+}
+
+/** The narrowest header that has "N-1" and "t2" instead of bare numbers, in pixels at scale 1. */
+const MIN_WIDTH_FOR_PREFIXES = 34
 
 /**
  * @param {number} id
  * @param {number} width  The header's width at scale 1, in pixels.
  * @returns {string} the node's name, or only its number if the header is very narrow
  */
-export const headerName = (id, width) => (width >= 34 ? nodeName(id) : String(id))
+export const headerName = (id, width) => (width >= MIN_WIDTH_FOR_PREFIXES ? nodeName(id) : String(id))
 
 /**
  * @param {NodeState} node
@@ -105,10 +105,11 @@ export const headerName = (id, width) => (width >= 34 ? nodeName(id) : String(id
  * @returns {string} the text of the header's term chip, which is "term 2" if there is space
  */
 export function headerTerm(node, width) {
-  const { overrides, unflushedWrites } = node
   const term = formatTerm(node)
-  const needed = 122 + 8 * term.length + 18 * (Number(Boolean(overrides)) + Number(unflushedWrites > 0))
-  return width >= needed ? `term ${term}` : width >= 34 ? `t${term}` : term
+  const badgeCount = [node.overrides, node.unflushedWrites].filter(Boolean).length
+  const widthForWord = 122 + 8 * term.length + 18 * badgeCount
+  if (width >= widthForWord) return `term ${term}`
+  return width >= MIN_WIDTH_FOR_PREFIXES ? `t${term}` : term
 }
 
 /**
@@ -117,10 +118,11 @@ export function headerTerm(node, width) {
  * @returns {string} the label above the client's lane, or '' if it does not fit
  */
 export function clientLabel(metrics, id) {
-  const next = metrics.clients.includes(id + 1)
-    ? (metrics.x(id) + metrics.x(id + 1)) / 2
-    : metrics.x(1) - headerWidth(metrics) / 2
-  return metrics.x(id) + 22 * metrics.scale > next || metrics.x(id) < 22 * metrics.scale ? '' : capitalize(nodeName(id))
+  const x = metrics.x(id)
+  const halfWidth = 22 * metrics.scale
+  const hasNextClient = metrics.clients.includes(id + 1)
+  const rightLimit = hasNextClient ? (x + metrics.x(id + 1)) / 2 : metrics.x(1) - headerWidth(metrics) / 2
+  return x < halfWidth || x + halfWidth > rightLimit ? '' : capitalize(nodeName(id))
 }
 
 /**

@@ -11,6 +11,9 @@ import { pluralize } from '../model/text/names.js'
 /** @import { View } from './coordinates.js' */
 /** @import { Scene } from './scene.js' */
 
+/** The width in pixels below which the now line has shorter texts. */
+const NARROW_WIDTH = 600
+
 export class Overlay {
   #nowLabel = html('span', { class: 'diagram-now' })
   #earlierStateHint = html('span', { class: 'diagram-past-hint' })
@@ -47,6 +50,7 @@ export class Overlay {
   }
 
   /**
+   * Positions the controls for a scene, and shows those that apply.
    * @param {Scene} scene
    * @param {View} view
    * @param {{isHeld: boolean, isWatching: boolean, offersDeliverAll: boolean, divergence: number, top: number,
@@ -55,44 +59,61 @@ export class Overlay {
   update(scene, view, { isHeld, isWatching, offersDeliverAll, divergence, top, readOnly, suspended }) {
     this.#view = view
     const { heights, cursor, metrics } = view
-    const { journal } = heights.index
-    const later = journal.length - cursor
-    const narrow = metrics.width < 600
-    const laterText = pluralize(later, 'later event')
+
     this.#nowLine.hidden = false
     this.#nowLine.style.transform = `translateY(${scene.nowY}px)`
     setText(this.#nowLabel, isHeld ? 'Time is held' : formatNowLabel(scene.pendingCount, 0, metrics))
     this.#nowLabel.classList.toggle('time-held', isHeld)
     this.#deliverAllButton.hidden = !offersDeliverAll
-    const past = readOnly
-      ? 'Earlier state'
-      : narrow
-        ? 'Actions create a branch'
-        : 'Earlier state. Any action here creates a branch.'
-    // The hint covers arrows, and a user who only watches or reads the run has not gone back to change it.
-    setText(this.#earlierStateHint, later && !isWatching ? past : '')
-    this.#nowLine.classList.toggle('past', later > 0)
-    this.#jumpToEndButton.hidden = !later
+    this.#showLaterEvents(view, isWatching, readOnly)
     this.followButton.hidden = !suspended
-    setText(this.#jumpToEndButton, narrow ? `${later} ⇥` : `${laterText} ⇥`)
-    setText(this.#jumpToEndButton, `${laterText}, jump to the end`, 'aria-label')
+
     this.#moreButton.hidden = !scene.omittedCount
     setText(this.#moreButton, `+${scene.omittedCount} more`)
     setText(this.#moreButton, `Show ${scene.omittedCount} more pending messages`, 'aria-label')
     this.#moreButton.style.transform = `translateY(${scene.omittedY - 16}px)`
+
     this.#divergenceMarker.hidden = !divergence || divergence > cursor
     if (!this.#divergenceMarker.hidden) {
       this.#divergenceMarker.style.transform = `translateY(${toPixels(view, heights.yOf(divergence))}px)`
       this.#divergenceMarker.style.paddingLeft = `${metrics.gutter + 10}px`
     }
+
     if (!this.#sectionTitle.isConnected) this.body.before(this.#sectionTitle)
     this.updateSectionTitle(top)
   }
 
-  /** @param {number} top  The scroll position, in pixels. */
+  /**
+   * Says on the now line that the cursor is in the past, if it is, and offers to jump to the end.
+   * @param {View} view
+   * @param {boolean} isWatching  Whether the user only watches or reads the run.
+   * @param {boolean} readOnly
+   */
+  #showLaterEvents({ heights, cursor, metrics }, isWatching, readOnly) {
+    const count = heights.index.journal.length - cursor
+    const isPast = count > 0
+    const isNarrow = metrics.width < NARROW_WIDTH
+    this.#nowLine.classList.toggle('past', isPast)
+
+    const branchHint = isNarrow ? 'Actions create a branch' : 'Earlier state. Any action here creates a branch.'
+    const hint = readOnly ? 'Earlier state' : branchHint
+    // The hint covers arrows, and a user who only watches or reads the run has not gone back to change it.
+    setText(this.#earlierStateHint, count && !isWatching ? hint : '')
+
+    const countText = pluralize(count, 'later event')
+    this.#jumpToEndButton.hidden = !count
+    setText(this.#jumpToEndButton, `${isNarrow ? count : countText} ⇥`)
+    setText(this.#jumpToEndButton, `${countText}, jump to the end`, 'aria-label')
+  }
+
+  /**
+   * Shows the title of the section at the top of the viewport, once its own heading has scrolled away.
+   * @param {number} top  The scroll position, in pixels.
+   */
   updateSectionTitle(top) {
     const view = this.#view
     if (!view) return
+
     const { index } = view.heights
     const { from } = findEventRange(view, top, top)
     const section = index.sectionAt(from)

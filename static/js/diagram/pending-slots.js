@@ -42,7 +42,8 @@ export class PendingSlots {
   }
 
   /**
-   * A new message takes the first free slot, and so does a message that is below the rows in view.
+   * Assigns a slot to each message. A message keeps its slot, unless it is below the rows in view or the lanes have
+   * moved. The other messages take the first free slots.
    * @param {PendingMessage[]} messages
    * @param {Metrics} metrics
    * @returns {Slot[]} the slot of each message
@@ -51,13 +52,21 @@ export class PendingSlots {
     const lanes = [metrics.x(1), metrics.laneGap, metrics.pairsReplies].join()
     if (lanes !== this.#lanes) this.reset()
     this.#lanes = lanes
+
+    // A message gets a new key, and thus a new slot, when it leaves its outbox.
     const keys = messages.map(({ message: { id }, outbox }) => (outbox ? -id : id))
     const kept = keys
       .map(key => this.#slots.get(key))
       .map(slot => (slot && slot.row < countReservedRows(metrics) ? slot : null))
+
     /** @type {Slot[][]} */
     const rows = []
-    for (const slot of kept) if (slot) (rows[slot.row] ??= []).push(slot)
+    for (const slot of kept) {
+      if (!slot) continue
+      rows[slot.row] ??= []
+      rows[slot.row].push(slot)
+    }
+
     /** @type {Map<string, number>} The first row that may be free, for each set of positions. */
     const firstRows = new Map()
     const slots = messages.map((message, i) => kept[i] ?? takeSlot(listPositions(message, metrics), rows, firstRows))
@@ -76,33 +85,42 @@ function listPositions({ message, outbox }, metrics) {
   const owner = outbox ? message.from : message.to
   const x = metrics.x(owner)
   const gap = (SLOT_GAP * metrics.scale) / 2
+
   if (isClient(owner)) {
     const width = Math.max(metrics.laneGap, MIN_CLIENT_WIDTH * metrics.scale)
     const left = Math.max(gap, Math.min(x, metrics.x(0.5)) - width * 0.8)
     return [[left, Math.max(left + width * 0.8, x + 3 * gap) - gap]]
   }
-  const [left, right] = [x - metrics.laneGap / 2 + gap, x + metrics.laneGap / 2 - gap]
+
+  const left = x - metrics.laneGap / 2 + gap
+  const right = x + metrics.laneGap / 2 - gap
   if (!isReply(message) || outbox || !metrics.pairsReplies) return [[left, right]]
   const halves = [
     [left, x - gap],
     [x + gap, right],
   ]
+  // A reply prefers the half on its sender's side.
   return findDirection(message) > 0 ? halves : halves.reverse()
 }
 
 /**
+ * Takes the best free position in the first row that has one.
  * @param {number[][]} positions
- * @param {Slot[][]} rows
- * @param {Map<string, number>} firstRows
+ * @param {Slot[][]} rows  The slots that are taken in each row, to which the new one is added.
+ * @param {Map<string, number>} firstRows  The row at which to start the search, for each set of positions.
  * @returns {Slot}
  */
 function takeSlot(positions, rows, firstRows) {
-  for (let row = firstRows.get(positions.join()) ?? 0; ; row++) {
-    const taken = (rows[row] ??= [])
+  const key = positions.join()
+  for (let row = firstRows.get(key) ?? 0; ; row++) {
+    rows[row] ??= []
+    const taken = rows[row]
     const free = positions.find(([left, right]) => taken.every(slot => slot.right <= left || right <= slot.left))
     if (!free) continue
-    firstRows.set(positions.join(), row)
-    taken.push({ row, left: free[0], right: free[1] })
-    return taken[taken.length - 1]
+
+    const slot = { row, left: free[0], right: free[1] }
+    taken.push(slot)
+    firstRows.set(key, row)
+    return slot
   }
 }

@@ -81,23 +81,36 @@ const CLIENT_REASONS = {
  *   tag gives no reason if the node recorded none.
  */
 export function buildRejectionTags(event, hidesReason) {
-  /**
-   * @param {string} verb
-   * @param {Record<string, string[]>} reasonsByNote
-   * @returns {Tag[] | undefined}
-   */
-  const findTag = (verb, reasonsByNote) => {
-    const [name, ...args] = event.notes?.find(([name]) => reasonsByNote[name]) ?? []
-    if (!name) return undefined
-    // A node that compares logs by a changed rule can reject a candidate whose log is not behind.
-    const isDoubtful = reasonsByNote[name] === LOG_BEHIND && deviationTexts(event).length > 0
-    const reasons = hidesReason ? [] : isDoubtful ? ['its log comparison fails'] : reasonsByNote[name]
-    const shown = reasons.map(text => formatNoteTemplate(text, args)).filter(Boolean)
-    return [{ texts: [...shown.map(reason => `${verb}: ${reason}`), verb], ...REJECTION }]
-  }
+  const peerTag =
+    findTag(event, 'Rejects', PEER_REASONS, hidesReason) ?? findTag(event, 'Ignores', IGNORE_REASONS, hidesReason)
+  if (peerTag) return [peerTag]
+
   const sendsRejection =
     event.kind !== 'duplicate' && event.newMessages?.some(message => messageOutcome(message) === 'rejected')
-  const tags = findTag('Rejects', PEER_REASONS) ?? findTag('Ignores', IGNORE_REASONS)
-  if (tags || !sendsRejection) return tags ?? []
-  return findTag('Rejects', CLIENT_REASONS) ?? (event.kind === 'flush' ? [] : [{ texts: ['Rejects'], ...REJECTION }])
+  if (!sendsRejection) return []
+
+  const clientTag = findTag(event, 'Rejects', CLIENT_REASONS, hidesReason)
+  if (clientTag) return [clientTag]
+  return event.kind === 'flush' ? [] : [{ texts: ['Rejects'], ...REJECTION }]
+}
+
+/**
+ * Returns the tag for the event's first note that has reasons in `reasonsByNote`, if there is one.
+ * @param {Event} event
+ * @param {string} verb
+ * @param {Record<string, string[]>} reasonsByNote
+ * @param {boolean} hidesReason  Whether the tag has only the verb.
+ * @returns {Tag | undefined}
+ */
+function findTag(event, verb, reasonsByNote, hidesReason) {
+  const note = event.notes?.find(([name]) => reasonsByNote[name])
+  if (!note) return undefined
+  if (hidesReason) return { texts: [verb], ...REJECTION }
+
+  // A node that compares logs by a changed rule can reject a candidate whose log is not behind.
+  const [name, ...args] = note
+  const isDoubtful = reasonsByNote[name] === LOG_BEHIND && deviationTexts(event).length > 0
+  const templates = isDoubtful ? ['its log comparison fails'] : reasonsByNote[name]
+  const reasons = templates.map(text => formatNoteTemplate(text, args)).filter(Boolean)
+  return { texts: [...reasons.map(reason => `${verb}: ${reason}`), verb], ...REJECTION }
 }

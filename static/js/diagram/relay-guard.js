@@ -41,26 +41,27 @@ export class RelayGuard {
    *   the mark is clear, and the arrow has to bend (see routing.js).
    */
   place(mark, highest, arrow) {
+    // A chip with words or a range of indexes counts as wide as a tag.
     const hasWords = mark.shape === 'chip' && mark.tag.texts.length > 0
     const hasRange = mark.shape === 'chip' && mark.tag.symbol?.includes('–')
     const size = HALF_SIZES[hasWords || hasRange ? 'tag' : mark.shape]
     if (!size) return highest
+
+    const [halfWidth, halfHeight] = size
     const x = laneOf(mark.column)
-    /**
-     * @param {number} y
-     * @returns {Box}
-     */
-    const boxAt = y => ({ x, y, halfWidth: size[0], halfHeight: size[1] })
-    /**
-     * @param {number} y
-     * @returns {Line | undefined}
-     */
+    /** @type {(y: number) => Box} */
+    const boxAt = y => ({ x, y, halfWidth, halfHeight })
+    /** @type {(y: number) => Line | undefined} */
     const lineTo = y => arrow && { x1: laneOf(arrow.column), y1: arrow.y, x2: x, y2: y }
+
     const limit = highest + (arrow && !arrow.isReply ? MAX_SHIFT.request : MAX_SHIFT.reply)
     let y = highest
     while (y <= limit && !this.#isClear(boxAt(y), lineTo(y))) y += SHIFT_STEP
+
+    // If no nearby height suits both, give up on a straight arrow, and move only until the mark is clear.
     if (y > limit) y = this.#makeRoomForDetour(highest, lineTo(highest))
     while (!this.#isClear(boxAt(y), undefined)) y += SHIFT_STEP
+
     remember(this.#boxes, boxAt(y))
     const line = lineTo(y)
     if (line) remember(this.#lines, line)
@@ -94,7 +95,8 @@ export class RelayGuard {
  * @param {T} item
  */
 function remember(list, item) {
-  if (list.push(item) > MEMORY) list.shift()
+  list.push(item)
+  if (list.length > MEMORY) list.shift()
 }
 
 /**

@@ -23,8 +23,17 @@ export function moveBehindNext(button, handles) {
   const pending = handles.pendingMessage(messageOf(button))
   const next = pending && findHandlesQueuedAfter(handles, pending)[0]
   if (!pending || !next) return false
-  emit(button, 'rp-action', { action: { do: 'reorder', message: pending.message.id, after: messageOf(next) } })
+  requestReorder(button, next)
   return true
+}
+
+/**
+ * Requests that the message of the handle `button` move behind that of the handle `after`.
+ * @param {HTMLElement} button
+ * @param {HTMLElement} after
+ */
+function requestReorder(button, after) {
+  emit(button, 'rp-action', { action: { do: 'reorder', message: messageOf(button), after: messageOf(after) } })
 }
 
 /**
@@ -51,29 +60,32 @@ function findHandlesQueuedAfter(handles, pending) {
 export function trackDrag(button, downEvent, handles, onDragStart) {
   const moved = handles.pendingMessage(messageOf(button))
   if (!moved || findHandlesQueuedAfter(handles, moved).length === 0) return
+
   let dragging = false
   const list = /** @type {HTMLElement} */ (button.parentElement)
   const dropIndicator = html('div', { class: 'diagram-drop-indicator' }, html('span', {}, 'move here'))
   /** @param {PointerEvent} event */
   const findDropTarget = event =>
-    findHandlesQueuedAfter(handles, moved)
-      .filter(b => b.getBoundingClientRect().top < event.clientY)
-      .pop()
+    findHandlesQueuedAfter(handles, moved).findLast(handle => handle.getBoundingClientRect().top < event.clientY)
+
   /** @param {PointerEvent} event */
   const move = event => {
-    if (!dragging && Math.abs(event.clientY - downEvent.clientY) < DRAG_THRESHOLD_PX) return
+    const distance = event.clientY - downEvent.clientY
     if (!dragging) {
+      if (Math.abs(distance) < DRAG_THRESHOLD_PX) return
+      dragging = true
       onDragStart()
       button.classList.add('dragged')
       list.append(dropIndicator)
     }
-    dragging = true
-    button.style.translate = `0 ${event.clientY - downEvent.clientY}px`
+
+    button.style.translate = `0 ${distance}px`
     const dropTarget = findDropTarget(event)
     const box = (dropTarget ?? button).getBoundingClientRect()
     dropIndicator.hidden = !dropTarget
     dropIndicator.style.transform = `translateY(${box.bottom + 3 - list.getBoundingClientRect().top}px)`
   }
+
   /** @param {PointerEvent} event */
   const end = event => {
     document.removeEventListener('pointermove', move)
@@ -82,11 +94,11 @@ export function trackDrag(button, downEvent, handles, onDragStart) {
     button.style.translate = ''
     button.classList.remove('dragged')
     dropIndicator.remove()
+
     const dropTarget = dragging && event.type === 'pointerup' ? findDropTarget(event) : undefined
-    if (dropTarget) {
-      emit(button, 'rp-action', { action: { do: 'reorder', message: moved.message.id, after: messageOf(dropTarget) } })
-    }
+    if (dropTarget) requestReorder(button, dropTarget)
   }
+
   document.addEventListener('pointermove', move)
   document.addEventListener('pointerup', end)
   document.addEventListener('pointercancel', end)

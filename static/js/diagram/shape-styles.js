@@ -39,6 +39,7 @@ const DASH_PATTERNS = { sent: '', reply: '4 2.5', copy: '1.5 3' }
 export const messageColor = (family, isRejection) => (isRejection ? '--warn' : `--${family}`)
 
 /**
+ * Returns the style of an arrow's line.
  * @param {Arrow} arrow
  * @param {number} scale
  * @returns {Style}
@@ -81,6 +82,7 @@ const outlined = (color, more) => ({
 const solid = (color, more) => ({ rect: { fill: color, ...more }, text: { fill: '--on-term', 'font-weight': 600 } })
 
 /**
+ * Returns the styles of a tag's box and text.
  * @param {TagStyle} style
  * @param {number} term
  * @returns {{rect: Style, text: Style}}

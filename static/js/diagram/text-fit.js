@@ -14,8 +14,11 @@
  */
 export function truncateText(text, maxWidth, size, measure, weight) {
   if (measure(text, size, weight) <= maxWidth) return text
+
+  // Find the longest prefix that fits with the ellipsis by binary search.
   const chars = [...text]
-  let [low, high] = [0, chars.length]
+  let low = 0
+  let high = chars.length
   while (low < high) {
     const middle = Math.ceil((low + high) / 2)
     if (measure(`${chars.slice(0, middle).join('')}…`, size, weight) <= maxWidth) low = middle
