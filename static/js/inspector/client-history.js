@@ -11,6 +11,8 @@ import { nodeName } from '../model/text/names.js'
 /** @import { Journal } from '../model/journal/journal.js' */
 
 /**
+ * Renders the clients' operations up to the cursor, and says if their linearizability is violated or unknown. It
+ * returns null if there are no operations.
  * @param {App} app
  * @param {number} clients  The number of clients.
  * @param {boolean} retriesOnTimeout
@@ -18,39 +20,44 @@ import { nodeName } from '../model/text/names.js'
 export function renderClientHistory(app, clients, retriesOnTimeout) {
   const { branch, view } = app.store
   if (!branch) return null
-  const linearizabilityViolation = branch.info.violations?.find(
-    violation => violation.invariant === 'Linearizability' && violation.event <= view.cursor,
+
+  const violation = branch.info.violations?.find(
+    ({ invariant, event }) => invariant === 'Linearizability' && event <= view.cursor,
   )
-  const history = layoutHistory(
-    branch.journal,
-    view.cursor,
-    clients,
-    retriesOnTimeout,
-    linearizabilityViolation?.requests ?? [],
-  )
+  const history = layoutHistory(branch.journal, view.cursor, clients, retriesOnTimeout, violation?.requests ?? [])
   if (history.operations.length === 0) return null
+
+  const violationNote =
+    violation &&
+    h(
+      'p',
+      { class: 'history-violation small' },
+      'Linearizability is violated: no sequential order explains the operations marked ✗. ',
+      whyViolatedButton(app, violation.invariant),
+    )
   const { uncheckedFrom = 0 } = branch.info
+  const isUnchecked = uncheckedFrom > 0 && uncheckedFrom <= view.cursor
   return [
     h('h3', null, 'Client history'),
-    linearizabilityViolation &&
-      h(
-        'p',
-        { class: 'history-violation small' },
-        'Linearizability is violated: no sequential order explains the operations marked ✗. ',
-        whyViolatedButton(app, linearizabilityViolation.invariant),
-      ),
-    uncheckedFrom > 0 &&
-      uncheckedFrom <= view.cursor &&
-      h(
-        'p',
-        { class: 'small' },
-        'Linearizability is unknown from ',
-        h('button', { class: 'link', onclick: () => app.seek(uncheckedFrom) }, 'this point'),
-        ' on, because there are too many concurrent operations to check.',
-      ),
+    violationNote,
+    isUnchecked && renderUncheckedNote(app, uncheckedFrom),
     renderIntervals(history, branch.journal, seq => app.seek(seq)),
   ]
 }
+
+/**
+ * Says that linearizability is unknown from event `seq` on, and links to that event.
+ * @param {App} app
+ * @param {number} seq
+ */
+const renderUncheckedNote = (app, seq) =>
+  h(
+    'p',
+    { class: 'small' },
+    'Linearizability is unknown from ',
+    h('button', { class: 'link', onclick: () => app.seek(seq) }, 'this point'),
+    ' on, because there are too many concurrent operations to check.',
+  )
 
 /**
  * Renders the history as the player's stage, where it is only a picture.
@@ -69,6 +76,7 @@ export function renderHistoryStage({ journal, cursor, config, violations = [] })
 }
 
 /**
+ * Renders a grid with the clients' names in its first row, a line below each name, and a box for each operation.
  * @param {ClientHistory} history
  * @param {Journal} journal
  * @param {(seq: number) => void} [seek]  If it is set, each operation is a button that moves to its last event.
@@ -88,43 +96,38 @@ function renderIntervals({ lines, operations, rows, omitted }, journal, seek) {
   ]
 }
 
+/** @param {string} text  Text for screen readers only. */
+const screenReaderText = text => h('span', { class: 'visually-hidden' }, text)
+
 /**
+ * Renders an operation as a box that lasts from its first request to its end.
  * @param {Operation} operation
  * @param {Journal} journal
- * @param {(seq: number) => void} [seek]
+ * @param {(seq: number) => void} [seek]  If it is set, the box is a button.
  */
-function renderOperation(
-  {
-    client,
-    command,
-    response: answer,
-    succeeded: done,
-    sentSeqs,
-    endedSeq,
-    column,
-    top,
-    bottom,
-    violating: isViolating,
-  },
-  journal,
-  seek,
-) {
-  const status = answer || (endedSeq ? 'abandoned' : 'pending')
-  const [start, end] = [sentSeqs[0], endedSeq].map(seq => journal.event(seq)?.time ?? 0)
-  const period = start + end > 0 && `${start}–${endedSeq ? end : ''} ms`
-  /** @param {string} text  Text for screen readers only. */
-  const screenReaderText = text => h('span', { class: 'visually-hidden' }, text)
+function renderOperation(operation, journal, seek) {
+  const { client, command, response, succeeded, sentSeqs, endedSeq, violating: isViolating } = operation
+  const isPending = !endedSeq
+  const status = response || (isPending ? 'pending' : 'abandoned')
+
+  const startMs = journal.event(sentSeqs[0])?.time ?? 0
+  const endMs = journal.event(endedSeq)?.time ?? 0
+  const hasTimePassed = startMs > 0 || endMs > 0
+  const period = `${startMs}–${isPending ? '' : endMs} ms`
+
+  const { column, top, bottom } = operation
+  const props = {
+    key: sentSeqs[0],
+    class: `operation ${isPending ? 'pending' : ''} ${isViolating ? 'violated' : ''}`,
+    style: gridArea(1 + top, bottom - top + 1, column, 1), // Row 0 has the clients' names.
+    onclick: seek && (() => seek(endedSeq || sentSeqs[0])),
+  }
   return h(
     seek ? 'button' : 'div',
-    {
-      key: sentSeqs[0],
-      class: `operation ${endedSeq ? '' : 'pending'} ${isViolating ? 'violated' : ''}`,
-      style: gridArea(1 + top, bottom - top + 1, column, 1),
-      onclick: seek && (() => seek(endedSeq || sentSeqs[0])),
-    },
+    props,
     h('samp', null, isViolating && '✗ ', screenReaderText(`${nodeName(client)}: `), command),
-    period && h('span', { class: 'tabular-nums muted' }, screenReaderText(', '), period),
-    h('strong', { class: done ? 'success' : 'muted' }, screenReaderText(', '), status),
+    hasTimePassed && h('span', { class: 'tabular-nums muted' }, screenReaderText(', '), period),
+    h('strong', { class: succeeded ? 'success' : 'muted' }, screenReaderText(', '), status),
     isViolating && screenReaderText(', not linearizable'),
   )
 }

@@ -14,32 +14,29 @@ import { CLIENT, isClient } from '../model/journal/types.js'
 
 /** @import { ClientRequest } from '../model/history/requests.js' */
 
+/** Selects a request's number from its serial, whose top 8 bits are the client's index. */
+const REQUEST_NUMBER_MASK = 0xffffff
+
 class ClientDetails extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'access', 'connection', 'config')
 
   render() {
     const { selection, config } = this.state
     const client = selection && isClient(selection.id) ? selection.id : CLIENT
-    const all = clientRequests(this.app, client)
-    const clients = config.clients?.count ?? 1
-    const patience = config.clients?.timeout ?? 0
+    const clientCount = config.clients?.count ?? 1
+    const timeoutMs = config.clients?.timeout ?? 0
+
+    const introduction = timeoutMs
+      ? `This client follows redirects. While time passes, it retries with the next node after ${timeoutMs} ms without a response.`
+      : 'You control this client. It can retry a request with any node, or abandon it.'
+    const name = client === CLIENT ? 'the client' : nodeName(client)
+    const items = clientRequests(this.app, client).map(request => this.#renderRequest(client, request))
+
     return [
-      h(
-        'p',
-        { class: 'small muted' },
-        patience
-          ? `This client follows redirects. While time passes, it retries with the next node after ${patience} ms without a response.`
-          : 'You control this client. It can retry a request with any node, or abandon it.',
-      ),
-      renderClientHistory(this.app, clients, patience > 0),
-      h('h3', null, clients > 1 ? `Requests from ${client === CLIENT ? 'the client' : nodeName(client)}` : 'Requests'),
-      all.length
-        ? h(
-            'ol',
-            { class: 'requests' },
-            all.map(request => this.#renderRequest(client, request)),
-          )
-        : h('p', { class: 'small muted' }, 'No requests yet.'),
+      h('p', { class: 'small muted' }, introduction),
+      renderClientHistory(this.app, clientCount, timeoutMs > 0),
+      h('h3', null, clientCount > 1 ? `Requests from ${name}` : 'Requests'),
+      items.length > 0 ? h('ol', { class: 'requests' }, items) : h('p', { class: 'small muted' }, 'No requests yet.'),
     ]
   }
 
@@ -60,57 +57,53 @@ class ClientDetails extends Component {
   }
 
   /**
+   * Renders a request with its outcome, its attempts and the buttons that act on it.
    * @param {number} client
    * @param {ClientRequest} request
    */
   #renderRequest(client, request) {
-    const { serial, command, node, sentSeqs, endedSeq, response: answer, succeeded: done } = request
-    const { state } = this.app.store
+    const { app } = this
+    const { state } = app.store
     const { rules } = this.state.config
-    const risk = state && !done && describeRetryRisk(request, rules, state)
-    const status = answer || (endedSeq ? 'abandoned' : `waiting for ${nodeName(node)}`)
-    return h(
-      'li',
-      { key: serial },
-      h('span', { class: 'muted tabular-nums' }, serial & 0xffffff),
-      h(
-        'div',
-        null,
-        h('samp', null, command),
-        ' ',
-        h('strong', { class: done ? 'success' : endedSeq ? 'muted' : 'warn' }, status),
-        endedSeq > 0 && [
-          ' ',
-          whyButton(this.app, { event: endedSeq }, `Why did request ${requestName(serial)} end this way?`),
-        ],
-        !done && [
-          ' ',
-          whyNotButton(
-            this.app,
-            { topic: 'request', request: serial },
-            `Request ${requestName(serial)}`,
-            'Why no result?',
-          ),
-        ],
-        h(
-          'p',
-          { class: 'small muted' },
-          'sent ',
-          sentSeqs.map((seq, i) => [i > 0 && ', ', this.#renderAttempt(seq)]),
-        ),
-        risk && h('p', { class: 'small muted' }, risk),
-        h(
-          'div',
-          { class: 'row' },
-          state &&
-            requestCommands(state, request, rules).map(command =>
-              renderCommandButton(this.app, command, opener =>
-                activateCommand(this.app, () => command, { client }, opener),
-              ),
-            ),
-        ),
-      ),
+    const { serial, sentSeqs, succeeded } = request
+
+    const attempts = sentSeqs.map((seq, i) => [i > 0 && ', ', this.#renderAttempt(seq)])
+    const risk = state && !succeeded && describeRetryRisk(request, rules, state)
+    const commands = state ? requestCommands(state, request, rules) : []
+    const buttons = commands.map(command =>
+      renderCommandButton(app, command, opener => activateCommand(app, () => command, { client }, opener)),
     )
+
+    const number = h('span', { class: 'muted tabular-nums' }, serial & REQUEST_NUMBER_MASK)
+    const details = h(
+      'div',
+      null,
+      h('samp', null, request.command),
+      ' ',
+      this.#renderOutcome(request),
+      h('p', { class: 'small muted' }, 'sent ', attempts),
+      risk && h('p', { class: 'small muted' }, risk),
+      h('div', { class: 'row' }, buttons),
+    )
+    return h('li', { key: serial }, number, details)
+  }
+
+  /**
+   * Renders the status of a request, and the buttons that explain it.
+   * @param {ClientRequest} request
+   */
+  #renderOutcome({ serial, node, endedSeq, response, succeeded }) {
+    const hasEnded = endedSeq > 0
+    const status = response || (hasEnded ? 'abandoned' : `waiting for ${nodeName(node)}`)
+    const classWithoutResult = hasEnded ? 'muted' : 'warn'
+
+    const name = requestName(serial)
+    const question = /** @type {const} */ ({ topic: 'request', request: serial })
+    return [
+      h('strong', { class: succeeded ? 'success' : classWithoutResult }, status),
+      hasEnded && [' ', whyButton(this.app, { event: endedSeq }, `Why did request ${name} end this way?`)],
+      !succeeded && [' ', whyNotButton(this.app, question, `Request ${name}`, 'Why no result?')],
+    ]
   }
 }
 defineComponent('rp-client', ClientDetails)

@@ -33,6 +33,7 @@ class EventDetails extends Component {
   refresh() {
     // During playback the pseudocode would change too quickly to read, so show the cluster view instead.
     if (this.state.playing) return this.app.showPanel('cluster')
+
     const { branch } = this.app.store
     const event = branch ? this.#findEvent(branch) : undefined
     if (event && event !== this.#event) {
@@ -40,7 +41,8 @@ class EventDetails extends Component {
       this.#showsFields = false
     }
     this.#event = event
-    const inspectedMessage = (event?.kind === 'handle' && event.messageId) || 0
+
+    const inspectedMessage = event?.kind === 'handle' ? (event.messageId ?? 0) : 0
     this.app.store.set({ highlightedEntries: this.#pseudocode?.compared ?? null, inspectedMessage })
     super.refresh()
   }
@@ -58,6 +60,7 @@ class EventDetails extends Component {
   #findEvent({ journal, landmarks }) {
     let cursor = Math.min(this.state.cursor, journal.length)
     if (cursor === journal.length && endsWithPause(journal)) cursor--
+
     const step = journal.events(landmarks.previousStepBoundary(cursor), cursor)
     const last = cursor > 0 ? journal.event(cursor) : undefined
     if (this.state.selection?.id === cursor && last?.kind !== 'send') return last
@@ -68,14 +71,12 @@ class EventDetails extends Component {
     const { branch } = this.app.store
     const event = this.#event
     if (!branch || !event) return []
+
     const code = this.#showsFields ? null : this.#pseudocode
     const title = code?.question ?? capitalize(describeEvent(event, branch.journal))
+    const subtitle = code?.subtitle ?? `Event${formatEventTime(event)}`
     return [
-      h(
-        'p',
-        { class: 'event-subtitle', key: 'subtitle' },
-        noWrapNames(code?.subtitle ?? `Event${formatEventTime(event)}`),
-      ),
+      h('p', { class: 'event-subtitle', key: 'subtitle' }, noWrapNames(subtitle)),
       renderPanelHeading(this.app, noWrapNames(title)),
       code ? renderPseudocode(code, event) : noteTexts(event).map(renderNote),
       this.#pseudocode && this.#renderFooter(),
@@ -96,22 +97,24 @@ class EventDetails extends Component {
     )
   }
 
-  /** @param {Event} event */
-  #renderFields({ kind, messageId, node = 0 }) {
+  /**
+   * Renders the fields of an event's message, and those of its node unless the event only moves the message.
+   * @param {Event} event
+   */
+  #renderFields({ kind, messageId = 0, node = 0 }) {
     const updateView = (/** @type {Partial<NodeDetailsView>} */ change) => {
       Object.assign(this.#nodeView, change)
       this.refresh()
     }
+
+    const hasMessage = messageId > 0
     const nodeExists = node > 0 && this.app.store.state?.nodes[node]
-    const showsNode = nodeExists && (!messageId || kind === 'handle')
+    const showsNode = nodeExists && (!hasMessage || kind === 'handle')
+    const nodeHeading =
+      hasMessage && h('h3', { class: 'event-node', key: 'node' }, noWrapNames(`${nodeName(node)} after the event`))
     return [
-      messageId ? renderMessageDetails(this.app, messageId) : null,
-      showsNode && [
-        messageId
-          ? h('h3', { class: 'event-node', key: 'node' }, noWrapNames(`${nodeName(node)} after the event`))
-          : null,
-        renderNodeDetails(this.app, node, this.#nodeView, updateView),
-      ],
+      hasMessage && renderMessageDetails(this.app, messageId),
+      showsNode && [nodeHeading, renderNodeDetails(this.app, node, this.#nodeView, updateView)],
     ]
   }
 }

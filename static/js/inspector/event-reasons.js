@@ -34,6 +34,7 @@ export function findPseudocode({ branch, view }, event) {
 }
 
 /**
+ * Renders the numbered lines of a handler, followed by any remarks on its event.
  * @param {Pseudocode} code
  * @param {Event} event
  */
@@ -67,46 +68,55 @@ const renderTokens = tokens =>
  * @returns {string} the line as a screen reader should say it
  */
 function speakLine({ condition, action, isReached, applies, decides, stops }) {
-  const parts = [joinTokens(action)]
-  if (condition.length > 0) {
-    const test = `if ${joinTokens(condition)}`
-    if (!isReached) parts[0] = `${test}, then ${parts[0]}`
-    else if (applies) parts.unshift(`${test}: yes`)
-    else parts.splice(0, 1, `${test}: no`, parts[0] && `skipped: ${parts[0]}`)
-  }
-  if (!isReached) parts.unshift('skipped')
-  if (decides) parts.unshift('deciding branch')
+  const parts = []
+  if (decides) parts.push('deciding branch')
+  if (!isReached) parts.push('skipped')
+
+  const test = `if ${joinTokens(condition)}`
+  const branch = joinTokens(action)
+  if (condition.length === 0) parts.push(branch)
+  else if (!isReached) parts.push(`${test}, then ${branch}`)
+  else if (applies) parts.push(`${test}: yes`, branch)
+  else parts.push(`${test}: no`, branch ? `skipped: ${branch}` : '')
+
   if (stops) parts.push('stops here')
   return parts
-    .flatMap(text => (text ? `${capitalize(text.trim())}.` : []))
+    .filter(Boolean)
+    .map(text => `${capitalize(text.trim())}.`)
     .join(' ')
     .replace(/[<≤>=≠]/g, symbol => SPOKEN_SYMBOLS[symbol])
 }
 
 /**
+ * Returns the text beside a line, which answers its condition and says whether the handler ends there.
  * @param {Line} line
- * @param {number} i
  */
-function renderLine(line, i) {
-  const { condition, action, depth, isReached, applies, decides, stops } = line
+function formatAnswer({ condition, isReached, applies, stops }) {
+  const isTested = condition.length > 0 && isReached
+  if (stops) return isTested ? 'yes, stops' : 'stops here'
+  if (!isTested) return ''
+  return applies ? 'yes' : 'no'
+}
+
+/**
+ * Renders a line of pseudocode. Screen readers get a spoken form in place of the visible parts.
+ * @param {Line} line
+ * @param {number} index  The line's position, from 0.
+ */
+function renderLine(line, index) {
+  const { condition, action, depth, isReached, applies, decides } = line
   const isCondition = condition.length > 0
-  const answer = isCondition && isReached ? (applies ? 'yes' : 'no') : ''
-  const branch = [isCondition && [' ', h('b', null, 'then'), ' '], renderTokens(action)]
+  const test = isCondition && [h('b', null, 'if'), ' ', renderTokens(condition)]
+  const thenKeyword = isCondition && [' ', h('b', null, 'then'), ' ']
+  const branch = h('span', { class: applies ? null : 'skipped' }, thenKeyword, renderTokens(action))
+
+  const plainClass = isReached ? 'reached' : 'skipped'
   return h(
     'li',
-    { class: decides ? 'deciding' : isReached ? 'reached' : 'skipped', style: { '--depth': String(depth) } },
-    h('span', { class: 'code-number', 'aria-hidden': 'true' }, i + 1),
-    h(
-      'code',
-      { translate: 'no', 'aria-hidden': 'true' },
-      isCondition && [h('b', null, 'if'), ' ', renderTokens(condition)],
-      h('span', { class: applies ? null : 'skipped' }, branch),
-    ),
-    h(
-      'span',
-      { class: applies ? 'code-answer taken' : 'code-answer', 'aria-hidden': 'true' },
-      stops ? (answer ? 'yes, stops' : 'stops here') : answer,
-    ),
+    { class: decides ? 'deciding' : plainClass, style: { '--depth': String(depth) } },
+    h('span', { class: 'code-number', 'aria-hidden': 'true' }, index + 1),
+    h('code', { translate: 'no', 'aria-hidden': 'true' }, test, branch),
+    h('span', { class: applies ? 'code-answer taken' : 'code-answer', 'aria-hidden': 'true' }, formatAnswer(line)),
     h('span', { class: 'visually-hidden' }, speakLine(line)),
   )
 }

@@ -36,35 +36,37 @@ class Inspector extends Component {
       void loadComponent('rp-event-details')
       return [h('rp-event-details', { key: 'event' })]
     }
+
+    // When the selection is cleared, the last subject stays on screen.
     if (selected) this.#selection = selected
+    return this.#renderSubject()
+  }
+
+  /** Renders the heading, the actions and the details of the selected node, client or message. */
+  #renderSubject() {
     const { kind, id } = this.#selection
     const subject = getSubject(this.app, this.#selection)
-    const closer = { showPanel: () => this.onClose() }
+    const closer = { showPanel: () => this.onClose() } // The heading's close button calls showPanel.
     if (!subject) {
-      const [title, text] =
-        kind === 'node'
-          ? [nodeName(id), 'This node has not been added yet.']
-          : ['Message', 'This message has not been sent yet.']
+      const title = kind === 'node' ? nodeName(id) : 'Message'
+      const text = kind === 'node' ? 'This node has not been added yet.' : 'This message has not been sent yet.'
       return [renderPanelHeading(closer, title), h('p', { class: 'muted' }, text)]
     }
+
     const { title, status, description } = subject
-    const isMessage = kind === 'message'
+    const actionBar = renderActionBar(this.app, this.#selection, subject)
+    if (kind !== 'message') {
+      const heading = [noWrapNames(title), ' ', h('span', { class: 'inspector-status' }, status)]
+      return [renderPanelHeading(closer, heading), actionBar, this.#renderNodeOrClient(id)]
+    }
+
+    const statusChip = h('span', { class: 'chip' }, status)
     return [
-      renderPanelHeading(closer, [
-        noWrapNames(title),
-        !isMessage && [' ', h('span', { class: 'inspector-status' }, status)],
-      ]),
-      isMessage &&
-        h(
-          'p',
-          { class: 'inspector-description small muted' },
-          h('span', { class: 'chip' }, status),
-          ' ',
-          noWrapNames(description),
-        ),
-      renderActionBar(this.app, this.#selection, subject),
-      isMessage && this.#renderHandlerButton(id),
-      isMessage ? renderMessageDetails(this.app, id) : this.#renderNodeOrClient(id),
+      renderPanelHeading(closer, [noWrapNames(title)]),
+      h('p', { class: 'inspector-description small muted' }, statusChip, ' ', noWrapNames(description)),
+      actionBar,
+      this.#renderHandlerButton(id),
+      renderMessageDetails(this.app, id),
     ]
   }
 
@@ -74,14 +76,15 @@ class Inspector extends Component {
    */
   #renderHandlerButton(id) {
     const lifecycle = this.app.store.branch?.journal.message(id)
-    if (lifecycle?.outcome !== 'handle' || lifecycle.endedSeq > this.state.cursor || !this.closest('#panel')) {
-      return null
-    }
+    const isHandled = lifecycle?.outcome === 'handle' && lifecycle.endedSeq <= this.state.cursor
+    if (!isHandled || !this.closest('#panel')) return null
+
     const { message, endedSeq } = lifecycle
+    const receiver = isClient(message.to) ? 'the client' : nodeName(message.to)
     return h(
       'button',
       { class: 'link small inspector-handler', key: 'handler', onclick: () => this.app.inspectEvent(endedSeq) },
-      noWrapNames(`Show how ${isClient(message.to) ? 'the client' : nodeName(message.to)} handled it`),
+      noWrapNames(`Show how ${receiver} handled it`),
     )
   }
 

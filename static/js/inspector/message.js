@@ -11,6 +11,13 @@ import { capitalize, formatEventTime, messageName } from '../model/text/format.j
 /** @import { Child } from '../components/vdom.js' */
 
 /**
+ * @param {string} title
+ * @param {...Child} children
+ */
+const renderSection = (title, ...children) => h('div', { class: 'inspector-section' }, h('h3', null, title), children)
+
+/**
+ * Renders the fields, the entries and the history of message `id`, or nothing if the current branch lacks it.
  * @param {App} app
  * @param {number} id
  * @returns {Child[]}
@@ -19,55 +26,42 @@ export function renderMessageDetails(app, id) {
   const journal = app.store.branch?.journal
   const lifecycle = journal?.message(id)
   if (!journal || !lifecycle) return []
+
   const { message } = lifecycle
-  const { duplicateOf: original, entries, prevLogIndex: previousIndex = 0 } = message
+  const fields = messageFields(message).map(([name, value]) => [h('dt', null, name), h('dd', null, value)])
+  const history = h('ol', { class: 'message-history small' }, renderHistory(app, journal, lifecycle))
+  const duplicateNote = message.duplicateOf && renderDuplicateNote(app, message.duplicateOf)
   return [
-    h(
-      'div',
-      { class: 'inspector-section' },
-      h('h3', null, `Fields of ${messageName(message)}`),
-      h(
-        'dl',
-        { class: 'fields variables' },
-        messageFields(message).map(([name, value]) => [h('dt', null, name), h('dd', null, value)]),
-      ),
-    ),
-    entries &&
-      h(
-        'div',
-        { class: 'inspector-section' },
-        h('h3', null, 'Entries'),
-        h(
-          'dl',
-          { class: 'fields' },
-          entries.map((entry, i) => [
-            h(
-              'dt',
-              null,
-              `index ${isUnknownField(message, 'prevLogIndex') ? 'unknown' : previousIndex + 1 + i}, term ${entry.term}`,
-            ),
-            h('dd', null, formatEntry(entry)),
-          ]),
-        ),
-      ),
-    h(
-      'div',
-      { class: 'inspector-section' },
-      h('h3', null, `History of m${id}`),
-      h('ol', { class: 'message-history small' }, renderHistory(app, journal, lifecycle)),
-      original &&
-        h(
-          'p',
-          { class: 'small' },
-          'This is a duplicate of ',
-          h('button', { class: 'link', onclick: () => app.select({ kind: 'message', id: original }) }, `m${original}`),
-          '.',
-        ),
-    ),
+    renderSection(`Fields of ${messageName(message)}`, h('dl', { class: 'fields variables' }, fields)),
+    message.entries && renderSection('Entries', renderEntries(message)),
+    renderSection(`History of m${id}`, history, duplicateNote),
   ]
 }
 
 /**
+ * Renders the index, the term and the text of each entry that a message carries.
+ * @param {MessageLifecycle['message']} message
+ */
+function renderEntries(message) {
+  const { entries = [], prevLogIndex = 0 } = message
+  const rows = entries.map((entry, i) => {
+    const index = isUnknownField(message, 'prevLogIndex') ? 'unknown' : prevLogIndex + 1 + i
+    return [h('dt', null, `index ${index}, term ${entry.term}`), h('dd', null, formatEntry(entry))]
+  })
+  return h('dl', { class: 'fields' }, rows)
+}
+
+/**
+ * @param {App} app
+ * @param {number} id  The ID of the original message.
+ */
+function renderDuplicateNote(app, id) {
+  const link = h('button', { class: 'link', onclick: () => app.select({ kind: 'message', id }) }, `m${id}`)
+  return h('p', { class: 'small' }, 'This is a duplicate of ', link, '.')
+}
+
+/**
+ * Renders a list item for each thing that has happened to a message up to the cursor.
  * @param {App} app
  * @param {Journal} journal
  * @param {MessageLifecycle} lifecycle
@@ -76,23 +70,19 @@ export function renderMessageDetails(app, id) {
 function renderHistory(app, journal, lifecycle) {
   const name = messageName(lifecycle.message)
   const outcome = { handle: 'handled', lose: 'lost', drop: 'dropped', '': '' }[lifecycle.outcome]
+
   /**
    * @param {number} seq
    * @param {string} verb
    */
-  const historyItem = (seq, verb) =>
-    seq > 0 &&
-    seq <= app.store.view.cursor &&
-    h(
-      'li',
-      null,
-      h(
-        'button',
-        { class: 'link', onclick: () => app.seek(seq) },
-        capitalize(verb) + formatEventTime(journal.event(seq)),
-      ),
-      whyButton(app, { event: seq }, `Why was this ${name} ${verb}?`),
-    )
+  const historyItem = (seq, verb) => {
+    const hasHappened = seq > 0 && seq <= app.store.view.cursor
+    if (!hasHappened) return null
+    const label = capitalize(verb) + formatEventTime(journal.event(seq))
+    const link = h('button', { class: 'link', onclick: () => app.seek(seq) }, label)
+    return h('li', null, link, whyButton(app, { event: seq }, `Why was this ${name} ${verb}?`))
+  }
+
   return [
     historyItem(lifecycle.createdSeq, 'created'),
     lifecycle.sentSeq !== lifecycle.createdSeq && historyItem(lifecycle.sentSeq, 'sent'),

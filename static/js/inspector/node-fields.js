@@ -86,62 +86,38 @@ export function renderStateFields(node, before) {
 export function renderFollowers(state, leader, before) {
   const followers = state.nodes.map(({ id }) => id).filter(id => id > 0 && id !== leader.id && leader.nextIndex[id])
   if (followers.length === 0) return null
+
+  // A new leader has no earlier values, so nothing is highlighted.
   const previous = before.role === LEADER ? before : leader
-  const acknowledgment = leader.inbox.findLast(({ message }) => {
+  const variables = /** @type {const} */ (['nextIndex', 'matchIndex'])
+  const rows = followers.map(id => {
+    const cells = variables.map(name => {
+      const value = qualifyValue(leader, 'progress', leader[name][id])
+      const oldValue = qualifyValue(previous, 'progress', previous[name][id])
+      return h('td', null, renderValue(value, oldValue))
+    })
+    return h('tr', null, h('th', { scope: 'row' }, nodeName(id)), cells)
+  })
+
+  const headings = ['Followers', ...variables].map(name => h('th', { scope: 'col' }, name))
+  const head = h('thead', null, h('tr', null, headings))
+  return [h('table', { class: 'followers' }, head, h('tbody', null, rows)), renderPendingAcknowledgment(leader)]
+}
+
+/**
+ * Points out an acknowledgment in the leader's inbox that is ahead of its matchIndex, if there is one.
+ * @param {NodeState} leader
+ */
+function renderPendingAcknowledgment(leader) {
+  const packet = leader.inbox.findLast(({ message }) => {
     const isSuccessInTerm = message.type === 'AppendEntriesReply' && message.ok && message.term === leader.term
     return isSuccessInTerm && (message.matchIndex ?? 0) > leader.matchIndex[message.from]
-  })?.message
-  return [
-    h(
-      'table',
-      { class: 'followers' },
-      h(
-        'thead',
-        null,
-        h(
-          'tr',
-          null,
-          ['Followers', 'nextIndex', 'matchIndex'].map(name => h('th', { scope: 'col' }, name)),
-        ),
-      ),
-      h(
-        'tbody',
-        null,
-        followers.map(id =>
-          h(
-            'tr',
-            null,
-            h('th', { scope: 'row' }, nodeName(id)),
-            h(
-              'td',
-              null,
-              renderValue(
-                qualifyValue(leader, 'progress', leader.nextIndex[id]),
-                qualifyValue(previous, 'progress', previous.nextIndex[id]),
-              ),
-            ),
-            h(
-              'td',
-              null,
-              renderValue(
-                qualifyValue(leader, 'progress', leader.matchIndex[id]),
-                qualifyValue(previous, 'progress', previous.matchIndex[id]),
-              ),
-            ),
-          ),
-        ),
-      ),
-    ),
-    acknowledgment &&
-      !isInferred(leader, 'progress') &&
-      h(
-        'p',
-        { class: 'small muted' },
-        noWrapNames(
-          `${nodeName(acknowledgment.from)} has acknowledged entry ${acknowledgment.matchIndex}, but ${nodeName(leader.id)} won’t know that until the reply arrives.`,
-        ),
-      ),
-  ]
+  })
+  if (!packet || isInferred(leader, 'progress')) return null
+
+  const { from, matchIndex } = packet.message
+  const text = `${nodeName(from)} has acknowledged entry ${matchIndex}, but ${nodeName(leader.id)} won’t know that until the reply arrives.`
+  return h('p', { class: 'small muted' }, noWrapNames(text))
 }
 
 /**
@@ -170,88 +146,102 @@ export function renderNodeFields(app, node, before) {
   const now = view.clock ?? state.time
   const { rules } = view.branches?.info(view.branch)?.config ?? view.config
   const usesLeaderContact = node.role !== LEADER && (rules?.preVote || rules?.leaderStickiness)
-  /**
-   * @param {string} label
-   * @param {number} due
-   */
-  const timer = (label, due) => {
-    const left = `in ${Math.max(0, Math.round(due - now))} ms`
-    return due > 0 && renderField(label, left, left)
-  }
+
   /**
    * @param {string} label
    * @param {(node: NodeState) => string|number} getValue  Returns the field's value. The row is omitted if the value is
    *   '' or 0 both before and after the step.
    */
-  const optionalField = (label, getValue) =>
-    Boolean(getValue(node) || getValue(before)) &&
-    renderField(label, getValue(node) || 'none', getValue(before) || 'none')
+  const optionalField = (label, getValue) => {
+    if (!getValue(node) && !getValue(before)) return null
+    return renderField(label, getValue(node) || 'none', getValue(before) || 'none')
+  }
+
   return [
     renderRoleField(node, before),
-    renderField(
-      'currentTerm',
-      STATE_VARIABLES.currentTerm(node),
-      STATE_VARIABLES.currentTerm(before),
-      undefined,
-      node.term > 0 && whyButton(app, { term: node.id }),
-    ),
-    renderField(
-      'votedFor',
-      STATE_VARIABLES.votedFor(node),
-      STATE_VARIABLES.votedFor(before),
-      undefined,
-      node.votedFor > 0 && whyButton(app, { vote: node.id }),
-    ),
-    renderField(
-      'commitIndex',
-      STATE_VARIABLES.commitIndex(node),
-      STATE_VARIABLES.commitIndex(before),
-      undefined,
-      node.commitIndex > 0 && whyButton(app, { commit: node.id, index: node.commitIndex }),
-    ),
-    renderField('lastApplied', node.lastApplied, before.lastApplied),
+    renderExplainedVariables(app, node, before),
     optionalField('behind snapshot', describeRetained),
     renderField('leader', describeLeader(node), describeLeader(before)),
     renderField('membership', describeMembership(node), describeMembership(before)),
     optionalField('learners', ({ learners }) => formatNodeSet(learners)),
     optionalField('catching up', ({ joining }) => formatNodeSet(joining)),
     optionalField('transferring to', ({ transferTarget }) => transferTarget && nodeName(transferTarget)),
-    node.leaseUntil > now && renderField('lease', `expires in ${node.leaseUntil - now} ms`, '', ''),
+    node.leaseUntil > now && renderPlainField('lease', `expires in ${node.leaseUntil - now} ms`),
     optionalField('unflushed', ({ unflushedWrites }) => unflushedWrites && pluralize(unflushedWrites, 'write')),
-    node.unflushedWrites > 0 && renderField('on disk', describeDisk(node), describeDisk(node)),
-    timer('next flush', state.running ? node.diskDue : 0),
-    usesLeaderContact &&
-      node.contactUntil > now &&
-      renderField(
-        'leader contact',
-        `${node.leader ? `${nodeName(node.leader)}, ` : ''}expires in ${Math.ceil(node.contactUntil - now)} ms`,
-        '',
-        '',
-      ),
-    timer('election timer', node.electionDue),
-    timer('heartbeat timer', node.heartbeatDue),
+    node.unflushedWrites > 0 && renderPlainField('on disk', describeDisk(node)),
+    renderTimer('next flush', state.running ? node.diskDue : 0, now),
+    usesLeaderContact && renderLeaderContact(node, now),
+    renderTimer('election timer', node.electionDue, now),
+    renderTimer('heartbeat timer', node.heartbeatDue, now),
   ]
 }
+
+/**
+ * Renders the state variables of Figure 2, with a "Why?" button for a term, vote or commit index that is set.
+ * @param {App} app
+ * @param {NodeState} node
+ * @param {NodeState} before  The node's state before the current step.
+ */
+function renderExplainedVariables(app, node, before) {
+  /** @type {Record<string, Child>} */
+  const buttons = {
+    currentTerm: node.term > 0 && whyButton(app, { term: node.id }),
+    votedFor: node.votedFor > 0 && whyButton(app, { vote: node.id }),
+    commitIndex: node.commitIndex > 0 && whyButton(app, { commit: node.id, index: node.commitIndex }),
+  }
+  return Object.entries(STATE_VARIABLES).map(([name, getValue]) =>
+    renderField(name, getValue(node), getValue(before), { extra: buttons[name] }),
+  )
+}
+
+/**
+ * @param {string} label
+ * @param {number} due  The virtual time at which the timer fires, or 0 if it is stopped.
+ * @param {number} now
+ */
+const renderTimer = (label, due, now) =>
+  due > 0 && renderPlainField(label, `in ${Math.max(0, Math.round(due - now))} ms`)
+
+/**
+ * Renders for how much longer a node regards its leader as active, if it does.
+ * @param {NodeState} node
+ * @param {number} now  The virtual time, in milliseconds.
+ */
+function renderLeaderContact({ leader, contactUntil }, now) {
+  if (contactUntil <= now) return null
+  const prefix = leader ? `${nodeName(leader)}, ` : ''
+  return renderPlainField('leader contact', `${prefix}expires in ${Math.ceil(contactUntil - now)} ms`)
+}
+
+/**
+ * Renders a field whose changes are not highlighted.
+ * @param {string} name
+ * @param {string} value
+ */
+const renderPlainField = (name, value) => renderField(name, value, value)
 
 /**
  * @param {NodeState} node
  * @param {NodeState} before  The node's state before the current step.
  */
 function renderRoleField(node, before) {
-  const isLeader = node.role === LEADER
-  const role = node.up ? `${nodeRoleName(node)}${isLeader ? ` of term ${formatTerm(node)}` : ''}` : 'down'
-  return renderField('role', role, before.up ? nodeRoleName(before) : 'down', node.up ? nodeRoleName(node) : 'down')
+  const role = node.up ? nodeRoleName(node) : 'down'
+  const oldRole = before.up ? nodeRoleName(before) : 'down'
+  const ofTerm = node.up && node.role === LEADER ? ` of term ${formatTerm(node)}` : ''
+  return renderField('role', role + ofTerm, oldRole, { compare: role })
 }
 
 /**
+ * Renders a field's name and value, and also its earlier value if the current step changed it.
  * @param {string} name
  * @param {string|number} now
  * @param {string|number} before
- * @param {string|number} [compare]  The value to compare with `before` to detect a change. It defaults to the
+ * @param {object} [options]
+ * @param {string|number} [options.compare]  The value to compare with `before` to detect a change. It defaults to the
  *   displayed value.
- * @param {Child} [extra]
+ * @param {Child} [options.extra]  Content that follows the value.
  */
-function renderField(name, now, before, compare = now, extra = null) {
+function renderField(name, now, before, { compare = now, extra } = {}) {
   const changed = compare !== before
   return [
     h('dt', null, linkGlossaryTerms(name)),

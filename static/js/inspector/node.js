@@ -32,6 +32,7 @@ import { nonVoterStatus } from '../model/text/member-status.js'
 const section = (key, ...children) => h('div', { class: 'inspector-section', key }, children)
 
 /**
+ * Renders the state of node `id` at the cursor, and highlights what the current step changed.
  * @param {App} app
  * @param {number} id
  * @param {NodeDetailsView} view
@@ -41,21 +42,19 @@ const section = (key, ...children) => h('div', { class: 'inspector-section', key
 export function renderNodeDetails(app, id, { expanded }, updateView) {
   const { state, branch, view } = app.store
   if (!state || !branch) return []
+
   const node = state.nodes[id]
-  const last = branch.landmarks.previousStepBoundary(view.cursor)
-  const before = last > 0 ? (branch.journal.at(last).nodes[id] ?? node) : node
+  const previousStep = branch.landmarks.previousStepBoundary(view.cursor)
+  // In the first step, and in the step that adds the node, there is no earlier state to compare with.
+  const before = previousStep > 0 ? (branch.journal.at(previousStep).nodes[id] ?? node) : node
+
   const isLeader = node.role === LEADER
   const followers = isLeader && Boolean(node.up) && renderFollowers(state, node, before)
   const isCampaigning = Boolean(node.up) && !isLeader && node.role !== FOLLOWER
-  const missedRemoval = nonVoterStatus(branch.journal, state, node) === 'removed, unaware'
-  const notes = [
-    node.overrides && `Overrides: ${formatOverrides(node.overrides)}.`,
-    ...node.linkOverrides.map(([to, settings]) => `Link to ${nodeName(to)}: ${settings}.`),
-    isUnknown(node, 'log') && 'The log is unknown, because this implementation does not report it.',
-    missedRemoval && 'This node does not know that it was removed. Its own log still lists it as a member.',
-  ]
+  const ontoggle = (/** @type {any} */ event) => updateView({ expanded: event.currentTarget.open })
+
   return [
-    notes.map(text => text && h('p', { class: 'note small' }, text)),
+    renderNotes(branch.journal, state, node),
     section('state', h('h3', null, 'State'), renderStateFields(node, before)),
     h('rp-node-log', { class: 'inspector-section', key: `log ${id}`, node: id }),
     followers && section('followers', followers),
@@ -64,16 +63,28 @@ export function renderNodeDetails(app, id, { expanded }, updateView) {
     node.foreign > 0 && section('debug', h('h3', null, 'Debug output'), renderDebugOutput(app, branch.journal, id)),
     h(
       'details',
-      {
-        class: 'inspector-section',
-        key: 'details',
-        open: expanded,
-        ontoggle: (/** @type {any} */ event) => updateView({ expanded: event.currentTarget.open }),
-      },
+      { class: 'inspector-section', key: 'details', open: expanded, ontoggle },
       h('summary', null, 'Details'),
       expanded && renderAdvanced(app, state, node, before),
     ),
   ]
+}
+
+/**
+ * Renders a note for each way in which a node is unusual.
+ * @param {Journal} journal
+ * @param {State} state
+ * @param {NodeState} node
+ */
+function renderNotes(journal, state, node) {
+  const missedRemoval = nonVoterStatus(journal, state, node) === 'removed, unaware'
+  const notes = [
+    node.overrides && `Overrides: ${formatOverrides(node.overrides)}.`,
+    ...node.linkOverrides.map(([to, settings]) => `Link to ${nodeName(to)}: ${settings}.`),
+    isUnknown(node, 'log') && 'The log is unknown, because this implementation does not report it.',
+    missedRemoval && 'This node does not know that it was removed. Its own log still lists it as a member.',
+  ]
+  return notes.map(text => text && h('p', { class: 'note small' }, text))
 }
 
 /** The number of a node's events whose debug output the inspector shows. */
@@ -87,12 +98,14 @@ const MAX_DEBUG_EVENTS = 5
  */
 function renderDebugOutput(app, journal, id) {
   if (app.store.recordingNotice) return h('p', { class: 'small muted' }, 'A recording contains no debug output.')
+
   const events = []
   for (let seq = app.store.view.cursor; events.length < MAX_DEBUG_EVENTS; seq--) {
     seq = findLastEvent(journal, id, seq, event => Boolean(event.debug))
     if (!seq) break
     events.push(journal.event(seq))
   }
+
   if (events.length === 0) return h('p', { class: 'small muted' }, 'There is no output up to this event.')
   return events.map(({ seq, debug = [] }) => [
     h('button', { class: 'link small', onclick: () => app.seek(seq) }, describeEvent(journal.event(seq), journal)),
@@ -101,6 +114,7 @@ function renderDebugOutput(app, journal, id) {
 }
 
 /**
+ * Renders the content of the "Details" section: all fields, the state machine and the pending messages.
  * @param {App} app
  * @param {State} state
  * @param {NodeState} node
@@ -108,6 +122,9 @@ function renderDebugOutput(app, journal, id) {
  */
 function renderAdvanced(app, state, node, before) {
   const pending = listPendingMessages(state)
+  const incoming = pending.filter(({ message, outbox }) => message.to === node.id && !outbox)
+  const outgoing = pending.filter(({ message }) => message.from === node.id)
+
   /** @param {[string, string][]} pairs */
   const pairList = pairs =>
     h(
@@ -115,6 +132,7 @@ function renderAdvanced(app, state, node, before) {
       { class: 'fields mono', translate: 'no' },
       pairs.map(([key, value]) => [h('dt', null, key), h('dd', null, value)]),
     )
+
   return [
     h('dl', { class: 'fields' }, renderNodeFields(app, node, before)),
     node.role === LEADER && renderQuorum(app, node),
@@ -125,16 +143,8 @@ function renderAdvanced(app, state, node, before) {
       pairList(node.responses.map(([serial, result]) => [requestName(serial), result])),
     ],
     h('h3', null, `Pending messages to ${nodeName(node.id)}`),
-    renderPendingList(
-      app,
-      pending.filter(({ message, outbox }) => message.to === node.id && !outbox),
-      'None.',
-    ),
+    renderPendingList(app, incoming, 'None.'),
     h('h3', null, `Pending messages from ${nodeName(node.id)}`),
-    renderPendingList(
-      app,
-      pending.filter(({ message }) => message.from === node.id),
-      'None.',
-    ),
+    renderPendingList(app, outgoing, 'None.'),
   ]
 }

@@ -9,49 +9,48 @@ import { describePendingMessage, messageText, describeDeliveryStatus } from '../
 /** @import { App } from '../app/app.js' */
 /** @import { PendingMessage } from '../model/messages/pending.js' */
 
+const MAX_LISTED_MESSAGES = 50
+
 /**
+ * Renders the first messages of a list, and counts the rest.
  * @param {App} app
  * @param {PendingMessage[]} list
  * @param {string} emptyText The text to show if the list is empty.
  */
 export function renderPendingList(app, list, emptyText) {
   if (list.length === 0) return h('p', { class: 'small muted' }, emptyText)
-  return h(
-    'ul',
-    { class: 'pending-list' },
-    list.slice(0, 50).map(packet =>
-      h(
-        'li',
-        { key: packet.message.id, class: 'row' },
-        h(
-          'button',
-          { class: 'pending-name', onclick: () => app.select({ kind: 'message', id: packet.message.id }) },
-          h('span', null, messageText(packet.message)),
-          h(
-            'span',
-            { class: 'small muted' },
-            `${nodeName(packet.message.from)} → ${nodeName(packet.message.to)} · ${describeDeliveryStatus(packet)}`,
-          ),
-        ),
-        h(
-          'button',
-          {
-            class: 'btn ghost icon',
-            'aria-haspopup': 'menu',
-            'aria-label': `Actions: ${describePendingMessage(packet)}`,
-            onclick: (/** @type {MouseEvent} */ event) =>
-              openCommandMenu(
-                app,
-                /** @type {HTMLElement} */ (event.currentTarget),
-                describePendingMessage(packet),
-                { message: packet.message.id },
-                () => getSubject(app, { kind: 'message', id: packet.message.id })?.commands ?? [],
-              ),
-          },
-          icon('more'),
-        ),
-      ),
-    ),
-    list.length > 50 && h('li', { class: 'small muted' }, `and ${list.length - 50} more`),
+
+  const items = list.slice(0, MAX_LISTED_MESSAGES).map(pending => renderPendingItem(app, pending))
+  const omitted = list.length - items.length
+  const remainder = omitted > 0 && h('li', { class: 'small muted' }, `and ${omitted} more`)
+  return h('ul', { class: 'pending-list' }, items, remainder)
+}
+
+/**
+ * Renders a button that selects a message, and one that opens the menu of its commands.
+ * @param {App} app
+ * @param {PendingMessage} pending
+ */
+function renderPendingItem(app, pending) {
+  const { id, from, to } = pending.message
+  const selectButton = h(
+    'button',
+    { class: 'pending-name', onclick: () => app.select({ kind: 'message', id }) },
+    h('span', null, messageText(pending.message)),
+    h('span', { class: 'small muted' }, `${nodeName(from)} → ${nodeName(to)} · ${describeDeliveryStatus(pending)}`),
   )
+
+  const listCommands = () => getSubject(app, { kind: 'message', id })?.commands ?? []
+  const openMenu = (/** @type {MouseEvent} */ event) => {
+    const opener = /** @type {HTMLElement} */ (event.currentTarget)
+    openCommandMenu(app, opener, describePendingMessage(pending), { message: id }, listCommands)
+  }
+  const label = `Actions: ${describePendingMessage(pending)}`
+  const menuButton = h(
+    'button',
+    { class: 'btn ghost icon', 'aria-haspopup': 'menu', 'aria-label': label, onclick: openMenu },
+    icon('more'),
+  )
+
+  return h('li', { key: id, class: 'row' }, selectButton, menuButton)
 }

@@ -13,45 +13,41 @@ import { FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/journal/types.js'
 /** @import { NodeState } from '../model/journal/types.js' */
 /** @import { QuorumTally, VoterStatus } from '../model/quorum/majorities.js' */
 
+// The words for a voter's status in each kind of tally.
+const CAMPAIGN_LABELS = { yes: 'yes', pending: 'no reply yet', no: 'no' }
+const ELECTED_LABELS = { yes: 'yes', pending: 'no reply', no: 'no' }
+const REPLICA_LABELS = { yes: 'stored', pending: 'not stored yet', no: '' }
+
 /**
+ * Renders a candidate's votes. For a leader, it renders the replicas of the last entry until the leader has committed
+ * that entry, and the votes that elected the leader.
  * @param {App} app
  * @param {NodeState} node
  */
 export function renderQuorum(app, node) {
   const { branch, view } = app.store
   if (!branch || !node.up || node.role === FOLLOWER) return []
-  const { lastIndex } = node.log
+
   if (node.role !== LEADER) {
     if (node.foreign) return [] // Another implementation does not report which votes it has counted.
     const title = node.role === PRE_CANDIDATE ? `Pre-votes for term ${node.term + 1}` : `Votes in term ${node.term}`
-    return renderTally(title, tallyQuorums(node, node.granted, node.rejected), {
-      yes: 'yes',
-      pending: 'no reply yet',
-      no: 'no',
-    })
+    return renderTallies(title, tallyQuorums(node, node.granted, node.rejected), CAMPAIGN_LABELS)
   }
-  const isCommitted = branch.journal.commitsAt(view.cursor)(node.log, lastIndex)
-  const elected = findWin(branch.journal, view.cursor, node)
-  return [
-    lastIndex > node.commitIndex &&
-      knowsReplication(node) &&
-      renderTally(
-        `Entry ${lastIndex}, ${isCommitted ? 'committed, node unaware' : 'not committed yet'}`,
-        replicationTallies(node, lastIndex),
-        {
-          yes: 'stored',
-          pending: 'not stored yet',
-          no: '',
-        },
-      ),
-    elected > 0 &&
-      !node.foreign &&
-      renderTally(`Elected in term ${node.term}`, electionTallies(branch.journal, elected), {
-        yes: 'yes',
-        pending: 'no reply',
-        no: 'no',
-      }),
-  ]
+
+  const sections = []
+  const { lastIndex } = node.log
+  if (lastIndex > node.commitIndex && knowsReplication(node)) {
+    const isCommitted = branch.journal.commitsAt(view.cursor)
+    const status = isCommitted(node.log, lastIndex) ? 'committed, node unaware' : 'not committed yet'
+    sections.push(renderTallies(`Entry ${lastIndex}, ${status}`, replicationTallies(node, lastIndex), REPLICA_LABELS))
+  }
+
+  const wonSeq = findWin(branch.journal, view.cursor, node)
+  if (wonSeq > 0 && !node.foreign) {
+    const tallies = electionTallies(branch.journal, wonSeq)
+    sections.push(renderTallies(`Elected in term ${node.term}`, tallies, ELECTED_LABELS))
+  }
+  return sections
 }
 
 /**
@@ -59,35 +55,34 @@ export function renderQuorum(app, node) {
  * @param {QuorumTally[]} tallies
  * @param {Record<VoterStatus, string>} labels
  */
-function renderTally(title, tallies, labels) {
-  return [
-    h('h3', null, title),
-    tallies.map(({ group, needed, count: count, voters }) => {
-      const groups = Object.entries(labels).map(([status, label]) => {
-        const names = voters.filter(voter => voter.status === status).map(voter => nodeName(voter.id))
-        return names.length > 0 && `${label}: ${names.join(', ')}`
-      })
-      const missing = needed - count
-      return h(
-        'div',
-        { class: 'quorum' },
-        group && h('span', { class: 'small muted' }, group),
-        h(
-          'span',
-          { class: 'quorum-voters', 'aria-hidden': 'true', title: groups.filter(Boolean).join('\n') },
-          voters.map(({ id, status }, i) => [
-            h('span', { class: `voter ${status}` }, nodeName(id)),
-            i + 1 === needed && h('span', { class: 'quorum-line' }),
-          ]),
-        ),
-        h(
-          'span',
-          { class: `small ${missing > 0 ? 'muted' : 'success'}` },
-          `${count} of ${voters.length}, `,
-          missing > 0 ? `needs ${missing} more` : linkGlossaryTerms('a majority'),
-        ),
-        h('span', { class: 'visually-hidden' }, `. A majority is ${needed}. ${groups.filter(Boolean).join('; ')}`),
-      )
-    }),
-  ]
+const renderTallies = (title, tallies, labels) => [
+  h('h3', null, title),
+  tallies.map(tally => renderTally(tally, labels)),
+]
+
+/**
+ * Renders one group of voters as a row, with a line after as many voters as a majority needs.
+ * @param {QuorumTally} tally
+ * @param {Record<VoterStatus, string>} labels  The word for each status, for the tooltip and for screen readers.
+ */
+function renderTally({ group, needed, count, voters }, labels) {
+  const namesByStatus = Object.entries(labels).flatMap(([status, label]) => {
+    const names = voters.filter(voter => voter.status === status).map(voter => nodeName(voter.id))
+    return names.length > 0 ? [`${label}: ${names.join(', ')}`] : []
+  })
+  const marks = voters.map(({ id, status }, i) => [
+    h('span', { class: `voter ${status}` }, nodeName(id)),
+    i + 1 === needed && h('span', { class: 'quorum-line' }),
+  ])
+
+  const isShort = count < needed
+  const verdict = isShort ? `needs ${needed - count} more` : linkGlossaryTerms('a majority')
+  return h(
+    'div',
+    { class: 'quorum' },
+    group && h('span', { class: 'small muted' }, group),
+    h('span', { class: 'quorum-voters', 'aria-hidden': 'true', title: namesByStatus.join('\n') }, marks),
+    h('span', { class: isShort ? 'small muted' : 'small success' }, `${count} of ${voters.length}, `, verdict),
+    h('span', { class: 'visually-hidden' }, `. A majority is ${needed}. ${namesByStatus.join('; ')}`),
+  )
 }

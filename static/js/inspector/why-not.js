@@ -32,16 +32,19 @@ export class WhyNotChecklist extends Component {
     const { explanation, playing } = this.state
     if (!explanation?.question) return []
     if (playing) return [h('p', { class: 'muted' }, 'Pause to see the answer.')]
+
     void this.#load()
-    const answer = this.#answer
-    const content = !answer || typeof answer === 'string' ? h('p', null, answer ?? 'Checking…') : renderAnswer(answer)
+    const error = typeof this.#answer === 'string' ? this.#answer : null
+    const answer = typeof this.#answer === 'object' ? this.#answer : null
+    const content = answer ? renderAnswer(answer) : h('p', null, error ?? 'Checking…')
+
     // While the next answer loads, the remedy on screen belongs to another state.
     const canApplyRemedy = !this.#isLoading && this.app.store.atEnd
-    const remedy = canApplyRemedy && typeof answer === 'object' && answer?.remedy
+    const remedy = canApplyRemedy && answer?.remedy
     return [
       h('div', { role: 'status', 'aria-busy': String(this.#isLoading) }, content),
       remedy && h('div', { class: 'row remedy-buttons' }, renderRemedyButtons(this.app, remedy)),
-      typeof answer === 'object' && answer && renderEvidence(answer),
+      answer && renderEvidence(answer),
     ]
   }
 
@@ -53,6 +56,7 @@ export class WhyNotChecklist extends Component {
     const { explanation, cursor, connection } = this.state
     const key = JSON.stringify([explanation?.question, this.app.store.branch?.info.id, cursor, connection])
     if (!explanation?.question || this.#isLoading || key === this.#requested) return
+
     this.#requested = key
     this.#isLoading = true
     this.#answer = await this.app.loadAnswer(explanation.question).catch(errorMessage)
@@ -62,7 +66,10 @@ export class WhyNotChecklist extends Component {
 }
 defineComponent('rp-why-not', WhyNotChecklist)
 
-/** @param {WhyNotAnswer} answer */
+/**
+ * Renders the parts of an answer that are always visible.
+ * @param {WhyNotAnswer} answer
+ */
 const renderAnswer = ({ title, fact, obstacle, cause = [], reasons = [], remedy }) => [
   h('h2', null, noWrapNames(title)),
   fact && h('p', null, noWrapNames(fact)),
@@ -80,28 +87,19 @@ const renderAnswer = ({ title, fact, obstacle, cause = [], reasons = [], remedy 
  * Renders the parts of an answer that start folded.
  * @param {WhyNotAnswer} answer
  */
-const renderEvidence = ({ met, round }) => [
-  round &&
-    h(
-      'details',
-      { key: 'round' },
-      h('summary', null, 'What repeats'),
-      h('p', null, noWrapNames(round.summary)),
-      h(
-        'ol',
-        { class: 'repeated-round small' },
-        round.steps.map(step => h('li', null, noWrapNames(step))),
-      ),
-    ),
-  met &&
-    h(
-      'details',
-      { key: 'met' },
-      h('summary', null, `${pluralize(met.length, 'condition')} met`),
-      h(
-        'ol',
-        { class: 'checklist' },
-        met.map(text => h('li', null, icon('check'), h('span', null, noWrapNames(text)))),
-      ),
-    ),
-]
+function renderEvidence({ met, round }) {
+  const sections = []
+  if (round) {
+    const summary = h('summary', null, 'What repeats')
+    const steps = round.steps.map(step => h('li', null, noWrapNames(step)))
+    const list = h('ol', { class: 'repeated-round small' }, steps)
+    sections.push(h('details', { key: 'round' }, summary, h('p', null, noWrapNames(round.summary)), list))
+  }
+
+  if (met) {
+    const summary = h('summary', null, `${pluralize(met.length, 'condition')} met`)
+    const conditions = met.map(text => h('li', null, icon('check'), h('span', null, noWrapNames(text))))
+    sections.push(h('details', { key: 'met' }, summary, h('ol', { class: 'checklist' }, conditions)))
+  }
+  return sections
+}

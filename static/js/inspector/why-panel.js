@@ -25,36 +25,41 @@ class WhyPanel extends Component {
     const { explanation } = this.state
     const journal = this.app.store.branch?.journal
     if (!explanation || !journal) return []
-    const { title, steps, question, target } = explanation
-    const close = h(
+
+    const { title, question, target } = explanation
+    const close = () => this.app.showPanel('cluster')
+    const closeButton = h(
       'button',
-      {
-        class: 'btn ghost icon finding-close',
-        'aria-label': 'Close the explanation',
-        onclick: () => this.app.showPanel('cluster'),
-      },
+      { class: 'btn ghost icon finding-close', 'aria-label': 'Close the explanation', onclick: close },
       icon('close'),
     )
+    const answer = this.#renderAnswer(explanation, journal)
+    const body = h('div', { class: 'finding-body why-answer', tabindex: '0' }, closeButton, answer)
+
+    // A new answer starts at the top, with its chain of causes in the default state.
+    const key = JSON.stringify([target, question])
+    return [h('article', { class: 'finding', key, 'aria-label': title }, body)]
+  }
+
+  /**
+   * Renders the checklist, the reason and the related questions, as far as the explanation has them.
+   * @param {Explanation} explanation
+   * @param {Journal} journal
+   */
+  #renderAnswer(explanation, journal) {
+    const { steps, question, target } = explanation
     const event = target && 'event' in target ? journal.event(target.event) : undefined
     const hasReason = !question || steps.length > 0
+    const isAboutRole = target && 'role' in target
+
     // The checklist follows the cursor, but the reason stays as it was when the user asked.
-    const explainedUpTo = Math.max(event?.seq ?? explanation.askedAt ?? 0, question ? this.state.cursor : 0)
+    const checklistSeq = question ? this.state.cursor : 0
+    const reasonSeq = event?.seq ?? explanation.askedAt ?? 0
     return [
-      h(
-        'article',
-        // A new answer starts at the top, with its chain of causes in the default state.
-        { class: 'finding', key: JSON.stringify([target, question]), 'aria-label': title },
-        h(
-          'div',
-          { class: 'finding-body why-answer', tabindex: '0' },
-          close,
-          renderEditWarning(journal, explainedUpTo),
-          question && h('rp-why-not'),
-          hasReason &&
-            (event ? this.#renderEvent(explanation, event, journal) : this.#renderFact(explanation, journal)),
-          target && 'role' in target && renderNodeQuestions(this.app, target.role, 'Related questions', false),
-        ),
-      ),
+      renderEditWarning(journal, Math.max(reasonSeq, checklistSeq)),
+      question && h('rp-why-not'),
+      hasReason && (event ? this.#renderEvent(explanation, event, journal) : this.#renderFact(explanation, journal)),
+      isAboutRole && renderNodeQuestions(this.app, target.role, 'Related questions', false),
     ]
   }
 
@@ -68,20 +73,25 @@ class WhyPanel extends Component {
   #renderEvent(explanation, event, journal) {
     const code = findPseudocode(this.app.store, event)
     if (explanation.question && !code) return null // The checklist says more than the summary would.
-    const affected = event.messageId ? journal.message(event.messageId).message.to : (event.node ?? 0)
-    const [blocked = 0] = findNoteArgs(event, 'commit-old-term') ?? []
-    const question = /** @type {const} */ ({ topic: 'commit', node: event.node, index: blocked })
+
+    // A leader cannot commit an entry from an earlier term by counting its replicas (§5.4.2).
+    const [blockedIndex = 0] = findNoteArgs(event, 'commit-old-term') ?? []
+    const question = /** @type {const} */ ({ topic: 'commit', node: event.node, index: blockedIndex })
+
     const sentence = captionSentence(event, journal)
+    const reason = h(
+      'div',
+      { class: 'why-reason' },
+      h('h2', null, noWrapNames(code?.question || explanation.title)),
+      h('p', { class: 'event-subtitle' }, noWrapNames(code?.subtitle ?? sentence)),
+      code && renderPseudocode(code, event),
+      explanation.reason !== sentence && h('p', { role: 'status' }, noWrapNames(explanation.reason)),
+      blockedIndex > 0 && h('p', null, whyNotButton(this.app, question, `Why isn’t entry ${blockedIndex} committed?`)),
+    )
+
+    const affected = event.messageId ? journal.message(event.messageId).message.to : (event.node ?? 0)
     return [
-      h(
-        'div',
-        { class: 'why-reason' },
-        h('h2', null, noWrapNames(code?.question || explanation.title)),
-        h('p', { class: 'event-subtitle' }, noWrapNames(code?.subtitle ?? sentence)),
-        code && renderPseudocode(code, event),
-        explanation.reason !== sentence && h('p', { role: 'status' }, noWrapNames(explanation.reason)),
-        blocked > 0 && h('p', null, whyNotButton(this.app, question, `Why isn’t entry ${blocked} committed?`)),
-      ),
+      reason,
       explanation.steps.length > 1 && this.#renderCauses(explanation, journal, !code),
       !code && affected > 0 && renderNodeQuestions(this.app, affected, 'Related questions'),
     ]
@@ -108,9 +118,10 @@ class WhyPanel extends Component {
   }
 
   /**
+   * Renders the chain of causes behind a disclosure.
    * @param {Explanation} explanation
    * @param {Journal} journal
-   * @param {boolean} isOpen
+   * @param {boolean} isOpen  Whether the chain starts unfolded. It never does below the checklist for a missing leader.
    */
   #renderCauses({ steps, question }, journal, isOpen) {
     return h(
@@ -126,6 +137,7 @@ class WhyPanel extends Component {
   }
 
   /**
+   * Renders one event in the chain of causes, as a button that goes to that event.
    * @param {Event} event
    * @param {string} text
    */
