@@ -13,6 +13,8 @@ import { pluralize } from '../model/text/names.js'
 /** @import { ChallengeStatus } from '../app/teaching/goal-status.js' */
 /** @import { Scenario } from '../net/wire.js' */
 
+const MAX_STARS = 3
+
 /**
  * The labels in the list of allowed actions that differ from the action's name.
  * @type {Record<string, string>}
@@ -49,41 +51,43 @@ export const renderGoal = (status, scenario) =>
 export function renderLimits(app, status) {
   const { challenge, allowed, solvedAt } = status
   if (solvedAt && app.store.view.breakpoint === 'phone') return null // The result has the score, and needs the room.
+
   const moves = solvedAt ? countSolutionMoves(status) : status.actionCount
+  const movesUsed = h('strong', { class: 'grow tabular-nums' }, `${pluralize(moves, 'move')} used`)
+  const thresholds = challenge.stars.map((limit, i) => {
+    const stars = MAX_STARS - i
+    const isCurrent = computeStars(challenge, moves) === stars
+    const spokenText = h('span', { class: 'visually-hidden' }, ' for at most')
+    return h('span', { class: isCurrent ? 'current' : null }, starRating(stars), spokenText, ` ${limit}`)
+  })
+
+  const actionsLabel = h('li', { class: 'muted', 'aria-hidden': 'true' }, 'Allowed')
+  const actions = allowed.flatMap(action => renderAllowedAction(app, action))
   return h(
     'section',
     { class: 'challenge-limits', key: 'limits', 'aria-label': 'Limits' },
-    h(
-      'p',
-      null,
-      h('strong', { class: 'grow tabular-nums' }, `${pluralize(moves, 'move')} used`),
-      challenge.stars.map((limit, i) =>
-        h(
-          'span',
-          { class: computeStars(challenge, moves) === 3 - i ? 'current' : null },
-          starRating(3 - i),
-          h('span', { class: 'visually-hidden' }, ' for at most'),
-          ` ${limit}`,
-        ),
-      ),
-    ),
-    h(
-      'ul',
-      { 'aria-label': 'Allowed actions' },
-      h('li', { class: 'muted', 'aria-hidden': 'true' }, 'Allowed'),
-      allowed.flatMap(({ do: verb, used, limit }) => {
-        const actions = listClusterActions(app, verb)
-        const left = limit ? ` (${Math.max(0, limit - used)} left)` : ''
-        if (actions.length > 0) {
-          return actions.map(({ label, run }) =>
-            h('li', null, h('button', { class: 'btn', type: 'button', onclick: run }, label + left)),
-          )
-        }
-        const label = ACTION_LABELS[verb] ?? capitalize(verb)
-        return h('li', { class: limit && used >= limit ? 'chip used-up' : 'chip' }, label + left)
-      }),
-    ),
+    h('p', null, movesUsed, thresholds),
+    h('ul', { 'aria-label': 'Allowed actions' }, actionsLabel, actions),
   )
+}
+
+/**
+ * Renders a kind of action as buttons if it acts on the whole cluster, and otherwise as a chip.
+ * @param {App} app
+ * @param {ChallengeStatus['allowed'][number]} action
+ */
+function renderAllowedAction(app, { do: verb, used, limit }) {
+  const usesLeft = limit ? ` (${Math.max(0, limit - used)} left)` : ''
+  const controls = listClusterActions(app, verb)
+  if (controls.length > 0) {
+    return controls.map(({ label, run }) =>
+      h('li', null, h('button', { class: 'btn', type: 'button', onclick: run }, label + usesLeft)),
+    )
+  }
+
+  const label = ACTION_LABELS[verb] ?? capitalize(verb)
+  const isUsedUp = limit && used >= limit
+  return [h('li', { class: isUsedUp ? 'chip used-up' : 'chip' }, label + usesLeft)]
 }
 
 /**
@@ -109,6 +113,8 @@ export function renderSolved(status, scenario, byModelChecker) {
   const { challenge, stars } = status
   const moves = pluralize(countSolutionMoves(status), 'move')
   const onclick = () => openDialog('rp-share-dialog', { isSolution: true })
+  const canImprove = stars < MAX_STARS && !byModelChecker
+
   return h(
     'section',
     { class: 'challenge-solved', key: 'solved', 'aria-label': 'Solved' },
@@ -116,9 +122,7 @@ export function renderSolved(status, scenario, byModelChecker) {
       ? h('h2', null, `The model checker’s solution has ${moves}`)
       : h('h2', null, `Solved in ${moves} `, starRating(stars)),
     h('p', null, renderInline(challenge.successMessage, scenario)),
-    stars < 3 &&
-      !byModelChecker &&
-      h('p', { class: 'muted' }, `Can you do it in ${pluralize(challenge.stars[0], 'move')}?`),
+    canImprove && h('p', { class: 'muted' }, `Can you do it in ${pluralize(challenge.stars[0], 'move')}?`),
     !byModelChecker && h('p', null, h('button', { class: 'btn', type: 'button', onclick }, 'Copy my solution')),
   )
 }

@@ -37,6 +37,7 @@ function renderResponses(responses) {
 }
 
 /**
+ * Renders the logs, the responses and the verdict of one run.
  * @param {DiagramModel} model
  * @param {{responses: ShownResponse[], verdict: SideVerdict, stopReason?: string}} results
  */
@@ -53,6 +54,7 @@ export const renderComparedLogs = (model, { responses, verdict, stopReason }) =>
 ]
 
 /**
+ * Says what run `side` does where the two runs first differ, if they do.
  * @param {ComparedStory['differences']} differences
  * @param {number} side
  */

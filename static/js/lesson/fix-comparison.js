@@ -93,14 +93,20 @@ class FixComparison extends Component {
     return h('div', { class: 'compare-strip', key: 'strip' }, strip)
   }
 
-  /** @param {number[]} sides */
+  /**
+   * Renders a pane with the logs, responses and verdict of each of the given runs.
+   * @param {number[]} sides  Side 0 is the original run, and side 1 is its replay with the fix.
+   */
   #renderPanes(sides) {
     const { runs, cursors } = this.shownMoment
-    const [responses, verdicts] = [compareResponses(runs, cursors), judgeSides(runs, cursors)]
+    const responses = compareResponses(runs, cursors)
+    const verdicts = judgeSides(runs, cursors)
     const { differences } = getComparedStory(runs)
+
     const display = getFixDisplay(this.state.scenario)
     const showsChangedState = showsFacts(display.show ?? [])
     const marksEntries = display.highlights?.some(({ index }) => index)
+
     return sides.map(side => {
       const { journal, config, violations, stopReason } = runs[side]
       const model = {
@@ -110,6 +116,7 @@ class FixComparison extends Component {
         violations,
         comparison: { divergence: differences[side]?.seq ?? 0, isCurrent: side === 0, align: () => undefined },
         ...display,
+        // Null outlines the entries that decided the event at the cursor, and an empty list outlines none.
         highlightedEntries: marksEntries ? null : [],
       }
       return h(

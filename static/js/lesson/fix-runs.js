@@ -43,6 +43,7 @@ const findFixedBranch = scenario =>
 export function findFixReplay({ scenario, branches }, end) {
   const script = findFixedBranch(scenario)
   const action = branches?.get(script)?.journal.event(end)?.action ?? 0
+
   const rules = Object.entries(findFix(scenario)?.rules ?? {})
   const hasFixRules = (/** @type {BranchInfo} */ { config }) =>
     rules.every(([name, on]) => config?.rules?.[name] === on)
@@ -78,13 +79,10 @@ function cutRun(run, end) {
  */
 export function getFixRuns(store, end) {
   const runs = getComparedBranches(store)
-  if (
-    !runs ||
-    runs[0].branch.info.id !== findFixedBranch(store.view.scenario) ||
-    runs[1].branch !== findFixReplay(store.view, end)
-  ) {
-    return null
-  }
+  if (!runs) return null
+  if (runs[0].branch.info.id !== findFixedBranch(store.view.scenario)) return null
+  if (runs[1].branch !== findFixReplay(store.view, end)) return null
+
   const [original, replay] = runs
   return [cutRun(original, end), cutRun(replay, alignCursor(original, end, replay))]
 }
@@ -126,10 +124,13 @@ export function listFixStops(runs, scenario) {
  *   only that one at first.
  */
 export function describeFixMoment(runs, cursor, describesFixed) {
-  const own = Math.min(cursor, runs[0].journal.length)
-  const cursors = findMomentAt(getComparedStory(runs), own)?.cursors ?? [own, alignCursor(runs[0], own, runs[1])]
+  const seq = Math.min(cursor, runs[0].journal.length)
+  const moment = findMomentAt(getComparedStory(runs), seq)
+  const cursors = moment?.cursors ?? [seq, alignCursor(runs[0], seq, runs[1])]
   const [without, withFix] = runs.map(({ journal }, side) => findPlayerCaption(journal, cursors[side]))
+
   if (!without) return ''
   if (without === withFix) return `In both runs: ${without}`
-  return describesFixed ? withFix && `With the fix: ${withFix}` : `Without the fix: ${without}`
+  if (!describesFixed) return `Without the fix: ${without}`
+  return withFix ? `With the fix: ${withFix}` : ''
 }

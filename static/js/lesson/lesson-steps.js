@@ -26,6 +26,24 @@ import { findSectionBranch, listBranchSections } from '../app/teaching/script-br
  */
 
 /**
+ * Lists one step for each question or task, and one for each section that has neither.
+ * @param {Scenario['sections']} sections
+ * @param {Step['stage']} defaultStage
+ * @returns {Step[]}
+ */
+function listSectionSteps(sections, defaultStage) {
+  return sections.flatMap(({ steps, stage = defaultStage }, i) => {
+    /** @type {Step} */
+    const plainStep = { kind: 'section', section: i + 1, key: '', stage }
+    const exercises = steps.flatMap(({ question, task }, j) => {
+      if (!question && !task) return []
+      return [{ ...plainStep, key: `${i + 1}.${j + 1}`, question, task }]
+    })
+    return exercises.length > 0 ? exercises : [plainStep]
+  })
+}
+
+/**
  * Lists a scenario's steps. The description is a step of its own, except in a plain challenge or with `intro: false`.
  * @internal
  * @param {Scenario} scenario
@@ -34,33 +52,32 @@ import { findSectionBranch, listBranchSections } from '../app/teaching/script-br
 export function listSteps(scenario) {
   const { sections, challenge, description, skipIntro } = scenario
   const defaultStage = getDefaultStage(scenario)
-  const steps = sections.flatMap(({ steps, stage = defaultStage }, i) => {
-    /** @type {Step} */
-    const step = { kind: 'section', section: i + 1, key: '', stage }
-    const pauses = steps.flatMap(({ question, task }, j) =>
-      question || task ? [{ ...step, key: `${i + 1}.${j + 1}`, question, task }] : [],
-    )
-    return pauses.length > 0 ? pauses : [step]
-  })
-  const shown = steps.slice(countSetupSections(scenario))
+  const sectionSteps = listSectionSteps(sections, defaultStage)
+  const shown = sectionSteps.slice(countSetupSections(scenario))
+
   /**
+   * Returns a step that belongs to no section, and has the same stage as its neighbor.
    * @param {Step['kind']} kind
    * @param {Step} [neighbor]
    * @returns {Step}
    */
   const withoutSection = (kind, neighbor) => ({ kind, section: 0, key: '', stage: neighbor?.stage ?? defaultStage })
+
   if (isPlainChallenge(scenario)) {
-    return [...shown.slice(0, -1), { ...(steps.at(-1) ?? withoutSection('challenge')), kind: 'challenge' }]
+    const last = sectionSteps.at(-1) ?? withoutSection('challenge')
+    return [...shown.slice(0, -1), { ...last, kind: 'challenge' }]
   }
-  return [
-    ...(description && !skipIntro ? [withoutSection('intro', steps[0])] : []),
-    ...shown.flatMap((step, i) => {
-      const endsWithFix = sections[step.section - 1].fix && shown[i + 1]?.section !== step.section
-      return endsWithFix ? [step, withoutSection('fix', step)] : [step]
-    }),
-    withoutSection('end', steps.at(-1)),
-    ...(challenge ? [withoutSection('challenge')] : []),
-  ]
+
+  const steps = []
+  if (description && !skipIntro) steps.push(withoutSection('intro', sectionSteps[0]))
+  for (const [i, step] of shown.entries()) {
+    steps.push(step)
+    const endsSection = shown[i + 1]?.section !== step.section
+    if (endsSection && sections[step.section - 1].fix) steps.push(withoutSection('fix', step))
+  }
+  steps.push(withoutSection('end', sectionSteps.at(-1)))
+  if (challenge) steps.push(withoutSection('challenge'))
+  return steps
 }
 
 /** Maps a scenario's steps to the events of its runs. */
@@ -176,13 +193,15 @@ export class LessonPlan {
     const step = this.steps[index]
     const next = this.steps[index + 1]
     const isAnswered = step.key !== '' && !this.isOpen(index)
+
     // The outcome ends at the next question or task of the same section, if there is one.
     const extendsIntoNext = isAnswered && next.section === step.section
-    const end =
-      isAnswered && !extendsIntoNext
-        ? this.#findSectionEnd(step.section)
-        : this.#findPause(extendsIntoNext ? next : step)
+    let end
+    if (extendsIntoNext) end = this.#findPause(next)
+    else if (isAnswered) end = this.#findSectionEnd(step.section)
+    else end = this.#findPause(step)
     if (end === undefined) return null
+
     const to = Math.min(end, this.#findGoalBeforeFix(index) ?? end)
     return {
       from: Math.min(this.#findStart(step) ?? to, to),
@@ -203,6 +222,7 @@ export class LessonPlan {
     const { kind, key, section, question } = this.steps[index]
     const { to } = range
     if (kind === 'challenge') return { from: to, to, followsQuestion: false }
+
     const startsSection = kind === 'section' && this.steps[index - 1]?.section !== section
     const isOutcome = key !== '' && !this.isOpen(index)
     const from = startsSection && !isOutcome ? this.#findSetupStart(section) : range.from
@@ -240,12 +260,16 @@ export class LessonPlan {
     const { key, section, task } = this.steps[index]
     if (task) return false // The reader needs the whole picture to work on a task.
     if (key && this.#hasOutcome(this.steps[index])) return false
-    const next = this.#scenario.sections
+
+    // Sections are numbered from 1, so index `section` is the next one. An expectation does not change the state.
+    const nextInScript = this.#scenario.sections
       .filter((_, i) => i >= section && findSectionBranch(this.#scenario, i + 1) === this.findBranch(index))
       .flatMap(({ steps }) => steps)
       .find(step => !step.expect)
-    const asking = this.steps.findIndex((step, i) => i > index && step.question)
-    return Boolean(next?.question) && asking >= 0 && this.isAsking(asking)
+    if (!nextInScript?.question) return false
+
+    const questionIndex = this.steps.findIndex((step, i) => i > index && step.question)
+    return questionIndex >= 0 && this.isAsking(questionIndex)
   }
 
   /**
@@ -256,16 +280,16 @@ export class LessonPlan {
     const isOnBranch = (/** @type {number} */ i) => this.findBranch(i) === branch
     const index = this.steps.findIndex((_, i) => isOnBranch(i) && cursor <= (this.range(i)?.to ?? Infinity))
     if (index < 0) {
-      return Math.max(
-        0,
-        this.steps.findLastIndex((_, i) => isOnBranch(i)),
-      )
+      const lastOnBranch = this.steps.findLastIndex((_, i) => isOnBranch(i))
+      return Math.max(0, lastOnBranch)
     }
+
     // The events between an open question or task and the end of its section belong to its step.
-    const previous = index > 0 && isOnBranch(index - 1) ? this.steps[index - 1] : undefined
-    return previous?.key && cursor <= (this.#findSectionEnd(previous.section) ?? Infinity) && this.isOpen(index - 1)
-      ? index - 1
-      : index
+    const previous = index - 1
+    const followsOpenStep = previous >= 0 && isOnBranch(previous) && this.isOpen(previous)
+    if (!followsOpenStep) return index
+    const sectionEnd = this.#findSectionEnd(this.steps[previous].section) ?? Infinity
+    return cursor <= sectionEnd ? previous : index
   }
 
   /**
@@ -282,13 +306,15 @@ export class LessonPlan {
   }
 
   /**
-   * Returns how much of each section the reader has completed, from 0 to 1.
-   * @param {number} index
+   * Returns how much of each section the reader has completed, from 0 to 1. The current step counts as half done.
+   * @param {number} index  The index of the current step.
    */
   sectionProgress(index) {
     const progress = this.#scenario.sections.map((_, i) => {
-      const own = this.steps.flatMap((step, at) => (step.section === i + 1 ? [at] : []))
-      return own.reduce((sum, at) => sum + (at < index ? 1 : at === index ? 0.5 : 0), 0) / own.length
+      const stepIndexes = this.steps.flatMap((step, at) => (step.section === i + 1 ? [at] : []))
+      const finished = stepIndexes.filter(at => at < index).length
+      const started = stepIndexes.includes(index) ? 0.5 : 0
+      return (finished + started) / stepIndexes.length
     })
     return progress.slice(countSetupSections(this.#scenario))
   }
@@ -351,12 +377,15 @@ export class LessonPlan {
   }
 
   /**
+   * Returns the event at which a section starts, or undefined if that is not known yet. Sections are numbered from 1.
    * @param {number} section
    * @returns {number|undefined}
    */
   #findSectionStart(section) {
     const own = this.#scenario.sections[section - 1]
     if (!own?.title) return section === 1 ? this.#runs[0].start : undefined
+
+    // A run records the starts of only its own titled sections.
     const run = this.#findRun(section)
     const inRun = listBranchSections(this.#scenario, findSectionBranch(this.#scenario, section))
     const index = inRun.filter(({ title }) => title).indexOf(own)
@@ -364,6 +393,8 @@ export class LessonPlan {
   }
 
   /**
+   * Returns the last event of a section, or undefined if the server has not played it all. Sections are numbered from
+   * 1.
    * @param {number} section
    * @returns {number|undefined}
    */
@@ -371,11 +402,14 @@ export class LessonPlan {
     const run = this.#findRun(section)
     if (!run) return undefined
     const { script, start } = run
+
     const next = this.#scenario.sections[section]
     const nextStart = next && !next.startOver ? this.#findSectionStart(section + 1) : undefined
     if (nextStart !== undefined) return nextStart - 1
-    const finished =
-      script.done || (script.section === section && script.step >= this.#scenario.sections[section - 1].steps.length)
-    return finished ? (script.events ?? start) : undefined
+
+    const isPastLastStep =
+      script.section === section && script.step >= this.#scenario.sections[section - 1]?.steps.length
+    if (!script.done && !isPastLastStep) return undefined
+    return script.events ?? start
   }
 }

@@ -33,11 +33,13 @@ export function renderPlayerStrip(app, controller, { journal, landmarks }) {
     const chips = listMoveChips(journal, attempt, cursor)
     return renderStoryStrip({ title: 'Your moves', chips, onSelect: ({ seq }) => app.seek(seq) })
   }
+
   const { plan, index, sequel, frames } = controller
   const runStart = plan?.findRunStart(index)
   if (attempt) {
     return renderStoryStrip({ title: 'So far', chips: listMomentChips(journal, cursor, { after: runStart }) })
   }
+
   const replayedTask = sequel === 'solution' ? plan?.findTask(plan.steps[index]) : undefined
   const end = controller.isOnScript ? controller.furthestEvent : cursor
   const chips = listMomentChips(journal, end, { after: replayedTask?.event ?? runStart })
@@ -46,6 +48,7 @@ export function renderPlayerStrip(app, controller, { journal, landmarks }) {
     chips,
     current: chips.findLastIndex(({ seq }) => seq <= cursor),
     onSelect: ({ seq }) => {
+      // Go to the stop that shows the moment, or else to the end of the step that completes it.
       const stop = frames.find(({ moments }) => moments.some(moment => moment.seq === seq))
       controller.seekWithinStep(stop?.seq ?? landmarks.nextStepBoundary(seq - 1))
     },
@@ -61,8 +64,12 @@ export function renderPlayerStrip(app, controller, { journal, landmarks }) {
  */
 export function renderCaptionList({ index, isInSetup, sequel, frames }, { journal }, cursor) {
   if (!isInSetup && sequel !== 'outcome') return false
-  const setupLimit = MAX_SETUP_CAPTIONS - Number(index === 0) // The first step also has the scenario's premise.
-  const seen = frames.filter(({ seq }) => seq <= cursor).slice(-(isInSetup ? setupLimit : MAX_OUTCOME_CAPTIONS))
+
+  // The first step also has the scenario's premise.
+  const setupLimit = index === 0 ? MAX_SETUP_CAPTIONS - 1 : MAX_SETUP_CAPTIONS
+  const limit = isInSetup ? setupLimit : MAX_OUTCOME_CAPTIONS
+  const seen = frames.filter(({ seq }) => seq <= cursor).slice(-limit)
+
   return h(
     'div',
     { class: 'player-captions', key: 'captions' },

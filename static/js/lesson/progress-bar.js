@@ -9,6 +9,7 @@ import { findPartOfStep } from './parts.js'
 /** @import { PlayerController } from './player-controller.js' */
 
 /**
+ * Renders a segment for each section, which a mouse can click, and a list of all parts for other input devices.
  * @param {PlayerController} controller
  * @param {LessonPlan} plan
  */
@@ -16,10 +17,12 @@ export function renderProgressBar(controller, plan) {
   const { parts, index, missingParts } = controller
   const current = findPartOfStep(parts, index)
   const fractions = plan.sectionProgress(index)
+
   /** @param {Part} part */
   const isSkipped = part => part.index < (current?.index ?? 0) && missingParts.some(({ id }) => id === part.id)
   /** @param {Part} part */
   const describe = part => (isSkipped(part) ? `${part.label} (skipped)` : part.label)
+
   const segments = parts
     .filter(part => plan.steps[part.index].kind === 'section')
     .map((part, i) =>
@@ -30,17 +33,11 @@ export function renderProgressBar(controller, plan) {
         onclick: () => controller.goTo(part.index),
       }),
     )
-  return h(
-    'div',
-    { class: 'player-progress' },
-    segments,
-    h(
-      'select',
-      {
-        'aria-label': 'Go to part',
-        onchange: (/** @type {any} */ event) => controller.goTo(Number(event.currentTarget.value)),
-      },
-      parts.map(part => h('option', { value: part.index, label: describe(part), '.selected': part === current })),
-    ),
+
+  const options = parts.map(part =>
+    h('option', { value: part.index, label: describe(part), '.selected': part === current }),
   )
+  const onchange = (/** @type {any} */ event) => controller.goTo(Number(event.currentTarget.value))
+  const partSelect = h('select', { 'aria-label': 'Go to part', onchange }, options)
+  return h('div', { class: 'player-progress' }, segments, partSelect)
 }

@@ -54,12 +54,13 @@ export class PuzzleQuiz {
   }
 
   /**
+   * Renders the question, or else the status of its request, above one button.
    * @param {object} options
    * @param {{label: string, run: () => void}} options.next  the action that follows the correct answer
    */
   render({ next }) {
     const store = this.#store
-    const { answer: question, error } = this.#result
+    const { answer: question } = this.#result
     const key = `${this.#request.ask} ${this.#request.puzzle}`
     const open = question && {
       key,
@@ -72,27 +73,35 @@ export class PuzzleQuiz {
     const check = (/** @type {Answer} */ answer) => {
       if (open) submitAnswer(store, open, answer)
     }
-    const canRetry = Boolean(error) && !(error instanceof ApiError && error.status === 400)
-    const { label, run } = canRetry
-      ? { label: 'Try again', run: () => this.ask(this.#request) }
-      : store.view.answers.has(key)
-        ? next
-        : getAnswerAction(store, key, check)
-    return h(
-      'div',
-      { class: 'puzzle-quiz surface-card', key: 'quiz' },
-      open
-        ? renderQuestion(store, open)
-        : h(
-            'p',
-            { class: error ? 'warn' : 'muted', role: 'status' },
-            error ? toSentence(errorMessage(error)) : 'Loading…',
-          ),
-      h(
-        'button',
-        { class: 'btn primary', key: 'action', 'aria-disabled': String(!run), onclick: () => run?.() },
-        label,
-      ),
+
+    const { label, run } = this.#chooseAction(key, check, next)
+    const button = h(
+      'button',
+      { class: 'btn primary', key: 'action', 'aria-disabled': String(!run), onclick: () => run?.() },
+      label,
     )
+    const content = open ? renderQuestion(store, open) : this.#renderStatus()
+    return h('div', { class: 'puzzle-quiz surface-card', key: 'quiz' }, content, button)
+  }
+
+  /** Says why there is no question. */
+  #renderStatus() {
+    const { error } = this.#result
+    const text = error ? toSentence(errorMessage(error)) : 'Loading…'
+    return h('p', { class: error ? 'warn' : 'muted', role: 'status' }, text)
+  }
+
+  /**
+   * Returns the label and the action of the quiz's button.
+   * @param {string} key  The question's key.
+   * @param {(answer: Answer) => void} check  Submits an answer.
+   * @param {{label: string, run: () => void}} next  The action that follows the correct answer.
+   */
+  #chooseAction(key, check, next) {
+    const { error } = this.#result
+    const isBadRequest = error instanceof ApiError && error.status === 400
+    if (error && !isBadRequest) return { label: 'Try again', run: () => this.ask(this.#request) }
+    if (this.#store.view.answers.has(key)) return next
+    return getAnswerAction(this.#store, key, check)
   }
 }

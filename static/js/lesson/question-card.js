@@ -10,6 +10,7 @@ import { getAnswerAction, pickChoiceByLetter, renderQuestion } from './question-
 import { renderTask, renderTaskHelp, renderWatchedTask } from './task-card.js'
 
 /** @import { TaskStatus } from '../app/teaching/goal-status.js' */
+/** @import { OpenQuestion } from '../app/teaching/questions.js' */
 
 class QuestionCard extends Component {
   static watchedKeys = stateKeys(
@@ -44,66 +45,68 @@ class QuestionCard extends Component {
     if (open && !this.state.playing) pickChoiceByLetter(this.app.store, open.question, event)
   }
 
-  /** @param {TaskStatus} status */
+  /**
+   * Renders a task with its buttons, or without them if the user can only watch.
+   * @param {TaskStatus} status
+   */
   #renderTask(status) {
     const { app } = this
     if (app.store.disabledReason) return renderWatchedTask(app, status)
+
     const restart = () => {
       app.store.set({ taskHint: null })
       app.seek(status.start)
     }
     const undo = () => app.seek(findUndoTarget(status))
-    return [
-      renderTask(app, status, restart),
-      h(
-        'div',
-        { class: 'row task-footer', key: 'footer' },
-        h(
-          'button',
-          { class: 'btn ghost muted', 'aria-disabled': status.actions.length > 0 ? null : 'true', onclick: undo },
-          icon('back'),
-          'Undo',
-        ),
-        !status.solvedAt && renderTaskHelp(app, status, () => void app.showNextAction()),
-      ),
-    ]
+
+    const undoButton = h(
+      'button',
+      { class: 'btn ghost muted', 'aria-disabled': status.actions.length > 0 ? null : 'true', onclick: undo },
+      icon('back'),
+      'Undo',
+    )
+    const helpButton = !status.solvedAt && renderTaskHelp(app, status, () => void app.showNextAction())
+    const footer = h('div', { class: 'row task-footer', key: 'footer' }, undoButton, helpButton)
+    return [renderTask(app, status, restart), footer]
   }
 
   render() {
+    if (this.state.playing) return []
+
     const { store } = this.app
-    const { playing, answers, pickedAnswer } = this.state
-    const open = playing ? null : findQuestionAtCursor(store)
-    const task = playing ? null : getTaskStatus(store)
+    const open = findQuestionAtCursor(store)
+    const task = getTaskStatus(store)
     if (task && !getQuestionAtCursor(store)) return [h('div', { class: 'question-card' }, this.#renderTask(task))]
     if (!open) return []
+    return [h('div', { class: 'question-card' }, this.#renderQuestion(open))]
+  }
+
+  /**
+   * Renders a question with the buttons that check or skip it. Once it is answered, the only button resumes playback.
+   * @param {OpenQuestion} open
+   */
+  #renderQuestion(open) {
+    const { store } = this.app
+    const { answers, pickedAnswer } = this.state
     const isAnswered = answers.has(open.key)
-    const action = getAnswerAction(store, open.key, answer => submitAnswer(store, open, answer))
+
+    const reveal = () => submitAnswer(store, open, null)
     const skip = () => {
-      submitAnswer(store, open, null)
+      reveal()
       this.app.togglePlay()
     }
-    return [
-      h(
-        'div',
-        { class: 'question-card' },
-        renderQuestion(store, open, () => submitAnswer(store, open, null)),
-        h(
-          'div',
-          { class: 'row question-footer' },
-          !isAnswered && h('button', { class: 'btn ghost', onclick: skip }, 'Just show me'),
-          h(
-            'button',
-            {
-              class: 'btn primary',
-              key: 'primary',
-              'aria-disabled': isAnswered || pickedAnswer ? null : 'true',
-              onclick: () => (isAnswered ? this.app.togglePlay() : action.run?.()),
-            },
-            isAnswered ? ['See it happen', icon('arrowRight')] : action.label,
-          ),
-        ),
-      ),
-    ]
+    const skipButton = !isAnswered && h('button', { class: 'btn ghost', onclick: skip }, 'Just show me')
+
+    const action = getAnswerAction(store, open.key, answer => submitAnswer(store, open, answer))
+    const onclick = () => (isAnswered ? this.app.togglePlay() : action.run?.())
+    const isEnabled = isAnswered || pickedAnswer
+    const primaryButton = h(
+      'button',
+      { class: 'btn primary', key: 'primary', 'aria-disabled': isEnabled ? null : 'true', onclick },
+      isAnswered ? ['See it happen', icon('arrowRight')] : action.label,
+    )
+
+    return [renderQuestion(store, open, reveal), h('div', { class: 'row question-footer' }, skipButton, primaryButton)]
   }
 }
 

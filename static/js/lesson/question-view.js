@@ -12,92 +12,144 @@ import { hasModifier } from '../model/input/modifier-keys.js'
 
 /** @import { Store } from '../app/store.js' */
 /** @import { Answer, OpenQuestion } from '../app/teaching/questions.js' */
+/** @import { Child } from '../components/vdom.js' */
 /** @import { Question } from '../net/wire.js' */
 
 const CHOICE_LETTERS = 'ABCDE'
 
+/** The choice of an answer that is a node or a message. */
+const NO_CHOICE = -1
+
+/** @typedef {Pick<OpenQuestion, 'key'|'question'|'message'>} ShownQuestion */
+
 /**
+ * Renders a question's prompt, the logs of its puzzle if it has one, and its answers.
  * @param {Store} store
- * @param {Pick<OpenQuestion, 'key'|'question'|'message'>} open
+ * @param {ShownQuestion} open
  * @param {() => void} [reveal]  Shows the correct answer. If it is set, the feedback on a wrong answer has
  *   a button that calls it.
  */
 export function renderQuestion(store, open, reveal) {
-  const { view } = store
-  const { scenario, answers, pickedAnswer } = view
+  const { scenario, answers } = store.view
   const { key, question } = open
-  const isClosed = answers.has(key)
-  const correct = isClosed && isAnswerable(question) ? findCorrectAnswer(open) : null
-  const explained = correct ?? (isRuledOut(view, key, pickedAnswer) ? pickedAnswer : null)
-  const verdict = isClosed ? (answers.get(key) ? 'Correct.' : '') : 'Not quite.'
-  const explanation = explained ? judgeAnswer(store, open, explained).explanation : ''
-  const feedback =
-    explained && h('p', null, verdict && h('strong', null, `${verdict} `), renderInline(explanation, scenario))
-
-  /** @param {Answer} answer */
-  const renderAnswer = answer => {
-    const choice = 'choice' in answer ? answer.choice : -1
-    /** @param {Answer|null} other */
-    const is = other => other === answer || Boolean(other && 'choice' in other && other.choice === choice)
-    const state = is(correct)
-      ? 'correct'
-      : isRuledOut(view, key, answer)
-        ? 'incorrect'
-        : is(pickedAnswer)
-          ? 'picked'
-          : ''
-    const isJudged = state === 'correct' || state === 'incorrect'
-    const isInput = choice >= 0 && !isClosed
-    const canReveal = !isClosed && reveal
-    return h(
-      'div',
-      { class: `answer ${state}${is(explained) ? ' explained' : ''}` },
-      isInput &&
-        h('input', {
-          type: 'radio',
-          name: 'answer',
-          'aria-labelledby': `answer-${choice}`,
-          '.checked': is(pickedAnswer),
-          onchange: () => store.set({ pickedAnswer: answer }),
-        }),
-      h(
-        'span',
-        { class: 'answer-mark', 'aria-hidden': 'true' },
-        isJudged ? icon(is(correct) ? 'check' : 'close') : CHOICE_LETTERS[choice],
-      ),
-      h(
-        'span',
-        // Otherwise Orca reads fragments of every choice along with a new question or a verdict.
-        { id: choice >= 0 ? `answer-${choice}` : null, 'aria-live': is(explained) ? null : 'off' },
-        isJudged && h('span', { class: 'visually-hidden' }, is(correct) ? 'The correct answer: ' : 'A wrong answer: '),
-        renderInline(judgeAnswer(store, open, answer).text, scenario),
-      ),
-      is(explained) && feedback,
-      is(explained) &&
-        canReveal &&
-        h('button', { class: 'link', type: 'button', onclick: reveal }, 'Show the answer and full explanation'),
-    )
+  const isRadioGroup = question.choices && !answers.has(key)
+  const answersProps = {
+    class: 'answers',
+    key: 'answers',
+    role: isRadioGroup ? 'radiogroup' : null,
+    'aria-labelledby': isRadioGroup ? 'question-title' : null,
+    'aria-live': 'polite',
   }
 
-  const isGroup = question.choices && !isClosed
   return h(
     'section',
     { class: 'question', key, 'aria-labelledby': 'question-title' },
     h('h2', { id: 'question-title' }, renderInline(question.prompt, scenario)),
     question.puzzle && renderPuzzleLogs(question.puzzle),
-    h(
-      'div',
-      {
-        class: 'answers',
-        key: 'answers',
-        role: isGroup ? 'radiogroup' : null,
-        'aria-labelledby': isGroup ? 'question-title' : null,
-        'aria-live': 'polite',
-      },
-      question.choices?.map((_, choice) => renderAnswer({ choice })) ??
-        (explained ? renderAnswer(explained) : renderPrompt(store, open)),
-    ),
+    h('div', answersProps, renderAnswers(store, open, reveal)),
   )
+}
+
+/**
+ * Reports whether two answers are the same object or the same choice.
+ * @param {Answer} answer
+ * @param {Answer|null} other
+ */
+function isSameAnswer(answer, other) {
+  if (!other) return false
+  return 'choice' in answer && 'choice' in other ? answer.choice === other.choice : answer === other
+}
+
+/**
+ * Renders a question's answers. At most one has feedback: the correct answer of a closed question, or else the picked
+ * answer if it has turned out to be wrong.
+ * @param {Store} store
+ * @param {ShownQuestion} open
+ * @param {() => void} [reveal]  Shows the correct answer.
+ */
+function renderAnswers(store, open, reveal) {
+  const { view } = store
+  const { key, question } = open
+  const correct = view.answers.has(key) && isAnswerable(question) ? findCorrectAnswer(open) : null
+  const wrongPick = isRuledOut(view, key, view.pickedAnswer) ? view.pickedAnswer : null
+  const explained = correct ?? wrongPick
+
+  /** @param {Answer} answer */
+  const getState = answer => {
+    if (isSameAnswer(answer, correct)) return 'correct'
+    if (isRuledOut(view, key, answer)) return 'incorrect'
+    return isSameAnswer(answer, view.pickedAnswer) ? 'picked' : ''
+  }
+
+  /** @param {Answer} answer */
+  const render = answer => {
+    const feedback = isSameAnswer(answer, explained) && renderFeedback(store, open, answer, reveal)
+    return renderAnswer(store, open, answer, { state: getState(answer), feedback })
+  }
+
+  if (question.choices) return question.choices.map((_, choice) => render({ choice }))
+  return explained ? render(explained) : renderPrompt(store, open)
+}
+
+/**
+ * Renders one answer. A choice has a radio button until the question is closed.
+ * @param {Store} store
+ * @param {ShownQuestion} open
+ * @param {Answer} answer
+ * @param {{state: 'correct'|'incorrect'|'picked'|'', feedback: Child}} status
+ */
+function renderAnswer(store, open, answer, { state, feedback }) {
+  const { scenario, answers, pickedAnswer } = store.view
+  const choice = 'choice' in answer ? answer.choice : NO_CHOICE
+  const labelId = choice === NO_CHOICE ? null : `answer-${choice}`
+  const canPick = choice !== NO_CHOICE && !answers.has(open.key)
+  const input =
+    canPick &&
+    h('input', {
+      type: 'radio',
+      name: 'answer',
+      'aria-labelledby': labelId,
+      '.checked': isSameAnswer(answer, pickedAnswer),
+      onchange: () => store.set({ pickedAnswer: answer }),
+    })
+
+  const isCorrect = state === 'correct'
+  const isJudged = isCorrect || state === 'incorrect'
+  const iconName = isCorrect ? 'check' : 'close'
+  const symbol = isJudged ? icon(iconName) : CHOICE_LETTERS[choice]
+  const mark = h('span', { class: 'answer-mark', 'aria-hidden': 'true' }, symbol)
+
+  const label = h(
+    'span',
+    // Without 'off', Orca reads fragments of every choice along with a new question or a verdict.
+    { id: labelId, 'aria-live': feedback ? null : 'off' },
+    isJudged && h('span', { class: 'visually-hidden' }, isCorrect ? 'The correct answer: ' : 'A wrong answer: '),
+    renderInline(judgeAnswer(store, open, answer).text, scenario),
+  )
+  return h('div', { class: `answer ${state}${feedback ? ' explained' : ''}` }, input, mark, label, feedback)
+}
+
+/**
+ * Renders the verdict on an answer and its explanation.
+ * @param {Store} store
+ * @param {ShownQuestion} open
+ * @param {Answer} answer
+ * @param {() => void} [reveal]  If it is set, an open question gets a button that calls it.
+ */
+function renderFeedback(store, open, answer, reveal) {
+  const { scenario, answers } = store.view
+  const isClosed = answers.has(open.key)
+  // A reader who asked for the correct answer has a null answer, and gets no verdict.
+  const finalVerdict = answers.get(open.key) ? 'Correct.' : ''
+  const verdict = isClosed ? finalVerdict : 'Not quite.'
+
+  const { explanation } = judgeAnswer(store, open, answer)
+  const canReveal = !isClosed && reveal
+  return [
+    h('p', null, verdict && h('strong', null, `${verdict} `), renderInline(explanation, scenario)),
+    canReveal &&
+      h('button', { class: 'link', type: 'button', onclick: reveal }, 'Show the answer and full explanation'),
+  ]
 }
 
 /**
@@ -123,11 +175,12 @@ export function getAnswerAction(store, key, submit) {
 function renderPrompt(store, open) {
   const { pickedAnswer, breakpoint } = store.view
   const gesture = breakpoint === 'phone' ? 'Tap' : 'Select'
-  const text = !isAnswerable(open.question)
-    ? 'Your teacher will ask this question in class.'
-    : pickedAnswer
-      ? `Your answer: ${judgeAnswer(store, open, pickedAnswer).text}`
-      : `${gesture} a ${open.question.message ? 'message' : 'node'} in the picture to answer.`
+  const target = open.question.message ? 'message' : 'node'
+
+  let text
+  if (!isAnswerable(open.question)) text = 'Your teacher will ask this question in class.'
+  else if (pickedAnswer) text = `Your answer: ${judgeAnswer(store, open, pickedAnswer).text}`
+  else text = `${gesture} a ${target} in the picture to answer.`
   return h('p', { class: `answer ${pickedAnswer ? 'picked' : 'prompt'}` }, text)
 }
 

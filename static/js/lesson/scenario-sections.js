@@ -19,18 +19,18 @@ const EXPECTATION_LABELS = { pending: 'not checked yet', passed: 'passed', faile
 export function renderSectionDetails({ store }, { section, number, expectations }) {
   const { scenario, answers } = store.view
   // Features and expectations could reveal the answer to a question.
-  if (section.steps.some((step, i) => step.question && !answers.has(`${number}.${i + 1}`))) return null
+  const hasOpenQuestion = section.steps.some((step, i) => step.question && !answers.has(`${number}.${i + 1}`))
+  if (hasOpenQuestion) return null
+
   const hasDetails = Boolean(section.tests?.length || section.uses?.length || expectations.length)
-  return (
-    hasDetails &&
-    h(
-      'details',
-      { class: 'section-details small', key: number },
-      h('summary', null, 'What this section checks'),
-      h('ul', { class: 'expectations' }, expectations.map(renderExpectation)),
-      renderFeatureList('Demonstrated', section.tests, scenario),
-      renderFeatureList('Also used', section.uses, scenario),
-    )
+  if (!hasDetails) return false
+  return h(
+    'details',
+    { class: 'section-details small', key: number },
+    h('summary', null, 'What this section checks'),
+    h('ul', { class: 'expectations' }, expectations.map(renderExpectation)),
+    renderFeatureList('Demonstrated', section.tests, scenario),
+    renderFeatureList('Also used', section.uses, scenario),
   )
 }
 

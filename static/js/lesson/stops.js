@@ -72,17 +72,30 @@ export function listStops(run, { from, to, followsQuestion = false }) {
   const { journal } = run
   const stops = listAnchors(run, from, to, followsQuestion)
   for (const [i, stop] of stops.entries()) finishAction(run, stop, stops[i + 1]?.seq ?? Infinity, to)
+
   const last = stops.at(-1)
   const rest = journal.events(last?.seq ?? from, to).filter(event => event.kind !== 'section')
-  if (rest.some(event => !last || needsOwnStop(event, last, journal))) stops.push({ seq: to, moments: [], event: 0 })
+  const needsFinalStop = rest.some(event => !last || needsOwnStop(event, last, journal))
+  if (needsFinalStop) stops.push({ seq: to, moments: [], event: 0 })
   else if (last) last.seq = to
-  for (const [i, stop] of stops.entries()) {
-    // If consecutive stops have the same kind of key moment, the player waits only at the last of them.
-    const repeats = (/** @type {string} */ kind) => stops[i + 1]?.moments.some(next => next.kind === kind)
-    stop.isIdea ||= stop.moments.some(({ kind }) => SURPRISES.has(kind) && !repeats(kind))
-    if (stop.isIdea && stops[i + 1]) stop.isIdea = !haveSameCaption(journal, stop, stops[i + 1])
-  }
+
+  markIdeas(journal, stops)
   return stops
+}
+
+/**
+ * Makes the player wait at the stops with a surprise. If consecutive stops have the same kind of key moment or the same
+ * caption, the player does not wait at the earlier one.
+ * @param {Journal} journal
+ * @param {Stop[]} stops
+ */
+function markIdeas(journal, stops) {
+  for (const [i, stop] of stops.entries()) {
+    const next = stops[i + 1]
+    const repeats = (/** @type {string} */ kind) => next?.moments.some(moment => moment.kind === kind)
+    stop.isIdea ||= stop.moments.some(({ kind }) => SURPRISES.has(kind) && !repeats(kind))
+    if (stop.isIdea && next) stop.isIdea = !haveSameCaption(journal, stop, next)
+  }
 }
 
 /**
@@ -124,46 +137,71 @@ function needsOwnStop(event, last, journal) {
 }
 
 /**
- * Returns a stop at the end of each step that has something to show.
+ * Lists the notable decisions among key events, without those that repeat the caption of the one before.
+ * @param {Event[]} keyEvents
+ * @param {Journal} journal
+ */
+function listDistinctDecisions(keyEvents, journal) {
+  const decisions = keyEvents.filter(event => isNotableDecision(event, journal))
+  const texts = decisions.map(event => captionOf(journal, event.seq)?.text)
+  return decisions.filter((_, i) => texts[i] !== texts[i - 1])
+}
+
+/**
+ * Reports whether a leader steps down during an election that one of `moments` shows to be won.
+ * @param {Event} event
+ * @param {KeyMoment[]} moments
+ * @param {Journal} journal
+ */
+const yieldsToWinner = (event, moments, journal) =>
+  leaderStepsDown(event, journal) &&
+  moments.some(({ kind, first, seq }) => kind === 'win' && first < event.seq && event.seq < seq)
+
+/**
+ * Returns a stop at the end of each step that has something to show: a key moment, a notable decision, a response to a
+ * client or a single delivery. A step with several of these has one stop, whose `event` is the first in that order.
  * @param {Run} run
- * @param {number} from
+ * @param {number} from  The event after which the steps begin.
  * @param {number} to
- * @param {boolean} followsQuestion
+ * @param {boolean} followsQuestion  Whether the events are the outcome of a question.
  */
 function listAnchors({ journal, landmarks }, from, to, followsQuestion) {
   /** @type {Map<number, Stop>} */
   const stops = new Map()
-  const addStop = (/** @type {number} */ event) => {
+  const ensureStop = (/** @type {number} */ event) => {
     const seq = Math.min(landmarks.nextStepBoundary(event - 1), to)
     const stop = stops.get(seq) ?? { seq, moments: [], event }
     stops.set(seq, stop)
     return stop
   }
+
   const moments = listKeyMoments(journal, to, { after: from })
-  for (const moment of moments) addStop(moment.seq).moments.push(moment)
+  for (const moment of moments) ensureStop(moment.seq).moments.push(moment)
+
   const keyEvents = getCaptionIndex(journal)
     .keyEvents.filter(seq => seq > from && seq <= to)
     .map(seq => journal.event(seq))
-  const decisions = keyEvents.filter(event => isNotableDecision(event, journal))
-  const texts = decisions.map(event => captionOf(journal, event.seq)?.text)
-  for (const event of decisions.filter((_, i) => texts[i] !== texts[i - 1])) {
-    const stop = addStop(event.seq)
+  for (const event of listDistinctDecisions(keyEvents, journal)) {
+    const stop = ensureStop(event.seq)
     // A leader that steps down during a successful election, or that crashes, does only what the key moment implies.
-    const yieldsToWinner =
-      leaderStepsDown(event, journal) &&
-      moments.some(({ kind, first, seq }) => kind === 'win' && first < event.seq && event.seq < seq)
-    const isRoutine = stop.moments.length > 0 || yieldsToWinner
+    const isRoutine = stop.moments.length > 0 || yieldsToWinner(event, moments, journal)
     stop.isIdea ||= !isRoutine || deviationTexts(event).length > 0
   }
-  for (const response of keyEvents.filter(event => isClient(event.node ?? 0))) {
-    const followsStop = [...stops.keys()].some(
-      seq => seq < response.seq && journal.event(seq).action === response.action,
-    )
-    if (!followsStop) addStop(response.seq).isIdea ||= followsQuestion
+
+  const responses = keyEvents.filter(event => isClient(event.node ?? 0))
+  for (const { seq, action } of responses) {
+    const actionHasStop = [...stops.keys()].some(other => other < seq && journal.event(other).action === action)
+    if (actionHasStop) continue
+    const stop = ensureStop(seq)
+    stop.isIdea ||= followsQuestion
   }
+
+  // After a question, or without a fault, a delivery is what the author wants to show.
   if (followsQuestion || !moments.some(isFault)) {
-    for (const event of journal.events(from, to)) if (isSingleDelivery(event, journal)) addStop(event.seq)
+    const deliveries = journal.events(from, to).filter(event => isSingleDelivery(event, journal))
+    for (const { seq } of deliveries) ensureStop(seq)
   }
+
   const sorted = [...stops.values()].sort((a, b) => a.seq - b.seq)
   // The first decision answers the question.
   if (followsQuestion && sorted[0]?.moments.length === 0) sorted[0].isIdea = true
@@ -222,18 +260,21 @@ function describeExtraVotes(journal, seq, cursor) {
   const event = journal.event(seq)
   const isWin = findPrimaryNoteName(event) === 'elected'
   if (!isWin || isHidden('roles')) return ''
+
   const { term } = journal.at(seq).nodes[event.node ?? 0]
   const counted = electionTallies(journal, seq).flatMap(({ voters }) => voters.filter(({ status }) => status === 'yes'))
   const extra = journal
     .at(cursor)
     .nodes.filter(node => node.term === term && node.votedFor === event.node && node.id !== event.node)
     .filter(node => counted.every(({ id }) => id !== node.id))
+
   if (extra.length === 0) return ''
   const names = formatList(extra.map(({ id }) => nodeName(id)))
   return ` It did not need the extra ${extra.length > 1 ? 'votes' : 'vote'} from ${names}.`
 }
 
 /**
+ * Returns the caption of a stop, which describes its key moments, or else its event, or else the latest event.
  * @param {Journal} journal
  * @param {Stop} stop
  * @returns {string}

@@ -33,35 +33,33 @@ const KEYBOARD_HELP =
 const BUTTON_ORDER = ['run', 'partition', 'heal']
 
 /**
+ * Renders a task's goal and controls above a live region for the feedback.
  * @param {App} app
  * @param {{label: Child, goal: string, controls?: Child, feedback: Feedback|null}} content
  */
 function renderCard({ store }, { label, goal, controls, feedback }) {
   const { scenario } = store.view
-  return h(
-    'section',
-    { class: 'task', key: 'task', 'aria-label': 'Task' },
-    h(
-      'div',
-      { class: 'challenge-goal', key: 'goal' },
-      h('p', { class: 'task-label', 'aria-live': 'off' }, label),
-      h('h2', { id: 'goal-title' }, renderInline(goal, scenario)),
-      h('div', { key: 'controls', 'aria-live': 'off' }, controls),
-    ),
-    h(
-      'div',
-      { class: 'task-feedback', key: 'feedback', role: 'status' },
-      feedback &&
-        h(
-          'p',
-          { class: `task-${feedback.kind}` },
-          feedback.kind === 'success' && icon('check'),
-          feedback.lead && h('strong', null, `${feedback.lead} `),
-          feedback.texts.map(text => [renderInline(text, scenario), ' ']),
-          feedback.advice,
-        ),
-    ),
+  const goalBlock = h(
+    'div',
+    { class: 'challenge-goal', key: 'goal' },
+    h('p', { class: 'task-label', 'aria-live': 'off' }, label),
+    h('h2', { id: 'goal-title' }, renderInline(goal, scenario)),
+    h('div', { key: 'controls', 'aria-live': 'off' }, controls),
   )
+
+  const feedbackText =
+    feedback &&
+    h(
+      'p',
+      { class: `task-${feedback.kind}` },
+      feedback.kind === 'success' && icon('check'),
+      feedback.lead && h('strong', null, `${feedback.lead} `),
+      feedback.texts.map(text => [renderInline(text, scenario), ' ']),
+      feedback.advice,
+    )
+  const feedbackBlock = h('div', { class: 'task-feedback', key: 'feedback', role: 'status' }, feedbackText)
+
+  return h('section', { class: 'task', key: 'task', 'aria-label': 'Task' }, goalBlock, feedbackBlock)
 }
 
 /**
@@ -75,6 +73,7 @@ function getDisabledReason({ store }, verb) {
   if (restriction || !state) return restriction
   if (verb === 'heal' && !describeNetwork(state)) return 'the network is not partitioned'
   if (verb !== 'run' || state.running) return ''
+
   // The policy of "Deliver all" leaves the responses that wait for a client.
   if (countDeliverable({ ...state, clientInbox: [] }) > 0) return ''
   return listPendingMessages(state).length > 0 ? ONLY_HELD_MESSAGES : 'no messages are in flight'
@@ -99,6 +98,7 @@ function getInstruction(app, { task: { allowed } }) {
 function renderButtons(app, { allowed }) {
   const verbs = allowed.map(({ do: verb }) => verb)
   const ordered = new Set([...BUTTON_ORDER.filter(verb => verbs.includes(verb)), ...verbs])
+
   const buttons = [...ordered].flatMap(verb =>
     listClusterActions(app, verb).map(({ label, run }) => {
       const reason = getDisabledReason(app, verb)
@@ -127,6 +127,7 @@ export function renderTask(app, status, restart) {
     restart &&
     status.actions.length > 0 &&
     h('button', { class: 'btn ghost muted', type: 'button', onclick: restart }, icon('replay'), 'Start over')
+
   return renderCard(app, {
     label: [h('span', null, status.solvedAt ? 'Done' : 'Your turn'), startOver],
     goal: status.goal,

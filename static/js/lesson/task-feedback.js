@@ -74,6 +74,7 @@ export function describeStageActions(allowed, gesture) {
       allowed.filter(action => action.do === verb).map(action => phrase + describeLimit(action)),
     )
     if (actions.length === 0) return []
+
     const list = [actions.slice(0, -1).join(', '), actions.at(-1)].filter(Boolean).join(' or ')
     const actsAtOnce = gesture !== 'tap' && list === phrases.deliver // Every other selection opens a menu.
     return `${capitalize(gesture)} ${target}${actsAtOnce ? ' to' : ', then'} ${list}.`
@@ -114,15 +115,19 @@ export function chooseFeedback(status, { taskHint, branch, cursor }) {
   const { hints, mistakes = [] } = status.task
   const successTexts = listSuccessTexts(status)
   if (status.solvedAt) return { kind: 'success', lead: '', texts: successTexts, advice: '' }
+
   const advice = status.isDeadEnd ? 'Undo to try again.' : ''
   const count = countRevealedHints(status, taskHint)
   const isAtHint = taskHint?.branch === branch && taskHint.cursor === cursor
   if (isAtHint && hints[count - 1]) {
     return { kind: 'hint', lead: `Hint ${count} of ${hints.length}.`, texts: [hints[count - 1]], advice }
   }
+
+  // Mistakes are numbered from 1.
   const { mistake = 0, mistakeAt = Infinity } = status.actions.at(-1) ?? {}
   if (mistakeAt <= cursor) return { kind: 'mistake', lead: 'Not yet.', texts: [mistakes[mistake - 1]], advice }
   if (status.isDeadEnd) return { kind: 'mistake', lead: 'The goal can no longer be reached.', texts: [], advice }
+
   // The server's search is bounded, so the goal may be out of reach even without advice. The card
   // only reports the progress.
   if (successTexts.length > 0) return { kind: 'progress', lead: '', texts: successTexts, advice }

@@ -10,6 +10,8 @@ const MAX_TOTAL_MS = 4500
 /** The longest duration of one wave, in milliseconds. */
 const MAX_WAVE_MS = 450
 const MAX_WAVES = 6
+/** How long the stage shows the starting picture, in milliseconds. */
+const FIRST_FRAME_MS = 20
 
 /**
  * Returns the last event of each wave after event `from`. The last wave ends at event `to`.
@@ -23,6 +25,7 @@ export function listWaves(journal, from, to) {
   const ends = []
   let start = from
   for (const { seq, kind, messageId = 0 } of journal.events(from, to)) {
+    // A new wave begins with the arrival of a message that the current wave created.
     const removesMessage = kind === 'handle' || kind === 'drop'
     if (!removesMessage || journal.message(messageId).createdSeq <= start) continue
     // A client's request arrives in the step in which it is sent.
@@ -31,6 +34,8 @@ export function listWaves(journal, from, to) {
     ends.push(start)
   }
   ends.push(to)
+
+  // If there are too many waves, keep evenly spaced ones, including the last.
   const count = Math.min(ends.length, MAX_WAVES)
   return Array.from({ length: count }, (_, i) => ends[Math.ceil(((i + 1) * ends.length) / count) - 1])
 }
@@ -66,7 +71,7 @@ export class WaveAnimation {
     this.#waveMs = Math.min(MAX_WAVE_MS, totalMs / waves.length)
     // The stage first needs to draw the messages at `from`, in order to move them.
     this.#frames = [from, ...waves]
-    this.#schedule(20)
+    this.#schedule(FIRST_FRAME_MS)
   }
 
   stop() {
