@@ -44,11 +44,16 @@ export const reachesQuorum = event => Boolean(event.notes?.some(([name]) => /^(e
 export function outdatesCaption(later, captioned, journal) {
   if (captioned.kind === 'section') return false
   if (endsSplitVote(later, captioned, journal)) return true
+
+  // These captions are about the network, the whole cluster or a message, and not about one node.
   if (captioned.kind === 'network') return Boolean(later.links)
   if (captioned.kind === 'start') return later.kind !== 'start' && changesAny(later, STATUS_FIELDS)
   if (captioned.kind === 'delay' || captioned.kind === 'hold-at-link') return later.messageId === captioned.messageId
+
   if (!captioned.node || isClient(captioned.node)) return false
   if (later.node === captioned.node) return outdatesOwnCaption(later, captioned)
+
+  // The caption of a delivery may also rely on the sender's status, unless it is about a win or a commit.
   const isAtSender =
     captioned.kind === 'handle' && later.node === journal.message(captioned.messageId ?? 0).message.from
   return isAtSender && !reachesQuorum(captioned) && changesAny(later, STATUS_FIELDS)

@@ -2,7 +2,7 @@
  * Writes the captions for a run of another Raft implementation. Its nodes record no reasons for their decisions, so a
  * caption states only the input and the observed effects.
  *
- * @typedef {[part: StatePart, verb: string, object: string]} Effect
+ * @typedef {[part: StatePart, phrase: string]} Effect
  */
 import { findWipeBeforeFault } from '../history/backtrack.js'
 import { classifyCommit } from '../history/commits.js'
@@ -23,6 +23,10 @@ import { LEADER, isClient } from '../journal/types.js'
 
 /** Matches the kinds of event in which a node's own code runs. */
 const STEP_KINDS = /^(handle|timeout|heartbeat|tick|loss-report|crash|restart|compact|transfer|fault)$/
+/** Matches the kinds of step that are always key events. */
+const KEY_KINDS = /^(crash|restart|compact|fault)$/
+/** Matches the fields whose change makes a step more than routine. */
+const NOTABLE_FIELDS = /^(term|votedFor|leader|commitIndex|lastApplied|logTruncatedTo|snapshotIndex)$/
 
 /**
  * Reports whether another implementation's code ran in an event.
@@ -41,17 +45,15 @@ export const isForeignStep = (event, journal) =>
 export function weighForeignStep(event, journal) {
   const isAcknowledgment =
     event.kind === 'handle' && journal.message(event.messageId ?? 0).message.type === 'AppendEntriesReply'
-  if (/^(crash|restart|compact|fault)$/.test(event.kind) || changedValue(event, 'role') !== undefined) return 2
+  if (KEY_KINDS.test(event.kind) || changedValue(event, 'role') !== undefined) return 2
   if (isAcknowledgment && changedValue(event, 'commitIndex')) return 2
-  return event.entries ||
-    event.changes?.some(([field]) =>
-      /^(term|votedFor|leader|commitIndex|lastApplied|logTruncatedTo|snapshotIndex)$/.test(field),
-    )
-    ? 1
-    : 0
+
+  const hasNotableChange = event.entries || event.changes?.some(([field]) => NOTABLE_FIELDS.test(field))
+  return hasNotableChange ? 1 : 0
 }
 
 /**
+ * Describes the input of another implementation's step and its observed effects.
  * @param {Event} event  a foreign step
  * @param {Journal} journal
  * @returns {string} text such as "N-2 handles MsgVote from N-1. It moves to term 1 and votes for N-1."
@@ -62,70 +64,75 @@ export function describeForeignStep(event, journal) {
     message && !isClient(message.from)
       ? `${nodeName(message.to)} handles ${messageLabels(message)[0].word} from ${nodeName(message.from)}`
       : describeEvent(event, journal)
+
   const wipe = findWipeBeforeFault(journal, event)
   if (wipe) return `${toSentence(input)} Its disk was wiped earlier.`
   if (event.kind === 'crash' || event.kind === 'fault') return toSentence(input)
-  const { unknown, inferred, role, commitIndex } = journal.at(event.seq - 1).nodes[event.node ?? 0]
-  const before = { unknown, inferred, role, commitIndex }
-  const node = journal.at(event.seq).nodes[event.node ?? 0]
-  const applied = changedValue(event, 'lastApplied')
-  const commitCause = classifyCommit(event, before)
-  const statesCommit = commitCause && !isUnknown(before, 'commit') && !isInferred(node, 'commit')
-  const commitImpliesApply = statesCommit && applied === changedValue(event, 'commitIndex')
-  const effects = [
-    ...listEffects(omitRoleOfFault(event, journal), node, commitCause)
-      // Omit a value that was unknown before, because it may not have changed. The role is an exception, because a
-      // node with an unknown role is known not to be the leader.
-      .filter(([part]) => !isUnknown(node, part) && (part === 'role' || !isUnknown(before, part)))
-      .map(([, verb, object]) => `${verb}s ${object}`),
-    ...(applied && !commitImpliesApply ? [`applies its log through entry ${applied}`] : []),
-    ...describeSentMessages(event),
-  ]
+
+  const effects = [...describeStateChanges(event, journal), ...describeSentMessages(event)]
   return effects.length > 0 ? `${input}. It ${formatList(effects)}.` : `${input}.`
 }
 
 /**
+ * Returns a phrase, such as "moves to term 1", for each known change to the state of the event's node.
+ * @param {Event} event
+ * @param {Journal} journal
+ */
+function describeStateChanges(event, journal) {
+  const before = journal.at(event.seq - 1).nodes[event.node ?? 0]
+  const node = journal.at(event.seq).nodes[event.node ?? 0]
+  const commitCause = classifyCommit(event, before)
+
+  // Omit a value that was unknown before, because it may not have changed. The role is an exception, because a
+  // node with an unknown role is known not to be the leader.
+  const phrases = listEffects(omitRoleOfFault(event, journal), node, commitCause)
+    .filter(([part]) => !isUnknown(node, part) && (part === 'role' || !isUnknown(before, part)))
+    .map(([, phrase]) => phrase)
+
+  const applied = changedValue(event, 'lastApplied')
+  const statesCommit = commitCause && !isUnknown(before, 'commit') && !isInferred(node, 'commit')
+  const commitImpliesApply = statesCommit && applied === changedValue(event, 'commitIndex')
+  if (applied && !commitImpliesApply) phrases.push(`applies its log through entry ${applied}`)
+  return phrases
+}
+
+/**
+ * Lists an event's changes to its node, without the concepts that the scenario hides.
  * @param {Event} event
  * @param {NodeState} node  the node after the event
- * @param {string} commitCause
+ * @param {string} commitCause  the result of `classifyCommit`
  * @returns {Effect[]}
  */
-function listEffects(event, node, commitCause) {
+function listEffects(event, { id, term, role, votedFor, commitIndex, log }, commitCause) {
   const changed = (/** @type {Field} */ field) => changedValue(event, field) !== undefined
-  const { lastIndex, snapshotIndex } = node.log
-  const firstNew = lastIndex - (event.entries?.length ?? 0) + 1
-  /** @type {[applies: unknown, ...Effect][]} */
-  const effects = [
-    [changed('term'), 'term', 'move', `to term ${node.term}`],
-    [changed('role'), 'role', 'become', node.role === LEADER ? 'the leader' : `a ${roleName(node.role)}`],
-    [
-      changedValue(event, 'votedFor'),
-      'vote',
-      'vote',
-      `for ${node.votedFor === node.id ? 'itself' : nodeName(node.votedFor)}`,
-    ],
-    [changedValue(event, 'snapshotIndex'), 'log', 'store', `a snapshot through entry ${snapshotIndex}`],
-    [
-      changed('logTruncatedTo') && !changed('snapshotIndex'),
-      'log',
-      'delete',
-      `its entries after index ${changedValue(event, 'logTruncatedTo')}`,
-    ],
-    [
-      event.entries,
-      'log',
-      'append',
-      firstNew < lastIndex ? `entries ${firstNew} to ${lastIndex}` : `entry ${lastIndex}`,
-    ],
-    [commitCause === 'commits', 'commit', 'commit', `through entry ${node.commitIndex}`],
-    [commitCause === 'learns', 'commit', 'learn', `that its log is committed through entry ${node.commitIndex}`],
-  ]
   /** @type {Effect[]} */
-  const shown = effects.filter(([applies, part]) => applies && !isHiddenField(part)).map(([, ...effect]) => effect)
-  if (commitCause && isHidden('commits')) {
-    shown.push(['commit', 'learn', `that it may apply its log through entry ${node.commitIndex}`])
+  const effects = []
+  /** @type {(part: StatePart, phrase: string) => void} */
+  const add = (part, phrase) => {
+    if (!isHiddenField(part)) effects.push([part, phrase])
   }
-  return shown
+
+  if (changed('term')) add('term', `moves to term ${term}`)
+  if (changed('role')) add('role', role === LEADER ? 'becomes the leader' : `becomes a ${roleName(role)}`)
+  if (changedValue(event, 'votedFor')) add('vote', `votes for ${votedFor === id ? 'itself' : nodeName(votedFor)}`)
+
+  if (changedValue(event, 'snapshotIndex')) add('log', `stores a snapshot through entry ${log.snapshotIndex}`)
+  if (changed('logTruncatedTo') && !changed('snapshotIndex')) {
+    add('log', `deletes its entries after index ${changedValue(event, 'logTruncatedTo')}`)
+  }
+  if (event.entries) {
+    const last = log.lastIndex
+    const first = last - event.entries.length + 1
+    add('log', first < last ? `appends entries ${first} to ${last}` : `appends entry ${last}`)
+  }
+
+  if (commitCause === 'commits') add('commit', `commits through entry ${commitIndex}`)
+  if (commitCause === 'learns') add('commit', `learns that its log is committed through entry ${commitIndex}`)
+  if (commitCause && isHidden('commits')) {
+    // This wording avoids the hidden concept, so it bypasses the filter in `add`.
+    effects.push(['commit', `learns that it may apply its log through entry ${commitIndex}`])
+  }
+  return effects
 }
 
 /**
@@ -136,6 +143,7 @@ function describeSentMessages({ newMessages: created = [] }) {
   /** @type {Map<string, Set<number>>} */
   const receivers = new Map()
   for (const message of created) {
+    // All responses to clients share the empty name, because they get one phrase.
     const name = isClient(message.to) ? '' : messageName(message)
     receivers.set(name, (receivers.get(name) ?? new Set()).add(message.to))
   }
