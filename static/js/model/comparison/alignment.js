@@ -20,18 +20,21 @@ import { changedValue } from '../journal/state.js'
  * @param {number} seq
  * @returns {number} the number that the event's action has in the run that was replayed first
  */
-const findOriginalAction = ({ journal, shifts }, seq) =>
-  shifts.reduce(
-    (action, counts) => {
-      const i = counts.findLastIndex(([, replayed]) => replayed < action)
-      const [original, replayed] = counts[i] ?? [0, 0]
-      const [nextOriginal = Infinity] = counts[i + 1] ?? []
-      return Math.min(action + original - replayed, nextOriginal)
-    },
-    journal.event(seq).action ?? 0,
-  )
+function findOriginalAction({ journal, shifts }, seq) {
+  let action = journal.event(seq).action ?? 0
+  // Each pass maps the action from a replay to its parent. A pair holds the numbers of actions in both runs at a point
+  // where their difference changes.
+  for (const pairs of shifts) {
+    const latest = pairs.findLastIndex(([, replayed]) => replayed < action)
+    const [original, replayed] = pairs[latest] ?? [0, 0]
+    const [nextOriginal = Infinity] = pairs[latest + 1] ?? []
+    action = Math.min(action + original - replayed, nextOriginal)
+  }
+  return action
+}
 
 /**
+ * Returns the time, action and move of an event, by which it can be ordered against the events of another run.
  * @param {ComparedRun} run
  * @param {number} seq  An event from 1 to the run's length.
  * @returns {Moment}
@@ -40,11 +43,14 @@ export function momentOf(run, seq) {
   const { time = 0, move = 0 } = run.journal.event(seq)
   const action = findOriginalAction(run, seq)
   if (!run.ignoresTime) return [time, action, move]
+
   // A what-if splits the action in which it forks, so the moves of the later parts continue those of the first.
-  const previous = run.shifts.some(counts => counts.length > 0) ? findEndOfPreviousAction(run.journal, seq) : 0
+  const isShifted = run.shifts.some(pairs => pairs.length > 0)
+  const previous = isShifted ? findEndOfPreviousAction(run.journal, seq) : 0
   const isContinued = previous > 0 && findOriginalAction(run, previous) === action
   const [, , earlierMoves = 0] = isContinued ? momentOf(run, previous) : []
-  return [0, action, earlierMoves ? earlierMoves + (move || 1) : move]
+  if (!earlierMoves) return [0, action, move]
+  return [0, action, earlierMoves + (move || 1)] // A manual action has no move number, and counts as one move.
 }
 
 /**
@@ -54,7 +60,8 @@ export function momentOf(run, seq) {
  */
 function findEndOfPreviousAction(journal, seq) {
   const { action = 0 } = journal.event(seq)
-  let [low, high] = [0, seq - 1]
+  let low = 0
+  let high = seq - 1
   while (low < high) {
     const middle = (low + high + 1) >> 1
     if ((journal.event(middle).action ?? 0) < action) low = middle
@@ -97,7 +104,8 @@ export function compareMoments(a, b) {
  * @returns {number} the last event at or before the moment, or 0
  */
 export function findEventAtMoment(run, moment) {
-  let [low, high] = [0, run.journal.length]
+  let low = 0
+  let high = run.journal.length
   while (low < high) {
     const middle = (low + high + 1) >> 1
     if (compareMoments(momentOf(run, middle), moment) > 0) high = middle - 1
