@@ -36,12 +36,14 @@ export function computeTimers(journal, state, config = {}) {
     const isCountingDown = state.running && node.up && due
     if (!isCountingDown || isHidden('timers')) return null
     if (node.role === LEADER || node.foreign) return null
+
     const overrides = parseNodeOverrides(node.overrides)
     const [, longest] = overrides.electionTimeout ?? timers?.electionTimeout ?? DEFAULT_ELECTION_TIMEOUT
     const clockPerMille = Math.round(1000 * (overrides.clockSpeed ?? 1))
+    const longestAtClockSpeed = Math.ceil((longest * 1000) / clockPerMille)
     const timeout = due - findChangeTime(journal, state, node, 'electionDue')
     return {
-      ringDuration: Math.max(Math.ceil((longest * 1000) / clockPerMille), timeout),
+      ringDuration: Math.max(longestAtClockSpeed, timeout),
       timeout,
       due,
       frozenAt: node.paused === CLOCK_FROZEN ? findChangeTime(journal, state, node, 'paused') : undefined,
@@ -68,12 +70,15 @@ function findChangeTime(journal, state, node, field) {
   lastSearches.set(journal, searches)
   const key = `${node.id} ${field}`
   const { found, from } = searches.get(key) ?? { found: 0, from: 0 }
+
   let seq = state.seq
   for (; seq > 0; seq--) {
+    // The previous search went back from event `from` to event `found` without meeting another change.
     if (found <= seq && seq <= from) seq = found
     const event = journal.event(seq)
     if (!event || (event.node === node.id && changedValue(event, field) !== undefined)) break
   }
+
   searches.set(key, { found: seq, from: state.seq })
   return journal.event(seq)?.time ?? 0
 }

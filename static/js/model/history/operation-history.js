@@ -25,7 +25,23 @@ import { CLIENT } from '../journal/types.js'
 /** The number of recent operations that are shown. */
 const MAX_OPERATIONS = 40
 
+/** Makes `listClientRequests` list the requests of every client. */
+const ALL_CLIENTS = 0
+
 /**
+ * Returns the client that sent a request. The top 8 bits of a serial are the client's index.
+ * @param {ClientRequest} request
+ */
+const clientOf = ({ serial }) => CLIENT + (serial >>> 24)
+
+/**
+ * Returns the first and the last event of a request. A pending request ends after all others.
+ * @param {ClientRequest} request
+ */
+const intervalOf = ({ sentSeqs, endedSeq }) => [sentSeqs[0], endedSeq || Infinity]
+
+/**
+ * Places the recent operations in a grid, each in the first of its client's columns that is free.
  * @param {Journal} journal
  * @param {number} upTo  the last event to include
  * @param {number} clients  the number of clients
@@ -35,40 +51,31 @@ const MAX_OPERATIONS = 40
  * @returns {ClientHistory}
  */
 export function layoutHistory(journal, upTo, clients, autoRetry, violatingEvents) {
-  const all = listClientRequests(journal, upTo, 0, autoRetry).sort((a, b) => a.sentSeqs[0] - b.sentSeqs[0])
-  const shown = all.filter(
-    ({ sentSeqs }, i) => i >= all.length - MAX_OPERATIONS || violatingEvents.includes(sentSeqs[0]),
-  )
-  const boundaries = [...new Set(shown.flatMap(({ sentSeqs, endedSeq }) => [sentSeqs[0], endedSeq || Infinity]))].sort(
-    (a, b) => a - b,
-  )
+  const isViolating = (/** @type {ClientRequest} */ { sentSeqs }) => violatingEvents.includes(sentSeqs[0])
+  const all = listClientRequests(journal, upTo, ALL_CLIENTS, autoRetry).sort((a, b) => a.sentSeqs[0] - b.sentSeqs[0])
+  const shown = all.filter((request, i) => i >= all.length - MAX_OPERATIONS || isViolating(request))
+
+  // Each event at which an operation starts or ends gets a row.
+  const boundaries = [...new Set(shown.flatMap(intervalOf))].sort((a, b) => a - b)
+
   /** @type {ClientLane[]} */
   const lines = []
   /** @type {Operation[]} */
   const operations = []
   let column = 0
   for (let client = CLIENT; client < CLIENT + clients; client++) {
-    /**
-     * For each of the client's columns, the first row in which it is free.
-     * @type {number[]}
-     */
-    const free = [0]
-    for (const request of shown.filter(({ serial }) => CLIENT + (serial >>> 24) === client)) {
-      const [top, bottom] = [boundaries.indexOf(request.sentSeqs[0]), boundaries.indexOf(request.endedSeq || Infinity)]
-      const freeColumn = free.findIndex(row => row <= top)
-      const offset = freeColumn < 0 ? free.length : freeColumn
-      free[offset] = bottom + 1
-      operations.push({
-        ...request,
-        client,
-        column: column + offset,
-        top,
-        bottom,
-        violating: violatingEvents.includes(request.sentSeqs[0]),
-      })
+    const requests = shown.filter(request => clientOf(request) === client)
+    const firstFreeRows = [0] // It has an element for each of the client's columns.
+    for (const request of requests) {
+      const [top, bottom] = intervalOf(request).map(seq => boundaries.indexOf(seq))
+      const freeColumn = firstFreeRows.findIndex(row => row <= top)
+      const offset = freeColumn < 0 ? firstFreeRows.length : freeColumn
+      firstFreeRows[offset] = bottom + 1
+      operations.push({ ...request, client, column: column + offset, top, bottom, violating: isViolating(request) })
     }
-    lines.push({ client, column, columns: free.length })
-    column += free.length
+
+    lines.push({ client, column, columns: firstFreeRows.length })
+    column += firstFreeRows.length
   }
   return { lines, operations, rows: boundaries.length, omitted: all.length - shown.length }
 }

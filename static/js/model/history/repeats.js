@@ -145,24 +145,31 @@ export class RepeatIndex {
     return this.nodes[id]
   }
 
-  /** @param {Event} event */
+  /**
+   * Decides whether the next event is a repeat, and adds it to the index.
+   * @param {Event} event
+   */
   #add(event) {
     const node = this.#node(isClient(event.node ?? 0) ? 0 : (event.node ?? 0))
+    const startsRejecting = this.#trackRejections(event)
     // It is no surprise that a request is rejected after a partition has held it.
-    const hasNewRejection =
-      this.#trackRejections(event) && !(event.messageId && this.#journal.message(event.messageId).heldSeq)
-    const hasEffect = hasNewRejection || !this.#changesNothing(event, node)
+    const isSurprise = startsRejecting && !(event.messageId && this.#journal.message(event.messageId).heldSeq)
+    const hasEffect = isSurprise || !this.#changesNothing(event, node)
     const deviates = event.notes !== undefined && deviationTexts(event).length > 0
     const isRepeat = !hasEffect && !deviates && this.#continuesPattern(event, node)
+
     this.#isRepeat.push(isRepeat)
     this.#rounds.push(this.#findRound(event, node))
     this.#trackOpenRound(event)
     if (isRepeat) this.#tally(event, node)
     else this.#revealRounds(event, hasEffect)
+
+    // This comes last, because the steps above need the node's history before the event.
     this.#trackState(event, node)
   }
 
   /**
+   * Updates the history of the event's node, and what the index knows about the whole cluster.
    * @param {Event} event
    * @param {NodeHistory} node
    */
@@ -171,17 +178,21 @@ export class RepeatIndex {
     node.role = changedValue(event, 'role') ?? node.role
     node.hasTimedOut ||= event.kind === 'timeout'
     if (changesState(event)) node.lastChange = event.seq
+
     if (event.kind === 'start' || event.kind === 'clock') {
       this.#timersRun = Boolean(changedValue(event, 'timers') ?? this.#timersRun)
     }
+
     const isElected = changedValue(event, 'role') === LEADER
     if (isElected) this.#leaderTerm = node.term
+    // After a successful election or a fault, every node's failed elections are counted from the start again.
     if (isElected || changesConnectivity(event)) {
       for (const other of this.nodes) Object.assign(other, { baseTerm: other.term, hasTimedOut: false })
     }
   }
 
   /**
+   * Returns the round that an event starts or continues, or 0.
    * @param {Event} event
    * @param {NodeHistory} node  The history of the event's node before the event.
    */
@@ -192,24 +203,31 @@ export class RepeatIndex {
     return cause && this.has(cause) ? this.#rounds[cause] : 0
   }
 
-  /** @param {Event} event */
+  /**
+   * Counts the messages in flight of the round of votes or pre-votes that an event belongs to.
+   * @param {Event} event
+   */
   #trackOpenRound(event) {
     const round = this.#rounds[event.seq]
     if (!round) return
     if (event.kind === 'timeout') this.#openRounds[event.node ?? 0] = { round, inFlight: 0 }
     const open = this.#openRounds[this.#journal.event(round).node ?? 0]
-    if (open?.round === round) open.inFlight += (event.newMessages?.length ?? 0) - Number(ARRIVAL_KINDS.has(event.kind))
+    if (open?.round !== round) return
+    open.inFlight += event.newMessages?.length ?? 0
+    if (ARRIVAL_KINDS.has(event.kind)) open.inFlight--
   }
 
   /**
+   * Records the rounds that an event interrupts or makes succeed (see `listRevealedRounds`).
    * @param {Event} event  An event that is not a repeat.
-   * @param {boolean} hasEffect
+   * @param {boolean} hasEffect  Whether the event changes the state or is a new rejection.
    */
   #revealRounds(event, hasEffect) {
     // A node with a changed rule can reject a candidate forever, and each of those elections still fails.
     const rejectsAgain =
       this.#rounds[event.seq] && !hasEffect && event.newMessages?.some(message => isReply(message) && !message.ok)
     if (rejectsAgain) return
+
     const rounds = this.#openRounds.filter(({ inFlight }) => inFlight > 0).map(({ round }) => round)
     if (hasEffect && this.#rounds[event.seq]) rounds.push(this.#rounds[event.seq])
     if (rounds.length) this.#revealedRounds.set(event.seq, rounds)
@@ -217,12 +235,15 @@ export class RepeatIndex {
   }
 
   /**
+   * Records for each of an event's replies whether it is a rejection.
    * @param {Event} event
    * @returns {boolean} whether the event rejects a request, although the node's previous reply to that sender did not
    */
   #trackRejections(event) {
+    if (event.kind === 'duplicate') return false
+
     let isNew = false
-    for (const message of event.kind === 'duplicate' ? [] : (event.newMessages ?? [])) {
+    for (const message of event.newMessages ?? []) {
       // Votes go one way or the other in every failed election.
       if (!isReply(message) || messageFamily(message) === 'vote') continue
       const key = `${message.from} ${message.to} ${message.type}`
@@ -237,26 +258,32 @@ export class RepeatIndex {
   }
 
   /**
+   * Reports whether an event only lets time pass, is the routine expiry of a timer, or follows from an earlier repeat.
    * @param {Event} event
    * @param {NodeHistory} node  The history of the event's node before the event.
    */
   #continuesPattern(event, node) {
     const journal = this.#journal
     if (event.kind === 'clock') {
-      return !event.node && !event.text && (event.time ?? 0) > (journal.event(event.seq - 1)?.time ?? 0)
+      const advancesTime = (event.time ?? 0) > (journal.event(event.seq - 1)?.time ?? 0)
+      return advancesTime && !event.node && !event.text
     }
+
     const isAutomatic = event.move !== undefined
     // While the timers run, a manual action is the user's intervention. Otherwise, it is how a scenario fires a timer.
     if (this.#timersRun && !isAutomatic) return false
     if (event.kind === 'heartbeat') return true
     if (event.kind === 'timeout') return isAutomatic && this.#isRepeatedTimeout(event, node)
+    // The text of a request gives the client's reason for sending it, such as a retry.
     if (event.kind === 'client-request') return isAutomatic && Boolean(event.text)
     if (event.kind === 'flush') return this.has(node.lastChange)
+
     const isMessageEvent = MESSAGE_KINDS.has(event.kind) || (event.kind === 'duplicate' && isAutomatic)
     return isMessageEvent && event.messageId !== undefined && this.has(journal.message(event.messageId).createdSeq)
   }
 
   /**
+   * Reports whether an election timeout only repeats an earlier failure. The first attempt never does.
    * @param {Event} event
    * @param {NodeHistory} node
    */
@@ -264,7 +291,10 @@ export class RepeatIndex {
     const term = changedValue(event, 'term')
     if (term === undefined) return node.hasTimedOut || !event.newMessages
     const attempt = term - Math.max(node.baseTerm, this.#leaderTerm)
-    if (attempt === 1 || attempt > CONTESTED_TERMS) return attempt > 1
+    if (attempt === 1) return false
+    if (attempt > CONTESTED_TERMS) return true
+
+    // The attempts in between are repeats only if the candidate cannot reach a majority.
     const state = this.#journal.at(event.seq)
     const { id, voters } = state.nodes[event.node ?? 0]
     const reachable = [id, ...listResponders(state, id)].filter(peer => voters & (1 << peer))
@@ -277,15 +307,20 @@ export class RepeatIndex {
    * @param {NodeHistory} node
    */
   #changesNothing(event, node) {
-    if (event.changes?.some(([field]) => ADVANCING_FIELDS.has(field)) || event.newMessages?.some(isResult)) return false
+    const advances = event.changes?.some(([field]) => ADVANCING_FIELDS.has(field))
+    if (advances || event.newMessages?.some(isResult)) return false
     if (!changesState(event)) return true
     if (node.role === LEADER || changedValue(event, 'role') === LEADER) return false
     // A pre-candidate that starts an election has made progress.
-    if (event.kind !== 'timeout' && event.newMessages?.some(message => message.type === 'RequestVote')) return false
-    return !changesState({ ...event, changes: event.changes?.filter(([field]) => !ELECTION_FIELDS.has(field)) })
+    const winsPreVote = event.kind !== 'timeout' && event.newMessages?.some(message => message.type === 'RequestVote')
+    if (winsPreVote) return false
+
+    const otherChanges = event.changes?.filter(([field]) => !ELECTION_FIELDS.has(field))
+    return !changesState({ ...event, changes: otherChanges })
   }
 
   /**
+   * Adds a repeat to each tally that it counts toward, in the whole run and in its node's history.
    * @param {Event} event  A repeat.
    * @param {NodeHistory} node
    */
@@ -296,12 +331,15 @@ export class RepeatIndex {
     if (event.kind === 'lose') tallies.lost.push(event.seq)
     if (event.kind === 'hold-at-link') tallies.held.push(event.seq)
     if (ARRIVAL_KINDS.has(event.kind)) tallies.arrivals.push(event.seq)
+
     if (event.kind === 'timeout' && changesTerm) {
       tallies.elections.push(event.seq)
       node.elections.push(event.seq)
-    } else if (event.kind === 'timeout' && event.newMessages?.some(message => message.type === 'PreVote')) {
-      tallies.preVotes.push(event.seq)
+    } else if (event.kind === 'timeout') {
+      const startsPreVote = event.newMessages?.some(message => message.type === 'PreVote')
+      if (startsPreVote) tallies.preVotes.push(event.seq)
     }
+
     if (changesState(event)) tallies.changes.push(event.seq)
     if (changesTerm || changedValue(event, 'role') !== undefined) node.changes.push(event.seq)
     if (event.kind !== 'duplicate' && event.newMessages?.some(isReply)) node.replies.push(event.seq)
@@ -309,14 +347,20 @@ export class RepeatIndex {
   }
 
   /**
+   * Records a repeated heartbeat round for the run, for its leader and for each receiver.
    * @param {Event} event
    * @param {NodeHistory} node
    */
   #tallyHeartbeat(event, node) {
     this.#tallies.heartbeats.push(event.seq)
     node.heartbeats.push(event.seq)
-    for (const id of new Set(event.newMessages?.map(message => message.to))) {
-      ;(this.#node(id).requests[event.node ?? 0] ??= []).push(event.seq)
+
+    const leader = event.node ?? 0
+    const receivers = new Set(event.newMessages?.map(message => message.to))
+    for (const id of receivers) {
+      const { requests } = this.#node(id)
+      requests[leader] ??= []
+      requests[leader].push(event.seq)
     }
   }
 }

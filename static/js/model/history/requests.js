@@ -22,7 +22,52 @@ import { messageText } from '../text/format.js'
 /** @import { State } from '../journal/types.js' */
 /** @import { Message } from '../schema/schema.js' */
 
+/** @param {Message['status']} status  the status of a response */
+const asksForRetry = status => status === 'redirect' || status === 'retry'
+
 /**
+ * Returns the message that event `seq` concerns.
+ * @param {Journal} journal
+ * @param {number} seq
+ */
+const messageAt = (journal, seq) => journal.message(journal.event(seq).messageId ?? 0).message
+
+/**
+ * Returns a request that is waiting for its response.
+ * @param {Message} message  the latest attempt
+ * @param {number[]} sentSeqs
+ * @returns {ClientRequest}
+ */
+const newRequest = ({ serial = 0, to, text = '' }, sentSeqs) => ({
+  serial,
+  command: text,
+  node: to,
+  sentSeqs,
+  endedSeq: 0,
+  response: '',
+  succeeded: false,
+  mayBeApplied: true,
+})
+
+/**
+ * Ends a request with the response that its client handles in event `seq`.
+ * @param {ClientRequest} request
+ * @param {Journal} journal
+ * @param {number} seq
+ */
+function endRequest(request, journal, seq) {
+  const response = messageAt(journal, seq)
+  request.endedSeq = seq
+  request.succeeded = response.status === 'result'
+
+  // A late response to an earlier attempt says nothing about a retry that the client has sent since.
+  const { resent } = messageAt(journal, request.sentSeqs[request.sentSeqs.length - 1])
+  request.response = messageText(resent ? { ...response, notApplied: undefined } : response)
+  request.mayBeApplied = Boolean(resent) || !response.notApplied
+}
+
+/**
+ * Lists the clients' requests with their outcomes. Sending a request again reopens it.
  * @param {Journal} journal
  * @param {number} upTo  the last event to include
  * @param {number} client  the client's ID, or 0 for all clients
@@ -32,54 +77,27 @@ import { messageText } from '../text/format.js'
  */
 export function listClientRequests(journal, upTo, client, autoRetry) {
   /** @type {Map<number, ClientRequest>} */
-  const all = new Map()
-  /** @param {number} [id] */
-  const message = id => journal.message(id ?? 0).message
-  /**
-   * Ends the request that a response answers.
-   * @param {Message} response
-   * @param {number} seq
-   */
-  const receive = (response, seq) => {
-    const request = all.get(response.serial ?? 0)
-    const willRetry = autoRetry && (response.status === 'redirect' || response.status === 'retry')
-    if (!request || request.endedSeq || willRetry) return
-    // A late response to an earlier attempt says nothing about a retry that the client has sent since.
-    const resent = message(journal.event(request.sentSeqs[request.sentSeqs.length - 1]).messageId).resent
-    const text = messageText(resent ? { ...response, notApplied: undefined } : response)
-    Object.assign(request, {
-      endedSeq: seq,
-      response: text,
-      succeeded: response.status === 'result',
-      mayBeApplied: Boolean(resent) || !response.notApplied,
-    })
-  }
+  const bySerial = new Map()
   for (let seq = 1; seq <= upTo; seq++) {
     const event = journal.event(seq)
     if (event.kind === 'client-request') {
-      const { from, serial = 0, to, text = '' } = message(event.messageId)
-      const before = all.get(serial)
-      const sent = [...(before?.sentSeqs ?? []), seq]
-      if (!client || from === client) {
-        all.set(serial, {
-          serial,
-          command: text,
-          node: to,
-          sentSeqs: sent,
-          endedSeq: 0,
-          response: '',
-          succeeded: false,
-          mayBeApplied: true,
-        })
-      }
+      const message = messageAt(journal, seq)
+      const { from, serial = 0 } = message
+      if (client && from !== client) continue
+      const earlierSeqs = bySerial.get(serial)?.sentSeqs ?? []
+      bySerial.set(serial, newRequest(message, [...earlierSeqs, seq]))
     } else if (event.kind === 'abandon') {
-      const request = all.get(message(journal.event(event.causeSeq ?? 0).messageId).serial ?? 0)
+      const { serial = 0 } = messageAt(journal, event.causeSeq ?? 0)
+      const request = bySerial.get(serial)
       if (request) request.endedSeq = seq
     } else if (event.kind === 'handle' && isClient(event.node ?? 0)) {
-      receive(message(event.messageId), seq)
+      const { serial = 0, status } = messageAt(journal, seq)
+      const request = bySerial.get(serial)
+      const willRetry = autoRetry && asksForRetry(status)
+      if (request && !request.endedSeq && !willRetry) endRequest(request, journal, seq)
     }
   }
-  return [...all.values()]
+  return [...bySerial.values()]
 }
 
 /**
