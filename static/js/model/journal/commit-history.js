@@ -23,16 +23,22 @@ const COMMIT_EVIDENCE = STATE_PARTS.role | STATE_PARTS.commit | STATE_PARTS.log
  * not report its commitIndex, the last applied index stands in for it, because a node applies only committed entries.
  * @param {NodeState} node
  */
-export const knownCommitIndex = node => (!node.up ? 0 : isUnknown(node, 'commit') ? node.lastApplied : node.commitIndex)
+export function knownCommitIndex(node) {
+  if (!node.up) return 0
+  return isUnknown(node, 'commit') ? node.lastApplied : node.commitIndex
+}
 
 /**
+ * Returns whether a node's entry at `index` is committed, and if so, whether the node knows that.
  * @param {NodeState} node
  * @param {number} index
  * @param {CommitTest} isCommitted
  * @returns {CommitStatus}
  */
-export const getCommitStatus = (node, index, isCommitted) =>
-  !isCommitted(node.log, index) ? 'uncommitted' : index <= knownCommitIndex(node) ? 'known' : 'unaware'
+export function getCommitStatus(node, index, isCommitted) {
+  if (!isCommitted(node.log, index)) return 'uncommitted'
+  return index <= knownCommitIndex(node) ? 'known' : 'unaware'
+}
 
 /**
  * Narrows a test to the entries that one of the nodes still knows to be committed. It reveals nothing that the nodes'
@@ -79,20 +85,26 @@ export class CommitHistory {
     const node = event.node && state.nodes[event.node]
     if (!node) return
     const { id, log } = node
+
     // A leader can commit an entry, and then compact its log or step down, in a single event.
     const earlier = this.#leaders[id]
     const followsAnother = node.role !== LEADER && node.leader && node.leader !== id
     const hasLed = earlier?.term === node.term && !followsAnother
     this.#noteLeader(node)
-    const recorded = Math.min(this.#recordedThrough[id] ?? 0, log.lastIndex - (event.entries?.length ?? 0))
+
+    // The event's entries may replace recorded ones, so only the part of the log before them stays recorded.
+    const lastKept = log.lastIndex - (event.entries?.length ?? 0)
+    const recorded = Math.min(this.#recordedThrough[id] ?? 0, lastKept)
     this.#recordedThrough[id] = recorded
+
     // Normally only a leader's commitIndex is trusted. A commitIndex that an edit sets is trusted too. So is every
     // node's commitIndex if the implementation does not report enough state to show what its leaders commit.
-    const isPremise = event.kind === 'edit' && changedValue(event, 'commitIndex') !== undefined
-    const isWitness = node.foreign && state.nodes.some(node => (node.unknown | node.inferred) & COMMIT_EVIDENCE)
+    const isEdited = event.kind === 'edit' && changedValue(event, 'commitIndex') !== undefined
+    const lacksEvidence = node.foreign && state.nodes.some(other => (other.unknown | other.inferred) & COMMIT_EVIDENCE)
     const isLeading = node.role === LEADER || hasLed
-    if (!isLeading && !isPremise && !isWitness) return
-    const through = Math.min(isPremise ? node.commitIndex : knownCommitIndex(node), log.lastIndex)
+    if (!isLeading && !isEdited && !lacksEvidence) return
+
+    const through = Math.min(isEdited ? node.commitIndex : knownCommitIndex(node), log.lastIndex)
     if (through <= recorded) return
     this.#recordEntries(log, hasLed ? earlier.log : log, recorded, through, event.seq)
     this.#recordedThrough[id] = through
@@ -107,17 +119,16 @@ export class CommitHistory {
    * @param {number} seq
    */
   #recordEntries(log, compacted, recorded, through, seq) {
-    for (
-      let index = Math.max(recorded + 1, Math.min(compacted.firstIndex, log.firstIndex));
-      index <= through;
-      index++
-    ) {
+    const firstAvailable = Math.min(compacted.firstIndex, log.firstIndex)
+    for (let index = Math.max(recorded + 1, firstAvailable); index <= through; index++) {
       this.#record(index, log.at(index) ?? compacted.at(index), seq)
     }
+
+    // A snapshot stands in for the entries that were compacted before they could be recorded.
     const { snapshotIndex: index, snapshotTerm: term } = log
-    if (index > recorded && !this.#entries.get(index)?.some(({ entry }) => entry.term === term)) {
-      this.#snapshots.push({ index, term, seq })
-    }
+    if (index <= recorded) return
+    const hasLastEntry = this.#entries.get(index)?.some(({ entry }) => entry.term === term)
+    if (!hasLastEntry) this.#snapshots.push({ index, term, seq })
   }
 
   /** @param {NodeState} node */

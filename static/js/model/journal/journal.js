@@ -117,21 +117,26 @@ export class Journal {
     }
   }
 
-  /** @param {Event} event */
+  /**
+   * Starts the lifecycle of each message that an event creates, and updates that of the message that it concerns.
+   * @param {Event} event
+   */
   #trackMessages(event) {
     for (const message of event.newMessages ?? []) {
-      const parent = message.duplicateOf ? this.message(message.duplicateOf) : undefined
-      const sent = event.kind === 'client-request' || parent?.sentSeq ? event.seq : 0
+      // A client's request, and the duplicate of a message that is already sent, never wait in an outbox.
+      const original = message.duplicateOf ? this.message(message.duplicateOf) : undefined
+      const isSent = event.kind === 'client-request' || original?.sentSeq
       this.#lifecycles[message.id - 1] = {
         message,
         createdSeq: event.seq,
-        sentSeq: sent,
+        sentSeq: isSent ? event.seq : 0,
         heldSeq: 0,
         releasedSeq: 0,
         endedSeq: 0,
         outcome: '',
       }
     }
+
     if (event.kind === 'send') this.message(event.messageId ?? 0).sentSeq = event.seq
     if (event.kind === 'hold-at-link') this.message(event.messageId ?? 0).heldSeq = event.seq
     if (event.kind === 'release') this.message(event.messageId ?? 0).releasedSeq = event.seq
@@ -151,12 +156,16 @@ export class Journal {
     const node = this.#latestState.nodes[event.node ?? 0]
     const { term, allVoters, learners } = this.#membershipHistory[this.#membershipHistory.length - 1]
     const forced = isForcedConfiguration(event)
-    if (!forced && (node?.role !== LEADER || node.term < term)) return
+    const isLatestLeader = node?.role === LEADER && node.term >= term
+    if (!forced && !isLatestLeader) return
+
     const members = node.voters | node.oldVoters
-    if (members === allVoters && node.learners === learners && node.term <= term) return
+    const isUnchanged = members === allVoters && node.learners === learners && node.term <= term
+    if (isUnchanged) return
+
     const uncommitted = forced ? [] : node.log.slice(node.commitIndex + 1)
-    const age = uncommitted.reverse().findIndex(entry => entry.kind === 'members')
-    const index = age < 0 ? undefined : node.log.lastIndex - age
+    const distanceFromEnd = uncommitted.reverse().findIndex(entry => entry.kind === 'members')
+    const index = distanceFromEnd < 0 ? undefined : node.log.lastIndex - distanceFromEnd
     this.#membershipHistory.push({
       seq: event.seq,
       term: node.term,
@@ -203,16 +212,26 @@ export class Journal {
   at(seq) {
     const cached = this.#stateCache.find(state => state.seq === seq)
     if (cached) return cached
-    let from = this.#snapshots[Math.floor(seq / SNAPSHOT_INTERVAL) - 1]
-    for (const state of this.#stateCache) if (state.seq <= seq && (!from || state.seq > from.seq)) from = state
-    let state
-    if (seq === this.length) {
-      state = cloneState(this.#latestState)
-    } else {
-      state = from ? cloneState(from) : newState(this.#initialNodeCount)
-      while (state.seq < seq) applyEvent(state, this.#events[state.seq])
-    }
+
+    const state = seq === this.length ? cloneState(this.#latestState) : this.#replayTo(seq)
     this.#stateCache = [state, ...this.#stateCache.slice(0, STATE_CACHE_SIZE - 1)]
+    return state
+  }
+
+  /**
+   * Builds the state after event `seq` from the closest snapshot or cached state that is not later.
+   * @param {number} seq
+   */
+  #replayTo(seq) {
+    // There is no snapshot until the first interval has passed.
+    let closest = this.#snapshots[Math.floor(seq / SNAPSHOT_INTERVAL) - 1]
+    for (const cached of this.#stateCache) {
+      const isCloser = !closest || cached.seq > closest.seq
+      if (cached.seq <= seq && isCloser) closest = cached
+    }
+
+    const state = closest ? cloneState(closest) : newState(this.#initialNodeCount)
+    while (state.seq < seq) applyEvent(state, this.event(state.seq + 1))
     return state
   }
 

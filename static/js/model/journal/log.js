@@ -101,12 +101,14 @@ export class Log {
     this.#to = this.#from + last - this.snapshotIndex
   }
 
-  /** @param {Entry[]} entries */
+  /**
+   * Appends entries. The backing array stays shared with clones for as long as they append the same entries.
+   * @param {Entry[]} entries
+   */
   append(entries) {
     for (const entry of entries) {
-      if (this.#to < this.#backingArray.length && this.#backingArray[this.#to] !== entry) {
-        this.#backingArray = this.#backingArray.slice(0, this.#to)
-      }
+      const diverges = this.#to < this.#backingArray.length && this.#backingArray[this.#to] !== entry
+      if (diverges) this.#backingArray = this.#backingArray.slice(0, this.#to)
       if (this.#to === this.#backingArray.length) this.#backingArray.push(entry)
       this.#to++
     }

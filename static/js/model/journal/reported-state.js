@@ -90,14 +90,18 @@ const scans = new WeakMap()
  */
 export function describeInferredParts(journal) {
   if (!isForeignRun(journal)) return ''
+
+  // The scan is cached, so each call reads only the new events.
   const scan = scans.get(journal) ?? { length: 0, inferred: 0, whileUp: 0 }
   scans.set(journal, scan)
   while (scan.length < journal.length) {
-    const event = journal.event(++scan.length)
+    scan.length++
+    const event = journal.event(scan.length)
     const inferred = changedValue(event, 'inferred') ?? 0
     scan.inferred |= inferred
     if (changedValue(event, 'up') !== 0) scan.whileUp |= inferred
   }
+
   const parts = /** @type {StatePart[]} */ (Object.keys(STATE_PARTS)).filter(part => scan.inferred & STATE_PARTS[part])
   if (parts.length === 0) return ''
   const names = parts.map(part => PART_NAMES[part] + (scan.whileUp & STATE_PARTS[part] ? '' : ' of stopped nodes'))

@@ -15,8 +15,9 @@ import { FREE, HELD, HELD_AT_LINK, isClient } from './types.js'
  * @returns {State} the state of a cluster with nodes 1 to `nodes` before its first event
  */
 export function newState(nodes) {
-  const voters = 2 ** (nodes + 1) - 2
-  const nodeStates = Array.from({ length: nodes + 1 }, (_, id) => newNode(id, id && voters))
+  const voters = 2 ** (nodes + 1) - 2 // Bits 1 through `nodes` are set.
+  // Element 0 is a placeholder, so that the array is indexed by node ID.
+  const nodeStates = Array.from({ length: nodes + 1 }, (_, id) => newNode(id, id === 0 ? 0 : voters))
   return {
     seq: 0,
     time: 0,
@@ -92,6 +93,7 @@ function findPacket(state, id, firstNode = 0) {
   }
   /** @param {NodeState | undefined} node */
   const searchNode = node => node && (searchQueue(node.outbox, true) ?? searchQueue(node.inbox, false))
+
   let found = searchNode(state.nodes[firstNode]) ?? null
   for (let i = 1; !found && i < state.nodes.length; i++) found = searchNode(state.nodes[i]) ?? null
   return found ?? searchQueue(state.clientInbox, false)
@@ -124,6 +126,8 @@ function removePacket(state, event) {
 }
 
 /**
+ * Applies an event to the queues of pending messages. A changed packet is replaced, because copies of the state
+ * share their packets. Every kind of event is listed, so that a new kind is a type error.
  * @param {State} state
  * @param {Event} event
  */
@@ -134,11 +138,13 @@ function moveMessage(state, event) {
       getInbox(state, packet.message.to).push({ ...packet, due: changedValue(event, 'due') ?? 0 })
       break
     }
+
     case 'handle':
     case 'lose':
     case 'drop':
       removePacket(state, event)
       break
+
     case 'delay':
     case 'release':
     case 'hold-at-link': {
@@ -146,6 +152,7 @@ function moveMessage(state, event) {
       queue[position] = withHoldStatus(queue[position], event)
       break
     }
+
     case 'reorder': {
       const packet = removePacket(state, event)
       const behind = findPacket(state, changedValue(event, 'after') ?? 0)
@@ -153,11 +160,13 @@ function moveMessage(state, event) {
       behind.queue.splice(behind.position + 1, 0, packet)
       break
     }
+
     case 'client-request':
       for (const message of event.newMessages ?? []) {
         getInbox(state, message.to).push({ message, due: changedValue(event, 'due') ?? 0, hold: FREE })
       }
       break
+
     case 'duplicate': {
       const { queue, position } = requirePacket(state, event)
       for (const message of event.newMessages ?? []) {
@@ -165,6 +174,7 @@ function moveMessage(state, event) {
       }
       break
     }
+
     case 'start':
     case 'section':
     case 'timeout':
@@ -191,6 +201,7 @@ function moveMessage(state, event) {
     case 'loss-report':
     case 'fault':
       break // these events do not move any pending message
+
     default:
       throwUnknownKind(event.kind)
   }
@@ -210,6 +221,7 @@ function withHoldStatus(packet, event) {
 }
 
 /**
+ * Applies an event to the node at which it happened.
  * @param {NodeState} node
  * @param {Event} event
  */
@@ -217,6 +229,25 @@ function applyNodeChanges(node, event) {
   if (event.kind === 'start' || event.kind === 'add-node' || event.kind === 'configure') {
     node.overrides = event.text ?? ''
   }
+
+  // The fields come first, because they can truncate the log or empty the state machine before it is written to.
+  applyFieldChanges(node, event)
+  if (event.entries) node.log.append(event.entries)
+  if (event.stateMachineWrites) node.stateMachine = applyKeyValueWrites(node.stateMachine, event.stateMachineWrites)
+  if (event.responseWrites) node.responses = applyResponseWrites(node.responses, event.responseWrites)
+
+  // moveMessage has already queued a client's request or a duplicate.
+  if (event.newMessages && event.kind !== 'client-request' && event.kind !== 'duplicate') {
+    for (const message of event.newMessages) node.outbox.push({ message, due: 0, hold: FREE })
+  }
+}
+
+/**
+ * Applies an event's `changes` to its node, in order. It throws if a field is unknown.
+ * @param {NodeState} node
+ * @param {Event} event
+ */
+function applyFieldChanges(node, event) {
   for (const [field, value, peer] of event.changes ?? []) {
     switch (field) {
       case 'nextIndex':
@@ -225,6 +256,7 @@ function applyNodeChanges(node, event) {
       case 'matchIndex':
         node.matchIndex[peer ?? 0] = value
         break
+
       case 'snapshotIndex':
         node.log.compact(value)
         break
@@ -237,17 +269,21 @@ function applyNodeChanges(node, event) {
       case 'logTruncatedTo':
         node.log.truncate(value)
         break
+
       case 'stateMachineEmptied':
         node.stateMachine = []
         break
       case 'responsesEmptied':
         node.responses = []
         break
+
       case 'linkTo':
+        // The value is the link's receiver. The event's text has the link's own settings, if any remain.
         node.linkOverrides = node.linkOverrides.filter(([to]) => to !== value)
         if (event.text) node.linkOverrides.push([value, event.text])
         node.linkOverrides.sort(([a], [b]) => a - b)
         break
+
       case 'due':
       case 'after':
       case 'timers':
@@ -260,16 +296,11 @@ function applyNodeChanges(node, event) {
       case 'electionTimeoutMax':
       case 'heartbeatInterval':
         break // these fields belong to a message or to the cluster, not to the node
+
       default:
         if (FIELDS[field] !== 'node') throw new Error(`event ${event.seq} changes unknown field ${field}`)
         node[field] = value
     }
-  }
-  if (event.entries) node.log.append(event.entries)
-  if (event.stateMachineWrites) node.stateMachine = applyKeyValueWrites(node.stateMachine, event.stateMachineWrites)
-  if (event.responseWrites) node.responses = applyResponseWrites(node.responses, event.responseWrites)
-  if (event.newMessages && event.kind !== 'client-request' && event.kind !== 'duplicate') {
-    for (const message of event.newMessages) node.outbox.push({ message, due: 0, hold: FREE })
   }
 }
 
@@ -282,9 +313,11 @@ export function applyEvent(state, event) {
   if (event.seq !== state.seq + 1) throw new Error(`event ${event.seq} does not follow event ${state.seq}`)
   state.seq = event.seq
   state.time = event.time ?? 0
+
   for (const [from, to, status] of event.links ?? []) state.links[from * NODE_SLOTS + to] = status
   if (event.kind === 'clock' || event.kind === 'start') state.running = changedValue(event, 'timers') ?? state.running
   if (event.kind === 'add-node') state.nodes.push(newNode(event.node ?? 0, 0))
+
   moveMessage(state, event)
   const node = state.nodes[event.node ?? 0]
   if (node) applyNodeChanges(node, event)
@@ -294,6 +327,7 @@ export function applyEvent(state, event) {
 const NODE_SLOTS = 16
 
 /**
+ * Returns the state of a node that has not started yet.
  * @param {number} id
  * @param {number} voters  the node's initial configuration, as a bitset
  * @returns {NodeState}
