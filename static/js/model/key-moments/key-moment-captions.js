@@ -35,19 +35,25 @@ export function captionKeyMoment(journal, moment) {
 const listNames = ids => formatList([...new Set(ids)].sort((a, b) => a - b).map(endpointName))
 
 /**
+ * Says which messages are lost. It names their route only if they share a sender or a receiver.
  * @param {Journal} journal
  * @param {KeyMoment} loss
  */
 function captionLoss(journal, loss) {
   const dropped = listDropped(journal, loss)
-  const route = `from ${listNames(dropped.map(message => message.from))} to ${listNames(dropped.map(message => message.to))}`
+  const senders = listNames(dropped.map(message => message.from))
+  const receivers = listNames(dropped.map(message => message.to))
+  const route = `from ${senders} to ${receivers}`
   if (dropped.length === 1) return `The ${messageNoun(dropped[0])} ${route} is lost.`
+
   const hasOneEnd =
     dropped.every(message => message.from === dropped[0].from) || dropped.every(message => message.to === dropped[0].to)
-  return `The network loses ${dropped.length} messages${hasOneEnd ? ` ${route}` : ''}.`
+  const summary = `The network loses ${dropped.length} messages`
+  return hasOneEnd ? `${summary} ${route}.` : `${summary}.`
 }
 
 /**
+ * Says that a candidate gives up, or else how many votes it has and why it has no more.
  * @param {Journal} journal
  * @param {KeyMoment} defeat
  */
@@ -55,18 +61,19 @@ function captionDefeat(journal, defeat) {
   const { givesUp, isPreVote, tallies, contest, votes } = analyzeDefeat(journal, defeat)
   const name = nodeName(defeat.node)
   if (givesUp) return `${name} loses ${contest} and becomes a follower.`
+
   const counts = tallies.map(({ count, voters, group }) => `${count} of ${voters.length} ${group || votes}`)
-  const refusers = tallies.flatMap(({ voters }) => voters.filter(({ status }) => status === 'no').map(({ id }) => id))
-  const unreached = listUnreached(journal, defeat)
-  const [requests, were] = unreached.length > 1 ? ['requests', 'were'] : ['request', 'was']
+  const total = formatList(counts) || `no ${votes}`
   const inTerm = isPreVote ? '' : unlessHidden('terms', ` in ${contest}`)
-  return [
-    `${name} has ${formatList(counts) || `no ${votes}`}${inTerm}.`,
-    refusers.length > 0 && `${listNames(refusers)} rejected it.`,
-    unreached.length > 0 && `Its ${requests} to ${listNames(unreached)} ${were} lost.`,
-  ]
-    .filter(Boolean)
-    .join(' ')
+  const sentences = [`${name} has ${total}${inTerm}.`]
+
+  const refusers = tallies.flatMap(({ voters }) => voters.filter(({ status }) => status === 'no').map(({ id }) => id))
+  if (refusers.length > 0) sentences.push(`${listNames(refusers)} rejected it.`)
+
+  const unreached = listUnreached(journal, defeat)
+  if (unreached.length === 1) sentences.push(`Its request to ${listNames(unreached)} was lost.`)
+  if (unreached.length > 1) sentences.push(`Its requests to ${listNames(unreached)} were lost.`)
+  return sentences.join(' ')
 }
 
 /**
@@ -78,11 +85,12 @@ function listUnreached(journal, { node, seq }) {
   const requests = []
   for (let n = seq; n > 0; n--) {
     const event = journal.event(n)
-    requests.push(
-      ...(event.newMessages ?? []).filter(message => message.from === node && findCandidate(message) === node),
-    )
-    if (event.node === node && (event.kind === 'timeout' || changedValue(event, 'role') !== undefined)) break
+    const { newMessages = [] } = event
+    requests.push(...newMessages.filter(message => message.from === node && findCandidate(message) === node))
+    const startsRound = event.kind === 'timeout' || changedValue(event, 'role') !== undefined
+    if (event.node === node && startsRound) break
   }
+
   const reached = requests.filter(({ id }) => journal.message(id).outcome === 'handle').map(({ to }) => to)
   return [...new Set(requests.map(({ to }) => to))].filter(id => !reached.includes(id))
 }

@@ -69,8 +69,11 @@ export function labelKeyMoment(journal, moment) {
     case 'interference':
       if (count > 1) return `${count} messages are ${event.kind === 'delay' ? 'delayed' : 'duplicated'}`
       return labelEvent(event) ?? describeEvent(event, journal)
-    case 'timeout':
-      return (event.kind === 'timeout' && labelEvent(event)) || `${nodeName(node)} starts an election`
+    case 'timeout': {
+      // An election can also start without a timeout, as in a leadership transfer.
+      const label = event.kind === 'timeout' ? labelEvent(event) : undefined
+      return label ?? `${nodeName(node)} starts an election`
+    }
     case 'partition':
       return labelPartition(journal.at(seq))
     case 'heal':
@@ -91,11 +94,12 @@ export function labelKeyMoment(journal, moment) {
       return labelCampaigns(moment)
     case 'split':
       if (count > 1) return `${count} split votes`
-      return `Split vote${unlessHidden('terms', ` in term ${findSplitVote(journal, seq)?.term}`)}`
+      return 'Split vote' + unlessHidden('terms', ` in term ${findSplitVote(journal, seq)?.term}`)
     case 'deletion':
       return `${nodeName(node)} loses ${nameLostEntries(event, journal)}`
     case 'snapshot':
-      return `${nodeName(node)} installs ${count > 1 ? `${count} snapshots` : 'a snapshot'}`
+      if (count > 1) return `${nodeName(node)} installs ${count} snapshots`
+      return `${nodeName(node)} installs a snapshot`
   }
 }
 
@@ -125,7 +129,10 @@ function listCutLinks(state) {
   return ids.flatMap(from => ids.filter(to => linkStatus(state, from, to)).map(to => [from, to]))
 }
 
-/** @param {State} state */
+/**
+ * Labels a network with cut links. It names the nodes only for a minority of one or two, or for a single pair.
+ * @param {State} state
+ */
 function labelPartition(state) {
   const groups = partitionGroups(state).sort((a, b) => a.length - b.length)
   if (groups.length > 1) {
@@ -134,9 +141,11 @@ function labelPartition(state) {
     if (!hasMinority || smaller.length > 2) return 'The network splits'
     return `${nodeNames(smaller)} ${smaller.length > 1 ? 'are' : 'is'} cut off`
   }
+
   const links = listCutLinks(state)
   if (new Set(links.flat()).size > 2) return 'Several links are cut'
-  return `${links[0].map(nodeName).join(links.length > 1 ? ' ⇄ ' : ' → ')} is cut`
+  const arrow = links.length > 1 ? ' ⇄ ' : ' → '
+  return `${links[0].map(nodeName).join(arrow)} is cut`
 }
 
 /**
@@ -159,7 +168,9 @@ export function analyzeDefeat(journal, { node, seq }) {
   const event = journal.event(seq)
   const givesUp = event.node === node && changedValue(event, 'role') === FOLLOWER
   const candidate = journal.at(givesUp ? seq - 1 : seq).nodes[node]
+
   const tallies = tallyQuorums(candidate, candidate.granted, candidate.rejected)
+  // The candidate is refused if too few voters remain for a majority, even if all of them grant their votes.
   const isRefused = tallies.some(({ voters, needed }) => voters.filter(({ status }) => status !== 'no').length < needed)
   const isPreVote = candidate.role === PRE_CANDIDATE
   const contest = isPreVote ? 'its pre-vote' : unlessHidden('terms', `term ${candidate.term}`, 'the election')
@@ -179,14 +190,18 @@ function labelDefeat(journal, defeat) {
 }
 
 /**
+ * Returns a label such as "Entry 3 commits". If the scenario hides commits, the label speaks of applying instead.
  * @param {Journal} journal
  * @param {KeyMoment} commit
  */
 function labelCommit(journal, { node, seq, indexes: { first, last } = { first: 0, last: 0 } }) {
   const range = first < last ? `entries ${first}–${last}` : `entry ${last}`
   if (!isHidden('commits')) return `${capitalize(range)} ${first < last ? 'commit' : 'commits'}`
+
   const { log, lastApplied } = journal.at(seq).nodes[node]
   const entry = first === last ? log.at(last) : undefined
   const command = entry && commandOf(entry)
-  return `${nodeName(node)} ${lastApplied >= last ? 'applies' : 'may apply'} ${command ? `“${command}”` : range}`
+  const verb = lastApplied >= last ? 'applies' : 'may apply'
+  const object = command ? `“${command}”` : range
+  return `${nodeName(node)} ${verb} ${object}`
 }

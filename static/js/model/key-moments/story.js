@@ -20,6 +20,7 @@ const isSingleCampaign = ({ kind }) => kind === 'timeout' || kind === 'defeat'
 const isCampaign = moment => isSingleCampaign(moment) || moment.kind === 'campaigns'
 
 /**
+ * Reports whether two moments are similar enough to be merged.
  * @param {KeyMoment} earlier
  * @param {KeyMoment} later
  * @param {Journal} journal
@@ -38,6 +39,7 @@ function isAlike(earlier, later, journal) {
 }
 
 /**
+ * Returns one moment that spans two, and that is otherwise like the later one.
  * @param {KeyMoment} later
  * @param {KeyMoment} earlier
  * @returns {KeyMoment}
@@ -70,21 +72,39 @@ function omitCampaigns(story, split) {
  * @returns {KeyMoment}
  */
 function extendStory(story, moment, journal) {
-  if (moment.kind === 'split') story = omitCampaigns(story, moment)
-  if (!CONCURRENT_KINDS.has(moment.kind)) {
-    return story && isAlike(story, moment, journal)
-      ? { ...merge(moment, story), previous: story.previous }
-      : { ...moment, previous: story }
-  }
+  if (CONCURRENT_KINDS.has(moment.kind)) return addConcurrentMoment(story, moment, journal)
+
+  const latest = moment.kind === 'split' ? omitCampaigns(story, moment) : story
+  if (latest && isAlike(latest, moment, journal)) return { ...merge(moment, latest), previous: latest.previous }
+  return { ...moment, previous: latest }
+}
+
+/**
+ * Returns a story with one more moment, which is merged with all the similar ones among the concurrent moments at the
+ * end of the story. It does not modify `story`.
+ * @param {KeyMoment | undefined} story  The latest moment, which links to the earlier ones.
+ * @param {KeyMoment} moment  A moment of one of the CONCURRENT_KINDS.
+ * @param {Journal} journal
+ * @returns {KeyMoment}
+ */
+function addConcurrentMoment(story, moment, journal) {
   const recent = []
   let rest = story
-  for (; rest && CONCURRENT_KINDS.has(rest.kind); rest = rest.previous) recent.push(rest)
+  while (rest && CONCURRENT_KINDS.has(rest.kind)) {
+    recent.push(rest)
+    rest = rest.previous
+  }
+
   const alike = recent.filter(earlier => isAlike(earlier, moment, journal))
   const merged = alike.reduce(merge, moment)
   // The single elections of different nodes each have their own outcome.
   const isRepeat = isCampaign(moment) ? merged.count > merged.candidates.length : alike.length > 0
   if (!isRepeat) return { ...moment, previous: story }
-  for (const other of recent.reverse()) if (!alike.includes(other)) rest = { ...other, previous: rest }
+
+  // Link copies of the other recent moments back in, oldest first.
+  for (const other of recent.reverse()) {
+    if (!alike.includes(other)) rest = { ...other, previous: rest }
+  }
   return { ...merged, kind: isCampaign(moment) ? 'campaigns' : moment.kind, previous: rest }
 }
 
@@ -103,6 +123,7 @@ function getStory(journal, to) {
   const added = []
   let known = findLatestMoment(journal, to)
   for (; known && !storyCache.has(known); known = known.previous) added.push(known)
+
   let story = known && storyCache.get(known)
   for (const moment of added.reverse()) {
     story = extendStory(story, moment, journal)
@@ -119,9 +140,17 @@ function getStory(journal, to) {
  * @returns {KeyMoment[]}
  */
 export function listStoryMoments(journal, to, { after = 0, limit = Infinity } = {}) {
-  let story = after ? undefined : getStory(journal, to)
-  if (after) for (const moment of listKeyMoments(journal, to, { after })) story = extendStory(story, moment, journal)
+  let story
+  if (after) {
+    // The cached story of the whole run could merge in moments from before `after`.
+    for (const moment of listKeyMoments(journal, to, { after })) story = extendStory(story, moment, journal)
+  } else {
+    story = getStory(journal, to)
+  }
+
   const moments = []
-  for (; story && moments.length < limit; story = story.previous) if (isShown(story)) moments.push(story)
+  for (; story && moments.length < limit; story = story.previous) {
+    if (isShown(story)) moments.push(story)
+  }
   return moments.reverse()
 }
