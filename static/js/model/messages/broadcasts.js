@@ -30,7 +30,8 @@ export function listBroadcast(journal, id) {
  * @param {number} seq
  */
 export function startsStep(journal, seq) {
-  const [previous, event] = [journal.event(seq - 1), journal.event(seq)]
+  const previous = journal.event(seq - 1)
+  const event = journal.event(seq)
   return previous?.action !== event.action || previous?.move !== event.move
 }
 

@@ -79,6 +79,7 @@ function chooseDelivery(journal, steps, current) {
       const interest = event.seq === current ? INTEREST.current : rateDelivery(journal, event)
       return { id: event.messageId ?? 0, seq: event.seq, action: event.action ?? 0, interest }
     })
+
   /** @param {Candidate} delivery */
   const typeOf = ({ id }) => journal.message(id).message.type
   const shown = deliveries.filter(delivery => {
@@ -100,6 +101,7 @@ function choosePending(journal, node, highlights) {
   const packets = highlighted.length > 0 ? highlighted : requests
   const packet = packets.find(({ hold }) => hold === FREE) ?? packets[0]
   if (!packet) return undefined
+
   const { createdSeq } = journal.message(packet.message.id)
   const interest = node.up && packet.hold === FREE ? INTEREST.pending : INTEREST.routine
   return { id: packet.message.id, seq: createdSeq, action: journal.event(createdSeq).action ?? 0, interest }
@@ -122,19 +124,27 @@ export function listComparisons(journal, cursor, { focused = 0, prefersPending =
   // In the middle of an action, the caption describes the latest step, so the comparison must be about that step.
   const isMidAction = cursor < journal.length && journal.event(cursor + 1).action === latest?.action
   const current = isMidAction && latest ? latest.seq : 0
+
   const candidates = journal.at(cursor).nodes.flatMap(node => {
-    const own = steps.filter(({ node: at }) => at === node.id)
-    const delivery = chooseDelivery(journal, own, current)
+    const ownSteps = steps.filter(step => step.node === node.id)
+    const delivery = chooseDelivery(journal, ownSteps, current)
     const pending = choosePending(journal, node, highlights)
     if (!delivery || hasNewerRequest(events, node.id, delivery)) return pending ?? []
     if (!pending) return delivery
     return prefersPending || pending.seq > delivery.seq ? pending : delivery
   })
+
+  // The latest action comes first, and within an action the most interesting message, and then the latest.
   candidates.sort((a, b) => b.action - a.action || b.interest - a.interest || b.seq - a.seq)
-  const comparisons = [focused, ...candidates.map(({ id }) => id)].flatMap(
-    id => compareMessage(journal, cursor, id) ?? [],
-  )
-  return comparisons.filter(({ message }, i) => comparisons.findIndex(other => other.message.to === message.to) === i)
+  const ids = [focused, ...candidates.map(({ id }) => id)]
+
+  /** @type {Map<number, LogComparison>} */
+  const byReceiver = new Map()
+  for (const id of ids) {
+    const comparison = compareMessage(journal, cursor, id)
+    if (comparison && !byReceiver.has(comparison.message.to)) byReceiver.set(comparison.message.to, comparison)
+  }
+  return [...byReceiver.values()]
 }
 
 /**

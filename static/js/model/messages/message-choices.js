@@ -8,22 +8,28 @@ import { FREE } from '../journal/types.js'
 /** @import { PendingMessage } from './pending.js' */
 
 /**
+ * Names the messages behind a merged label, so that the user can tell them apart.
  * @param {Pick<PendingMessage, 'message'|'hold'|'outbox'>[]} messages
  * @returns {{id: number, name: string, detail: string}[]} one choice for each message, oldest first. No two are equal.
  *   An example is the name "AppendEntries #2–3" with the detail "N-1 → N-2, newer".
  */
 export function listMessageChoices(messages) {
   const sorted = messages.toSorted((a, b) => a.message.id - b.message.id)
-  const hasSeveralTerms = new Set(sorted.map(({ message }) => messageTerm(message)).filter(term => term >= 0)).size > 1
+  // messageTerm is negative if a message has no term to show.
+  const terms = sorted.map(({ message }) => messageTerm(message)).filter(term => term >= 0)
+  const hasSeveralTerms = new Set(terms).size > 1
+
   return sorted.map(pending => {
     const { message, hold, outbox } = pending
-    const onLink = sorted.filter(other => other.message.from === message.from && other.message.to === message.to)
+    const term = messageTerm(message)
     const name = [
       messageLabels(message)[0].word,
-      hasSeveralTerms && messageTerm(message) >= 0 && `t${messageTerm(message)}`,
+      hasSeveralTerms && term >= 0 && `t${term}`,
       entryChips(message, 1)[0]?.text,
       message.type === 'AppendEntriesReply' && message.matchIndex && `through #${message.matchIndex}`,
     ]
+
+    const onLink = sorted.filter(other => other.message.from === message.from && other.message.to === message.to)
     const detail = [
       `${nodeName(message.from)} → ${nodeName(message.to)}`,
       describeAge(onLink.indexOf(pending), onLink.length),
@@ -39,6 +45,8 @@ export function listMessageChoices(messages) {
  * @param {number} count
  */
 function describeAge(index, count) {
-  if (count <= 2) return count === 1 ? '' : ['older', 'newer'][index]
-  return index === 0 ? 'oldest' : index === count - 1 ? 'newest' : `${index + 1} of ${count}`
+  if (count === 1) return ''
+  if (count === 2) return index === 0 ? 'older' : 'newer'
+  if (index === 0) return 'oldest'
+  return index === count - 1 ? 'newest' : `${index + 1} of ${count}`
 }

@@ -43,17 +43,23 @@ export function entryChips(message, limit = 3) {
     return [{ text: `#${formatIndexRange(1, message.lastLogIndex)}`, term: 0, command: '' }]
   }
   if (!message.entries || isUnknownField(message, 'prevLogIndex')) return []
+
+  const groupsByTerm = message.entries.length > limit
   /** @type {{first: number, last: number, term: number, command: string}[]} */
   const ranges = []
   for (const [i, entry] of message.entries.entries()) {
-    const [index, previous] = [(message.prevLogIndex ?? 0) + 1 + i, ranges.at(-1)]
-    if (message.entries.length > limit && previous?.term === entry.term) {
-      Object.assign(previous, { last: index, command: '' })
+    const index = (message.prevLogIndex ?? 0) + 1 + i
+    const previous = ranges.at(-1)
+    if (groupsByTerm && previous?.term === entry.term) {
+      previous.last = index
+      previous.command = ''
     } else {
       ranges.push({ first: index, last: index, term: entry.term, command: formatEntry(entry) })
     }
   }
+
   if (ranges.length > limit) {
+    // The merged range takes one of the places itself. Its term is 0, because it spans several.
     const oldest = ranges.splice(0, ranges.length - limit + 1)
     ranges.unshift({ first: oldest[0].first, last: oldest[oldest.length - 1].last, term: 0, command: '' })
   }
@@ -80,15 +86,13 @@ export function messageOutcome(message) {
  * @returns {string} the message's outcome or chips in words, for screen readers, or '' if it has neither
  */
 function describeNotation(message) {
-  const chips = entryChips(message).map(({ text, term, command }) =>
-    [
-      `${text.includes('–') ? 'entries' : 'entry'} ${text.slice(1).replace('–', ' to ')}`,
-      term && !isHidden('terms') && `from term ${term}`,
-      command && `(${command})`,
-    ]
-      .filter(Boolean)
-      .join(' '),
-  )
+  const chips = entryChips(message).map(({ text, term, command }) => {
+    const indexes = text.slice(1) // The text is "#4" or "#4–9".
+    let phrase = indexes.includes('–') ? `entries ${indexes.replace('–', ' to ')}` : `entry ${indexes}`
+    if (term && !isHidden('terms')) phrase += ` from term ${term}`
+    if (command) phrase += ` (${command})`
+    return phrase
+  })
   return chips.length ? `carries ${chips.join(', ')}` : messageOutcome(message)
 }
 

@@ -32,44 +32,48 @@ export function listPendingMessages(state) {
 }
 
 /**
+ * Returns why the node whose queue holds a message cannot send or handle it, or ''.
+ * @param {State} state
+ * @param {number} at  a node or a client
+ * @param {boolean} outbox
+ */
+function describeStoppedNode(state, at, outbox) {
+  if (outbox && !state.nodes[at].up) return `${nodeName(at)} is down`
+  return state.nodes[at]?.paused ? `${nodeName(at)} is paused; resume it first` : ''
+}
+
+/**
+ * Describes a packet, with the reason why each action on it is unavailable, or '' if the action is available.
  * @param {State} state
  * @param {Packet} packet
- * @param {number} at
- * @param {number} position
- * @param {boolean} outbox
+ * @param {number} at  the node or client whose queue holds the packet
+ * @param {number} position  the packet's index in that queue
+ * @param {boolean} outbox  whether the queue is an outbox
  * @returns {PendingMessage}
  */
 function toPendingMessage(state, packet, at, position, outbox) {
-  const onCutLink = packet.hold === HELD_AT_LINK
-  const cutLinkReason = onCutLink
-    ? `it is held on a cut link; reconnect ${nodeName(packet.message.from)} to ${nodeName(packet.message.to)} first`
-    : ''
-  const nodeReason =
-    outbox && !state.nodes[at].up
-      ? `${nodeName(at)} is down`
-      : state.nodes[at]?.paused
-        ? `${nodeName(at)} is paused; resume it first`
-        : ''
-  const held = packet.hold === HELD || (!outbox && packet.due > state.time)
-  const queue = outbox ? state.nodes[at].outbox : isClient(at) ? state.clientInbox : state.nodes[at].inbox
+  const { message, due, hold } = packet
+  const isDelayed = hold === HELD || (!outbox && due > state.time)
+  const inbox = isClient(at) ? state.clientInbox : state.nodes[at].inbox
+  const queue = outbox ? state.nodes[at].outbox : inbox
   const whyNot = {
-    deliver: onCutLink ? cutLinkReason : nodeReason,
-    delay: outbox ? 'it has not been sent yet' : onCutLink ? 'it is already held on a cut link' : '',
-    release: onCutLink ? cutLinkReason : held ? '' : 'it is not delayed',
+    deliver: describeStoppedNode(state, at, outbox),
+    delay: outbox ? 'it has not been sent yet' : '',
+    release: isDelayed ? '' : 'it is not delayed',
     drop: '',
-    duplicate: isClient(packet.message.to) ? 'responses to clients cannot be duplicated' : '',
+    duplicate: isClient(message.to) ? 'responses to clients cannot be duplicated' : '',
     reorder: queue.length > 1 ? '' : 'it is the only message in its queue',
   }
-  return {
-    message: packet.message,
-    due: packet.due,
-    hold: packet.hold,
-    outbox,
-    at,
-    position,
-    deliverable: !whyNot.deliver && packet.hold === FREE,
-    whyNot,
+
+  if (hold === HELD_AT_LINK) {
+    const reason = `it is held on a cut link; reconnect ${nodeName(message.from)} to ${nodeName(message.to)} first`
+    whyNot.deliver = reason
+    whyNot.release = reason
+    if (!outbox) whyNot.delay = 'it is already held on a cut link'
   }
+
+  const deliverable = !whyNot.deliver && hold === FREE
+  return { message, due, hold, outbox, at, position, deliverable, whyNot }
 }
 
 /**
@@ -82,5 +86,6 @@ function toPendingMessage(state, packet, at, position, outbox) {
  */
 export function flightProgress({ sent, due }, now, reducedMotion) {
   const progress = now >= due ? 1 : Math.max(0, (now - sent) / (due - sent))
-  return reducedMotion ? (progress < 0.75 ? 0.5 : 1) : progress
+  if (!reducedMotion) return progress
+  return progress < 0.75 ? 0.5 : 1
 }
