@@ -41,8 +41,10 @@ const reject = v =>
  * @param {Variables} v
  * @returns {string} what an AppendEntries carries
  */
-const describeRequest = ({ entries: { length }, message, lastSent }) =>
-  length > 1 ? `entries ${message.prevLogIndex + 1}–${lastSent}` : length ? `entry ${lastSent}` : 'the heartbeat'
+function describeRequest({ entries, message, lastSent }) {
+  if (entries.length === 0) return 'the heartbeat'
+  return entries.length === 1 ? `entry ${lastSent}` : `entries ${message.prevLogIndex + 1}–${lastSent}`
+}
 
 /** @type {Statement} */
 const ADOPT_TERM = {
@@ -70,9 +72,10 @@ const ADOPT_TERM_OF_REPLY = {
 }
 
 /**
+ * Returns the statement that ignores a reply unless the node has the given role.
  * @param {number} role
- * @param {string} name
- * @param {string} note
+ * @param {string} name  the role's name
+ * @param {string} note  the note that the node records if it ignores the reply
  * @returns {Statement}
  */
 const ignoreReplyUnless = (role, name, note) => ({
@@ -85,8 +88,9 @@ const ignoreReplyUnless = (role, name, note) => ({
 })
 
 /**
- * @param {string} rule
- * @param {string} note
+ * Returns the statement that ignores a reply from an earlier term.
+ * @param {string} rule  the rule that enables the check
+ * @param {string} note  the note that the node records if it ignores the reply
  * @returns {Statement}
  */
 const ignoreOldReply = (rule, note) => ({
@@ -208,7 +212,7 @@ const ELECTION_TIMEOUT = [
 
 /**
  * Returns the statements that reject a candidate whose log is behind (§5.4.1).
- * @param {string} note
+ * @param {string} note  the name of the note that records the rejection
  * @param {Pick<Statement, 'do'|'stops'|'question'>} rejection
  * @returns {Statement[]}
  */
@@ -219,22 +223,28 @@ function compareLogs(note, rejection) {
     compares: lastEntries,
   }
   const comparesLastEntry = (/** @type {Variables} */ v) => v.rules.voteComparesLogs && !v.rules.voteComparesCommitIndex
+
   return [
     {
       ...shared,
       when: v => comparesLastEntry(v) && v.rules.voteComparesTerms,
       if: 'lastLogTerm {message.lastLogTerm} < own last term {log.lastTerm}',
       test: v => v.message.lastLogTerm < v.log.lastTerm,
-      recorded: (_, args) => args && args[1] !== args[3],
+      // The next statement has the same note, so only the terms in its arguments tell the two apart.
+      recorded: (_, args = []) => {
+        const [, candidateTerm, , ownTerm] = args
+        return candidateTerm !== ownTerm
+      },
     },
     {
       ...shared,
       when: comparesLastEntry,
       if: v =>
         `${v.rules.voteComparesTerms ? 'tied and ' : ''}lastLogIndex {message.lastLogIndex} < own {log.lastIndex}`,
-      test: v =>
-        (v.message.lastLogTerm === v.log.lastTerm || !v.rules.voteComparesTerms) &&
-        v.message.lastLogIndex < v.log.lastIndex,
+      test: v => {
+        const isTied = v.message.lastLogTerm === v.log.lastTerm || !v.rules.voteComparesTerms
+        return isTied && v.message.lastLogIndex < v.log.lastIndex
+      },
     },
     {
       ...shared,
@@ -350,6 +360,7 @@ const REQUEST_VOTE = [
 ]
 
 /**
+ * Returns the statements that handle a rejected vote and count a granted one.
  * @param {string} vote  the name of what the candidate asked for
  * @returns {Statement[]}
  */
@@ -649,7 +660,10 @@ const ADVANCE_COMMIT = [
   },
 ]
 
-/** @param {Variables} v */
+/**
+ * Returns the template of a leader's retry after a rejection. `[a|b]` reads `a` if the line ran, and `b` if not.
+ * @param {Variables} v
+ */
 function describeRetry(v) {
   if (v.rules.retriesFromLastLog) return 'retry with a single entry[ {retryIndex}|]'
   const summary = v.rules.fastBackup ? 'skip back a whole term and retry' : 'lower nextIndex and retry'
@@ -657,7 +671,8 @@ function describeRetry(v) {
   if (!v.rules.fastBackup || !v.message.conflictIndex) {
     return `[lower nextIndex {nextIndex} to {retryIndex} and retry|${summary}]`
   }
-  return `[skip back ${v.message.conflictTerm ? 'over term {message.conflictTerm}' : 'to its log’s end'} and retry from {retryIndex}|${summary}]`
+  const distance = v.message.conflictTerm ? 'over term {message.conflictTerm}' : 'to its log’s end'
+  return `[skip back ${distance} and retry from {retryIndex}|${summary}]`
 }
 
 /**

@@ -44,12 +44,16 @@ export class Variables {
     this.before = this.nodes[this.id]
     /** The node's state after the event. */
     this.after = journal.at(event.seq).nodes[this.id]
+
     this.rules = { ...rules, ...parseNodeOverrides(this.before.overrides).rules }
     this.rules.nodesRequestMembership = rules.nodesRequestMembership // An override of this rule has no effect.
-    this.message = { ...EMPTY_MESSAGE, ...(event.messageId ? journal.message(event.messageId).message : undefined) }
+
+    const message = event.messageId ? journal.message(event.messageId).message : undefined
+    this.message = { ...EMPTY_MESSAGE, ...message }
     /** @type {Entry[]} */
     this.entries = this.message.entries ?? []
 
+    // The pseudocode works on these copies, because the journal's states must not be modified.
     this.role = this.before.role
     this.currentTerm = this.before.term
     this.votedFor = this.before.votedFor
@@ -161,9 +165,13 @@ export class Variables {
   get retryIndex() {
     const { prevLogIndex, lastLogIndex, conflictTerm, conflictIndex } = this.message
     if (this.rules.retriesFromLastLog) return Math.max(1, Math.min(lastLogIndex + 1, prevLogIndex))
-    const last = this.log.firstIndex + this.log.slice().findLastIndex(({ term }) => term <= conflictTerm)
-    const hinted = conflictTerm && this.log.at(last)?.term === conflictTerm ? last + 1 : conflictIndex
-    return Math.max(this.matchIndex + 1, Math.min(this.rules.fastBackup ? hinted : this.nextIndex - 1, prevLogIndex))
+
+    // With fastBackup, the leader skips to just after its own entries of the conflicting term, if it has any.
+    const lastOfTerm = this.log.firstIndex + this.log.slice().findLastIndex(({ term }) => term <= conflictTerm)
+    const hasConflictTerm = conflictTerm && this.log.at(lastOfTerm)?.term === conflictTerm
+    const hinted = hasConflictTerm ? lastOfTerm + 1 : conflictIndex
+    const wanted = this.rules.fastBackup ? hinted : this.nextIndex - 1
+    return Math.max(this.matchIndex + 1, Math.min(wanted, prevLogIndex))
   }
 
   /**
@@ -190,20 +198,16 @@ export class Variables {
     return this.log.term(this.majorityIndex)
   }
 
-  /** The followers to which a leader sends heartbeats in this event. */
+  /** The followers to which a leader sends heartbeats in this event, as a bitset. */
   get followers() {
     const [only] = this.note('heartbeat-to') ?? []
     if (only) return 1 << only
+
     const { voters, oldVoters, learners, joining } = this.before
     // The state does not list the removed nodes that the leader still has to notify.
-    return (
-      (voters |
-        oldVoters |
-        learners |
-        joining |
-        this.receiversOf(message => message.type === 'AppendEntries' || message.type === 'InstallSnapshot')) &
-      ~(1 << this.id)
-    )
+    const receivers = this.receiversOf(({ type }) => type === 'AppendEntries' || type === 'InstallSnapshot')
+    const everyone = voters | oldVoters | learners | joining | receivers
+    return everyone & ~(1 << this.id)
   }
 
   /** The nextIndex of each of those followers, as a single group. */
