@@ -23,19 +23,27 @@ import { changedValue } from '../journal/state.js'
 const STATUS_ORDER = ['yes', 'pending', 'no']
 
 /**
+ * Counts the agreement among a node's voters.
  * @param {Pick<NodeState, 'voters'|'oldVoters'>} node
  * @param {number} yes  the nodes that agreed, as a bitset in which bit i represents node i
- * @param {number} [no]
+ * @param {number} [no]  the nodes that refused, in the same form
  * @returns {QuorumTally[]} one tally, or two during joint consensus (old voters, then new voters)
  */
 export function tallyQuorums(node, yes, no = 0) {
-  return getVoterSets(node).map((set, i, { length }) => {
-    const voters = nodeIdsInSet(set).map(id => {
-      const bit = 1 << id
-      return { id, status: STATUS_ORDER[yes & bit ? 0 : no & bit ? 2 : 1] }
-    })
+  /** @type {(id: number) => VoterStatus} */
+  const statusOf = id => {
+    const bit = 1 << id
+    if (yes & bit) return 'yes'
+    return no & bit ? 'no' : 'pending'
+  }
+
+  const voterSets = getVoterSets(node)
+  const isJoint = voterSets.length > 1
+  return voterSets.map((set, i) => {
+    const voters = nodeIdsInSet(set).map(id => ({ id, status: statusOf(id) }))
+    const jointGroup = i === 0 ? 'old voters' : 'new voters'
     return {
-      group: length < 2 ? '' : i ? 'new voters' : 'old voters',
+      group: isJoint ? jointGroup : '',
       needed: majoritySize(set),
       count: countNodes(set & yes),
       voters: voters.sort((a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status)),

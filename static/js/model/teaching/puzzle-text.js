@@ -15,27 +15,50 @@ const LOG = /^(-|_|(([1-9]\d*|_),)*[1-9]\d*)$/
 const SETTING = /^(terms|commits|leader|crashed)=((?:\d{1,3}|_)(?:,(?:\d{1,3}|_))*)$/
 
 /**
+ * Parses comma-separated numbers, where "_" becomes 0.
+ * @param {string} list
+ */
+const parseNumbers = list => list.split(',').map(value => Number(value) || 0)
+
+/**
+ * Parses words such as "terms=2,3,_". It returns null if one is malformed or repeats a name.
+ * @param {string[]} words
+ */
+function parseSettings(words) {
+  /** @type {Record<string, number[]>} */
+  const settings = {}
+  for (const word of words) {
+    const [, name, values] = SETTING.exec(word) ?? []
+    if (!name || name in settings) return null
+
+    // A term that is not given must be written as "_".
+    const hasZeroTerm = name === 'terms' && values.split(',').map(Number).includes(0)
+    if (hasZeroTerm) return null
+    settings[name] = parseNumbers(values)
+  }
+  return settings
+}
+
+/**
  * Returns the puzzle that `text` describes, or null if its syntax is wrong.
  * @param {string} text
  * @returns {Puzzle|null}
  */
 export function parsePuzzle(text) {
   const words = text.split(/[\s/]+/).filter(Boolean)
-  const logs = words
-    .filter(word => LOG.test(word))
-    .map(word => (/\d/.test(word) ? word.split(',').map(term => Number(term) || 0) : []))
+  // The logs without digits are "-", which is empty, and "_", which is not given.
+  const logs = words.filter(word => LOG.test(word)).map(word => (/\d/.test(word) ? parseNumbers(word) : []))
   const unspecified = logs.map((_, i) => words[i] === '_')
-  /** @type {Record<string, number[]>} */
-  const settings = {}
-  for (const word of words.slice(logs.length)) {
-    const [, name, values] = SETTING.exec(word) ?? []
-    if (!name || name in settings) return null
-    if (name === 'terms' && values.split(',').map(Number).includes(0)) return null
-    settings[name] = values.split(',').map(value => Number(value) || 0)
-  }
+
+  // The logs must come first. One that comes later fails to parse as a setting.
+  const settings = parseSettings(words.slice(logs.length))
+  if (!settings || logs.length === 0) return null
+
   const { terms = logs.map(() => 0), commits = logs.map(() => 0), leader = [], crashed = [] } = settings
-  if (logs.length === 0 || terms.length !== logs.length || commits.length !== logs.length) return null
-  if (leader.length > 1 || [...leader, ...crashed].some(id => id < 1 || id > logs.length)) return null
+  const coversEveryNode = terms.length === logs.length && commits.length === logs.length
+  const namesUnknownNode = [...leader, ...crashed].some(id => id < 1 || id > logs.length)
+  if (!coversEveryNode || namesUnknownNode || leader.length > 1) return null
+
   return {
     logs,
     unspecified,

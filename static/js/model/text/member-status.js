@@ -21,24 +21,34 @@ export function nonVoterStatus(journal, state, { id, role, voters, oldVoters, le
   if (role !== FOLLOWER || current.allVoters & bit) return ''
   if (state.nodes.some(node => node.joining & bit)) return 'catching up'
   if (current.learners & bit) return 'learner'
-  const sets = journal.membershipHistory(0, state.seq)
-  /** @param {typeof current} membership */
-  const hasNode = ({ allVoters, learners }) => (allVoters | learners) & bit
-  /**
-   * Reports whether a membership change removed the node. If the term also changed and the change was not forced, the
-   * node was never a member, because a new leader overwrote the entry that added it.
-   * @param {typeof sets[number]} membership
-   * @param {number} i
-   */
-  const removesNode = (membership, i) => {
-    if (i === 0 || hasNode(membership) || !hasNode(sets[i - 1])) return false
-    return membership.forced || sets[i - 1].term === membership.term
-  }
-  const removal = sets.findLast(removesNode)
+
+  const removal = findRemoval(journal, state.seq, id)
   if (!removal) return 'new node'
+
   const { index, term } = removal
   const isCommitted = journal.commitsAt(state.seq)
   const isPending = index && state.nodes.some(({ log }) => log.at(index)?.term === term && !isCommitted(log, index))
   if (isPending) return 'leaving'
-  return (voters | oldVoters | ownLearners) & bit ? 'removed, unaware' : 'left the cluster'
+
+  const believesItIsMember = (voters | oldVoters | ownLearners) & bit
+  return believesItIsMember ? 'removed, unaware' : 'left the cluster'
+}
+
+/**
+ * Returns the last membership change through event `seq` that removed a node, if any.
+ * @param {Journal} journal
+ * @param {number} seq
+ * @param {number} id
+ */
+function findRemoval(journal, seq, id) {
+  const history = journal.membershipHistory(0, seq)
+  /** @param {typeof history[number]} membership */
+  const hasNode = ({ allVoters, learners }) => (allVoters | learners) & (1 << id)
+
+  return history.findLast((membership, i) => {
+    if (i === 0 || hasNode(membership) || !hasNode(history[i - 1])) return false
+    // If the term also changed and the change was not forced, the node was never a member, because a new leader
+    // overwrote the entry that added it.
+    return membership.forced || history[i - 1].term === membership.term
+  })
 }

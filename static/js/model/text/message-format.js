@@ -36,21 +36,33 @@ export const isUnknownField = (message, key) =>
  */
 function adaptToForeignMessage(form, message) {
   const { name: standardName, family, fields } = MESSAGES[message.type]
-  const hasField = (/** @type {string} */ key) => fields.some(([other]) => other === key)
-  const isUncertain = hasField('ok') && isUnknownField(message, 'ok')
-  const isKnown = (template = '') =>
-    !isUncertain && ![...template.matchAll(/\{(\w+)/g)].some(([, key]) => isUnknownField(message, key))
+  const hasOutcome = fields.some(([key]) => key === 'ok')
+  const isOutcomeUnknown = hasOutcome && isUnknownField(message, 'ok')
+  const isUsable = (template = '') => {
+    const placeholders = [...template.matchAll(/\{(\w+)/g)]
+    return !isOutcomeUnknown && !placeholders.some(([, key]) => isUnknownField(message, key))
+  }
+
+  // These strings are templates for formatMessageTemplate, in which a number is a maximum width.
   const name = message.foreignName ? '{foreignName 32}' : standardName
-  const outcome = family === 'vote' ? ' ({ok granted|rejected})' : message.ok ? '' : ' (rejected)'
-  const detail = message.entries ? ' ({entries entry|entries})' : hasField('ok') && !isUncertain ? outcome : ''
-  const more = isKnown(form.detail) ? selectWording(form.detail ?? '') : undefined
+  const shortNames = message.foreignName ? ['{foreignName 16}'] : []
+  let label = name
+  if (message.entries) {
+    label += ' ({entries entry|entries})'
+  } else if (hasOutcome && !isOutcomeUnknown) {
+    if (family === 'vote') label += ' ({ok granted|rejected})'
+    else if (!message.ok) label += ' (rejected)'
+  }
+
+  const detail = isUsable(form.detail) ? selectWording(form.detail ?? '') : undefined
+  const detailSuffix = detail ? ` · ${detail}` : ''
   return {
     ...form,
     spokenName: message.foreignName ?? standardName,
-    sentence: isKnown(form.sentence) ? form.sentence : `It corresponds to ${standardName} in the paper.`,
-    summary: `${name}${detail}[terms: t{term}]${more ? ` · ${more}` : ''}`,
-    labels: [name + detail, name, ...(message.foreignName ? ['{foreignName 16}'] : [])],
-    detail: more,
+    sentence: isUsable(form.sentence) ? form.sentence : `It corresponds to ${standardName} in the paper.`,
+    summary: `${label}[terms: t{term}]${detailSuffix}`,
+    labels: [label, name, ...shortNames],
+    detail,
   }
 }
 
@@ -91,7 +103,7 @@ export function formatMessageTemplate(template, message) {
 /**
  * @param {Message} message
  * @param {string} key
- * @param {string} [format]
+ * @param {string} [format]  "singular|plural" for entries, a maximum width for text, or "yes|no" wordings for a flag
  * @returns {string} the field's value, formatted according to its unit and the placeholder's `format`
  */
 function formatField(message, key, format = '') {
@@ -100,6 +112,7 @@ function formatField(message, key, format = '') {
   if (isUnknownField(message, key)) {
     return MESSAGE_FIELDS[key] === 'entries' && second !== undefined ? `${UNKNOWN_SYMBOL} ${second}` : UNKNOWN_SYMBOL
   }
+
   switch (MESSAGE_FIELDS[key]) {
     case 'entries':
       return formatEntryCount(value, first, second)
@@ -107,12 +120,10 @@ function formatField(message, key, format = '') {
       return format ? truncate(value ?? '', Number(format)) : (value ?? '')
     case 'node':
       return nodeName(value ?? 0)
-    case 'nodes':
-      return (
-        nodeIdsInSet(value ?? 0)
-          .map(nodeName)
-          .join(', ') || nodeName(0)
-      )
+    case 'nodes': {
+      const names = nodeIdsInSet(value ?? 0).map(nodeName)
+      return names.length > 0 ? names.join(', ') : nodeName(0)
+    }
     case 'status':
       return value ?? ''
     case 'request':
@@ -140,12 +151,11 @@ function formatEntryCount(entries, singular, plural) {
  */
 export function truncate(text, width) {
   const chars = Array.from(text)
-  return chars.length > width
-    ? `${chars
-        .slice(0, width - 1)
-        .join('')
-        .replace(/ +$/, '')}…`
-    : text
+  if (chars.length > width) {
+    const kept = chars.slice(0, width - 1).join('')
+    return `${kept.replace(/ +$/, '')}…`
+  }
+  return text
 }
 
 /**

@@ -3,11 +3,15 @@
 import { CLIENT } from '../journal/types.js'
 
 /**
+ * Returns the display name of a node or a client, or "none" for ID 0.
  * @param {number} id
  * @returns {string}
  */
-export const nodeName = id =>
-  id > CLIENT ? `C-${id - CLIENT + 1}` : id === CLIENT ? 'client' : id > 0 ? `N-${id}` : 'none'
+export function nodeName(id) {
+  if (id > CLIENT) return `C-${id - CLIENT + 1}`
+  if (id === CLIENT) return 'client'
+  return id > 0 ? `N-${id}` : 'none'
+}
 
 /**
  * @param {number} serial a request ID, with the client's index in the top 8 bits

@@ -32,6 +32,8 @@ export function partitionGroups(state) {
   const groups = []
   for (const id of ids) {
     if (groups.some(group => group.includes(id))) continue
+
+    // The loop also visits the nodes that it adds.
     const group = [id]
     for (const a of group) {
       group.push(...ids.filter(b => !group.includes(b) && !(linkStatus(state, a, b) && linkStatus(state, b, a))))
@@ -105,13 +107,14 @@ export function formatLinkGroups(links) {
       .join(', ')
   /** @param {number} sender */
   const nameReceivers = sender => name(links.filter(({ from }) => from === sender).map(({ to }) => to))
+
   const senders = links.map(({ from }) => from)
-  const groups = [...new Set(senders.map(nameReceivers))].map(to => [
-    name(senders.filter(id => nameReceivers(id) === to)),
-    to,
-  ])
-  const texts = groups.flatMap(([from, to], i) => {
-    const reverse = groups.findIndex(other => other[0] === to && other[1] === from)
+  const receiverLists = [...new Set(senders.map(nameReceivers))]
+  const groups = receiverLists.map(to => ({ from: name(senders.filter(id => nameReceivers(id) === to)), to }))
+
+  // Two groups that mirror each other are written once, in the place of the first.
+  const texts = groups.flatMap(({ from, to }, i) => {
+    const reverse = groups.findIndex(other => other.from === to && other.to === from)
     if (reverse < 0) return `${from} → ${to}`
     return reverse > i ? `${from} ⇄ ${to}` : []
   })

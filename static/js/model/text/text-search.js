@@ -1,5 +1,10 @@
 // Matches a search query against the names of commands and settings.
 
+/** A shorter word of a query matches only at the start of a word. */
+const MIN_SUBSTRING_LENGTH = 3
+/** How many times more a match in the title counts than one in the other text. */
+const TITLE_WEIGHT = 4
+
 /**
  * Splits text into lowercase words and numbers, so that "N-2" and "n2" are equal.
  * @param {string} text
@@ -17,7 +22,7 @@ function scoreWord(queryWord, words) {
   if (words.includes(queryWord)) return 3
   if (/^\d/.test(queryWord)) return words.some(word => word.startsWith(`${queryWord}.`)) ? 2 : 0
   if (words.some(word => word.startsWith(queryWord))) return 2
-  return queryWord.length >= 3 && words.some(word => word.includes(queryWord)) ? 1 : 0
+  return queryWord.length >= MIN_SUBSTRING_LENGTH && words.some(word => word.includes(queryWord)) ? 1 : 0
 }
 
 /**
@@ -31,13 +36,23 @@ export function scoreMatch(query, title, otherText) {
   const [queryWords, titleWords, otherWords] = [query, title, otherText].map(splitWords)
   if (queryWords.length === 0) return 1
   if (queryWords.join() === titleWords.join()) return Number.MAX_SAFE_INTEGER
+
   let score = titleWords[0]?.startsWith(queryWords[0]) ? 1 : 0
   for (const word of queryWords) {
-    const wordScore = 4 * scoreWord(word, titleWords) || scoreWord(word, otherWords)
+    const wordScore = TITLE_WEIGHT * scoreWord(word, titleWords) || scoreWord(word, otherWords)
     if (wordScore === 0) return 0
     score += wordScore
   }
   return score
+}
+
+/**
+ * Returns the source of a regular expression that finds a word of a query. A number must match in full.
+ * @param {string} word
+ */
+function toPattern(word) {
+  if (/^\d/.test(word)) return `\\b${word.replaceAll('.', '\\.')}\\b`
+  return word.length < MIN_SUBSTRING_LENGTH ? `\\b${word}` : word
 }
 
 /**
@@ -49,6 +64,6 @@ export function scoreMatch(query, title, otherText) {
 export function splitAtMatches(text, query) {
   const patterns = splitWords(query)
     .sort((a, b) => b.length - a.length)
-    .map(word => (/^\d/.test(word) ? `\\b${word.replaceAll('.', '\\.')}\\b` : word.length < 3 ? `\\b${word}` : word))
+    .map(toPattern)
   return patterns.length > 0 ? text.split(new RegExp(`(${patterns.join('|')})`, 'i')) : [text]
 }

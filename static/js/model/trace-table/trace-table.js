@@ -75,39 +75,42 @@ export class TraceTableBuilder {
     while (this.state.seq < upTo) this.addEvent(this.journal.event(this.state.seq + 1))
   }
 
-  /** @param {Event} event */
+  /**
+   * Applies the journal's next event, and adds its rows.
+   * @param {Event} event
+   */
   addEvent(event) {
-    if (event.kind === 'section' || !this.tables.length) {
-      const omitted = event.kind === 'section' && Boolean(event.unrecorded)
-      this.tables.push({
-        title: event.text ?? '',
-        first: event.seq,
-        nodes: this.state.nodes.length - 1,
-        omitted,
-        rows: [],
-      })
-      this.previous = null
-    }
+    if (event.kind === 'section' || !this.tables.length) this.startTable(event)
     if (event.kind === 'add-node') this.addNodeColumns()
+
     const node = event.node ?? 0
-    const before = this.roles[node]
+    const oldRole = this.roles[node]
     applyEvent(this.state, event)
     this.state.nodes.forEach((state, id) => {
       // A CRASH row shows the role before the crash.
       if (event.kind !== 'crash' || id !== node) this.roles[id] = markValue(state, 'role', ROLES[state.role].table)
     })
     if (event.unrecorded) return
+
     if (event.kind === 'network') this.addNetworkRows(event)
     const [at, op] = this.describeOperation(event)
     if (op) this.addRow(event, at, op)
-    const role = this.roles[node]
-    // A role change caused by a timer gets no row of its own, and appears in the next row instead.
-    const manual = !event.move
-    const isManualTimeout = manual && event.kind === 'timeout'
-    const isManualStepDown = manual && event.kind === 'stepdown'
-    const showsRoleChange = event.kind === 'handle' || isManualTimeout || isManualStepDown
-    const switched = role !== before && showsRoleChange
-    if (switched || (isManualTimeout && role === 'CNDI')) this.addRow(event, node, 'NEW ROLE')
+    if (needsRoleRow(event, oldRole, this.roles[node])) this.addRow(event, node, 'NEW ROLE')
+  }
+
+  /**
+   * Adds an empty table that begins with `event`.
+   * @param {Event} event
+   */
+  startTable(event) {
+    this.tables.push({
+      title: event.text ?? '',
+      first: event.seq,
+      nodes: this.state.nodes.length - 1,
+      omitted: event.kind === 'section' && Boolean(event.unrecorded),
+      rows: [],
+    })
+    this.previous = null
   }
 
   /** Adds columns for a new node, which are empty in the existing rows of every table. */
@@ -156,14 +159,16 @@ export class TraceTableBuilder {
     if (event.kind !== 'send' && event.kind !== 'handle') return [at, EVENTS[event.kind].row]
     const { message } = this.journal.message(event.messageId ?? 0)
     const { sent, handled, atSender } = findMessageFormat(message).row
-    if (event.kind === 'send' && !isClient(message.to) && linkStatus(this.recorded, message.from, message.to)) {
-      return [at, '']
-    } // a message sent on a cut link gets no row
-    if (event.kind === 'send') return [at, formatMessageTemplate(sent, message)]
+    if (event.kind === 'send') {
+      // A message that is sent on a cut link gets no row.
+      const isCut = !isClient(message.to) && linkStatus(this.recorded, message.from, message.to)
+      return [at, isCut ? '' : formatMessageTemplate(sent, message)]
+    }
     return [atSender ? message.from : at, formatMessageTemplate(handled, message)]
   }
 
   /**
+   * Adds a row for the operation `op` of a node, with every node's changes since the previous row.
    * @param {Event} event
    * @param {number} node
    * @param {string} op
@@ -171,27 +176,20 @@ export class TraceTableBuilder {
   addRow(event, node, op) {
     const table = this.tables[this.tables.length - 1]
     if (table.omitted) return
-    const now = this.state.nodes.map(node => ({
-      term: node.term,
+
+    const now = this.state.nodes.map(({ term, log, commitIndex, unknown, inferred }) => {
       // The table ignores entries that a snapshot covers.
-      lastTerm: node.log.at(node.log.lastIndex)?.term ?? 0,
-      last: node.log.at(node.log.lastIndex) ? node.log.lastIndex : 0,
-      commit: node.commitIndex,
-      unknown: node.unknown,
-      inferred: node.inferred,
-    }))
-    const { previous: seen } = this
-    table.rows.push({
-      event: event.seq,
-      node,
-      op,
-      roles: this.roles.slice(1),
-      deltas: now
-        .map((after, id) =>
-          [seen ? formatDelta(seen[id], after) : '', this.partitionMarker(event, id, node, op)].join(' ').trim(),
-        )
-        .slice(1),
+      const lastEntry = log.at(log.lastIndex)
+      const last = lastEntry ? log.lastIndex : 0
+      return { term, lastTerm: lastEntry?.term ?? 0, last, commit: commitIndex, unknown, inferred }
     })
+    const deltas = now.map((after, id) => {
+      const changes = this.previous ? formatDelta(this.previous[id], after) : ''
+      return `${changes} ${this.partitionMarker(event, id, node, op)}`.trim()
+    })
+
+    // Node IDs start at 1, so index 0 has no column.
+    table.rows.push({ event: event.seq, node, op, roles: this.roles.slice(1), deltas: deltas.slice(1) })
     this.previous = now
   }
 
@@ -208,6 +206,20 @@ export class TraceTableBuilder {
     if (op === 'NETJOIN' && node === id) return 'n=1'
     return this.minority[id] && this.previous && !(event.kind === 'crash' && event.node === id) ? 'n=2' : ''
   }
+}
+
+/**
+ * Reports whether an event gets a NEW ROLE row. A role change caused by a timer appears in the next row instead.
+ * @param {Event} event
+ * @param {string} oldRole
+ * @param {string} newRole
+ */
+function needsRoleRow({ kind, move }, oldRole, newRole) {
+  const isManual = !move
+  const isChanged = newRole !== oldRole
+  if (isManual && kind === 'timeout') return isChanged || newRole === 'CNDI'
+  if (isManual && kind === 'stepdown') return isChanged
+  return kind === 'handle' && isChanged
 }
 
 /**

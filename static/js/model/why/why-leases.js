@@ -31,22 +31,20 @@ export function wasFiredEarly(journal, event) {
 export function explainLeaseRead(journal, event, until) {
   const { node = 0 } = event
   const reason = `${nodeName(node)} holds a lease until ${until} ms and assumes that no other leader is elected before then (diss. §6.4.1)`
+
   const { term } = journal.at(event.seq).nodes[node]
-  const elected = journal
-    .events(0, event.seq)
-    .find(
-      other =>
-        other.node !== node &&
-        changedValue(other, 'role') === LEADER &&
-        journal.at(other.seq).nodes[other.node ?? 0].term > term,
-    )
+  const elected = journal.events(0, event.seq).find(other => {
+    const electsOtherNode = other.node !== node && changedValue(other, 'role') === LEADER
+    return electsOtherNode && journal.at(other.seq).nodes[other.node ?? 0].term > term
+  })
   if (!elected) return reason
+
   const winner = elected.node ?? 0
   const newTerm = journal.at(elected.seq).nodes[winner].term
-  const cause = [winner, ...listSupporters(electionTallies(journal, elected.seq))]
-    .map(voter => explainEarlyVote(journal, voter, elected, node))
-    .find(Boolean)
-  return `${reason}. That assumption is wrong, because ${nodeName(winner)} has been elected in term ${newTerm}${cause ? `. ${cause}` : ''}`
+  const refutation = `That assumption is wrong, because ${nodeName(winner)} has been elected in term ${newTerm}`
+  const voters = [winner, ...listSupporters(electionTallies(journal, elected.seq))]
+  const cause = voters.map(voter => explainEarlyVote(journal, voter, elected, node)).find(Boolean)
+  return cause ? `${reason}. ${refutation}. ${cause}` : `${reason}. ${refutation}`
 }
 
 /**
@@ -58,23 +56,27 @@ export function explainLeaseRead(journal, event, until) {
  *   election timeout had elapsed, or '' if it did not
  */
 function explainEarlyVote(journal, voter, elected, holder) {
-  const voted =
-    findLastEvent(journal, voter, elected.seq, event => changedValue(event, 'votedFor') === elected.node) || elected.seq
-  const seq = findLastEvent(journal, voter, voted, event => (changedValue(event, 'leader') ?? holder) !== holder)
-  if (!seq) return ''
-  const event = journal.event(seq)
-  const { leader, contactUntil } = journal.at(seq - 1).nodes[voter]
-  if (leader !== holder || (event.time ?? 0) >= contactUntil) return ''
+  const votesForWinner = (/** @type {Event} */ event) => changedValue(event, 'votedFor') === elected.node
+  const leavesHolder = (/** @type {Event} */ event) => (changedValue(event, 'leader') ?? holder) !== holder
+  const votedSeq = findLastEvent(journal, voter, elected.seq, votesForWinner) || elected.seq
+  const leftSeq = findLastEvent(journal, voter, votedSeq, leavesHolder)
+  if (!leftSeq) return ''
+
+  const event = journal.event(leftSeq)
+  const time = event.time ?? 0
+  const { leader, contactUntil } = journal.at(leftSeq - 1).nodes[voter]
+  if (leader !== holder || time >= contactUntil) return ''
+
   const name = nodeName(voter)
-  const message = event.messageId ? journal.message(event.messageId).message : undefined
   if (isForcedElection(event)) return `${name} was told to start an election before its election timeout had elapsed`
   if (event.kind === 'timeout' && wasFiredEarly(journal, event)) {
     return `The user fired ${name}’s election timer before its election timeout had elapsed, which a lease assumes cannot happen`
   }
-  if (message?.type !== 'RequestVote' || seq !== voted) return ''
-  const during =
-    (event.time ?? 0) < journal.at(seq).nodes[holder].leaseUntil
-      ? 'during the lease'
-      : `while it still heard from ${nodeName(holder)}`
-  return `${name} voted ${during} because ${message.forced ? 'the election was forced' : 'leader stickiness is off'} (diss. §4.2.3)`
+
+  const message = event.messageId ? journal.message(event.messageId).message : undefined
+  if (message?.type !== 'RequestVote' || leftSeq !== votedSeq) return ''
+  const isDuringLease = time < journal.at(leftSeq).nodes[holder].leaseUntil
+  const when = isDuringLease ? 'during the lease' : `while it still heard from ${nodeName(holder)}`
+  const reason = message.forced ? 'the election was forced' : 'leader stickiness is off'
+  return `${name} voted ${when} because ${reason} (diss. §4.2.3)`
 }

@@ -24,7 +24,8 @@ export function phraseWhyQuestion(state, target) {
     return `Why doesn’t ${nodeName(target.entry)} have entry ${target.index}?`
   }
   const isCompacted = target.index <= nodes[target.entry].log.snapshotIndex
-  return `Why does ${nodeName(target.entry)} have ${isCompacted ? 'a snapshot through index' : 'entry'} ${target.index}?`
+  const noun = isCompacted ? 'a snapshot through index' : 'entry'
+  return `Why does ${nodeName(target.entry)} have ${noun} ${target.index}?`
 }
 
 /** @param {NodeState} node */
