@@ -207,7 +207,10 @@ export class LiveConnection {
     this.#handleDisconnect(0, '')
   }
 
-  /** @param {Frame} frame */
+  /**
+   * Settles the request that a frame answers, or else updates the connection's state and passes the frame on.
+   * @param {Frame} frame
+   */
   #handleFrame(frame) {
     if (frame.type === 'done' || frame.type === 'rejected') {
       const pending = this.#pendingRequests.get(frame.id)
@@ -217,11 +220,14 @@ export class LiveConnection {
       else this.#closeReason = frame.message
       return
     }
+
+    // A goodbye with a version means that the server speaks another protocol version.
     if (frame.type === 'goodbye' && frame.version) {
       this.stop()
       this.#options.onChange('outdated', frame.message)
       return
     }
+
     if (frame.type === 'goodbye') this.#closeReason = frame.message
     this.#options.onFrame(frame)
     if (frame.type === 'welcome') {
@@ -241,6 +247,7 @@ export class LiveConnection {
     this.#ready = false
     this.#rejectPendingRequests('The connection was lost, so the request may or may not have been applied.')
     if (this.#stopped) return
+
     const fatalMessage = FATAL_CLOSE_CODES.get(code)
     if (fatalMessage) {
       this.#stopped = true
@@ -248,8 +255,11 @@ export class LiveConnection {
       return
     }
     if (code === ROLLED_BACK_CLOSE_CODE) this.#options.onRollback?.(this.#closeReason)
-    const wait =
-      Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failedAttempts++) * (0.75 + this.#clock.random() / 2)
+
+    const backoff = Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failedAttempts)
+    const jitter = 0.75 + this.#clock.random() / 2 // Up to 25% either way.
+    const wait = backoff * jitter
+    this.#failedAttempts++
     this.#options.onChange('reconnecting', this.#closeReason)
     this.#reconnectTimer = this.#clock.set(() => this.#connect(), wait)
   }

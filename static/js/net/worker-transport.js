@@ -52,6 +52,13 @@
 const MAX_CRASHES = 3
 const CRASH_WINDOW_MS = 60_000
 
+// The values of WebSocket.readyState.
+const CONNECTING = 0
+const OPEN = 1
+const CLOSING = 2
+const CLOSED = 3
+
+const NORMAL_CLOSE_CODE = 1000
 /** The WebSocket close code for a connection that ended without a closing handshake. */
 const ABNORMAL_CLOSE_CODE = 1006
 
@@ -163,31 +170,53 @@ export class WorkerTransport extends EventTarget {
   }
 
   /**
+   * Answers a request like the global `fetch`, from a precomputed response if there is one.
    * @param {string} path
    * @param {RequestInit} [init]
    * @returns {Promise<Response>}
    */
   async fetch(path, init = {}) {
-    const { method = 'GET', body, signal } = init
-    const precomputed = method === 'GET' && (await this.fetchPrecomputed(path))
-    if (precomputed) return precomputed
+    const { method = 'GET', signal } = init
+    if (method === 'GET') {
+      const precomputed = await this.fetchPrecomputed(path)
+      if (precomputed) return precomputed
+    }
+
     signal?.throwIfAborted()
+    return this.#fetchFromWorker(path, init)
+  }
+
+  /**
+   * Sends a request to the worker. It resolves when the headers arrive, and then streams the body.
+   * @param {string} path
+   * @param {RequestInit} init
+   * @returns {Promise<Response>}
+   */
+  #fetchFromWorker(path, { method = 'GET', headers, body, signal }) {
     return new Promise((resolve, reject) => {
       /** @type {ReadableStreamDefaultController<Uint8Array>} */
       let controller
-      const cancel = () => this.#closeChannel(id, 'cancel')
-      const stream = new ReadableStream({ start: c => void (controller = c), cancel: () => void cancel() })
+      const stream = new ReadableStream({
+        start: streamController => {
+          controller = streamController
+        },
+        cancel: () => {
+          this.#closeChannel(id, 'cancel')
+        },
+      })
+      // Once the promise has resolved, only the stream can report an error.
       const fail = (/** @type {Error} */ error) => {
         reject(error)
         controller.error(error)
       }
+
       const id = this.#openChannel({
-        opening: { type: 'request', method, path, headers: init.headers ?? {}, ...(body ? { body } : {}) },
+        opening: { type: 'request', method, path, headers: headers ?? {}, ...(body ? { body } : {}) },
         fail,
         receive: message => {
           if (message.type === 'response') {
-            const { status, headers } = message
-            resolve(new Response(STATUSES_WITHOUT_BODY.includes(status) ? null : stream, { status, headers }))
+            const content = STATUSES_WITHOUT_BODY.includes(message.status) ? null : stream
+            resolve(new Response(content, { status: message.status, headers: message.headers }))
           } else if (message.type === 'chunk') {
             controller.enqueue(message.bytes)
           } else if (message.type === 'end') {
@@ -195,7 +224,12 @@ export class WorkerTransport extends EventTarget {
           }
         },
       })
-      signal?.addEventListener('abort', () => cancel() && fail(signal.reason), { once: true })
+
+      const abort = () => {
+        const wasOpen = this.#closeChannel(id, 'cancel')
+        if (wasOpen) fail(signal?.reason)
+      }
+      signal?.addEventListener('abort', abort, { once: true })
     })
   }
 
@@ -220,6 +254,7 @@ export class WorkerTransport extends EventTarget {
   }
 
   /**
+   * Opens a connection to the worker, and returns an object that imitates a WebSocket.
    * @param {string} path
    * @returns {Socket}
    */
@@ -229,29 +264,32 @@ export class WorkerTransport extends EventTarget {
      * @param {string} [reason]
      */
     const handleClose = (code, reason = '') => {
-      socket.readyState = 3
+      socket.readyState = CLOSED
       socket.onclose?.({ code, reason })
     }
+
     const socket = {
-      CONNECTING: 0,
-      readyState: 0,
+      CONNECTING,
+      readyState: CONNECTING,
       /** @type {(() => void)|null} */ onopen: null,
       /** @type {((event: {data: string}) => void)|null} */ onmessage: null,
       /** @type {((event: {code: number, reason: string}) => void)|null} */ onclose: null,
       send: (/** @type {string} */ text) => {
-        if (socket.readyState === 1) this.#worker?.postMessage({ type: 'send', id, text })
+        if (socket.readyState === OPEN) this.#worker?.postMessage({ type: 'send', id, text })
       },
-      close: (code = 1000) => {
-        if (!this.#closeChannel(id, 'close')) return
-        socket.readyState = 2
+      close: (code = NORMAL_CLOSE_CODE) => {
+        const wasOpen = this.#closeChannel(id, 'close')
+        if (!wasOpen) return
+        socket.readyState = CLOSING
         queueMicrotask(() => handleClose(code)) // A WebSocket never reports its closure during the call.
       },
     }
+
     /** @param {ChannelMessage} message */
     const deliver = message => {
-      if (socket.readyState === 3) return // The socket closed while the message was waiting.
+      if (socket.readyState === CLOSED) return // The socket closed while the message was waiting.
       if (message.type === 'open') {
-        socket.readyState = 1
+        socket.readyState = OPEN
         socket.onopen?.()
       } else if (message.type === 'message') {
         socket.onmessage?.({ data: message.text })
@@ -259,6 +297,7 @@ export class WorkerTransport extends EventTarget {
         handleClose(message.code, message.reason)
       }
     }
+
     const id = this.#openChannel({
       opening: { type: 'connect', path, protocols: [] },
       fail: error => handleClose(ABNORMAL_CLOSE_CODE, error.message),
@@ -407,7 +446,11 @@ export class WorkerTransport extends EventTarget {
     try {
       const worker = this.#options.createWorker(this.#download.script)
       this.#worker = worker
-      worker.onmessage = ({ data }) => worker === this.#worker && this.#handleMessage(data)
+
+      // Ignore a worker that has been replaced.
+      worker.onmessage = ({ data }) => {
+        if (worker === this.#worker) this.#handleMessage(data)
+      }
       worker.onerror = ({ message }) =>
         worker === this.#worker && this.#handleCrash(message ?? 'the worker was blocked')
       worker.postMessage(this.#download.start)
@@ -421,10 +464,12 @@ export class WorkerTransport extends EventTarget {
     if (message.type === 'crashed') {
       this.#handleCrash(message.message)
     } else if (message.type === 'needFile') {
-      void (message.name === 'etcd' ? this.#sendEtcd(message.id) : this.#sendFile(message.id, message.name))
+      if (message.name === 'etcd') void this.#sendEtcd(message.id)
+      else void this.#sendFile(message.id, message.name)
     } else if (message.type === 'storageFailed') {
       this.#setStatus({ storageError: message.storageError })
     } else if (message.type === 'ready') {
+      // The worker does not know the channels that were opened before it was ready.
       for (const [id, { opening }] of this.#channels) this.#worker?.postMessage({ ...opening, id })
       this.#setStatus({ phase: 'ready', storageError: message.storageError ?? '' })
     } else {
@@ -472,6 +517,7 @@ export class WorkerTransport extends EventTarget {
     this.#worker?.terminate()
     this.#worker = null
     this.status = { ...this.status, etcd: null }
+
     const isOutOfMemory = OUT_OF_MEMORY_PATTERN.test(detail)
     if (this.status.phase !== 'ready') {
       this.#download = null // The download may be damaged, so a retry repeats it.
@@ -480,11 +526,13 @@ export class WorkerTransport extends EventTarget {
         : `Could not start the simulator (${detail}). It needs WebAssembly, which some browser settings turn off.`
       return this.#setStatus({ phase: 'failed', error })
     }
+
     const message = isOutOfMemory
       ? 'The simulator ran out of memory.'
       : `The simulator stopped unexpectedly (${detail}).`
     const now = this.#options.now?.() ?? performance.now()
     this.#crashTimes = [...this.#crashTimes.filter(time => now - time < CRASH_WINDOW_MS), now]
+
     // Requests are not sent again, because one of them may have caused the crash.
     const interrupted = [...this.#channels.values()]
     this.#channels.clear()
