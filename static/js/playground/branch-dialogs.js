@@ -8,6 +8,8 @@ import { describeMoment } from '../model/captions/captions.js'
 import { findFirstDifference } from '../model/comparison/divergence.js'
 import { listComparableBranches } from '../app/teaching/script-branches.js'
 
+/** @import { Branch } from '../app/session/branches.js' */
+
 class RenameDialog extends Dialog {
   name = ''
 
@@ -57,37 +59,31 @@ class CompareDialog extends Dialog {
   }
 
   renderBody() {
+    const choices = listComparableBranches(this.state).map(other => h('li', null, this.#renderChoice(other)))
+    return [h('ul', { class: 'choices' }, choices)]
+  }
+
+  /**
+   * Renders the button that compares the current branch with another.
+   * @param {Branch} other
+   */
+  #renderChoice({ info, journal }) {
     const { branch } = this.app.store
-    const others = listComparableBranches(this.state)
-    return [
-      h(
-        'ul',
-        { class: 'choices' },
-        others.map(other => {
-          const difference = branch ? findFirstDifference(branch.journal, other.journal) : 0
-          return h(
-            'li',
-            null,
-            h(
-              'button',
-              {
-                class: 'btn choice',
-                onclick: () => {
-                  this.app.comparison.open(other.info.id)
-                  this.close()
-                },
-              },
-              h('strong', null, other.info.name),
-              h(
-                'span',
-                { class: 'small muted' },
-                `${other.journal.length} events, ${difference ? `first difference ${describeMoment(other.journal, difference - 1)}` : 'no differences so far'}`,
-              ),
-            ),
-          )
-        }),
-      ),
-    ]
+    const differingSeq = branch ? findFirstDifference(branch.journal, journal) : 0
+    const difference = differingSeq
+      ? `first difference ${describeMoment(journal, differingSeq - 1)}`
+      : 'no differences so far'
+
+    const compare = () => {
+      this.app.comparison.open(info.id)
+      this.close()
+    }
+    return h(
+      'button',
+      { class: 'btn choice', onclick: compare },
+      h('strong', null, info.name),
+      h('span', { class: 'small muted' }, `${journal.length} events, ${difference}`),
+    )
   }
 }
 defineComponent('rp-compare-dialog', CompareDialog)

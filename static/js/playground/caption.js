@@ -8,6 +8,7 @@ import { isStalled } from '../app/diagnosis/hints.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { whyCaptionButton } from '../inspector/why.js'
 
+/** @import { Caption as EventCaption } from '../model/captions/captions.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
 
 class Caption extends Component {
@@ -16,7 +17,7 @@ class Caption extends Component {
   #throttle = new CaptionThrottle(() => this.refresh())
   /**
    * The caption on screen, and its cursor.
-   * @type {{caption: import('../model/captions/captions.js').Caption|null, cursor: number}|null}
+   * @type {{caption: EventCaption|null, cursor: number}|null}
    */
   #shown = null
 
@@ -61,13 +62,17 @@ class Caption extends Component {
     const { branch } = this.app.store
     const { captions } = this.state
     if (!branch || this.app.store.isComparing || captions === 'off') return []
+
     const caption = this.#chooseCaption(branch.journal)
     if (!caption) return [h('p', { class: 'caption-body muted' }, 'Nothing has happened yet.')]
+
     const event = branch.journal.event(caption.seq)
     if (event.kind === 'section') {
       const why = isStalled(this.app.store) && [' ', whyCaptionButton(this.app, caption.seq)]
       return [h('p', { class: 'caption-body' }, h('strong', null, event.text), why)]
     }
+
+    const showsDetails = captions === 'full' && caption.details
     const step = findStepNumber(this.app.store, caption.seq)
     return [
       h(
@@ -75,9 +80,7 @@ class Caption extends Component {
         { class: 'caption-body' },
         step > 0 && h('strong', null, `Step ${step}: `),
         h('span', { class: 'caption-text' }, noWrapNames(caption.text)),
-        captions === 'full' &&
-          caption.details &&
-          h('span', { class: 'caption-details' }, noWrapNames(` ${caption.details}`)),
+        showsDetails && h('span', { class: 'caption-details' }, noWrapNames(` ${caption.details}`)),
         ' ',
         caption.section && h('span', { class: 'caption-section' }, `${caption.section} `),
         whyCaptionButton(this.app, caption.seq),

@@ -32,24 +32,40 @@ function describeResponse(request) {
  * @returns {ShownResponse[][]} the same requests for each run
  */
 export function compareResponses(runs, cursors) {
-  const sides = runs.map(({ journal, config }, side) => {
+  const requestsByRun = runs.map(({ journal, config }, side) => {
     const requests = listClientRequests(journal, cursors[side], 0, Boolean(config.clients?.timeout))
     return new Map(requests.map(request => [`${request.serial} ${request.command}`, request]))
   })
-  const rows = [...new Set(sides.flatMap(requests => [...requests.keys()]))].map(key => {
-    const requests = sides.map(side => side.get(key))
-    const sender = requests.findIndex(Boolean)
-    const { sentSeqs, command } = /** @type {ClientRequest} */ (requests[sender])
-    const { journal } = runs[sender]
-    const { from: client } = journal.message(journal.event(sentSeqs[0]).messageId ?? 0).message
-    return requests.map((request, side) => {
-      const violation = runs[side].violations.find(({ invariant }) => invariant === 'Linearizability')
-      const isViolated = violation !== undefined && violation.event === request?.endedSeq
-      return { client, command, response: describeResponse(request), isViolated }
-    })
+
+  // A row has one request's response in each run.
+  const keys = new Set(requestsByRun.flatMap(requests => [...requests.keys()]))
+  const rows = [...keys].map(key => {
+    const versions = requestsByRun.map(requests => requests.get(key))
+    return buildResponseRow(runs, versions)
   })
+
   const shown = rows.filter(([a, b]) => a.response !== b.response || a.isViolated || b.isViolated)
   return runs.map((_, side) => shown.map(row => row[side]))
+}
+
+/**
+ * Describes the response to one request in each run.
+ * @param {Run[]} runs
+ * @param {(ClientRequest|undefined)[]} versions  The request in each run. At least one run has sent it.
+ * @returns {ShownResponse[]}
+ */
+function buildResponseRow(runs, versions) {
+  const sendingSide = versions.findIndex(Boolean)
+  const { sentSeqs, command } = /** @type {ClientRequest} */ (versions[sendingSide])
+  const { journal } = runs[sendingSide]
+  const { messageId = 0 } = journal.event(sentSeqs[0])
+  const client = journal.message(messageId).message.from
+
+  return versions.map((request, side) => {
+    const violation = runs[side].violations.find(({ invariant }) => invariant === 'Linearizability')
+    const isViolated = violation !== undefined && violation.event === request?.endedSeq
+    return { client, command, response: describeResponse(request), isViolated }
+  })
 }
 
 /**
@@ -76,7 +92,8 @@ function describeViolation(journal, { invariant, event, nodes = [], entries = []
     return `${offender} was elected without entry ${cited.index} from term ${cited.term}, which is committed.`
   }
   if (invariant === 'State Machine Safety' && earlier) {
-    return `${other ? `${other} and ${offender} have` : `${offender} has`} applied different entries at index ${cited.index}.`
+    const subject = other ? `${other} and ${offender} have` : `${offender} has`
+    return `${subject} applied different entries at index ${cited.index}.`
   }
   return toSentence(text)
 }

@@ -64,6 +64,7 @@ function identifyEvent(journal, seq) {
  */
 function alignStep(from, seq, to) {
   if (!from.ignoresTime) return alignCursor(from, findStepEdge(from.journal, seq, 1), to)
+
   const [time, action, move] = momentOf(from, seq)
   const end = findEventAtMoment(to, [time, action, Infinity])
   const wanted = identifyEvent(from.journal, findStepEdge(from.journal, seq, -1))
@@ -72,8 +73,10 @@ function alignStep(from, seq, to) {
     const [, , candidateMove] = momentOf(to, candidate)
     return Math.abs(candidateMove - move)
   }
+
+  const start = findEventAtMoment(to, [time, action - 1, Infinity]) + 1
   let closest = 0
-  for (let candidate = findEventAtMoment(to, [time, action - 1, Infinity]) + 1; candidate <= end; candidate++) {
+  for (let candidate = start; candidate <= end; candidate++) {
     const isCloser = !closest || distance(candidate) < distance(closest)
     if (isCloser && identifyEvent(to.journal, candidate) === wanted) closest = candidate
   }
@@ -81,8 +84,9 @@ function alignStep(from, seq, to) {
 }
 
 /**
+ * Lists one run's key moments, the first difference, the first violation and the end, in order and one per step.
  * @param {Run[]} runs
- * @param {number} side
+ * @param {number} side  The index, 0 or 1, of the run whose key moments are listed.
  * @param {ComparedStory['differences']} differences
  * @returns {ComparedMoment[]}
  */
@@ -101,20 +105,25 @@ function listMoments(runs, side, differences) {
     const seq = findStepEdge(journal, chip.seq, 1)
     moments.set(seq, { ...chip, seq, cursors: side === 0 ? [seq, otherCursor] : [otherCursor, seq] })
   }
+
   const other = runs[1 - side]
   for (const chip of listMomentChips(journal, journal.length, { limit: MAX_MOMENTS })) {
     add(chip, alignStep(runs[side], chip.seq, other))
   }
+
   if (differences.length > 0) {
     const otherCursor = findStepEdge(other.journal, differences[1 - side].seq, 1)
     add({ seq: differences[side].seq, label: 'The runs differ', kind: 'fork' }, otherCursor)
   }
+
+  // A violation keeps the label of the key moment that it replaces.
   if (violations.length > 0) {
     const [{ event, invariant }] = violations
     const sameStep = moments.get(findStepEdge(journal, event, 1))
     const label = sameStep && sameStep.kind !== 'fork' ? sameStep.label : `${invariant} is violated`
     add({ seq: event, label, kind: 'violation' }, alignStep(runs[side], event, other))
   }
+
   const sorted = [...moments.values()].sort((a, b) => a.seq - b.seq)
   const ends = runs.map(run => run.journal.length)
   const reachesEnds = sorted.at(-1)?.cursors.every((cursor, i) => cursor === ends[i])

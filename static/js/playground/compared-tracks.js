@@ -40,6 +40,7 @@ class ComparedTracks extends Component {
     const runs = getComparedBranches(this.app.store)
     const { branch } = this.app.store
     if (!runs || !branch) return []
+
     const { journal, landmarks } = branch // The compared run can be longer than the branch and its timeline.
     const layout = new TimelineLayout(journal, landmarks.start, journal.length)
     const periods = [layout.listPeriods(), listAlignedPeriods(layout, [{ ...runs[0], journal }, runs[1]])]
@@ -52,13 +53,15 @@ class ComparedTracks extends Component {
         periods[side].map(renderPeriod),
       )
     })
+    // The branch with the lower ID is on top, whichever is current.
+    if (runs[0].branch.info.id >= runs[1].branch.info.id) rows.reverse()
+
     const divergence = getComparedStory(runs).differences[0]?.seq ?? 0
-    return [
-      ...(runs[0].branch.info.id < runs[1].branch.info.id ? rows : rows.reverse()),
-      divergence > 0 &&
-        divergence <= journal.length &&
-        h('span', { class: 'timeline-mark first-difference', style: { left: `${layout.positionOf(divergence)}%` } }),
-    ]
+    const isOnTimeline = divergence > 0 && divergence <= journal.length
+    const divergenceMark =
+      isOnTimeline &&
+      h('span', { class: 'timeline-mark first-difference', style: { left: `${layout.positionOf(divergence)}%` } })
+    return [...rows, divergenceMark]
   }
 }
 defineComponent('rp-compared-tracks', ComparedTracks)

@@ -18,13 +18,12 @@ export function renderDivergenceNotice(app, branch, startCopy) {
   const { dismissedNotices, isDiverged } = app.store.view
   const { id, divergence, stopReason } = branch.info
   if (dismissedNotices.includes(id)) return null
+
   /** @type {Child[]} */
   const content = []
   if (divergence) {
-    content.push(
-      describeDivergence(divergence, branch.info.length, () => app.seek(divergence.event)),
-      ' ',
-    )
+    const seek = () => app.seek(divergence.event)
+    content.push(describeDivergence(divergence, branch.info.length, seek), ' ')
   } else if (isDiverged) {
     content.push('Another branch differs from its recording. ')
   }
@@ -33,21 +32,15 @@ export function renderDivergenceNotice(app, branch, startCopy) {
     content.push('This session is now read-only. ', linkButton('Continue with a copy', startCopy))
   }
   if (content.length === 0) return null
+
+  const dismiss = () => app.store.set({ dismissedNotices: [...dismissedNotices, id] })
+  const closeLabel = 'Close this notice'
   return h(
     'div',
     { class: 'notice divergence-notice', key: 'notice', role: 'status' },
     h('span', { class: 'notice-icon', 'aria-hidden': 'true' }, '≠'),
     h('p', { class: 'grow' }, content),
-    h(
-      'button',
-      {
-        class: 'btn ghost icon',
-        'aria-label': 'Close this notice',
-        title: 'Close this notice',
-        onclick: () => app.store.set({ dismissedNotices: [...dismissedNotices, id] }),
-      },
-      '✕',
-    ),
+    h('button', { class: 'btn ghost icon', 'aria-label': closeLabel, title: closeLabel, onclick: dismiss }, '✕'),
   )
 }
 

@@ -44,6 +44,7 @@ function describeBoth(events, journals, describe) {
 }
 
 /**
+ * Compares the decisions of two runs in pairs, to find the first difference that a reader cares about.
  * @param {Journal[]} journals  Two runs.
  * @param {number} divergence  The first event at which they differ in any way.
  * @returns {{seq: number, text: string}[]} for each run, the first event that the other run does not have in its place,
@@ -60,14 +61,18 @@ export function findDifferingDecisions(journals, divergence) {
     const [a, b] = events
     const hasSameSubject = a.kind === b.kind && a.node === b.node
     if (hasSameSubject && PASSIVE_KINDS.has(a.kind)) continue
+
+    // describeBoth returns undefined unless the two texts differ.
     const sentences = describeBoth(events, journals, captionSentence)
     // If different nodes act, an event is missing from one run, and the remark tells why.
     if (sentences) return hasSameSubject ? sentences : (latestRemark ?? sentences)
+
     const remarks = describeBoth(events, journals, (event, journal) => buildCaption(event, journal)?.text ?? '')
     const hasOtherEffect = DECIDED_FIELDS.some(field => changedValue(a, field) !== changedValue(b, field))
     if (remarks && hasOtherEffect) return remarks
     latestRemark = remarks ?? latestRemark
   }
+
   if (latestRemark) return latestRemark
   return journals.map((journal, side) => ({
     seq: divergence,

@@ -40,7 +40,7 @@ export function openBranchMenu(app, opener) {
  * @returns {MenuItem[]}
  */
 function listBranchItems(app) {
-  const { branches, branch, comparedBranch } = app.store.view
+  const { branches, branch } = app.store.view
   /** @type {MenuItem[]} */
   const items = (branches?.list() ?? []).map(({ info, journal }) => ({
     label: info.name,
@@ -48,9 +48,7 @@ function listBranchItems(app) {
     note: describeBranch(info, journal, branches?.get(info.parent)?.info.name),
     run: () => app.switchBranch(info.id),
   }))
-  const others = listComparableBranches(app.store.view)
-  const singleBranchReason =
-    others.length === 0 ? 'There is only one branch. Step back and take an action to create another.' : ''
+
   items.push({
     label: 'Rename this branch…',
     separatorBefore: true,
@@ -63,18 +61,26 @@ function listBranchItems(app) {
     disabledReason: app.store.sessionDisabledReason,
     run: () => openDialog('rp-settings', { restoreSafetyRules: true }),
   })
-  if (comparedBranch) {
-    items.push({ label: 'Close the comparison', run: () => app.comparison.close() })
-  } else if (others.length === 1) {
-    items.push({ label: `Compare with ${others[0].info.name}`, run: () => app.comparison.open(others[0].info.id) })
-  } else {
-    items.push({
-      label: 'Compare side by side…',
-      disabledReason: singleBranchReason,
-      run: () => openDialog('rp-compare-dialog'),
-    })
-  }
+  items.push(buildCompareItem(app))
   return items
+}
+
+/**
+ * Returns the menu item that opens a comparison, or closes the open one.
+ * @param {App} app
+ * @returns {MenuItem}
+ */
+function buildCompareItem(app) {
+  if (app.store.view.comparedBranch) return { label: 'Close the comparison', run: () => app.comparison.close() }
+
+  const others = listComparableBranches(app.store.view)
+  if (others.length === 1) {
+    return { label: `Compare with ${others[0].info.name}`, run: () => app.comparison.open(others[0].info.id) }
+  }
+
+  const disabledReason =
+    others.length === 0 ? 'There is only one branch. Step back and take an action to create another.' : ''
+  return { label: 'Compare side by side…', disabledReason, run: () => openDialog('rp-compare-dialog') }
 }
 
 /**

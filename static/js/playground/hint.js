@@ -32,8 +32,17 @@ class HintLine extends Component {
     const { app } = this
     const hint = chooseHint(app.store, this.#coarsePointer.matches)
     if (!hint) return []
+
     const { prefix, text, isStall, isOptional, suggestion, quickFix, rule } = hint
     const needsWhy = this.state.captions === 'off' && isStalled(app.store) // Otherwise the caption has the button.
+    const paragraph = h(
+      'p',
+      { class: 'grow' },
+      prefix && h('strong', null, `${prefix} `),
+      renderInline(text, this.state.scenario),
+      needsWhy && [' ', whyNotButton(app, { topic: 'leader' }, 'Why is there no progress?', 'Why?')],
+    )
+
     return [
       h(
         'div',
@@ -44,13 +53,7 @@ class HintLine extends Component {
         },
         isStall && icon('deviation'),
         suggestion === 'banner' && icon('bulb'),
-        h(
-          'p',
-          { class: 'grow' },
-          prefix && h('strong', null, `${prefix} `),
-          renderInline(text, this.state.scenario),
-          needsWhy && [' ', whyNotButton(app, { topic: 'leader' }, 'Why is there no progress?', 'Why?')],
-        ),
+        paragraph,
         renderRemedyButtons(app, { fix: quickFix, rule }),
       ),
     ]

@@ -41,45 +41,41 @@ export function chooseIndexes(logs, markedIndex) {
 const listIndexesThrough = (last, limit) => Array.from({ length: Math.min(last, limit) }, (_, i) => last - i).reverse()
 
 /**
+ * Renders the same few indexes of every node's log, below a heading with a legend.
  * @param {DiagramModel} model
  * @param {number} [markedIndex]  The index of the entries to outline.
  */
 export function renderLaneLogs(model, markedIndex) {
   const { journal, cursor } = model
-  const { cells } = findViolationMarks(model)
+  const violatedCells = findViolationMarks(model).cells
   const nodes = journal.at(cursor).nodes.slice(1)
-  const indexes = chooseIndexes(
-    nodes.map(({ log }) => log),
-    markedIndex ?? cells[0]?.index,
-  )
+  const logs = nodes.map(({ log }) => log)
+  const indexes = chooseIndexes(logs, markedIndex ?? violatedCells[0]?.index)
+
   const commits = buildCommitView(journal, cursor)
-  const rows = nodes.map(node =>
-    listCells(node, indexes, commits, markedIndex, cells.find(cell => cell.node === node.id)?.index),
-  )
+  const rows = nodes.map(node => {
+    const violatedIndex = violatedCells.find(cell => cell.node === node.id)?.index
+    return listCells(node, indexes, commits, markedIndex, violatedIndex)
+  })
+
   const key = listLogKey(rows.flat(), { nodes, isPartial: commits.isPartial, isShort: true, outlineText: 'Difference' })
-  return h(
-    'div',
-    { class: 'lane-logs', key: 'lane-logs', role: 'group', 'aria-label': 'Logs' },
-    h(
-      'p',
-      null,
-      h('b', null, 'Logs'),
-      ' ',
-      indexes.length > 0 && h('span', null, indexName(indexes[0], indexes.at(-1))),
-      h(
-        'span',
-        { class: 'log-legend', 'aria-hidden': 'true' },
-        key.map(({ symbol, text }) => h('span', { class: `log-key-${symbol}` }, text)),
-      ),
-    ),
-    nodes.map((node, i) =>
-      h(
-        'ul',
-        { 'aria-label': `Log of ${nodeName(node.id)}`, style: { '--lane': String(i) } },
-        rows[i].length > 0 ? rows[i].map(renderCell) : h('li', { class: 'muted' }, describeMissingEntries(node)),
-      ),
-    ),
-  )
+  const legendItems = key.map(({ symbol, text }) => h('span', { class: `log-key-${symbol}` }, text))
+  const legend = h('span', { class: 'log-legend', 'aria-hidden': 'true' }, legendItems)
+  const range = indexes.length > 0 && h('span', null, indexName(indexes[0], indexes.at(-1)))
+  const heading = h('p', null, h('b', null, 'Logs'), ' ', range, legend)
+
+  const lanes = nodes.map((node, i) => renderLane(node, rows[i], i))
+  return h('div', { class: 'lane-logs', key: 'lane-logs', role: 'group', 'aria-label': 'Logs' }, heading, lanes)
+}
+
+/**
+ * @param {NodeState} node
+ * @param {LaneCell[]} cells
+ * @param {number} lane  The position of the node's lifeline, counting from 0.
+ */
+function renderLane(node, cells, lane) {
+  const items = cells.length > 0 ? cells.map(renderCell) : h('li', { class: 'muted' }, describeMissingEntries(node))
+  return h('ul', { 'aria-label': `Log of ${nodeName(node.id)}`, style: { '--lane': String(lane) } }, items)
 }
 
 /**

@@ -13,29 +13,31 @@ class PresentationBar extends Component {
     const { scenario, cursor } = this.state
     const sections = getSectionStatuses(this.app.store).filter(({ title }) => title)
     const current = currentSection(sections, cursor)
-    const part = sections.length > 1 && `Part ${sections.indexOf(current) + 1} of ${sections.length}`
+    const hasParts = sections.length > 1
+    const part = hasParts ? `Part ${sections.indexOf(current) + 1} of ${sections.length}` : ''
+    const subtitle = [part, current?.title].filter(Boolean).join(' · ')
+    const progressMarks = sections.map(section => h('span', { class: section.state }))
+
     const isFinished = isScenarioFinished(this.app.store)
+    const nextButton = h(
+      'button',
+      { 'aria-disabled': isFinished ? 'true' : null, onclick: () => advancePresentation(this.app) },
+      isFinished ? 'End' : ['Next', h('kbd', { 'aria-hidden': 'true' }, '→')],
+    )
+    const exitButton = h(
+      'button',
+      { onclick: () => setPresenting(this.app, false) },
+      'Exit',
+      h('kbd', { 'aria-hidden': 'true' }, 'Esc'),
+    )
+
     return [
       h('h1', null, this.app.store.title || 'Playground'),
-      h('p', { class: 'grow muted' }, [part, current?.title].filter(Boolean).join(' · ')),
+      h('p', { class: 'grow muted' }, subtitle),
       !scenario && renderDisabledRules(this.app.store), // A scenario's own text decides when to name the rule.
-      sections.length > 1 &&
-        h(
-          'span',
-          { class: 'presentation-progress', 'aria-hidden': 'true' },
-          sections.map(section => h('span', { class: section.state })),
-        ),
-      h(
-        'button',
-        { 'aria-disabled': isFinished ? 'true' : null, onclick: () => advancePresentation(this.app) },
-        isFinished ? 'End' : ['Next', h('kbd', { 'aria-hidden': 'true' }, '→')],
-      ),
-      h(
-        'button',
-        { onclick: () => setPresenting(this.app, false) },
-        'Exit',
-        h('kbd', { 'aria-hidden': 'true' }, 'Esc'),
-      ),
+      hasParts && h('span', { class: 'presentation-progress', 'aria-hidden': 'true' }, progressMarks),
+      nextButton,
+      exitButton,
     ]
   }
 }

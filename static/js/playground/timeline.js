@@ -10,11 +10,13 @@ import { nodeName } from '../model/text/names.js'
 import { WARNING_TITLES } from '../model/schema/schema.js'
 import { TimelineLayout } from './timeline-layout.js'
 
+/** @import { Branch } from '../app/session/branches.js' */
 /** @import { KeyEvent } from '../app/store.js' */
 /** @import { Event } from '../model/journal/types.js' */
 /** @import { BranchInfo } from '../net/wire.js' */
 /** @import { Period } from './timeline-layout.js' */
 
+/** @typedef {ReturnType<typeof getFinding>} ShownFinding */
 /** @typedef {(seq: number) => number} Scale  Maps an event to its position, as a percentage of the timeline's width. */
 
 /** The number of a finding's steps above which the timeline numbers only the likely cause and the last step. */
@@ -38,82 +40,128 @@ class Timeline extends Component {
   render() {
     const { branch, length } = this.app.store
     if (!branch) return []
-    const { cursor } = this.state
+
     const finding = getFinding(this.app.store)
-    const keyEvents = this.state.keyEvents ?? finding?.steps ?? []
-    const { info, landmarks, journal } = branch
-    const { start } = landmarks
-    const layout = new TimelineLayout(journal, start, length, Boolean(finding?.event))
-    /** @type {Scale} */
-    const scale = seq => layout.positionOf(seq)
-    /**
-     * @param {string} kind
-     * @param {number} position
-     */
-    const mark = (kind, position) => h('span', { class: `timeline-mark ${kind}`, style: { left: `${position}%` } })
-    const step = findStepNumber(this.app.store, cursor)
-    const isCrowded = finding && keyEvents.length > MAX_NUMBERS[this.state.breakpoint === 'wide' ? 'wide' : 'other']
-    const descriptions = [
-      `event ${cursor} of ${length}`,
-      ...(step
-        ? [cursor === finding?.event ? finding.label : `step ${step}`]
-        : keyEvents.flatMap(({ seq }, i) => (seq === cursor ? [`key event ${i + 1}`] : []))),
-      ...describeStop(journal.event(cursor)),
-      ...(layout.isPartitionedAt(cursor) ? ['links are cut'] : []),
-      ...describeFindings(cursor, info),
-    ]
+    const { start } = branch.landmarks
+    const layout = new TimelineLayout(branch.journal, start, length, Boolean(finding?.event))
+
     // A screen reader speaks every change of a focused slider, which would drown out the captions of playback.
-    const keepsPosition = this.state.playing && this.contains(document.activeElement)
-    if (!keepsPosition) this.#spokenPosition = { cursor, text: descriptions.join(', ') }
+    const { cursor, playing } = this.state
+    const keepsPosition = playing && this.contains(document.activeElement)
+    if (!keepsPosition) this.#spokenPosition = { cursor, text: this.#describeCursor(branch, layout, finding) }
+
     return [
-      h(
-        'div',
-        { class: 'timeline-track', 'aria-hidden': 'true' },
-        this.app.store.isComparing ? h('rp-compared-tracks') : layout.listPeriods().map(renderPeriod),
-        layout.listPartitions().map(renderPartition),
-        layout
-          .sampleMarks(landmarks.sections.slice(1).map(({ seq }) => seq))
-          .map(seq => mark('boundary', layout.startOf(seq))),
-        layout.sampleMarks(landmarks.crashes).map(seq => mark('crash', layout.startOf(seq))),
-        info.divergence && mark('difference', scale(info.divergence.event)),
-        info.warnings?.map(({ event }) => mark('warning', scale(event))),
-        info.violations?.map(({ event }) => mark('violation', scale(event))),
-        finding?.event ? mark(finding.isWarning ? 'warning' : 'violation', scale(finding.event)) : null,
-      ),
-      // The range input serves the keyboard and screen readers, and its value is an event number. Pointer input goes
-      // to the scrubber that covers it, whose axis is simulated time.
-      h('input', {
-        type: 'range',
-        class: 'timeline-input',
-        min: start,
-        max: length,
-        step: 1,
-        '.value': String(this.#spokenPosition.cursor),
-        'aria-label': 'Position in the run',
-        'aria-valuetext': this.#spokenPosition.text,
-        // A key must move from the event on screen, even if playback has left the input's value behind.
-        onkeydown: (/** @type {any} */ event) => {
-          event.currentTarget.value = String(cursor)
-        },
-        oninput: (/** @type {any} */ event) => this.app.seek(event.currentTarget.valueAsNumber),
-      }),
-      h(
-        'div',
-        {
-          class: 'timeline-track timeline-scrubber',
-          'aria-hidden': 'true',
-          onpointerdown: (/** @type {any} */ event) => this.#startDrag(event, layout),
-          onpointermove: (/** @type {any} */ event) => this.#drag(event, layout),
-        },
-        mark('thumb', scale(cursor)),
-        renderKeyEvents(
-          keyEvents
-            .map((event, i) => ({ ...event, number: i + 1, isCurrent: i + 1 === step }))
-            .filter(({ kind }) => !isCrowded || kind !== 'step'),
-          scale,
-        ),
-      ),
+      this.#renderTrack(branch, layout, finding),
+      this.#renderInput(start, length),
+      this.#renderScrubber(layout, finding),
     ]
+  }
+
+  /** @param {ShownFinding} finding */
+  #listKeyEvents(finding) {
+    return this.state.keyEvents ?? finding?.steps ?? []
+  }
+
+  /**
+   * Describes the cursor's position, and what the timeline marks there, for screen readers.
+   * @param {Branch} branch
+   * @param {TimelineLayout} layout
+   * @param {ShownFinding} finding
+   */
+  #describeCursor({ journal, info }, layout, finding) {
+    const { cursor } = this.state
+    const phrases = [`event ${cursor} of ${this.app.store.length}`]
+
+    const step = findStepNumber(this.app.store, cursor)
+    if (step) {
+      phrases.push(cursor === finding?.event ? finding.label : `step ${step}`)
+    } else {
+      for (const [i, { seq }] of this.#listKeyEvents(finding).entries()) {
+        if (seq === cursor) phrases.push(`key event ${i + 1}`)
+      }
+    }
+
+    phrases.push(...describeStop(journal.event(cursor)))
+    if (layout.isPartitionedAt(cursor)) phrases.push('links are cut')
+    phrases.push(...describeFindings(cursor, info))
+    return phrases.join(', ')
+  }
+
+  /**
+   * Renders the leaders' terms, the partitions and the marks.
+   * @param {Branch} branch
+   * @param {TimelineLayout} layout
+   * @param {ShownFinding} finding
+   */
+  #renderTrack({ info, landmarks }, layout, finding) {
+    const boundaries = landmarks.sections.slice(1).map(({ seq }) => seq)
+    const findingKind = finding?.isWarning ? 'warning' : 'violation'
+    return h(
+      'div',
+      { class: 'timeline-track', 'aria-hidden': 'true' },
+      this.app.store.isComparing ? h('rp-compared-tracks') : layout.listPeriods().map(renderPeriod),
+      layout.listPartitions().map(renderPartition),
+      layout.sampleMarks(boundaries).map(seq => renderMark('boundary', layout.startOf(seq))),
+      layout.sampleMarks(landmarks.crashes).map(seq => renderMark('crash', layout.startOf(seq))),
+      info.divergence && renderMark('difference', layout.positionOf(info.divergence.event)),
+      info.warnings?.map(({ event }) => renderMark('warning', layout.positionOf(event))),
+      info.violations?.map(({ event }) => renderMark('violation', layout.positionOf(event))),
+      finding?.event ? renderMark(findingKind, layout.positionOf(finding.event)) : null,
+    )
+  }
+
+  /**
+   * Renders the range input, which serves the keyboard and screen readers. Its value is an event number.
+   * @param {number} min
+   * @param {number} max
+   */
+  #renderInput(min, max) {
+    const { cursor } = this.state
+    return h('input', {
+      type: 'range',
+      class: 'timeline-input',
+      min,
+      max,
+      step: 1,
+      '.value': String(this.#spokenPosition.cursor),
+      'aria-label': 'Position in the run',
+      'aria-valuetext': this.#spokenPosition.text,
+      // A key must move from the event on screen, even if playback has left the input's value behind.
+      onkeydown: (/** @type {any} */ event) => {
+        event.currentTarget.value = String(cursor)
+      },
+      oninput: (/** @type {any} */ event) => this.app.seek(event.currentTarget.valueAsNumber),
+    })
+  }
+
+  /**
+   * Renders the scrubber, which covers the range input and takes the pointer input. Its axis is simulated time.
+   * @param {TimelineLayout} layout
+   * @param {ShownFinding} finding
+   */
+  #renderScrubber(layout, finding) {
+    const { cursor, breakpoint } = this.state
+    const step = findStepNumber(this.app.store, cursor)
+    const numbered = this.#listKeyEvents(finding).map((event, i) => ({
+      ...event,
+      number: i + 1,
+      isCurrent: i + 1 === step,
+    }))
+    const maxNumbers = breakpoint === 'wide' ? MAX_NUMBERS.wide : MAX_NUMBERS.other
+    const isCrowded = finding && numbered.length > maxNumbers
+    const shown = isCrowded ? numbered.filter(({ kind }) => kind !== 'step') : numbered
+
+    return h(
+      'div',
+      {
+        class: 'timeline-track timeline-scrubber',
+        'aria-hidden': 'true',
+        onpointerdown: (/** @type {any} */ event) => this.#startDrag(event, layout),
+        onpointermove: (/** @type {any} */ event) => this.#drag(event, layout),
+      },
+      renderMark('thumb', layout.positionOf(cursor)),
+      renderKeyEvents(shown, seq => layout.positionOf(seq)),
+    )
   }
 
   /**
@@ -139,6 +187,12 @@ class Timeline extends Component {
   }
 }
 defineComponent('rp-timeline', Timeline)
+
+/**
+ * @param {string} kind
+ * @param {number} position  A percentage of the timeline's width.
+ */
+const renderMark = (kind, position) => h('span', { class: `timeline-mark ${kind}`, style: { left: `${position}%` } })
 
 /**
  * Renders the bar of a period. The style sheet shows the longest of its labels that fits.
