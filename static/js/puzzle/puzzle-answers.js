@@ -35,6 +35,16 @@ function chooseWinner({ nodes }, selected) {
 }
 
 /**
+ * Returns the entry whose loss to demonstrate: the selected one if it is not safe, and otherwise the solver's example.
+ * @param {PuzzleAnswers['safety']} safety
+ * @param {Cell|null} selected
+ */
+function chooseLostEntry({ safe, example }, selected) {
+  const isSelectedUnsafe = selected && selected.index > safe[selected.node - 1]
+  return isSelectedUnsafe ? selected : example
+}
+
+/**
  * Renders one row for each candidate and one column for each voter.
  * @param {PuzzleAnswers} answers
  * @param {boolean[]} unspecified  Whether each node's log is not given.
@@ -42,64 +52,64 @@ function chooseWinner({ nodes }, selected) {
  * @param {(row: number) => void} onSelect
  */
 export function renderVoteMatrix({ election: { nodes } }, unspecified, selectedRow, onSelect) {
-  /**
-   * @param {boolean} isGranted
-   * @param {boolean} isOwn
-   */
-  const renderVote = (isGranted, isOwn) =>
-    h(
-      'span',
-      {
-        class: `puzzle-vote ${isGranted ? (isOwn ? 'own' : 'granted') : ''}`,
-        role: 'img',
-        'aria-label': isGranted ? 'vote' : 'no vote',
-      },
-      icon(isGranted ? 'check' : 'close'),
-    )
+  const header = h(
+    'tr',
+    null,
+    h('th', { scope: 'col' }, h('span', { class: 'visually-hidden' }, 'Candidate')),
+    nodes.map(({ node }) => h('th', { scope: 'col' }, nodeName(node))),
+    h('th', { scope: 'col' }, 'Can it win?'),
+  )
+
+  const rows = nodes.map((candidate, row) => {
+    const votes = nodes.map((voter, column) => {
+      const isOwn = row === column
+      const isUnknown = !isOwn && (unspecified[row] || unspecified[column])
+      const isGranted = !isUnknown && candidate.voters.includes(voter.node)
+      return h('td', null, renderVote({ isUnknown, isGranted, isOwn }))
+    })
+    const props = { ...rowProps(row, selectedRow), onclick: () => onSelect(row) }
+    return h('tr', props, renderNodeHeader(row), votes, renderElectionResult(candidate, nodes.length))
+  })
+
+  const selected = nodes[selectedRow]
+  const reason = selected?.reason ?? 'Select a row to see why that node can or cannot win.'
   return h(
     'section',
     { class: 'puzzle-votes puzzle-result', key: 'votes' },
     h('h2', null, 'Which nodes would vote for it?'),
-    h(
-      'table',
-      { 'aria-label': 'The votes for each candidate' },
-      h(
-        'tr',
-        null,
-        h('th', { scope: 'col' }, h('span', { class: 'visually-hidden' }, 'Candidate')),
-        nodes.map(({ node }) => h('th', { scope: 'col' }, nodeName(node))),
-        h('th', { scope: 'col' }, 'Can it win?'),
-      ),
-      nodes.map(({ canWin, mayWin, voters }, row) =>
-        h(
-          'tr',
-          { ...rowProps(row, selectedRow), onclick: () => onSelect(row) },
-          renderNodeHeader(row),
-          nodes.map((voter, column) =>
-            h(
-              'td',
-              null,
-              row !== column && (unspecified[row] || unspecified[column])
-                ? h('span', { class: 'muted', role: 'img', 'aria-label': 'unknown' }, '?')
-                : renderVote(voters.includes(voter.node), row === column),
-            ),
-          ),
-          h(
-            'td',
-            null,
-            h('b', { class: canWin ? 'success' : mayWin ? null : 'warn' }, canWin ? 'Yes' : mayWin ? 'Possibly' : 'No'),
-            ' ',
-            h('span', { class: 'puzzle-tally' }, `${voters.length} of ${nodes.length}`),
-          ),
-        ),
-      ),
-    ),
-    h(
-      'p',
-      { class: nodes[selectedRow] ? '' : 'muted' },
-      noWrapNames(nodes[selectedRow]?.reason ?? 'Select a row to see why that node can or cannot win.'),
-    ),
+    h('table', { 'aria-label': 'The votes for each candidate' }, header, rows),
+    h('p', { class: selected ? '' : 'muted' }, noWrapNames(reason)),
   )
+}
+
+/**
+ * Renders the symbol of one vote. `isOwn` means that the voter is the candidate.
+ * @param {{isUnknown: boolean, isGranted: boolean, isOwn: boolean}} vote
+ */
+function renderVote({ isUnknown, isGranted, isOwn }) {
+  if (isUnknown) return h('span', { class: 'muted', role: 'img', 'aria-label': 'unknown' }, '?')
+
+  const grantedClass = isOwn ? 'own' : 'granted'
+  const props = {
+    class: `puzzle-vote ${isGranted ? grantedClass : ''}`,
+    role: 'img',
+    'aria-label': isGranted ? 'vote' : 'no vote',
+  }
+  return h('span', props, icon(isGranted ? 'check' : 'close'))
+}
+
+/**
+ * Renders the cell that says whether a candidate can win, and how many votes it gets.
+ * @param {PuzzleAnswers['election']['nodes'][number]} candidate
+ * @param {number} nodeCount
+ */
+function renderElectionResult({ canWin, mayWin, voters }, nodeCount) {
+  let verdict
+  if (canWin) verdict = h('b', { class: 'success' }, 'Yes')
+  else if (mayWin) verdict = h('b', { class: null }, 'Possibly')
+  else verdict = h('b', { class: 'warn' }, 'No')
+
+  return h('td', null, verdict, ' ', h('span', { class: 'puzzle-tally' }, `${voters.length} of ${nodeCount}`))
 }
 
 /**
@@ -162,36 +172,24 @@ export function renderAnswerCards(answers, { selected, unspecified, chosenLeader
       icon('play'),
       `Show me how ${outcome}`,
     )
+
   const { election, safety, occurrence } = answers ?? {}
-  if (occurrence?.verdict === 'no') {
-    return h(
-      'div',
-      { class: 'puzzle-cards puzzle-result', key: 'cards' },
-      renderCard(OCCURRENCE_QUESTION, { answer: VERDICTS.no, reason: occurrence.reason }),
-    )
-  }
+  const props = { class: 'puzzle-cards puzzle-result', key: 'cards' }
+  const occurrenceResult = occurrence && { answer: VERDICTS[occurrence.verdict], reason: occurrence.reason }
+  if (occurrence?.verdict === 'no') return h('div', props, renderCard(OCCURRENCE_QUESTION, occurrenceResult))
+
   const winner = election?.canShow && chooseWinner(election, selected)
-  const lost = safety && selected && selected.index > safety.safe[selected.node - 1] ? selected : safety?.example
+  const winButton = winner && renderShowMe(`${nodeName(winner)} wins`, { show: 'win', node: winner })
+  const lost = safety?.canShow && chooseLostEntry(safety, selected)
+  const lossButton = lost && renderShowMe(`${nodeName(lost.node)} loses entry ${lost.index}`, { show: 'loss', ...lost })
+  const occurrenceButton = occurrence?.verdict === 'yes' && renderShowMe('these logs arise', { show: 'occurrence' })
+
   return h(
     'div',
-    { class: 'puzzle-cards puzzle-result', key: 'cards' },
-    renderCard(
-      'Which nodes can win the next election?',
-      election,
-      winner && renderShowMe(`${nodeName(winner)} wins`, { show: 'win', node: winner }),
-    ),
-    renderCard(
-      'Which entries are safe?',
-      safety,
-      safety?.canShow &&
-        lost &&
-        renderShowMe(`${nodeName(lost.node)} loses entry ${lost.index}`, { show: 'loss', ...lost }),
-    ),
-    renderCard(
-      OCCURRENCE_QUESTION,
-      occurrence && { answer: VERDICTS[occurrence.verdict], reason: occurrence.reason },
-      occurrence?.verdict === 'yes' && renderShowMe('these logs arise', { show: 'occurrence' }),
-    ),
+    props,
+    renderCard('Which nodes can win the next election?', election, winButton),
+    renderCard('Which entries are safe?', safety, lossButton),
+    renderCard(OCCURRENCE_QUESTION, occurrenceResult, occurrenceButton),
     renderEntryCard('Which entries could already be committed?', answers?.commitment, selected),
     renderEntryCard('Which entries will certainly be discarded?', answers?.discard, selected),
     renderRepairCard(answers, { unspecified, chosenLeader, chooseLeader }, renderShowMe),
@@ -214,31 +212,24 @@ function renderRepairCard(answers, { unspecified, chosenLeader, chooseLeader }, 
       reason: 'A repair needs a leader.',
     })
   }
-  return renderCard(
-    question,
-    repair,
-    h(
-      'label',
-      { class: 'puzzle-leader' },
-      'Leader',
-      h(
-        'select',
-        {
-          '.value': String(chosenLeader || repair.leader),
-          onchange: (/** @type {any} */ event) => chooseLeader(Number(event.target.value)),
-        },
-        election.nodes.map(({ node }) => h('option', { value: node, disabled: unspecified[node - 1] }, nodeName(node))),
-      ),
-    ),
-    repair.followers.length > 0 && [
-      renderRepairs(repair.followers),
-      repair.canShow &&
-        renderShowMe(`${nodeName(repair.leader)} repairs the logs`, { show: 'repair', node: repair.leader }),
-    ],
+
+  const options = election.nodes.map(({ node }) =>
+    h('option', { value: node, disabled: unspecified[node - 1] }, nodeName(node)),
   )
+  const onchange = (/** @type {any} */ event) => chooseLeader(Number(event.target.value))
+  const leaderSelect = h('select', { '.value': String(chosenLeader || repair.leader), onchange }, options)
+  const leaderField = h('label', { class: 'puzzle-leader' }, 'Leader', leaderSelect)
+
+  const { leader, followers, canShow } = repair
+  const showButton = canShow && renderShowMe(`${nodeName(leader)} repairs the logs`, { show: 'repair', node: leader })
+  const details = followers.length > 0 && [renderRepairs(followers), showButton]
+  return renderCard(question, repair, leaderField, details)
 }
 
-/** @param {FollowerRepair[]} followers */
+/**
+ * Renders a table of the rounds in which the leader repairs each follower's log.
+ * @param {FollowerRepair[]} followers
+ */
 function renderRepairs(followers) {
   /** @param {RepairRound} round */
   const renderRound = ({ nextIndex, prevLogIndex, prevLogTerm, success }) =>
@@ -249,22 +240,16 @@ function renderRepairs(followers) {
       icon(success ? 'check' : 'close'),
       h('span', { class: 'visually-hidden' }, success ? ' accepted' : ' rejected'),
     )
+
+  const headings = ['Follower', 'nextIndex in each round', 'Result'].map(label => h('th', { scope: 'col' }, label))
+  const rows = followers.map(({ node, rounds, reason }) => {
+    const roundList = h('ol', null, rounds?.map(renderRound))
+    return h('tr', null, renderNodeHeader(node - 1), h('td', null, roundList), h('td', null, noWrapNames(reason)))
+  })
   return h(
     'table',
     { class: 'puzzle-repairs', 'aria-label': 'The repair of each follower' },
-    h(
-      'tr',
-      null,
-      ['Follower', 'nextIndex in each round', 'Result'].map(label => h('th', { scope: 'col' }, label)),
-    ),
-    followers.map(({ node, rounds, reason }) =>
-      h(
-        'tr',
-        null,
-        renderNodeHeader(node - 1),
-        h('td', null, h('ol', null, rounds?.map(renderRound))),
-        h('td', null, noWrapNames(reason)),
-      ),
-    ),
+    h('tr', null, headings),
+    rows,
   )
 }

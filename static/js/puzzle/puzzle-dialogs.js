@@ -49,6 +49,33 @@ class ExportPuzzleDialog extends Dialog {
   }
 
   renderBody() {
+    const sources = { current: 'This puzzle', random: 'Random puzzles' }
+    const sourceSwitch = segmentedControl('Questions', sources, this.source, source => {
+      this.source = source
+      this.refresh()
+    })
+
+    const formatOptions = WORKSHEET_FORMATS.map(({ name, title }) => h('option', { value: name }, title))
+    const formatSelect = h('select', { '.value': this.format, onchange: this.bindField('format') }, formatOptions)
+
+    const answerKeyRow = h(
+      'div',
+      { class: 'row' },
+      h('p', { class: 'small muted grow' }, 'The exam has no answers. Its key is a separate file.'),
+      h('button', { class: 'btn', onclick: () => void this.#download(true) }, 'Download answer key'),
+    )
+
+    return [
+      sourceSwitch,
+      this.source === 'current' ? renderPuzzleLogs(this.args.text) : this.#renderRandomFields(),
+      labeledField('Format', formatSelect),
+      answerKeyRow,
+      this.#error && h('p', { class: 'small warn', role: 'alert' }, this.#error),
+    ]
+  }
+
+  /** Renders the fields that define a set of random puzzles. */
+  #renderRandomFields() {
     /**
      * @param {string} label
      * @param {'count'|'nodes'|'seed'} field
@@ -60,37 +87,15 @@ class ExportPuzzleDialog extends Dialog {
         label,
         h('input', { type: 'number', required: true, min, max, value: this[field], oninput: this.bindField(field) }),
       )
-    return [
-      segmentedControl('Questions', { current: 'This puzzle', random: 'Random puzzles' }, this.source, source => {
-        this.source = source
-        this.refresh()
-      }),
-      this.source === 'current'
-        ? renderPuzzleLogs(this.args.text)
-        : h(
-            'div',
-            { class: 'puzzle-set', key: 'set' },
-            renderNumber('Puzzles', 'count', 1, PUZZLE_LIMITS.exported),
-            renderNumber('Nodes', 'nodes', PUZZLE_LIMITS.minRandomNodes, PUZZLE_LIMITS.nodes),
-            renderNumber('Seed', 'seed', 0, Number.MAX_SAFE_INTEGER),
-            h('p', { class: 'small muted' }, 'The same seed gives the same puzzles.'),
-          ),
-      labeledField(
-        'Format',
-        h(
-          'select',
-          { '.value': this.format, onchange: this.bindField('format') },
-          WORKSHEET_FORMATS.map(({ name, title }) => h('option', { value: name }, title)),
-        ),
-      ),
-      h(
-        'div',
-        { class: 'row' },
-        h('p', { class: 'small muted grow' }, 'The exam has no answers. Its key is a separate file.'),
-        h('button', { class: 'btn', onclick: () => void this.#download(true) }, 'Download answer key'),
-      ),
-      this.#error && h('p', { class: 'small warn', role: 'alert' }, this.#error),
-    ]
+
+    return h(
+      'div',
+      { class: 'puzzle-set', key: 'set' },
+      renderNumber('Puzzles', 'count', 1, PUZZLE_LIMITS.exported),
+      renderNumber('Nodes', 'nodes', PUZZLE_LIMITS.minRandomNodes, PUZZLE_LIMITS.nodes),
+      renderNumber('Seed', 'seed', 0, Number.MAX_SAFE_INTEGER),
+      h('p', { class: 'small muted' }, 'The same seed gives the same puzzles.'),
+    )
   }
 
   async submit() {
@@ -106,13 +111,16 @@ class ExportPuzzleDialog extends Dialog {
     const { source, format, seed, count, nodes } = this
     const { extension } = WORKSHEET_FORMATS.find(({ name }) => name === format) ?? WORKSHEET_FORMATS[0]
     const isRandom = source === 'random'
+    const keyName = isRandom ? `exam-key-seed-${seed}` : 'exam-key'
+    const baseName = key ? keyName : 'exam'
+
     try {
       const file = await exportPuzzles({
         format,
         key,
         ...(isRandom ? { seed, count, nodes } : { puzzle: this.args.text }),
       })
-      download(file, `exam${key ? `-key${isRandom ? `-seed-${seed}` : ''}` : ''}.${extension}`)
+      download(file, `${baseName}.${extension}`)
       this.#error = ''
     } catch (error) {
       this.#error = toSentence(errorMessage(error))

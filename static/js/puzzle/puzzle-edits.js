@@ -95,13 +95,20 @@ export function typeCharacter(draft, character) {
   if (character === '_' && log.length === 0) return placeCursor(setNodeStatus(puzzle, row, 'unspecified'), row, 0)
   if (character === '_') return replaceLog(draft, log.toSpliced(column, 1, 0), column + 1)
   if (!/\d/.test(character)) return draft
+
   const digit = Number(character)
-  if (typed === 'separatedDigit' || (typed === 'digit' && digit === 0)) {
-    return { ...replaceLog(draft, log.with(column - 1, 10 * log[column - 1] + digit), column), typed: 'digit' }
+  const extendsTerm = typed === 'separatedDigit' || (typed === 'digit' && digit === 0)
+  if (extendsTerm) {
+    // The cursor has already moved past the entry.
+    const term = 10 * log[column - 1] + digit
+    return { ...replaceLog(draft, log.with(column - 1, term), column), typed: 'digit' }
   }
   if (digit === 0) return draft
+
   const next = replaceLog(draft, log.toSpliced(column, 1, digit), column + 1)
-  return next.puzzle === puzzle ? next : { ...next, typed: typed === 'separator' ? 'separatedDigit' : 'digit' }
+  const exceedsLimit = next.puzzle === puzzle
+  if (exceedsLimit) return next
+  return { ...next, typed: typed === 'separator' ? 'separatedDigit' : 'digit' }
 }
 
 /**
@@ -121,15 +128,20 @@ export function appendEntry(draft) {
  * @returns {Draft|null} The result is null if the text has none of these forms or exceeds a limit.
  */
 export function pasteText(draft, text) {
+  const label = /^(\(?[a-z][\w -]*[:)]|[a-z]+-?\d\b)/i // Such as "S1:", "(a)" or "N-1".
+  const termList = /^\[?\d+((, ?\d+)*|(\s+\d+)*)\]?$/ // Such as "[1, 1, 2]" or "1 1 2".
   const lines = text.trim().split(/\s*\n\s*/)
-  const logs = lines.map(line => line.replace(/^(\(?[a-z][\w -]*[:)]|[a-z]+-?\d\b)/i, '').match(/[^\s,[\]]+/g) ?? [])
-  const isOneLog = lines.length === 1 && /^\[?\d+((, ?\d+)*|(\s+\d+)*)\]?$/.test(lines[0])
+  const logs = lines.map(line => line.replace(label, '').match(/[^\s,[\]]+/g) ?? [])
+
+  const isOneLog = lines.length === 1 && termList.test(lines[0])
   if (isOneLog) {
     const terms = logs[0].map(Number)
     const log = draft.puzzle.logs[draft.row].toSpliced(draft.column, terms.length, ...terms)
     const next = replaceLog(draft, log, draft.column + terms.length)
-    return terms.includes(0) || next.puzzle === draft.puzzle ? null : next
+    const exceedsLimit = next.puzzle === draft.puzzle
+    return terms.includes(0) || exceedsLimit ? null : next
   }
+
   const link = /#\/puzzle\S*/.exec(text)?.[0]
   const table = lines.length > 1 && parsePuzzle(logs.map(log => log.join() || '-').join(' '))
   const puzzle = table || parsePuzzle(link ? parsePuzzleAddress(link).text : text)
@@ -176,10 +188,18 @@ export const clearNodeState = ({ logs, unspecified }) =>
  * @param {string} status  'leader', 'crashed', 'unspecified' or ''
  * @returns {Puzzle}
  */
-export const setNodeStatus = (puzzle, row, status) => ({
-  ...puzzle,
-  ...(status === 'unspecified' && { logs: puzzle.logs.with(row, []), commits: puzzle.commits.with(row, 0) }),
-  unspecified: puzzle.unspecified.with(row, status === 'crashed' ? puzzle.unspecified[row] : status === 'unspecified'),
-  leader: status === 'leader' ? row + 1 : puzzle.leader === row + 1 ? 0 : puzzle.leader,
-  crashed: puzzle.crashed.with(row, status === 'crashed'),
-})
+export function setNodeStatus(puzzle, row, status) {
+  const id = row + 1
+  const next = { ...puzzle, crashed: puzzle.crashed.with(row, status === 'crashed') }
+  if (status === 'leader') next.leader = id
+  else if (puzzle.leader === id) next.leader = 0
+
+  // A crash does not change whether the log is given.
+  const isUnspecified = status === 'crashed' ? puzzle.unspecified[row] : status === 'unspecified'
+  next.unspecified = puzzle.unspecified.with(row, isUnspecified)
+  if (status === 'unspecified') {
+    next.logs = puzzle.logs.with(row, [])
+    next.commits = puzzle.commits.with(row, 0)
+  }
+  return next
+}

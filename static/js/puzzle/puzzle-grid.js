@@ -51,42 +51,36 @@ export const renderNodeHeader = row => h('th', { scope: 'row' }, h('span', null,
  */
 export function renderLogGrid(draft, selectedRow, answers, handlers) {
   const { logs } = draft.puzzle
-  const width = Math.max(...logs.map(log => log.length)) + 1
+  const width = Math.max(...logs.map(log => log.length)) + 1 // The cell after a log's end appends to it.
   const columns = Array.from({ length: width }, (_, column) => column)
-  return h(
-    'table',
-    {
-      class: 'puzzle-grid',
-      role: 'grid',
-      'aria-label': 'Logs',
-      'aria-describedby': 'puzzle-keys',
-      style: { '--columns': String(width) },
-      ...listenToGrid(draft, handlers),
-    },
-    h(
-      'tr',
-      null,
-      h('th', { scope: 'col' }, 'Index'),
-      columns.map(column =>
-        h(
-          'th',
-          { scope: 'col' },
-          column < PUZZLE_LIMITS.entries ? indexName(column + 1) : h('span', { class: 'visually-hidden' }, 'End'),
-        ),
-      ),
-    ),
-    logs.map((log, row) =>
-      h(
-        'tr',
-        rowProps(row, selectedRow),
-        renderNodeHeader(row),
-        columns.map(column => h('td', null, column <= log.length && renderCell(draft, row, column, answers, handlers))),
-      ),
-    ),
-  )
+
+  const indexHeadings = columns.map(column => {
+    const canHoldEntry = column < PUZZLE_LIMITS.entries
+    const label = canHoldEntry ? indexName(column + 1) : h('span', { class: 'visually-hidden' }, 'End')
+    return h('th', { scope: 'col' }, label)
+  })
+  const header = h('tr', null, h('th', { scope: 'col' }, 'Index'), indexHeadings)
+
+  const rows = logs.map((log, row) => {
+    const cells = columns.map(column =>
+      h('td', null, column <= log.length && renderCell(draft, row, column, answers, handlers)),
+    )
+    return h('tr', rowProps(row, selectedRow), renderNodeHeader(row), cells)
+  })
+
+  const props = {
+    class: 'puzzle-grid',
+    role: 'grid',
+    'aria-label': 'Logs',
+    'aria-describedby': 'puzzle-keys',
+    style: { '--columns': String(width) },
+    ...listenToGrid(draft, handlers),
+  }
+  return h('table', props, header, rows)
 }
 
 /**
+ * Returns the grid's listeners, which turn keys, typing and pasting into edits.
  * @param {Draft} draft
  * @param {GridHandlers} handlers
  */
@@ -94,18 +88,24 @@ const listenToGrid = (draft, { edit, paste, undo }) => ({
   onkeydown: (/** @type {KeyboardEvent} */ event) => {
     const hasControl = event.ctrlKey || event.metaKey
     const isUndo = hasControl && !event.shiftKey && event.key === 'z'
-    const next = !hasControl && !event.altKey && pressKey(draft, event.key)
-    if (isUndo || next) event.preventDefault()
-    if (isUndo) undo()
-    else if (next) edit(next)
+    if (isUndo) {
+      event.preventDefault()
+      undo()
+      return
+    }
+    if (hasControl || event.altKey) return
+
+    const next = pressKey(draft, event.key)
+    if (!next) return
+    event.preventDefault()
+    edit(next)
   },
   // Virtual keyboards do not identify their keys in keydown events. Rendering restores the field's text.
-  oninput: (/** @type {InputEvent} */ { inputType, data }) =>
-    edit(
-      inputType?.startsWith('delete')
-        ? (pressKey(draft, 'Backspace') ?? draft)
-        : [...(data ?? '')].reduce(typeCharacter, draft),
-    ),
+  oninput: (/** @type {InputEvent} */ { inputType, data }) => {
+    const characters = [...(data ?? '')]
+    if (inputType?.startsWith('delete')) edit(pressKey(draft, 'Backspace') ?? draft)
+    else edit(characters.reduce(typeCharacter, draft))
+  },
   onpaste: (/** @type {ClipboardEvent} */ event) => {
     event.preventDefault()
     paste(event.clipboardData?.getData('text/plain') ?? '')
@@ -136,6 +136,31 @@ function getPlaceholder({ logs, unspecified }, row, column) {
 }
 
 /**
+ * Returns a cell's CSS class and accessible name, which show what the answers say about it.
+ * @param {Puzzle} puzzle
+ * @param {number} row
+ * @param {number} column
+ * @param {PuzzleAnswers|null} answers
+ */
+function describeCell(puzzle, row, column, answers) {
+  const term = puzzle.logs[row][column] // It is 0 in a gap, and undefined after the log's end.
+  const isUnsafe = Boolean(term) && mayOccur(answers) && column >= (answers?.safety.safe[row] ?? 0)
+  const isImpossible = answers?.occurrence.cells?.some(({ node, index }) => node === row + 1 && index === column + 1)
+  const classes = ['puzzle-cell', term ? 'entry' : 'end', isUnsafe && 'unsafe', isImpossible && 'impossible']
+
+  const phrases = [nodeName(row + 1), `index ${column + 1}`]
+  if (term) {
+    if (mayOccur(answers)) phrases.push(isUnsafe ? describeUnsafe(puzzle).toLowerCase() : 'safe')
+    if (isImpossible) phrases.push('cannot occur')
+  } else {
+    phrases.push(describeEmptyCell(term === 0, column))
+    if (puzzle.unspecified[row]) phrases.push('log not given')
+  }
+  return { className: classes.filter(Boolean).join(' '), label: phrases.join(', ') }
+}
+
+/**
+ * Renders the text field of an entry, a gap or the end of a log. A click on the end appends an entry.
  * @param {Draft} draft
  * @param {number} row
  * @param {number} column
@@ -145,30 +170,22 @@ function getPlaceholder({ logs, unspecified }, row, column) {
 function renderCell(draft, row, column, answers, { edit, select }) {
   const term = draft.puzzle.logs[row][column]
   const isCursor = row === draft.row && column === draft.column
-  const isUnsafe = Boolean(term) && mayOccur(answers) && column >= (answers?.safety.safe[row] ?? 0)
-  const isGap = term === 0
-  const isImpossible = answers?.occurrence.cells?.some(({ node, index }) => node === row + 1 && index === column + 1)
-  const marks = term
-    ? [
-        mayOccur(answers) && (isUnsafe ? describeUnsafe(draft.puzzle).toLowerCase() : 'safe'),
-        isImpossible && 'cannot occur',
-      ]
-    : [describeEmptyCell(isGap, column), draft.puzzle.unspecified[row] && 'log not given']
-  const selected = () => (isCursor ? draft : placeCursor(draft.puzzle, row, column))
+  const isEnd = term === undefined
+  const { className, label } = describeCell(draft.puzzle, row, column, answers)
+  const moveCursorHere = () => (isCursor ? draft : placeCursor(draft.puzzle, row, column))
+
   return h('input', {
-    class: ['puzzle-cell', term ? 'entry' : 'end', isUnsafe && 'unsafe', isImpossible && 'impossible']
-      .filter(Boolean)
-      .join(' '),
+    class: className,
     style: term ? termStyle(term) : {},
     inputmode: 'decimal', // This keypad has a separator, which two-digit terms need.
     enterkeyhint: 'enter',
     autocomplete: 'off',
     placeholder: getPlaceholder(draft.puzzle, row, column),
     tabindex: isCursor ? 0 : -1,
-    'aria-label': [nodeName(row + 1), `index ${column + 1}`, ...marks].filter(Boolean).join(', '),
+    'aria-label': label,
     '.value': String(term || ''),
-    onfocus: () => select(selected()),
-    onclick: () => edit(term || isGap ? placeCursor(draft.puzzle, row, column) : appendEntry(selected())),
+    onfocus: () => select(moveCursorHere()),
+    onclick: () => edit(isEnd ? appendEntry(moveCursorHere()) : placeCursor(draft.puzzle, row, column)),
   })
 }
 
@@ -179,67 +196,62 @@ function renderCell(draft, row, column, answers, { edit, select }) {
  * @param {(puzzle: Puzzle) => void} onChange
  */
 export function renderNodeState(puzzle, selectedRow, onChange) {
-  /**
-   * @param {number} row
-   * @param {'terms'|'commits'} field
-   * @param {string} label
-   * @param {number} max
-   */
-  const renderNumber = (row, field, label, max) =>
-    h('input', {
-      type: 'text',
-      inputmode: 'numeric',
-      autocomplete: 'off',
-      placeholder: '–',
-      'aria-label': `${label} of ${nodeName(row + 1)}`,
-      '.value': String(puzzle[field][row] || ''),
-      onfocus: (/** @type {any} */ event) => event.target.select(),
-      oninput: (/** @type {any} */ event) => {
-        const value = clamp(Number(event.target.value.replace(/\D/g, '')), 0, max)
-        onChange({ ...puzzle, [field]: puzzle[field].with(row, value) })
-      },
-    })
-  /** @param {number} row */
-  const renderStatus = row =>
+  const headings = ['Node', 'Term', 'Commit', 'Status'].map(label => h('th', { scope: 'col' }, h('span', null, label)))
+  const rows = puzzle.logs.map((_, row) =>
     h(
-      'select',
-      {
-        'aria-label': `Status of ${nodeName(row + 1)}`,
-        '.value': puzzle.crashed[row]
-          ? 'crashed'
-          : puzzle.leader === row + 1
-            ? 'leader'
-            : puzzle.unspecified[row]
-              ? 'unspecified'
-              : '',
-        onchange: (/** @type {any} */ event) => onChange(setNodeStatus(puzzle, row, event.target.value)),
-      },
-      Object.entries({ '': 'Up', leader: 'Leader', crashed: 'Crashed', unspecified: 'Log not given' }).map(
-        ([value, label]) => h('option', { value }, label),
-      ),
-    )
-  return h(
-    'section',
-    { class: 'puzzle-state', key: 'state' },
-    h('h2', null, 'Node state'),
-    h(
-      'table',
-      { 'aria-label': 'Node state' },
-      h(
-        'tr',
-        null,
-        ['Node', 'Term', 'Commit', 'Status'].map(label => h('th', { scope: 'col' }, h('span', null, label))),
-      ),
-      puzzle.logs.map((_, row) =>
-        h(
-          'tr',
-          rowProps(row, selectedRow),
-          renderNodeHeader(row),
-          h('td', null, renderNumber(row, 'terms', 'Current term', PUZZLE_LIMITS.term)),
-          h('td', null, renderNumber(row, 'commits', 'Commit index', PUZZLE_LIMITS.entries)),
-          h('td', null, renderStatus(row)),
-        ),
-      ),
+      'tr',
+      rowProps(row, selectedRow),
+      renderNodeHeader(row),
+      h('td', null, renderNumberField(puzzle, row, 'terms', onChange)),
+      h('td', null, renderNumberField(puzzle, row, 'commits', onChange)),
+      h('td', null, renderStatusField(puzzle, row, onChange)),
     ),
   )
+
+  const table = h('table', { 'aria-label': 'Node state' }, h('tr', null, headings), rows)
+  return h('section', { class: 'puzzle-state', key: 'state' }, h('h2', null, 'Node state'), table)
+}
+
+/**
+ * Renders the field for a node's term or commit index. It is empty for 0, which means that the value is not given.
+ * @param {Puzzle} puzzle
+ * @param {number} row
+ * @param {'terms'|'commits'} field
+ * @param {(puzzle: Puzzle) => void} onChange
+ */
+function renderNumberField(puzzle, row, field, onChange) {
+  const label = field === 'terms' ? 'Current term' : 'Commit index'
+  const max = field === 'terms' ? PUZZLE_LIMITS.term : PUZZLE_LIMITS.entries
+  return h('input', {
+    type: 'text',
+    inputmode: 'numeric',
+    autocomplete: 'off',
+    placeholder: '–',
+    'aria-label': `${label} of ${nodeName(row + 1)}`,
+    '.value': String(puzzle[field][row] || ''),
+    onfocus: (/** @type {any} */ event) => event.target.select(),
+    oninput: (/** @type {any} */ event) => {
+      const digits = event.target.value.replace(/\D/g, '')
+      const value = clamp(Number(digits), 0, max)
+      onChange({ ...puzzle, [field]: puzzle[field].with(row, value) })
+    },
+  })
+}
+
+/**
+ * Renders the menu that sets a node's status.
+ * @param {Puzzle} puzzle
+ * @param {number} row
+ * @param {(puzzle: Puzzle) => void} onChange
+ */
+function renderStatusField(puzzle, row, onChange) {
+  let status = ''
+  if (puzzle.crashed[row]) status = 'crashed'
+  else if (puzzle.leader === row + 1) status = 'leader'
+  else if (puzzle.unspecified[row]) status = 'unspecified'
+
+  const labels = { '': 'Up', leader: 'Leader', crashed: 'Crashed', unspecified: 'Log not given' }
+  const options = Object.entries(labels).map(([value, label]) => h('option', { value }, label))
+  const onchange = (/** @type {any} */ event) => onChange(setNodeStatus(puzzle, row, event.target.value))
+  return h('select', { 'aria-label': `Status of ${nodeName(row + 1)}`, '.value': status, onchange }, options)
 }
