@@ -23,20 +23,15 @@ class EmbedBar extends Component {
     const fragment = formatRoute(
       'run' in source ? { page: 'run', id: source.run } : { page: 'link', payload: source.link },
     )
+    const linkProps = { class: 'btn ghost embed-open', href: `./${fragment}`, target: '_blank', rel: 'noopener' }
+
+    // A toast takes the title's place. There are no branches until the run has loaded.
+    const titleClass = `embed-title ${toasts.length > 0 ? 'visually-hidden' : ''}`
     return [
-      h(
-        'h1',
-        { class: `embed-title ${toasts.length > 0 ? 'visually-hidden' : ''}` },
-        branches ? this.#title : 'Raftplay',
-      ),
+      h('h1', { class: titleClass }, branches ? this.#title : 'Raftplay'),
       h('p', { class: 'embed-status grow', role: 'status' }, toasts.at(-1)?.text),
       branches && renderViewSwitch(this.app.store),
-      branches &&
-        h(
-          'a',
-          { class: 'btn ghost embed-open', href: `./${fragment}`, target: '_blank', rel: 'noopener' },
-          'Open in Raftplay',
-        ),
+      branches && h('a', linkProps, 'Open in Raftplay'),
     ]
   }
 }

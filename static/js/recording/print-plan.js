@@ -36,15 +36,21 @@ import { nodeName } from '../model/text/names.js'
  * @returns {{pages: Part[], answers: Part[]}}
  */
 export function planHandout(scenario, script, sections) {
-  const all = listExercises(scenario, script)
-  /** @type {{pages: Part[], answers: Part[]}} */
-  const { pages, answers } = { pages: [], answers: [] }
-  let titled = 0 // Like the diagram, the headings do not count the untitled setup.
+  const exercisesBySection = listExercises(scenario, script)
+  /** @type {Part[]} */
+  const pages = []
+  /** @type {Part[]} */
+  const answers = []
+  let titledCount = 0 // Like the diagram, the headings do not count the untitled setup.
+
   for (const { number, first, last } of sections) {
     const { title, text, fix } = scenario.sections[number - 1]
-    const heading = { title: title && `${++titled} · ${title}`, prose: text }
-    const exercises = all[number - 1]
+    if (title) titledCount++
+    const heading = { title: title && `${titledCount} · ${title}`, prose: text }
+    const exercises = exercisesBySection[number - 1]
     if (exercises.length === 0) pages.push({ ...heading, fix: fix?.text, first, last })
+
+    // An exercise's page shows the events up to its pause, and its answer shows those up to the next pause.
     const pauses = [first - 1, ...exercises.map(({ event = last }) => event), last]
     for (const [i, exercise] of exercises.entries()) {
       const [previous, pause, next] = pauses.slice(i)
@@ -55,18 +61,27 @@ export function planHandout(scenario, script, sections) {
         ...(i === 0 && heading),
         exercise,
         first: Math.min(previous + 1, pause),
-        last: showsOnlyPuzzle ? 0 : pause,
+        last: showsOnlyPuzzle ? 0 : pause, // A range that ends before it starts has no diagram.
       })
       const isLast = i === exercises.length - 1
       answers.push({ exercise, fix: isLast ? fix?.text : undefined, first: pause + 1, last: next })
     }
   }
+
+  markConcealingPages(pages)
+  return { pages, answers }
+}
+
+/**
+ * Sets `conceals` on each page whose last state a question is about, whether on that page or on the next.
+ * @param {Part[]} pages
+ */
+function markConcealingPages(pages) {
   for (const [i, page] of pages.entries()) {
     const next = pages[i + 1]
     const nextAsksAtOnce = next?.exercise?.question !== undefined && next.last <= next.first
     page.conceals = page.exercise?.question !== undefined || nextAsksAtOnce
   }
-  return { pages, answers }
 }
 
 /**
@@ -84,7 +99,8 @@ function listExercises({ sections }, script) {
       const asked = script?.questions?.find(isHere)
       const { event } = asked ?? script?.tasks?.find(isHere) ?? {}
       const kind = question ? 'Question' : 'Task'
-      return { label: `${kind} ${++counts[kind]}`, question, task, event, message: asked?.message ?? 0 }
+      counts[kind]++
+      return { label: `${kind} ${counts[kind]}`, question, task, event, message: asked?.message ?? 0 }
     }),
   )
 }

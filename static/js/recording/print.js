@@ -27,11 +27,14 @@ class PrintView extends Component {
     addEventListener('afterprint', () => patch(this, []))
   }
 
+  /** Renders the handout's text, and then the diagrams, whose page breaks depend on the text's height. */
   #renderForPrint() {
     const { scenario, config, heading } = this.state
     const { goal, followsLesson } = scenario?.challenge ?? {}
     const goalLine = goal && h('p', null, h('strong', null, 'Goal: '), renderInline(goal, scenario))
     const { pages, answers } = this.#plan()
+    const answerSections = answers.map((part, i) => this.#renderAnswer(part, i === 0))
+
     patch(this, []) // Removes the pictures of an earlier call, which are not virtual nodes.
     patch(this, [
       h('h1', null, this.app.store.title || `A run with ${config.nodes ?? 3} nodes`),
@@ -40,26 +43,30 @@ class PrintView extends Component {
       !followsLesson && goalLine,
       pages.map(page => renderPage(page, scenario)),
       followsLesson && [h('h2', null, 'Challenge'), goalLine],
-      answers.length > 0 &&
-        h(
-          'div',
-          { class: 'answer-key' },
-          answers.map((part, i) => this.#renderAnswer(part, i === 0)),
-        ),
+      answers.length > 0 && h('div', { class: 'answer-key' }, answerSections),
     ])
-    // Now that the text is laid out, measure how much of each section's first page it takes.
+    this.#appendDiagrams([...pages, ...answers])
+  }
+
+  /**
+   * Appends the pages of each part's diagram to its section, whose text must already be laid out.
+   * @param {RunPart[]} parts  One for each section element, in order.
+   */
+  #appendDiagrams(parts) {
+    // The first section shares its page with the title and the description.
     const { top } = this.getBoundingClientRect()
-    const measured = [...this.querySelectorAll('section')].map((section, i) => {
+    const sections = [...this.querySelectorAll('section')]
+    const textHeights = sections.map((section, i) => {
       const box = section.getBoundingClientRect()
-      return { section, taken: box.bottom - (i ? box.top : top) }
+      return box.bottom - (i === 0 ? top : box.top)
     })
-    const parts = [...pages, ...answers]
+
     let pagesLeft = MAX_PAGES
-    measured.forEach(({ section, taken: textHeight }, i) => {
-      const pictures = this.#renderDiagramPages(parts[i], textHeight, pagesLeft)
+    for (const [i, section] of sections.entries()) {
+      const pictures = this.#renderDiagramPages(parts[i], textHeights[i], pagesLeft)
       section.append(...pictures)
       pagesLeft -= pictures.length
-    })
+    }
     if (pagesLeft <= 0) this.append('The rest of this run is too long to print. Open the HTML file to see it.')
   }
 
@@ -101,6 +108,7 @@ class PrintView extends Component {
   }
 
   /**
+   * Draws a part's diagram as one SVG element for each page.
    * @param {RunPart} part
    * @param {number} textHeight  The height that the text takes on the first page, in CSS pixels.
    * @param {number} maxPages
@@ -109,21 +117,21 @@ class PrintView extends Component {
   #renderDiagramPages({ first: from, last: to, conceals, branch }, textHeight, maxPages) {
     const config = branch.info.config ?? this.state.config
     if (from > to) return []
+
     // A diagram also marks what its events lead to, such as a message that is lost later.
     const journal = conceals ? branch.journal.prefix(to) : branch.journal
     const hasHappened = (/** @type {{event: number}} */ { event }) => event <= journal.length
     const violations = branch.info.violations?.filter(hasHappened)
     const warnings = branch.info.warnings?.filter(hasHappened)
+
+    // The diagram is drawn at its own width and then scaled to the page, so the heights are in the diagram's units.
     const width = printWidth(journal.nodes)
     const scale = PAGE_SIZE.width / width
     const options = { config, from, to, violations, warnings, width, conceals }
-    const sheets = drawPages(
-      journal,
-      options,
-      PAGE_SIZE.height / scale,
-      (PAGE_SIZE.height - textHeight) / scale,
-      maxPages,
-    )
+    const pageHeight = PAGE_SIZE.height / scale
+    const firstPageHeight = (PAGE_SIZE.height - textHeight) / scale
+    const sheets = drawPages(journal, options, pageHeight, firstPageHeight, maxPages)
+
     return sheets.map(({ svg, availableHeight: room }) => {
       const drawn = new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement
       const picture = document.importNode(drawn, true)

@@ -48,20 +48,11 @@ class RecordedRun extends Component {
   render() {
     const { linkError, captions, keyEvents, cursor, viewMode } = this.state
     const { branch } = this.app.store
-    if (linkError) {
-      return [
-        h(
-          'div',
-          { class: 'embed-message', role: 'alert' },
-          h('h2', null, 'Could not load this run'),
-          h('p', null, toSentence(linkError)),
-          h('p', null, h('a', { href: './', target: '_blank', rel: 'noopener' }, 'Open Raftplay')),
-        ),
-      ]
-    }
+    if (linkError) return [renderLinkError(linkError)]
     if (!branch) {
       return [h('div', { class: 'embed-message', role: 'status' }, h('p', { class: 'muted' }, 'Loading the run…'))]
     }
+
     const model = buildViewModel(this.app, branch, cursor, true)
     return [
       renderAuthorNotice(this.app.store),
@@ -95,29 +86,37 @@ class RecordedRun extends Component {
     )
   }
 
-  /** @param {DiagramModel} model */
+  /**
+   * Renders the stage or the diagram, with the open panel or the cluster beside it.
+   * @param {DiagramModel} model
+   */
   #renderViews(model) {
     const { viewMode, keyEvents } = this.state
     const panel = renderPanel(this.app)
-    const showsStage = viewMode === 'cluster' && !keyEvents
+
+    // The stage loads on demand, and the cluster is left out until then.
     const isStageDefined = customElements.get('rp-stage')
-    const showsSideCluster = viewMode === 'both' && isStageDefined
     if (viewMode !== 'diagram' && !isStageDefined) {
-      void loadComponent('rp-stage').then(loaded => loaded && this.refresh())
+      void loadComponent('rp-stage').then(loaded => {
+        if (loaded) this.refresh()
+      })
     }
-    return h(
-      'div',
-      { class: 'recorded-views', key: 'views' },
-      showsStage
-        ? isStageDefined && h('rp-stage', { key: 'stage', id: 'cluster', '.model': model })
-        : h(
-            'div',
-            { class: 'recorded-diagram', key: 'diagram' },
-            panel && h('rp-key-events-switch', { key: 'switch' }),
-            h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': { ...model, isAlone: viewMode !== 'both' } }),
-          ),
-      panel || (showsSideCluster && this.#renderSideCluster(model)),
-    )
+
+    let mainView
+    if (viewMode === 'cluster' && !keyEvents) {
+      mainView = isStageDefined && h('rp-stage', { key: 'stage', id: 'cluster', '.model': model })
+    } else {
+      mainView = h(
+        'div',
+        { class: 'recorded-diagram', key: 'diagram' },
+        panel && h('rp-key-events-switch', { key: 'switch' }),
+        h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': { ...model, isAlone: viewMode !== 'both' } }),
+      )
+    }
+
+    const showsSideCluster = viewMode === 'both' && isStageDefined
+    const sideView = panel || (showsSideCluster && this.#renderSideCluster(model))
+    return h('div', { class: 'recorded-views', key: 'views' }, mainView, sideView)
   }
 
   /**
@@ -139,38 +138,57 @@ class RecordedRun extends Component {
    * @param {Branch} branch
    */
   #renderCaptions({ journal }) {
-    const { cursor, playing, captions, scenario, page, heading } = this.state
+    const { cursor, playing, scenario, page, heading } = this.state
     const section = currentSection(getSectionStatuses(this.app.store), cursor)
     const caption = this.#throttle.captionToShow(journal, cursor, playing)
+
     const sectionText = section?.first && section.section.text
     const prose = sectionText || (page === 'handout' && scenario?.description)
     // The text stays for the whole section, so without a label it would seem to describe the current event.
     const proseLabel = sectionText ? h('strong', null, 'Introduction to this section: ') : null
     const goal = getGoalAtCursor(this.app.store)
-    const event = caption && journal.event(caption.seq)
+
     return h(
       'div',
       { class: 'recorded-narration', key: 'narration', role: 'group', 'aria-label': 'Narration', tabindex: 0 },
       // Only a handout has the code that answers "Why?".
-      page === 'handout'
-        ? h('rp-caption', { class: 'caption' })
-        : h(
-            'p',
-            { class: 'embed-caption' },
-            event?.kind === 'section'
-              ? h('strong', null, event.text)
-              : noWrapNames(caption?.text ?? 'Nothing has happened yet.'),
-            captions === 'full' &&
-              caption?.details &&
-              h('span', { class: 'muted' }, noWrapNames(` ${caption.details}`)),
-          ),
+      page === 'handout' ? h('rp-caption', { class: 'caption' }) : this.#renderPlainCaption(journal, caption),
       heading?.note && h('p', { class: 'small' }, heading.note),
       goal && h('p', { class: 'small' }, h('strong', null, 'Goal: '), renderInline(goal, scenario)),
       prose && h('p', { class: 'small muted' }, proseLabel, renderInline(prose, scenario)),
     )
   }
+
+  /**
+   * Renders a caption without a "Why?" link.
+   * @param {Branch['journal']} journal
+   * @param {ReturnType<CaptionThrottle['captionToShow']>} caption
+   */
+  #renderPlainCaption(journal, caption) {
+    const event = caption && journal.event(caption.seq)
+    const text = caption?.text ?? 'Nothing has happened yet.'
+    const body = event?.kind === 'section' ? h('strong', null, event.text) : noWrapNames(text)
+    const details = this.state.captions === 'full' && caption?.details
+    return h(
+      'p',
+      { class: 'embed-caption' },
+      body,
+      details && h('span', { class: 'muted' }, noWrapNames(` ${details}`)),
+    )
+  }
 }
 defineComponent('rp-recorded-run', RecordedRun)
+
+/** @param {string} error  Why the run could not be loaded. */
+function renderLinkError(error) {
+  return h(
+    'div',
+    { class: 'embed-message', role: 'alert' },
+    h('h2', null, 'Could not load this run'),
+    h('p', null, toSentence(error)),
+    h('p', null, h('a', { href: './', target: '_blank', rel: 'noopener' }, 'Open Raftplay')),
+  )
+}
 
 /**
  * Renders the buttons that select the views of a recording.
