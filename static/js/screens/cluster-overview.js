@@ -19,20 +19,42 @@ import { pluralize } from '../model/text/names.js'
 /** @import { Child } from '../components/vdom.js' */
 
 /**
+ * Returns the label of what is wrong with the run up to the cursor and a function that shows it, or null if nothing is
+ * wrong. Violated invariants take precedence over other problems.
+ * @param {App} app
+ */
+function findViolationOrProblem(app) {
+  const { branch, view } = app.store
+  const violations = branch ? listViolationsThrough(branch, view.cursor) : []
+  const invariant = violations[0]?.invariant
+  if (!invariant) return findProblem(app)
+
+  return {
+    label: violations.length > 1 ? `${violations.length} invariants violated` : `${invariant} violated`,
+    show: () => app.explainViolation(invariant),
+  }
+}
+
+/**
+ * Describes a run that has no violation up to the cursor, including its number of warnings.
+ * @param {App['store']} store
+ */
+function describeHealthyRun({ branch, view }) {
+  // What can be checked for another implementation depends on what its nodes report.
+  const isPartlyChecked = branch && isForeignRun(branch.journal)
+  const warnings = branch?.info.warnings?.filter(({ event }) => event <= view.cursor) ?? []
+  if (warnings.length === 0) return isPartlyChecked ? 'No violation found' : 'Invariants hold'
+
+  const verdict = isPartlyChecked ? 'No violation' : 'Invariants hold'
+  return `${verdict}, ${pluralize(warnings.length, 'warning')}`
+}
+
+/**
  * Renders a button that opens the first violation up to the cursor or another problem, or else the model checker.
  * @param {App} app
  */
 export function renderInvariantSummary(app) {
-  const { branch, view } = app.store
-  const violations = branch ? listViolationsThrough(branch, view.cursor) : []
-  const warnings = branch?.info.warnings?.filter(({ event }) => event <= view.cursor) ?? []
-  const invariant = violations[0]?.invariant
-  const problem = invariant
-    ? {
-        label: violations.length > 1 ? `${violations.length} invariants violated` : `${invariant} violated`,
-        show: () => app.explainViolation(invariant),
-      }
-    : findProblem(app)
+  const problem = findViolationOrProblem(app)
   if (problem) {
     return h(
       'button',
@@ -41,22 +63,11 @@ export function renderInvariantSummary(app) {
       h('span', null, problem.label),
     )
   }
-  // What can be checked for another implementation depends on what its nodes report.
-  const isPartial = Boolean(branch && isForeignRun(branch.journal))
-  const content = [
-    icon('shield'),
-    h(
-      'span',
-      null,
-      warnings.length > 0
-        ? `${isPartial ? 'No violation' : 'Invariants hold'}, ${pluralize(warnings.length, 'warning')}`
-        : isPartial
-          ? 'No violation found'
-          : 'Invariants hold',
-    ),
-  ]
+
+  const content = [icon('shield'), h('span', null, describeHealthyRun(app.store))]
   // The model checker would give away the solution of a challenge.
   if (app.store.challenge) return h('p', { class: 'invariant-summary', key: 'status' }, content)
+
   return h(
     'button',
     {
@@ -94,37 +105,48 @@ export function renderSendButton(app) {
 export function renderClusterActions(app) {
   const { state, branch } = app.store
   if (!state || !branch) return null
-  const cuts = describeNetwork(state)
-  const faults = [cuts, ...listLinkOverrides(state).map(({ text }) => text)].filter(Boolean)
+
+  const cutsText = describeNetwork(state) // It is empty if no link is cut.
+  const overrideTexts = listLinkOverrides(state).map(({ text }) => text)
+  const faults = [cutsText, ...overrideTexts].filter(Boolean)
   const [addNode] = getMembershipCommands(app)
+
   return h(
     'div',
     { class: 'cluster-actions', key: 'actions' },
     renderSendButton(app),
-    cuts
-      ? renderClusterCommand(app, 'network-button', 'heal', HEAL_COMMAND)
-      : h(
-          'button',
-          { class: 'btn network-button', key: 'network-button', onclick: openNetworkDialog },
-          icon('network'),
-          'Partition',
-        ),
+    cutsText ? renderClusterCommand(app, 'network-button', 'heal', HEAL_COMMAND) : renderPartitionButton(),
     renderClusterCommand(app, 'add-node-button', 'plus', { ...addNode, label: 'Add node' }),
-    faults.length > 0 &&
-      h(
-        'button',
-        {
-          class: 'btn edit-network-button',
-          key: 'edit-network',
-          'aria-haspopup': 'dialog',
-          title: faults.map(toSentence).join(' '),
-          onclick: () => openDialog(cuts ? 'rp-network-dialog' : 'rp-links-dialog'),
-        },
-        icon('network'),
-        h('span', null, 'Edit network'),
-      ),
+    faults.length > 0 && renderEditNetworkButton(faults, cutsText ? 'rp-network-dialog' : 'rp-links-dialog'),
   )
 }
+
+const renderPartitionButton = () =>
+  h(
+    'button',
+    { class: 'btn network-button', key: 'network-button', onclick: openNetworkDialog },
+    icon('network'),
+    'Partition',
+  )
+
+/**
+ * Renders the button that opens `dialog`, with a tooltip that lists the network's faults.
+ * @param {string[]} faults
+ * @param {'rp-network-dialog'|'rp-links-dialog'} dialog
+ */
+const renderEditNetworkButton = (faults, dialog) =>
+  h(
+    'button',
+    {
+      class: 'btn edit-network-button',
+      key: 'edit-network',
+      'aria-haspopup': 'dialog',
+      title: faults.map(toSentence).join(' '),
+      onclick: () => openDialog(dialog),
+    },
+    icon('network'),
+    h('span', null, 'Edit network'),
+  )
 
 /**
  * Renders a button that runs a command with one click, or says why the command is unavailable.

@@ -13,54 +13,50 @@ import { renderSiteHeader } from '../components/site-header.js'
  */
 const renderCommand = (title, text, command) => [h('h2', null, title), h('p', null, text), h('pre', null, command)]
 
-export const renderInstructions = () => [
-  renderSiteHeader('Debug your Raft'),
-  h(
-    'main',
-    { class: 'site-page', key: 'instructions', tabindex: 0 },
-    h(
-      'div',
-      { class: 'debug-instructions' },
-      h('h1', null, 'Debug your Raft'),
-      h(
-        'p',
-        { class: 'muted' },
-        'Raftplay runs your own Raft code under message loss, partitions and crashes. It reduces each failure to a few steps that you can replay, names the likely mistake and the function that ran, and says what to fix first. ',
-        renderGuideLink('install', 'Install Raftplay'),
-        ' on your computer, and run one of these commands.',
-      ),
-      renderGuideLinks({ debugging: 'Debug your Raft', nodeProtocol: 'The node protocol' }),
-      renderCommand(
-        'The MIT 6.5840 (6.824) lab, or TinyKV (experimental)',
-        'Pass the directory of your solution. Raftplay builds a copy with your Go toolchain and does not modify your files.',
-        'raftplay check --open ~/6.5840',
-      ),
-      renderCommand(
-        'Any other language',
-        [
-          'Write a node that speaks ',
-          renderGuideLink('nodeProtocol', 'Raftplay’s JSON protocol'),
-          ', and pass the command that starts it.',
-        ],
-        "raftplay check --open --exec 'python3 node.py'",
-      ),
-      h('h2', null, 'Before you start'),
-      h(
-        'ul',
-        null,
-        h('li', null, 'Nothing is uploaded. Your code stays on your computer.'),
-        h(
-          'li',
-          null,
-          'Raftplay is not a sandbox. It runs the code with your permissions, so check only code that you trust.',
-        ),
-        h(
-          'li',
-          null,
-          'Raftplay is not affiliated with MIT or the course. Check your course’s policy on outside tools.',
-        ),
-        h('li', null, 'A check that finds nothing does not prove that your code is correct.'),
-      ),
-    ),
-  ),
+const CAVEATS = [
+  'Nothing is uploaded. Your code stays on your computer.',
+  'Raftplay is not a sandbox. It runs the code with your permissions, so check only code that you trust.',
+  'Raftplay is not affiliated with MIT or the course. Check your course’s policy on outside tools.',
+  'A check that finds nothing does not prove that your code is correct.',
 ]
+
+/** Renders the page that explains how to run "raftplay check" on the user's own code. */
+export function renderInstructions() {
+  const introduction = h(
+    'p',
+    { class: 'muted' },
+    'Raftplay runs your own Raft code under message loss, partitions and crashes. It reduces each failure to a few steps that you can replay, names the likely mistake and the function that ran, and says what to fix first. ',
+    renderGuideLink('install', 'Install Raftplay'),
+    ' on your computer, and run one of these commands.',
+  )
+
+  const labCommand = renderCommand(
+    'The MIT 6.5840 (6.824) lab, or TinyKV (experimental)',
+    'Pass the directory of your solution. Raftplay builds a copy with your Go toolchain and does not modify your files.',
+    'raftplay check --open ~/6.5840',
+  )
+
+  const protocolLink = renderGuideLink('nodeProtocol', 'Raftplay’s JSON protocol')
+  const otherLanguageCommand = renderCommand(
+    'Any other language',
+    ['Write a node that speaks ', protocolLink, ', and pass the command that starts it.'],
+    "raftplay check --open --exec 'python3 node.py'",
+  )
+
+  const caveats = CAVEATS.map(text => h('li', null, text))
+  const content = h(
+    'div',
+    { class: 'debug-instructions' },
+    h('h1', null, 'Debug your Raft'),
+    introduction,
+    renderGuideLinks({ debugging: 'Debug your Raft', nodeProtocol: 'The node protocol' }),
+    labCommand,
+    otherLanguageCommand,
+    h('h2', null, 'Before you start'),
+    h('ul', null, caveats),
+  )
+  return [
+    renderSiteHeader('Debug your Raft'),
+    h('main', { class: 'site-page', key: 'instructions', tabindex: 0 }, content),
+  ]
+}

@@ -27,9 +27,11 @@ export function canUsePlayer(app) {
   const { plan } = new PlayerController(app)
   const { branch, challenge, view } = app.store
   if (!plan || !branch || challenge) return false
-  const titled = view.scenario?.sections.filter(({ title }) => title) ?? []
-  const begun = listScriptBranches(view).flatMap(({ landmarks }) => landmarks.sections)
-  return begun.length >= titled.length && plan.steps.every((_, index) => plan.range(index))
+
+  const titledSections = view.scenario?.sections.filter(({ title }) => title) ?? []
+  const playedSections = listScriptBranches(view).flatMap(({ landmarks }) => landmarks.sections)
+  if (playedSections.length < titledSections.length) return false
+  return plan.steps.every((_, index) => plan.range(index))
 }
 
 class HandoutScreen extends Component {
@@ -52,8 +54,9 @@ class HandoutScreen extends Component {
     const { presenting, sessionScreen } = this.state
     if (sessionScreen === 'player' && !presenting) return
     event.stopPropagation()
-    const open = presenting && getQuestionAtCursor(store)
-    const pickedAnswer = open && answerFromClick(open, detail)
+
+    const question = presenting && getQuestionAtCursor(store)
+    const pickedAnswer = question && answerFromClick(question, detail)
     if (pickedAnswer) store.set({ pickedAnswer })
     else if (type === 'rp-explain') this.app.explain(detail.target)
     else if (type !== 'rp-select') this.app.showToast(store.disabledReason)

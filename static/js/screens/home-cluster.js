@@ -45,6 +45,7 @@ class HomeCluster extends Component {
     this.#viewObserver.disconnect()
   }
 
+  /** Fetches the recording and starts it. A paused cluster instead shows the first moment with a replicated value. */
   async #load() {
     try {
       const { config, events } = await fetchScenarioRun('opening')
@@ -78,6 +79,7 @@ class HomeCluster extends Component {
   }
 
   /**
+   * Advances the playback. Within a frame, it only updates the ring's time, which is cheaper than rendering.
    * @param {Frame[]} frames
    * @param {number} ms  The real time that has passed.
    */
@@ -99,38 +101,37 @@ class HomeCluster extends Component {
   render() {
     if (this.#failed) return [h('p', { class: 'muted' }, 'The live cluster could not be loaded.')]
     if (!this.#recording) return []
+
     const { journal, config, frames } = this.#recording
     const { frame, virtualNow } = sampleFrames(frames, this.#elapsedMs)
     /** @type {DiagramModel} */
     const model = { journal, config, cursor: frame.cursor, virtualNow, access: 'look' }
-    const playing = this.#isPlaying
-    return [
-      h(
-        'div',
-        {
-          class: 'home-ring',
-          role: 'img',
-          'aria-label': 'Five Raft nodes that elect a leader and replicate the value of x',
-        },
-        h('rp-cluster', { inert: true, '.model': model }),
-      ),
-      // The narration is not a live region, because it would interrupt a screen reader for as long as the page is open.
-      h(
-        'div',
-        { class: 'home-narration' },
-        h('rp-tally', { compact: true, '.model': model }),
-        h('p', null, h('b', null, noWrapNames(frame.headline)), ' ', h('span', null, frame.detail)),
-        h(
-          'button',
-          {
-            class: 'btn ghost icon muted',
-            'aria-label': playing ? 'Pause the cluster' : 'Play the cluster',
-            onclick: () => this.#togglePlay(),
-          },
-          icon(playing ? 'pause' : 'play'),
-        ),
-      ),
-    ]
+
+    const description = 'Five Raft nodes that elect a leader and replicate the value of x'
+    const ring = h(
+      'div',
+      { class: 'home-ring', role: 'img', 'aria-label': description },
+      h('rp-cluster', { inert: true, '.model': model }),
+    )
+
+    // The narration is not a live region, because it would interrupt a screen reader for as long as the page is open.
+    const narration = h(
+      'div',
+      { class: 'home-narration' },
+      h('rp-tally', { compact: true, '.model': model }),
+      h('p', null, h('b', null, noWrapNames(frame.headline)), ' ', h('span', null, frame.detail)),
+      this.#renderPlayButton(),
+    )
+    return [ring, narration]
+  }
+
+  #renderPlayButton() {
+    const label = this.#isPlaying ? 'Pause the cluster' : 'Play the cluster'
+    return h(
+      'button',
+      { class: 'btn ghost icon muted', 'aria-label': label, onclick: () => this.#togglePlay() },
+      icon(this.#isPlaying ? 'pause' : 'play'),
+    )
   }
 }
 defineComponent('rp-home-cluster', HomeCluster)

@@ -31,7 +31,7 @@ const FAST_SCALE = 4
 const HOLD_MS = 1200
 
 /**
- * Returns one frame for each simulated instant of a recording.
+ * Returns one frame for each simulated instant of a recording, and a still frame at each outcome and at the end.
  * @param {Journal} journal
  */
 export function planPlayback(journal) {
@@ -42,24 +42,45 @@ export function planPlayback(journal) {
     const isLast = cursor === journal.length
     const from = journal.event(cursor).time ?? 0
     const to = isLast ? from : (journal.event(cursor + 1).time ?? 0)
-    if (to === from && !isLast) continue
+    if (to === from && !isLast) continue // Only the last event of an instant gets a frame.
+
     const state = journal.at(cursor)
     const narration = narrate(state)
     const pending = listPendingMessages(state)
-    const scale = pending.length === 0 ? FAST_SCALE : narration.settled ? NORMAL_SCALE : SLOW_SCALE
-    const add = (/** @type {number} */ to, /** @type {number} */ ms) => {
-      const startMs = frames.at(-1)?.endMs ?? 0
-      frames.push({ ...narration, cursor, from, to, startMs, endMs: startMs + ms })
-    }
+    const frame = { ...narration, cursor, from, to }
+
     // After an election, pause only once the late votes have arrived, so that they do not crowd the picture.
     const isNewOutcome = narration.settled && narration.headline !== heldHeadline
-    if (isLast || (isNewOutcome && !pending.some(({ message }) => message.type === 'RequestVoteReply'))) {
-      add(from, HOLD_MS)
+    const awaitsVotes = pending.some(({ message }) => message.type === 'RequestVoteReply')
+    if (isLast || (isNewOutcome && !awaitsVotes)) {
+      appendFrame(frames, { ...frame, to: from }, HOLD_MS)
       heldHeadline = narration.headline
     }
-    if (!isLast) add(to, (to - from) * scale)
+
+    if (!isLast) appendFrame(frames, frame, (to - from) * chooseTimeScale(narration, pending.length))
   }
   return frames
+}
+
+/**
+ * Appends a frame that starts when the previous one ends.
+ * @param {Frame[]} frames
+ * @param {Omit<Frame, 'startMs'|'endMs'>} frame
+ * @param {number} durationMs  The frame's length in real time.
+ */
+function appendFrame(frames, frame, durationMs) {
+  const startMs = frames.at(-1)?.endMs ?? 0
+  frames.push({ ...frame, startMs, endMs: startMs + durationMs })
+}
+
+/**
+ * Returns the real milliseconds per simulated millisecond.
+ * @param {Narration} narration
+ * @param {number} pendingCount  The number of messages in flight.
+ */
+function chooseTimeScale({ settled }, pendingCount) {
+  if (pendingCount === 0) return FAST_SCALE
+  return settled ? NORMAL_SCALE : SLOW_SCALE
 }
 
 /**
@@ -99,44 +120,55 @@ function valueOf(node) {
  * @returns {Narration}
  */
 function narrate(state) {
-  const nodes = state.nodes.slice(1)
-  const crashed = nodes.find(node => !node.up)
+  const nodes = state.nodes.slice(1) // Node IDs start at 1.
   const leader = nodes.find(node => node.up && node.role === LEADER)
+  if (leader) return narrateLeader(leader, nodes)
+
   const candidate = nodes.find(node => node.up && node.role === CANDIDATE)
-  if (leader) {
-    const name = nodeName(leader.id)
-    const last = leader.log.at(leader.log.lastIndex)
-    const value = last && commandOf(last).split(' ').at(-1)
-    if (!value) {
-      return crashed
-        ? { headline: `${name} is the new leader.`, detail: `It still has x = ${valueOf(leader)}.`, settled: true }
-        : { headline: `${name} is the leader.`, detail: 'A majority voted for it.', settled: true }
-    }
-    if (nodes.every(node => !node.up || valueOf(node) === value)) {
-      return {
-        headline: `Every ${crashed ? 'running ' : ''}node has x = ${value}.`,
-        detail: 'The value is replicated.',
-        settled: true,
-        isReplicated: true,
-      }
-    }
-    if (valueOf(leader) === value) {
-      return {
-        headline: `A majority has stored x = ${value}.`,
-        detail: `${name} applies it and tells the others.`,
-        settled: true,
-      }
-    }
-    const [{ needed, count }] = replicationTallies(leader, leader.log.lastIndex)
-    const detail = `${name} needs ${formatMissing(needed - count, 'copy', 'copies')}.`
-    return { headline: `A client sets x to ${value}.`, detail }
-  }
   if (candidate) {
     const [{ needed, count }] = tallyQuorums(candidate, candidate.granted)
     const detail = `It needs ${formatMissing(needed - count, 'vote', 'votes')}.`
     return { headline: `${nodeName(candidate.id)} started an election.`, detail }
   }
+
+  const crashed = nodes.find(node => !node.up)
   return crashed
     ? { headline: `${nodeName(crashed.id)} crashed.`, detail: 'The others stop hearing from it.', settled: true }
     : { headline: 'There is no leader yet.', detail: 'Each node waits for its timer.' }
+}
+
+/**
+ * Describes how far the value in the leader's last entry has spread, or announces the leader if there is no such value.
+ * @param {State['nodes'][number]} leader
+ * @param {State['nodes']} nodes
+ * @returns {Narration}
+ */
+function narrateLeader(leader, nodes) {
+  const name = nodeName(leader.id)
+  const hasCrashedNode = nodes.some(node => !node.up)
+
+  // The value is the last word of a command such as "set x 1".
+  const lastEntry = leader.log.at(leader.log.lastIndex)
+  const value = lastEntry && commandOf(lastEntry).split(' ').at(-1)
+  if (!value) {
+    return hasCrashedNode
+      ? { headline: `${name} is the new leader.`, detail: `It still has x = ${valueOf(leader)}.`, settled: true }
+      : { headline: `${name} is the leader.`, detail: 'A majority voted for it.', settled: true }
+  }
+
+  const isReplicated = nodes.every(node => !node.up || valueOf(node) === value)
+  if (isReplicated) {
+    const subject = hasCrashedNode ? 'Every running node' : 'Every node'
+    return { headline: `${subject} has x = ${value}.`, detail: 'The value is replicated.', settled: true, isReplicated }
+  }
+
+  const hasLeaderApplied = valueOf(leader) === value
+  if (hasLeaderApplied) {
+    const detail = `${name} applies it and tells the others.`
+    return { headline: `A majority has stored x = ${value}.`, detail, settled: true }
+  }
+
+  const [{ needed, count }] = replicationTallies(leader, leader.log.lastIndex)
+  const detail = `${name} needs ${formatMissing(needed - count, 'copy', 'copies')}.`
+  return { headline: `A client sets x to ${value}.`, detail }
 }

@@ -56,49 +56,51 @@ const ENTRIES = [
 
 class Home extends Component {
   render() {
-    const { label, href, note } = chooseNextStep()
     const joinHref = serverHref('#/class')
-    const hasClass = listStudentClasses().length > 0
-    if (hasClass) void loadComponent('rp-home-classes')
-    return [
+    const header = h(
+      'header',
+      { class: 'home-header' },
+      renderBrand(),
+      h('button', { class: 'btn ghost muted', onclick: () => openDialog('rp-help-dialog') }, 'Help'),
+      joinHref && h('a', { class: 'btn', href: joinHref }, 'Join a class'),
+    )
+
+    const pitch = h(
+      'div',
+      { class: 'home-pitch' },
+      h('h1', null, h('span', null, 'See how Raft works,'), ' ', h('span', null, 'one message at a time.')),
       h(
-        'header',
-        { class: 'home-header' },
-        renderBrand(),
-        h('button', { class: 'btn ghost muted', onclick: () => openDialog('rp-help-dialog') }, 'Help'),
-        joinHref && h('a', { class: 'btn', href: joinHref }, 'Join a class'),
-      ),
-      h(
-        'main',
+        'p',
         null,
-        h(
-          'div',
-          { class: 'home-pitch' },
-          h('h1', null, h('span', null, 'See how Raft works,'), ' ', h('span', null, 'one message at a time.')),
-          h(
-            'p',
-            null,
-            'Raft is a consensus algorithm that keeps a cluster of nodes in agreement, so your service still works when some of them fail.',
-          ),
-        ),
-        h(
-          'div',
-          { class: 'home-start' },
-          h('a', { class: 'btn primary large', href }, label, icon('arrowRight')),
-          h('span', { class: 'muted' }, note),
-          hasClass && h('rp-home-classes', { role: 'region', 'aria-label': 'Your classes' }),
-        ),
-        h('rp-home-cluster'),
-        h('nav', { class: 'home-entries', 'aria-label': 'Site' }, ENTRIES.map(renderEntry)),
+        'Raft is a consensus algorithm that keeps a cluster of nodes in agreement, so your service still works when some of them fail.',
       ),
-    ]
+    )
+
+    const entries = h('nav', { class: 'home-entries', 'aria-label': 'Site' }, ENTRIES.map(renderEntry))
+    return [header, h('main', null, pitch, renderNextStep(), h('rp-home-cluster'), entries)]
   }
 }
 defineComponent('rp-home', Home)
 
+/** Renders the primary button, and the student's classes, whose code loads only if there are any. */
+function renderNextStep() {
+  const { label, href, note } = chooseNextStep()
+  const hasClass = listStudentClasses().length > 0
+  if (hasClass) void loadComponent('rp-home-classes')
+
+  return h(
+    'div',
+    { class: 'home-start' },
+    h('a', { class: 'btn primary large', href }, label, icon('arrowRight')),
+    h('span', { class: 'muted' }, note),
+    hasClass && h('rp-home-classes', { role: 'region', 'aria-label': 'Your classes' }),
+  )
+}
+
 /** Chooses the primary button, which opens the first lesson that the student has not finished. */
 function chooseNextStep() {
   if (site.static?.noLibrary) return { label: 'Browse the lessons', href: '#/learn', note: '' }
+
   const { progress } = readProgress()
   const next = LESSONS.findIndex(name => !progress[name]?.done)
   if (next < 0) {
@@ -107,10 +109,11 @@ function chooseNextStep() {
       ? { label: 'Find a challenge', href: '#/learn/challenges', note }
       : { label: 'Finish the course', href: '#/learn', note }
   }
+
   const href = formatRoute({ page: 'scenario', name: LESSONS[next] })
-  if (!LESSONS.some(name => progress[name])) {
-    return { label: 'Start the first lesson', href, note: 'It takes about five minutes.' }
-  }
+  const hasStarted = LESSONS.some(name => progress[name])
+  if (!hasStarted) return { label: 'Start the first lesson', href, note: 'It takes about five minutes.' }
+
   const finished = LESSONS.filter(name => progress[name]?.done).length
   return { label: `Continue with lesson ${next + 1}`, href, note: `${finished} of ${LESSONS.length} finished` }
 }

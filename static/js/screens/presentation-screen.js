@@ -23,6 +23,11 @@ import '../playground/presentation-bar.js'
 /** @import { View } from '../app/store.js' */
 /** @import { DiagramModel as Model } from '../diagram/diagram.js' */
 
+/** Matches the space between a period and the capital letter that starts the next sentence. */
+const SENTENCE_BREAK = /(?<=\.) (?=[A-Z])/
+
+const KEYBOARD_HELP = 'Press → to advance, ← to go back, and V to switch views.'
+
 class Presentation extends Component {
   static watchedKeys = stateKeys(
     ...VIEW_MODEL_KEYS,
@@ -57,51 +62,76 @@ class Presentation extends Component {
     const { store } = this.app
     const { branch } = store
     if (!branch) return []
-    const { cursor, playing, scenario, pickedAnswer } = this.state
-    const open = playing ? null : findQuestionAtCursor(store)
-    const showsQuestion = !playing && Boolean(open ?? getTaskStatus(store))
+
+    // A question or a task appears only while the run is paused, and then it replaces the narration.
+    const { playing, scenario } = this.state
+    const openQuestion = playing ? null : findQuestionAtCursor(store)
+    const showsExercise = !playing && Boolean(openQuestion ?? getTaskStatus(store))
+    const model = this.#buildModel(branch, showsExercise)
+    const header = this.#renderHeader(branch, showsExercise)
+    const context = showsExercise && this.#renderSectionText()
+
+    if (openQuestion?.question.puzzle) {
+      return [header, h('main', { class: 'puzzle-stage', key: 'puzzle', tabindex: 0 }, context, h('rp-question'))]
+    }
+
+    const views = this.#renderViews(model)
+    const footer = h(
+      'footer',
+      {
+        class: 'presentation-footer',
+        key: 'footer',
+        'aria-live': playing ? 'off' : 'polite',
+        'aria-busy': String(playing),
+      },
+      context,
+      scenario && h('rp-question', { key: 'question' }),
+      !showsExercise && this.#renderNarration(branch, model),
+    )
+    return [header, views, footer]
+  }
+
+  /**
+   * Builds the model of the views. At a question, they highlight the picked answer instead of the caption's node.
+   * @param {Branch} branch
+   * @param {boolean} showsExercise  Whether a question or a task is on the screen.
+   */
+  #buildModel(branch, showsExercise) {
+    const { cursor, pickedAnswer } = this.state
     const model = {
       ...buildViewModel(this.app, branch, cursor, true),
       isSilent: true,
       conceals: this.#precedesQuestion(branch),
     }
-    if (showsQuestion || isAtQuestion(store)) {
+
+    if (showsExercise || isAtQuestion(this.app.store)) {
       model.hasCaption = false
       model.selection = selectionFromAnswer(pickedAnswer) ?? model.selection
     }
-    const prose = showsQuestion && currentSection(getSectionStatuses(store), cursor)?.section.text
-    const header = [
-      h(
-        'header',
-        null,
-        h('rp-presentation-bar', { class: 'presentation-bar' }),
-        !showsQuestion && renderStorySoFar(this.app, branch),
-        renderSpokenCaption(),
-      ),
-      renderAuthorNotice(store),
-      renderInferredNotice(branch.journal),
-    ]
-    const context =
-      prose && h('div', { class: 'presentation-context', key: 'context' }, renderMarkdown(prose, scenario))
-    if (open?.question.puzzle) {
-      return [header, h('main', { class: 'puzzle-stage', key: 'puzzle', tabindex: 0 }, context, h('rp-question'))]
-    }
-    return [
-      header,
-      this.#renderViews(model),
-      h(
-        'footer',
-        {
-          class: 'presentation-footer',
-          key: 'footer',
-          'aria-live': playing ? 'off' : 'polite',
-          'aria-busy': String(playing),
-        },
-        context,
-        scenario && h('rp-question', { key: 'question' }),
-        !showsQuestion && this.#renderNarration(branch, model),
-      ),
-    ]
+    return model
+  }
+
+  /**
+   * Renders the top bar and the notices below it.
+   * @param {Branch} branch
+   * @param {boolean} showsExercise  Whether a question or a task is on the screen.
+   */
+  #renderHeader(branch, showsExercise) {
+    const header = h(
+      'header',
+      null,
+      h('rp-presentation-bar', { class: 'presentation-bar' }),
+      !showsExercise && renderStorySoFar(this.app, branch),
+      renderSpokenCaption(),
+    )
+    return [header, renderAuthorNotice(this.app.store), renderInferredNotice(branch.journal)]
+  }
+
+  /** Renders the text of the section at the cursor, if it has any. */
+  #renderSectionText() {
+    const { cursor, scenario } = this.state
+    const text = currentSection(getSectionStatuses(this.app.store), cursor)?.section.text
+    return text && h('div', { class: 'presentation-context', key: 'context' }, renderMarkdown(text, scenario))
   }
 
   /** @param {Model} model */
@@ -130,20 +160,20 @@ class Presentation extends Component {
   #renderNarration(branch, model) {
     const { store } = this.app
     const { scenario } = this.state
-    const goal = getGoalAtCursor(store)
+
     const takeaway = isScenarioFinished(store) && scenario?.takeaway
+    const narration = takeaway
+      ? [h('h2', null, 'The takeaway'), h('p', null, renderInline(takeaway, scenario))]
+      : this.#renderCaption(branch)
+
+    const goal = getGoalAtCursor(store)
+    const goalLine = goal && h('p', null, h('strong', null, 'Challenge: '), renderInline(goal, scenario))
+
     const showsTally = getPresentedView(store) === 'diagram' && !model.conceals && !takeaway
     return h(
       'div',
       { class: 'presentation-caption', key: 'caption' },
-      h(
-        'div',
-        { class: 'grow', 'aria-atomic': 'true' },
-        takeaway
-          ? [h('h2', null, 'The takeaway'), h('p', null, renderInline(takeaway, scenario))]
-          : this.#renderCaption(branch),
-        goal && h('p', null, h('strong', null, 'Challenge: '), renderInline(goal, scenario)),
-      ),
+      h('div', { class: 'grow', 'aria-atomic': 'true' }, narration, goalLine),
       showsTally && h('rp-tally', { 'aria-live': 'off', '.model': model }),
     )
   }
@@ -155,10 +185,11 @@ class Presentation extends Component {
   #precedesQuestion({ info }) {
     const { cursor, answers } = this.state
     const current = currentSection(getSectionStatuses(this.app.store), cursor)
-    return (info.script?.questions ?? []).some(
-      ({ section, step, event: seq }) =>
-        section === current?.number && seq >= cursor && !answers.has(`${section}.${step}`),
-    )
+    const questions = info.script?.questions ?? []
+    return questions.some(({ section, step, event }) => {
+      const isAhead = section === current?.number && event >= cursor
+      return isAhead && !answers.has(`${section}.${step}`)
+    })
   }
 
   /**
@@ -166,24 +197,32 @@ class Presentation extends Component {
    * @param {Branch} branch
    */
   #renderCaption({ journal, landmarks }) {
-    const { cursor, playing, scenario } = this.state
+    const { cursor, playing } = this.state
+    const start = landmarks.sections[0]?.seq ?? landmarks.start
+    const help = cursor <= start && h('p', { class: 'presentation-prose' }, KEYBOARD_HELP)
+
     const caption = this.#captions.captionToShow(journal, cursor, playing)
     const event = caption && journal.event(caption.seq)
-    const isAtStart = cursor <= (landmarks.sections[0]?.seq ?? landmarks.start)
-    const help =
-      isAtStart && h('p', { class: 'presentation-prose' }, 'Press → to advance, ← to go back, and V to switch views.')
-    if (event?.kind === 'section') {
-      const { text, steps = [] } = currentSection(getSectionStatuses(this.app.store), event.seq)?.section ?? {}
-      // The text of a section with a question or a task describes that later moment.
-      const prose = !steps.some(({ question, task }) => question || task) && text
-      return [
-        h('h2', null, event.text),
-        prose && h('div', { class: 'presentation-prose' }, renderMarkdown(prose, scenario)),
-        help,
-      ]
-    }
-    const [headline, ...rest] = (caption?.text ?? 'Nothing has happened yet.').split(/(?<=\.) (?=[A-Z])/)
-    return [h('h2', null, noWrapNames(headline)), rest.length > 0 && h('p', null, noWrapNames(rest.join(' '))), help]
+    if (event?.kind === 'section') return [h('h2', null, event.text), this.#renderIntroduction(event.seq), help]
+
+    const text = caption?.text ?? 'Nothing has happened yet.'
+    const [headline, ...otherSentences] = text.split(SENTENCE_BREAK)
+    const detail = otherSentences.length > 0 && h('p', null, noWrapNames(otherSentences.join(' ')))
+    return [h('h2', null, noWrapNames(headline)), detail, help]
+  }
+
+  /**
+   * Renders the text that introduces the section that begins at event `seq`, if there is any.
+   * @param {number} seq
+   */
+  #renderIntroduction(seq) {
+    const status = currentSection(getSectionStatuses(this.app.store), seq)
+    const { text, steps = [] } = status?.section ?? {}
+
+    // The text of a section with a question or a task describes that later moment.
+    const hasExercise = steps.some(({ question, task }) => question || task)
+    if (hasExercise || !text) return null
+    return h('div', { class: 'presentation-prose' }, renderMarkdown(text, this.state.scenario))
   }
 }
 defineComponent('rp-presentation', Presentation)

@@ -36,6 +36,12 @@ const ADDRESS_INTERVAL_MS = 120
 
 const PASTE_ERROR = `Could not paste that text. Paste terms such as 1,1,2, with one line for each node. The limits are ${PUZZLE_LIMITS.nodes} nodes, ${PUZZLE_LIMITS.entries} entries and term ${PUZZLE_LIMITS.term}.`
 
+const KEYBOARD_HELP =
+  'Backspace removes an entry. For a two-digit term, type a comma or period first. Type _ for a log that is not given. You can also paste logs.'
+
+/** The selected row while nothing is selected. */
+const NO_ROW = -1
+
 class PuzzleScreen extends Component {
   static watchedKeys = QUIZ_KEYS
 
@@ -89,6 +95,7 @@ class PuzzleScreen extends Component {
     return this.#draft ? formatPuzzle(this.#draft.puzzle) : parsePuzzleAddress(location.hash).text
   }
 
+  /** Loads the puzzle in the address, and drops any pending update of the address. */
   #readAddress = () => {
     this.#isAddressStale = false
     if (parseRoute(location.hash).page !== 'puzzle') return
@@ -145,12 +152,14 @@ class PuzzleScreen extends Component {
   /**
    * Shows a draft, and asks for new answers if its puzzle differs.
    * @param {Draft} draft
-   * @param {boolean} [isUndo]
+   * @param {boolean} [isUndo]  Whether the draft comes from the undo stack, so that the edit is not recorded there.
    */
   #edit(draft, isUndo = false) {
-    const [previous, previousText] = [this.#draft, this.#text]
+    const previous = this.#draft
+    const previousText = this.#text
     this.#draft = draft
-    if (this.#text === previousText) return this.refresh()
+    if (this.#text === previousText) return this.refresh() // The text derives from the draft, without its cursor.
+
     if (previous && !isUndo) this.#undoStack.push(previous)
     this.#showsNodeState ||= hasNodeState(draft.puzzle)
     this.#updateAddress()
@@ -248,147 +257,177 @@ class PuzzleScreen extends Component {
     )
   }
 
-  /** @param {Draft} draft */
+  /**
+   * Renders the editor, and below it the answers or the quiz that replaces them.
+   * @param {Draft} draft
+   */
   #renderPuzzle(draft) {
-    const { puzzle, row, column } = draft
     const answers = this.#hidesAnswers ? null : this.#answers
-    const selectedRow = this.#hasSelection ? row : -1
-    const selected = this.#hasSelection ? { node: row + 1, index: puzzle.logs[row][column] ? column + 1 : 0 } : null
     return h(
       'div',
       { class: `puzzle-page ${this.#solver.isPending ? 'solving' : ''}`, key: 'puzzle' },
-      this.#renderToolbar(puzzle),
-      h(
-        'div',
-        { class: 'puzzle-board surface-card', key: 'board' },
-        this.#renderLogs(draft, selectedRow, answers),
-        this.#showsNodeState &&
-          renderNodeState(puzzle, selectedRow, changed => this.#edit({ ...draft, puzzle: changed })),
-        answers &&
-          mayOccur(answers) &&
-          renderVoteMatrix(answers, puzzle.unspecified, selectedRow, clicked =>
-            this.#select(placeCursor(puzzle, clicked, column)),
-          ),
-      ),
+      this.#renderToolbar(draft.puzzle),
+      this.#renderBoard(draft, answers),
       this.#renderError(),
       answers && h('p', { class: 'small muted puzzle-result', key: 'cluster' }, answers.cluster),
-      this.#hidesAnswers
-        ? this.#renderQuiz()
-        : renderAnswerCards(answers, {
-            selected,
-            unspecified: puzzle.unspecified,
-            chosenLeader: this.#repairLeader,
-            chooseLeader: node => {
-              this.#repairLeader = node
-              this.#solve()
-            },
-            demonstrate: (demonstration, outcome) =>
-              void this.#request(
-                () => demonstrateAnswer(this.#text, demonstration),
-                payload => {
-                  this.#flushAddress()
-                  this.app.openDemonstration(payload, outcome)
-                },
-              ),
-          }),
+      this.#hidesAnswers ? this.#renderQuiz() : this.#renderAnswers(draft),
     )
   }
 
+  /**
+   * Renders the logs, the nodes' state and the vote matrix, which share the selected row.
+   * @param {Draft} draft
+   * @param {PuzzleAnswers|null} answers  Null if the answers are hidden or unavailable.
+   */
+  #renderBoard(draft, answers) {
+    const { puzzle, row, column } = draft
+    const selectedRow = this.#hasSelection ? row : NO_ROW
+    const editPuzzle = (/** @type {Puzzle} */ changed) => this.#edit({ ...draft, puzzle: changed })
+    const selectRow = (/** @type {number} */ clicked) => this.#select(placeCursor(puzzle, clicked, column))
+    const showsVotes = answers && mayOccur(answers)
+
+    return h(
+      'div',
+      { class: 'puzzle-board surface-card', key: 'board' },
+      this.#renderLogs(draft, selectedRow, answers),
+      this.#showsNodeState && renderNodeState(puzzle, selectedRow, editPuzzle),
+      showsVotes && renderVoteMatrix(answers, puzzle.unspecified, selectedRow, selectRow),
+    )
+  }
+
+  /**
+   * Renders the answer cards for the puzzle and its selected cell.
+   * @param {Draft} draft
+   */
+  #renderAnswers({ puzzle, row, column }) {
+    // Node IDs and log indexes start at 1. Index 0 means that the selected cell has no entry.
+    let selected = null
+    if (this.#hasSelection) selected = { node: row + 1, index: puzzle.logs[row][column] ? column + 1 : 0 }
+
+    return renderAnswerCards(this.#answers, {
+      selected,
+      unspecified: puzzle.unspecified,
+      chosenLeader: this.#repairLeader,
+      chooseLeader: node => {
+        this.#repairLeader = node
+        this.#solve()
+      },
+      demonstrate: (demonstration, outcome) => {
+        const fetchRun = () => demonstrateAnswer(this.#text, demonstration)
+        void this.#request(fetchRun, payload => {
+          this.#flushAddress() // Back must return to the puzzle with its latest edits.
+          this.app.openDemonstration(payload, outcome)
+        })
+      },
+    })
+  }
+
+  /** Renders the choice of a topic, and the question about it. "Next question" cycles through the topics. */
   #renderQuiz() {
-    const topics = Object.keys(QUIZ_TOPICS)
-    const run = () => this.#ask(topics[(topics.indexOf(this.#topic) + 1) % topics.length])
+    const options = Object.entries(QUIZ_TOPICS).map(([value, label]) => h('option', { value }, label))
+    const onchange = (/** @type {any} */ event) => this.#ask(event.target.value)
+    const askNext = () => {
+      const topics = Object.keys(QUIZ_TOPICS)
+      const nextIndex = (topics.indexOf(this.#topic) + 1) % topics.length
+      this.#ask(topics[nextIndex])
+    }
+
     return [
-      h(
-        'select',
-        {
-          'aria-label': 'Question',
-          key: 'topic',
-          '.value': this.#topic,
-          onchange: (/** @type {any} */ event) => this.#ask(event.target.value),
-        },
-        Object.entries(QUIZ_TOPICS).map(([value, label]) => h('option', { value }, label)),
-      ),
-      this.#quiz.render({ next: { label: 'Next question', run } }),
+      h('select', { 'aria-label': 'Question', key: 'topic', '.value': this.#topic, onchange }, options),
+      this.#quiz.render({ next: { label: 'Next question', run: askNext } }),
     ]
   }
 
+  /** Renders the error of the latest request, if any. It offers a retry unless the server rejected the puzzle. */
   #renderError() {
     const error = this.#error
+    if (!error) return null
+
     const isInvalid = error instanceof ApiError && error.status === 400
-    return (
-      Boolean(error) &&
-      h(
-        'p',
-        { class: 'link-error', role: 'alert', key: 'error' },
-        toSentence(errorMessage(error)),
-        !isInvalid && [' ', h('button', { class: 'link', onclick: () => this.#solve() }, 'Try again')],
-      )
+    return h(
+      'p',
+      { class: 'link-error', role: 'alert', key: 'error' },
+      toSentence(errorMessage(error)),
+      !isInvalid && [' ', h('button', { class: 'link', onclick: () => this.#solve() }, 'Try again')],
     )
   }
 
-  /** @param {Puzzle} puzzle */
+  /**
+   * Renders the title, the controls that open another puzzle, and the buttons that act on this one.
+   * @param {Puzzle} puzzle
+   */
   #renderToolbar(puzzle) {
     const text = this.#text
-    const nodes = puzzle.logs.length
-    const isPreset = PUZZLE_PRESETS.some(preset => preset.text === text)
-    const openRandom = () =>
-      this.#request(
-        () => fetchRandomPuzzle(randomSeed(), Math.max(nodes, PUZZLE_LIMITS.minRandomNodes)),
-        random => this.#open(parsePuzzle(random)),
-      )
-    const toggleAnswers = () => {
-      this.#hidesAnswers = !this.#hidesAnswers
-      this.#updateAddress()
-      this.#ask(this.#topic)
-    }
+    const toggleLabel = this.#hidesAnswers ? 'Show answers' : 'Hide answers'
+    const openExportDialog = () => openDialog('rp-export-puzzle-dialog', { text })
+    const exportButton = h(
+      'button',
+      { class: 'btn ghost', 'aria-label': 'Export as an exam question', onclick: openExportDialog },
+      h('span', null, 'Export', h('span', { class: 'puzzle-wide' }, ' as an exam question')),
+    )
+
     return h(
       'div',
       { class: 'puzzle-toolbar', key: 'toolbar' },
       h('h1', null, 'Log puzzle'),
-      h(
-        'select',
-        {
-          'aria-label': 'Preset',
-          '.value': isPreset ? text : '',
-          onchange: (/** @type {any} */ event) => this.#open(parsePuzzle(event.target.value)),
-        },
-        h('option', { value: '', disabled: true }, 'Custom logs'),
-        PUZZLE_PRESETS.map(preset => h('option', { value: preset.text }, preset.title)),
-      ),
-      h(
-        'select',
-        {
-          'aria-label': 'Number of nodes',
-          '.value': String(nodes),
-          onchange: (/** @type {any} */ event) => this.#open(resizeCluster(puzzle, Number(event.target.value))),
-        },
-        Array.from({ length: PUZZLE_LIMITS.nodes }, (_, i) => h('option', { value: i + 1 }, pluralize(i + 1, 'node'))),
-      ),
-      h('button', { class: 'btn', onclick: openRandom }, 'Random puzzle'),
-      h(
-        'button',
-        { class: 'btn ghost puzzle-toggle', onclick: toggleAnswers },
-        this.#hidesAnswers ? 'Show answers' : 'Hide answers',
-      ),
-      h(
-        'button',
-        {
-          class: 'btn ghost',
-          'aria-label': 'Export as an exam question',
-          onclick: () => openDialog('rp-export-puzzle-dialog', { text }),
-        },
-        h('span', null, 'Export', h('span', { class: 'puzzle-wide' }, ' as an exam question')),
-      ),
+      this.#renderPresetSelect(text),
+      this.#renderSizeSelect(puzzle),
+      h('button', { class: 'btn', onclick: () => this.#openRandom(puzzle.logs.length) }, 'Random puzzle'),
+      h('button', { class: 'btn ghost puzzle-toggle', onclick: () => this.#toggleAnswers() }, toggleLabel),
+      exportButton,
       h('button', { class: 'btn', onclick: () => sharePuzzle(text, this.#hidesAnswers) }, 'Share'),
     )
   }
 
   /**
+   * Renders the list of presets. It shows "Custom logs" if the current puzzle is not one of them.
+   * @param {string} text  The text of the current puzzle.
+   */
+  #renderPresetSelect(text) {
+    const isPreset = PUZZLE_PRESETS.some(preset => preset.text === text)
+    const onchange = (/** @type {any} */ event) => this.#open(parsePuzzle(event.target.value))
+    return h(
+      'select',
+      { 'aria-label': 'Preset', '.value': isPreset ? text : '', onchange },
+      h('option', { value: '', disabled: true }, 'Custom logs'),
+      PUZZLE_PRESETS.map(preset => h('option', { value: preset.text }, preset.title)),
+    )
+  }
+
+  /** @param {Puzzle} puzzle */
+  #renderSizeSelect(puzzle) {
+    const sizes = Array.from({ length: PUZZLE_LIMITS.nodes }, (_, i) => i + 1)
+    const options = sizes.map(size => h('option', { value: size }, pluralize(size, 'node')))
+    const onchange = (/** @type {any} */ event) => this.#open(resizeCluster(puzzle, Number(event.target.value)))
+    return h('select', { 'aria-label': 'Number of nodes', '.value': String(puzzle.logs.length), onchange }, options)
+  }
+
+  /** @param {number} nodeCount */
+  #openRandom(nodeCount) {
+    const fetchPuzzle = () => fetchRandomPuzzle(randomSeed(), Math.max(nodeCount, PUZZLE_LIMITS.minRandomNodes))
+    return this.#request(fetchPuzzle, text => this.#open(parsePuzzle(text)))
+  }
+
+  #toggleAnswers() {
+    this.#hidesAnswers = !this.#hidesAnswers
+    this.#updateAddress()
+    this.#ask(this.#topic)
+  }
+
+  /**
+   * Renders the editable grid of logs, with its instructions and its legend.
    * @param {Draft} draft
-   * @param {number} selectedRow
+   * @param {number} selectedRow  The index of the row, or NO_ROW.
    * @param {PuzzleAnswers|null} answers
    */
   #renderLogs(draft, selectedRow, answers) {
+    const heading = h(
+      'div',
+      { class: 'puzzle-heading' },
+      h('h2', null, 'Logs'),
+      h('p', { class: 'muted' }, 'Each cell shows the term of an entry. Select a cell and type to change it.'),
+    )
+
     const grid = renderLogGrid(draft, selectedRow, answers, {
       edit: next => this.#editGrid(next),
       select: next => this.#select(next),
@@ -399,40 +438,42 @@ class PuzzleScreen extends Component {
         else this.app.showToast(PASTE_ERROR, 'warn')
       },
     })
+
+    return h(
+      'section',
+      { class: 'puzzle-editor', key: 'logs' },
+      heading,
+      h('div', { class: 'puzzle-scroller' }, grid),
+      this.#renderLegend(draft, answers),
+      h('p', { class: 'puzzle-keys', id: 'puzzle-keys' }, KEYBOARD_HELP),
+      h('p', { class: 'puzzle-summary puzzle-result', role: 'status' }, answers && summarizeAnswers(answers)),
+    )
+  }
+
+  /**
+   * Renders the key to the grid's marks, and the button that adds or removes the nodes' state.
+   * @param {Draft} draft
+   * @param {PuzzleAnswers|null} answers
+   */
+  #renderLegend(draft, answers) {
+    const safetyKeys = mayOccur(answers) && [
+      h('span', { class: 'log-key-known' }, 'Safe'),
+      h('span', { class: 'log-key-uncommitted' }, describeUnsafe(draft.puzzle)),
+    ]
+    const hasImpossibleCells = Boolean(answers?.occurrence.cells?.length)
+
+    const toggleLabel = this.#showsNodeState ? 'Remove node state' : 'Add node state'
     const toggleNodeState = () => {
       this.#showsNodeState = !this.#showsNodeState
       this.#edit({ ...draft, puzzle: clearNodeState(draft.puzzle) })
     }
+
     return h(
-      'section',
-      { class: 'puzzle-editor', key: 'logs' },
-      h(
-        'div',
-        { class: 'puzzle-heading' },
-        h('h2', null, 'Logs'),
-        h('p', { class: 'muted' }, 'Each cell shows the term of an entry. Select a cell and type to change it.'),
-      ),
-      h('div', { class: 'puzzle-scroller' }, grid),
-      h(
-        'div',
-        { class: 'puzzle-legend' },
-        mayOccur(answers) && [
-          h('span', { class: 'log-key-known' }, 'Safe'),
-          h('span', { class: 'log-key-uncommitted' }, describeUnsafe(draft.puzzle)),
-        ],
-        Boolean(answers?.occurrence.cells?.length) && h('span', { class: 'puzzle-key-impossible' }, 'Cannot occur'),
-        h(
-          'button',
-          { class: 'link', key: 'state', onclick: toggleNodeState },
-          this.#showsNodeState ? 'Remove node state' : 'Add node state',
-        ),
-      ),
-      h(
-        'p',
-        { class: 'puzzle-keys', id: 'puzzle-keys' },
-        'Backspace removes an entry. For a two-digit term, type a comma or period first. Type _ for a log that is not given. You can also paste logs.',
-      ),
-      h('p', { class: 'puzzle-summary puzzle-result', role: 'status' }, answers && summarizeAnswers(answers)),
+      'div',
+      { class: 'puzzle-legend' },
+      safetyKeys,
+      hasImpossibleCells && h('span', { class: 'puzzle-key-impossible' }, 'Cannot occur'),
+      h('button', { class: 'link', key: 'state', onclick: toggleNodeState }, toggleLabel),
     )
   }
 }

@@ -35,6 +35,7 @@ export class SimulatorNotice {
   #isStalled = false
 
   /**
+   * Adds the notice to the page, and keeps it up to date with the status of `transport`.
    * @param {WorkerTransport} transport
    * @param {{savesRuns: boolean}} options  A page in a frame does not promise to save runs.
    */
@@ -46,17 +47,25 @@ export class SimulatorNotice {
     } catch {
       // The warning then appears once for each page load.
     }
-    document.querySelector('link.simulator-chunk')?.removeAttribute('disabled')
+
+    const stylesheet = document.querySelector('link.simulator-chunk')
+    stylesheet?.removeAttribute('disabled')
+
     this.#region.className = 'simulator-notice'
     this.#region.setAttribute('role', 'status')
     this.#region.setAttribute('aria-label', 'Simulator')
     document.body.append(this.#region)
-    transport.addEventListener('change', () => {
-      const { phase, etcd, progress } = transport.status
-      const watched = (etcd ?? phase) === 'downloading' ? progress : null
-      if (watched !== this.#watchedProgress) this.#watchForStall(watched)
-      this.#render()
-    })
+
+    transport.addEventListener('change', () => this.#handleStatusChange())
+  }
+
+  #handleStatusChange() {
+    // While a run waits for etcd's module, `etcd` is that module's phase, and `progress` describes its download.
+    const { phase, etcd, progress } = this.#transport.status
+    const isDownloading = (etcd ?? phase) === 'downloading'
+    const progressToWatch = isDownloading ? progress : null
+    if (progressToWatch !== this.#watchedProgress) this.#watchForStall(progressToWatch)
+    this.#render()
   }
 
   /**
@@ -89,70 +98,110 @@ export class SimulatorNotice {
     this.#transport.restartDownload()
   }
 
+  /** Updates the notice, and makes sure that a modal dialog neither hides it nor prevents a retry. */
   #render() {
-    // A modal dialog makes the rest of the page inert, so its request fails instead, and the dialog can send it again.
     const { phase, isAwaited, etcd } = this.#transport.status
+    const findModal = () => /** @type {HTMLDialogElement|null} */ (document.querySelector('dialog:modal'))
+
     // The worker cannot cancel a request that needs etcd, so the dialog closes, which makes Retry reachable.
-    if (etcd === 'failed') /** @type {HTMLDialogElement|null} */ (document.querySelector('dialog:modal'))?.close()
-    const modal = document.querySelector('dialog:modal')
+    if (etcd === 'failed') findModal()?.close()
+
+    // A modal dialog makes the rest of the page inert, so its request fails instead, and the dialog can send it again.
+    const modal = findModal()
     if (modal && phase === 'failed' && isAwaited) queueMicrotask(() => this.#transport.rejectWaitingRequests())
+
     const content = this.#renderContent()
     patch(this.#region, [content])
+
     // Only a popover can appear above a modal dialog.
     this.#region.popover = modal && content ? 'manual' : null
     if (this.#region.popover && !this.#region.matches(':popover-open')) this.#region.showPopover()
   }
 
+  /** Renders the first notice that applies, or returns null if none does. */
   #renderContent() {
-    const { phase, isAwaited, error, etcd, storageError, crash } = this.#transport.status
+    const { phase, isAwaited, etcd, crash } = this.#transport.status
+
+    // `etcd` is the phase of etcd's module while a run waits for it, and null otherwise.
+    if (etcd) return this.#renderLoading(etcd)
+
+    // The message about a crash says that the simulator has restarted, which is untrue if that failed.
+    const hasNewCrash = crash && crash !== this.#dismissedCrash
+    if (hasNewCrash && phase !== 'failed') return this.#renderCrash(crash)
+
     const awaitsSimulator = phase !== 'ready' && (isAwaited || this.#waiter)
-    if (etcd || awaitsSimulator) {
-      if ((etcd ?? phase) === 'failed') {
-        return renderMessage('failed', error, 'Retry', () => void this.#transport.start())
-      }
-      if (etcd || !crash || crash === this.#dismissedCrash) return this.#renderProgress()
-    }
-    if (crash && crash !== this.#dismissedCrash && phase !== 'failed') {
-      const outcome = storageError
-        ? 'Your runs were not saved, because this browser’s storage is unavailable.'
-        : 'Your runs are saved.'
-      const text = `${crash.message} Raftplay has restarted it. ${this.#savesRuns ? outcome : ''}`
-      return renderMessage('crash', text, 'Dismiss', () => {
-        this.#dismissedCrash = crash
-        this.#render()
-      })
-    }
+    if (awaitsSimulator) return this.#renderLoading(phase)
+
+    return this.#renderStorageWarning()
+  }
+
+  /**
+   * Renders the progress of the module that the user is waiting for, or its error.
+   * @param {WorkerTransport['status']['phase']} phase  The phase of that module.
+   */
+  #renderLoading(phase) {
+    if (phase !== 'failed') return this.#renderProgress()
+    return renderMessage('failed', this.#transport.status.error, 'Retry', () => void this.#transport.start())
+  }
+
+  /**
+   * Renders the message about a crash. On a page that saves runs, it says whether they have survived.
+   * @param {{message: string}} crash
+   */
+  #renderCrash(crash) {
+    const outcome = this.#transport.status.storageError
+      ? 'Your runs were not saved, because this browser’s storage is unavailable.'
+      : 'Your runs are saved.'
+    const text = `${crash.message} Raftplay has restarted it. ${this.#savesRuns ? outcome : ''}`
+
+    return renderMessage('crash', text, 'Dismiss', () => {
+      this.#dismissedCrash = crash
+      this.#render()
+    })
+  }
+
+  /** Renders the warning that runs cannot be saved, or returns null if it does not apply or has been dismissed. */
+  #renderStorageWarning() {
+    const { storageError } = this.#transport.status
     if (!storageError || !this.#savesRuns || storageError === this.#dismissedStorageError) return null
     const text = `Raftplay cannot save your runs, because ${storageError}. You can keep working, but new changes last only until you close or reload this tab. To keep a run, choose Share and copy its link.`
     return renderMessage('storage', text, 'Dismiss', () => this.#dismissStorageWarning(storageError))
   }
 
+  /** Renders the download's progress bar, which is indeterminate while the simulator starts. */
   #renderProgress() {
     const { status, downloadSize } = this.#transport
     const isStarting = status.phase === 'starting'
+    const label = isStarting ? 'Starting the simulator…' : 'Downloading the simulator…'
     const amount = `${formatMegabytes(status.progress * downloadSize)} of ${formatMegabytes(downloadSize)} MB`
+
+    const bar = h('progress', {
+      'aria-labelledby': 'simulator-progress-label',
+      'aria-live': 'off',
+      'aria-valuetext': isStarting ? null : amount,
+      max: 100,
+      value: isStarting ? null : Math.round(status.progress * 100),
+    })
+
     return h(
       'div',
       { class: 'simulator-progress', key: 'progress' },
-      h('p', { id: 'simulator-progress-label' }, isStarting ? 'Starting the simulator…' : 'Downloading the simulator…'),
-      h('progress', {
-        'aria-labelledby': 'simulator-progress-label',
-        'aria-live': 'off',
-        'aria-valuetext': isStarting ? null : amount,
-        max: 100,
-        value: isStarting ? null : Math.round(status.progress * 100),
-      }),
+      h('p', { id: 'simulator-progress-label' }, label),
+      bar,
       // A screen reader gets the amount from the bar, so that the live region does not announce each change.
       !isStarting && h('span', { class: 'simulator-amount', key: 'amount', 'aria-hidden': 'true' }, amount),
       this.#waiter === 'action' &&
         h('p', { class: 'simulator-detail', key: 'action' }, 'Your action will run when the simulator is ready.'),
-      this.#isStalled &&
-        h(
-          'p',
-          { class: 'simulator-detail', key: 'stalled' },
-          'The download has stalled. Check your connection.',
-          h('button', { class: 'btn', onclick: () => this.#restartDownload() }, 'Retry'),
-        ),
+      this.#isStalled && this.#renderStallNotice(),
+    )
+  }
+
+  #renderStallNotice() {
+    return h(
+      'p',
+      { class: 'simulator-detail', key: 'stalled' },
+      'The download has stalled. Check your connection.',
+      h('button', { class: 'btn', onclick: () => this.#restartDownload() }, 'Retry'),
     )
   }
 
