@@ -16,6 +16,7 @@ import { STATE_GOAL_GROUP } from './search-text.js'
 const CUSTOM_GOAL_OPTION = 'own'
 
 /**
+ * Renders the list of goals, followed by the chosen goal's description or the field for a custom one, and suggestions.
  * @param {SearchState} searchState
  * @param {Goal[]} goals
  * @param {string} selected  the selected node or log entry, such as "N-1" or "entry 2 of N-1", or ''
@@ -23,39 +24,41 @@ const CUSTOM_GOAL_OPTION = 'own'
  */
 export function renderGoalSelector(searchState, goals, selected) {
   const { goal, customGoal } = searchState
+
   // Keep the current goal in the list even if it refers to a node that is no longer selected.
-  const all = customGoal || goals.some(({ text }) => text === goal.text) ? goals : [...goals, goal]
+  const isListed = goals.some(({ text }) => text === goal.text)
+  const offeredGoals = customGoal || isListed ? goals : [...goals, goal]
+  const select = renderGoalSelect(searchState, offeredGoals)
+
+  const description = goal.description && h('p', { class: 'small muted', key: 'about' }, goal.description)
+  const showsSuggestions = customGoal || selected !== ''
   return [
-    h(
-      'label',
-      { class: 'field', key: 'goal' },
-      h('span', null, 'Can this happen?'),
-      h(
-        'select',
-        {
-          '.value': customGoal ? CUSTOM_GOAL_OPTION : goal.text,
-          onchange: (/** @type {any} */ event) => {
-            const chosen = all.find(({ text }) => text === event.currentTarget.value)
-            searchState.setOptions(chosen ? { customGoal: false, goal: chosen } : { customGoal: true })
-          },
-        },
-        [...new Set(all.map(({ group }) => group))].map(group =>
-          h(
-            'optgroup',
-            { label: group },
-            all
-              .filter(candidate => candidate.group === group)
-              .map(({ label, text }) => h('option', { value: text }, label)),
-          ),
-        ),
-        h('option', { value: CUSTOM_GOAL_OPTION }, 'a custom condition…'),
-      ),
-    ),
-    customGoal
-      ? renderCustomGoalField(searchState)
-      : goal.description && h('p', { class: 'small muted', key: 'about' }, goal.description),
-    (customGoal || selected) && renderGoalSuggestions(searchState, goals, selected),
+    h('label', { class: 'field', key: 'goal' }, h('span', null, 'Can this happen?'), select),
+    customGoal ? renderCustomGoalField(searchState) : description,
+    showsSuggestions && renderGoalSuggestions(searchState, goals, selected),
   ]
+}
+
+/**
+ * Renders a drop-down list of `goals` by group, with a last option for a custom condition.
+ * @param {SearchState} searchState
+ * @param {Goal[]} goals
+ */
+function renderGoalSelect(searchState, goals) {
+  const groupNames = new Set(goals.map(({ group }) => group))
+  const groups = [...groupNames].map(name => {
+    const members = goals.filter(({ group }) => group === name)
+    const options = members.map(({ label, text }) => h('option', { value: text }, label))
+    return h('optgroup', { label: name }, options)
+  })
+  const customOption = h('option', { value: CUSTOM_GOAL_OPTION }, 'a custom condition…')
+
+  const value = searchState.customGoal ? CUSTOM_GOAL_OPTION : searchState.goal.text
+  const onchange = (/** @type {any} */ event) => {
+    const chosen = goals.find(({ text }) => text === event.currentTarget.value)
+    searchState.setOptions(chosen ? { customGoal: false, goal: chosen } : { customGoal: true })
+  }
+  return h('select', { '.value': value, onchange }, groups, customOption)
 }
 
 /**
@@ -66,30 +69,24 @@ export function renderGoalSelector(searchState, goals, selected) {
  * @param {(node: number, index: number) => void} choose
  */
 export function renderSubjectFields({ nodes }, node, index, choose) {
+  // Node IDs start at 1. Choosing another node clears the entry.
+  const nodeOptions = nodes.slice(1).map(({ id }) => h('option', { value: id }, nodeName(id)))
+  const chooseNode = (/** @type {any} */ event) => choose(Number(event.currentTarget.value), 0)
+  const nodeSelect = h('select', { '.value': String(node), onchange: chooseNode }, nodeOptions)
+
+  const indexInput = h('input', {
+    type: 'number',
+    min: 1,
+    placeholder: 'none',
+    '.value': index ? String(index) : '',
+    oninput: (/** @type {any} */ event) => choose(node, event.currentTarget.valueAsNumber || 0),
+  })
+
   return h(
     'div',
     { class: 'search-bound-fields' },
-    labeledField(
-      'Ask about node',
-      h(
-        'select',
-        {
-          '.value': String(node),
-          onchange: (/** @type {any} */ event) => choose(Number(event.currentTarget.value), 0),
-        },
-        nodes.slice(1).map(({ id }) => h('option', { value: id }, nodeName(id))),
-      ),
-    ),
-    labeledField(
-      'and its log entry',
-      h('input', {
-        type: 'number',
-        min: 1,
-        placeholder: 'none',
-        '.value': index ? String(index) : '',
-        oninput: (/** @type {any} */ event) => choose(node, event.currentTarget.valueAsNumber || 0),
-      }),
-    ),
+    labeledField('Ask about node', nodeSelect),
+    labeledField('and its log entry', indexInput),
   )
 }
 
@@ -128,34 +125,21 @@ function renderCustomGoalField(searchState) {
  * Renders clickable suggestions for state conditions about the selected node or log entry.
  * @param {SearchState} searchState
  * @param {Goal[]} goals
- * @param {string} selected
+ * @param {string} selected  The selection, such as "N-1" or "entry 2 of N-1", or '' if there is none.
  */
 function renderGoalSuggestions(searchState, goals, selected) {
-  const [entry, node = entry] = selected.split(' of ')
-  const mentionsSelection = (/** @type {Goal} */ { label }) => label.includes(entry) && label.includes(node)
-  const suggestions = goals.filter(
-    goal => goal.group === STATE_GOAL_GROUP && (searchState.customGoal || mentionsSelection(goal)),
-  )
-  return h(
-    'ul',
-    {
-      class: 'search-examples small',
-      key: 'examples',
-      'aria-label': selected ? `Conditions about ${selected}` : 'Examples',
-    },
-    suggestions.map(goal =>
-      h(
-        'li',
-        { key: goal.text },
-        h(
-          'button',
-          {
-            class: 'link',
-            onclick: () => searchState.setOptions(refersToExistingEntry(goal) ? { goal, fromCursor: true } : { goal }),
-          },
-          goal.label,
-        ),
-      ),
-    ),
-  )
+  // For a custom goal, every state condition serves as an example.
+  const selectedNames = selected.split(' of ')
+  const mentionsSelection = (/** @type {Goal} */ { label }) => selectedNames.every(name => label.includes(name))
+  const stateGoals = goals.filter(({ group }) => group === STATE_GOAL_GROUP)
+  const suggestions = searchState.customGoal ? stateGoals : stateGoals.filter(mentionsSelection)
+
+  const items = suggestions.map(goal => {
+    const options = refersToExistingEntry(goal) ? { goal, fromCursor: true } : { goal }
+    const button = h('button', { class: 'link', onclick: () => searchState.setOptions(options) }, goal.label)
+    return h('li', { key: goal.text }, button)
+  })
+
+  const label = selected ? `Conditions about ${selected}` : 'Examples'
+  return h('ul', { class: 'search-examples small', key: 'examples', 'aria-label': label }, items)
 }

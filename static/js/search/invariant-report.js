@@ -11,6 +11,7 @@ import { INVARIANTS, LEMMAS } from '../model/schema/schema-rules.js'
 import { WARNING_TITLES } from '../model/schema/schema.js'
 
 /** @import { App } from '../app/app.js' */
+/** @import { Branch } from '../app/session/branches.js' */
 
 /**
  * Renders the violations and warnings up to the cursor, and the list of everything that is checked.
@@ -19,51 +20,66 @@ import { WARNING_TITLES } from '../model/schema/schema.js'
 export function renderInvariantReport(app) {
   const { branch, view } = app.store
   const violations = branch ? listViolationsThrough(branch, view.cursor) : []
+  const violationLinks = violations.map(({ invariant }) =>
+    renderProblemLink(invariant, `${invariant} is violated in this run`, () => app.explainViolation(invariant)),
+  )
+  const otherProblem = violations.length === 0 && findProblem(app)
+  const hasProblem = violations.length > 0 || Boolean(otherProblem)
+
+  const definitions = h(
+    'details',
+    { key: 'list' },
+    hasProblem ? h('summary', { class: 'muted' }, 'What Raftplay checks') : renderNoViolationSummary(branch),
+    renderDefinitions(INVARIANTS),
+    h('p', null, 'The invariants depend on these lemmas. Raftplay warns you when one fails.'),
+    renderDefinitions(LEMMAS),
+  )
+
   const warnings = branch?.info.warnings?.filter(({ event }) => event <= view.cursor) ?? []
-  const problem = violations.length === 0 && findProblem(app)
   return h(
     'div',
     { class: 'invariant-report', key: 'invariants' },
-    violations.map(({ invariant }) =>
-      h(
-        'button',
-        { class: 'link warn', key: invariant, onclick: () => app.explainViolation(invariant) },
-        icon('deviation'),
-        ` ${invariant} is violated in this run`,
-      ),
-    ),
-    problem &&
-      h(
-        'button',
-        { class: 'link warn', key: 'problem', onclick: problem.show },
-        icon('deviation'),
-        ` ${problem.label}`,
-      ),
-    h(
-      'details',
-      { key: 'list' },
-      violations.length > 0 || problem
-        ? h('summary', { class: 'muted' }, 'What Raftplay checks')
-        : branch && isForeignRun(branch.journal)
-          ? h('summary', { class: 'muted' }, 'No violation is visible in what the nodes do and report')
-          : h('summary', { class: 'success' }, `All ${INVARIANTS.length} invariants hold in this run`),
-      renderDefinitions(INVARIANTS),
-      h('p', null, 'The invariants depend on these lemmas. Raftplay warns you when one fails.'),
-      renderDefinitions(LEMMAS),
-    ),
-    warnings.map(({ lemma, event, text }) =>
-      h(
-        'p',
-        { class: 'lemma-warning', key: lemma },
-        h('strong', null, `Warning: ${WARNING_TITLES[lemma]}`),
-        '. ',
-        noWrapNames(toSentence(text)),
-        ' ',
-        h('button', { class: 'link', onclick: () => app.seek(event) }, 'Go to the event'),
-      ),
-    ),
+    violationLinks,
+    otherProblem && renderProblemLink('problem', otherProblem.label, otherProblem.show),
+    definitions,
+    warnings.map(warning => renderWarning(app, warning)),
   )
 }
+
+/**
+ * @param {string} key
+ * @param {string} label
+ * @param {() => unknown} onclick
+ */
+const renderProblemLink = (key, label, onclick) =>
+  h('button', { class: 'link warn', key, onclick }, icon('deviation'), ` ${label}`)
+
+/**
+ * Renders the verdict on a run without problems. Another implementation is checked only as far as its nodes report.
+ * @param {App['store']['branch']} branch
+ */
+function renderNoViolationSummary(branch) {
+  if (branch && isForeignRun(branch.journal)) {
+    return h('summary', { class: 'muted' }, 'No violation is visible in what the nodes do and report')
+  }
+  return h('summary', { class: 'success' }, `All ${INVARIANTS.length} invariants hold in this run`)
+}
+
+/**
+ * Renders the warning about a failed lemma, with a link to its event.
+ * @param {App} app
+ * @param {NonNullable<Branch['info']['warnings']>[number]} warning
+ */
+const renderWarning = (app, { lemma, event, text }) =>
+  h(
+    'p',
+    { class: 'lemma-warning', key: lemma },
+    h('strong', null, `Warning: ${WARNING_TITLES[lemma]}`),
+    '. ',
+    noWrapNames(toSentence(text)),
+    ' ',
+    h('button', { class: 'link', onclick: () => app.seek(event) }, 'Go to the event'),
+  )
 
 /** @param {typeof INVARIANTS} properties */
 const renderDefinitions = properties =>

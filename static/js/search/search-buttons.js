@@ -5,7 +5,10 @@ import { h } from '../components/vdom.js'
 
 /** @import { SearchState } from './search-state.js' */
 
-/** @param {Pick<SearchState, 'running'|'cancel'>} searchState */
+/**
+ * Renders the submit button, and Cancel while a search is running.
+ * @param {Pick<SearchState, 'running'|'cancel'>} searchState
+ */
 export function renderSearchButtons(searchState) {
   const { running } = searchState
   return [

@@ -109,14 +109,16 @@ export class SearchState {
 
   /** Runs the model checker from the start of the run or from the current event, as set by `fromCursor`. */
   async search() {
-    this.setOptions({})
+    this.setOptions({}) // This cancels the previous search, and clears its result.
+
     const { session, key, branch, cursor } = this.#app.store.view
     const { goal, inOrder, budgets } = this
-    const running = new AbortController()
-    this.#abortController = running
+    this.#abortController = new AbortController()
+    const { signal } = this.#abortController
     this.from = { branch, at: this.fromCursor ? cursor : 0 }
     this.notify()
-    const question = {
+
+    const request = {
       ...this.from,
       goal: goal.text,
       budget: budgets.moves,
@@ -128,15 +130,19 @@ export class SearchState {
       this.progress = progress
       this.notify()
     }
+
+    // A canceled search must change nothing, because the fields may belong to a newer search by now.
     try {
-      await this.#app.playback.save()
-      const answer = await streamSearch(session, key, question, running.signal, onProgress)
-      if (running.signal.aborted) return // The search was canceled just as the result arrived.
-      this.result = this.progress = answer
+      await this.#app.playback.save() // The server lags behind a playing run.
+      const result = await streamSearch(session, key, request, signal, onProgress)
+      if (signal.aborted) return // The search was canceled just as the result arrived.
+      this.progress = result // A result includes the final statistics.
+      this.result = result
     } catch (error) {
-      if (running.signal.aborted) return
+      if (signal.aborted) return
       this.failure = errorMessage(error)
     }
+
     this.#abortController = null
     this.notify()
   }
@@ -169,12 +175,15 @@ export class SearchState {
   async playTrace() {
     const found = this.traces[this.traceIndex]
     if (!found || this.playing) return
+
+    // A trace is replayed only once, unless its branch no longer exists.
     const existingBranch = this.traceBranches.get(this.traceIndex) ?? 0
     if (this.#app.store.view.branches?.get(existingBranch)) {
       this.#showTrace(existingBranch, found)
       this.notify()
       return
     }
+
     this.playing = true
     this.notify()
     if (this.#app.store.view.access === 'watch') await this.#app.startSession({ link: found.link })
@@ -183,19 +192,32 @@ export class SearchState {
     this.notify()
   }
 
-  /** @param {Counterexample} found */
+  /**
+   * Forks a branch where the search started, applies the trace's actions to it, and shows it if they all succeed.
+   * @param {Counterexample} found
+   */
   async #replayOnBranch(found) {
     const { actions, steps } = found
     const app = this.#app
-    const [first, ...rest] = actions
     app.playback.pause()
+
+    const [first, ...rest] = actions
     const forked = await app.request({ do: 'act', ...this.from, fork: true, forceFork: true, action: first.action })
     if (!forked) return
     const { branch } = forked
-    const name = `Found: ${pluralize(steps, 'step')}${this.traceIndex ? ` (${this.traceIndex + 1} of ${this.traces.length})` : ''}`
-    const requests = rest.map(({ action }, i) => app.request({ do: 'act', branch, at: actions[i].length, action }))
-    const done = await Promise.all([...requests, app.request({ do: 'name', branch, name })])
-    if (!branch || done.includes(null)) return
+
+    const position = this.traceIndex > 0 ? ` (${this.traceIndex + 1} of ${this.traces.length})` : ''
+    const name = `Found: ${pluralize(steps, 'step')}${position}`
+
+    // The trace gives the journal's length after each action, so no request has to wait for the previous response.
+    const requests = rest.map(({ action }, i) => {
+      const previous = actions[i]
+      return app.request({ do: 'act', branch, at: previous.length, action })
+    })
+    requests.push(app.request({ do: 'name', branch, name }))
+    const responses = await Promise.all(requests)
+    if (!branch || responses.includes(null)) return
+
     this.traceBranches.set(this.traceIndex, branch)
     const created = app.store.view.branches?.get(branch)
     if (created) modelCheckerBranches.add(created)
@@ -208,11 +230,12 @@ export class SearchState {
    * @param {number} branch
    * @param {Counterexample} found
    */
-  #showTrace(branch, { goalEvent: event }) {
+  #showTrace(branch, { goalEvent }) {
     const app = this.#app
-    const before = this.from.branch
+    const parentId = this.from.branch
     app.switchBranch(branch)
-    app.seek(event)
+    app.seek(goalEvent)
+
     const violations = app.store.branch?.info.violations ?? []
     const violation = violations.find(({ invariant }) => invariant === this.goal.text) ?? violations.at(-1)
     if (violation && isViolationGoal(this.goal)) {
@@ -220,9 +243,13 @@ export class SearchState {
       void app.explainViolation(violation.invariant)
       return
     }
+
     if (app.store.view.breakpoint === 'phone') app.showPanel('cluster') // On a phone, the panel covers the run.
-    const parent = app.store.view.branches?.get(before)
-    const { forkPoint: at } = app.store.view.branches?.get(branch)?.info ?? { forkPoint: 0 }
-    if (parent && parent.journal.length > at) app.comparison.openAtCursor(before)
+
+    // There is nothing to compare unless the parent continues past the fork.
+    const { branches } = app.store.view
+    const parent = branches?.get(parentId)
+    const { forkPoint } = branches?.get(branch)?.info ?? { forkPoint: 0 }
+    if (parent && parent.journal.length > forkPoint) app.comparison.openAtCursor(parentId)
   }
 }

@@ -30,10 +30,12 @@ export function listGoalsForNode(state, id, entry = 0) {
     term: String(Math.max(1, node.term)),
     index: String(entry || Math.max(1, node.log.lastIndex)),
   }
+
   const defaultValue = (/** @type {string} */ name) => BLANKS.find(blank => blank.name === name)?.default ?? ''
   const fillPlaceholders = (/** @type {string} */ text) =>
     text.replace(/<(\w+)>/g, (_, name) => values[name] ?? defaultValue(name))
   const goals = GOALS.map(goal => ({ ...goal, label: fillPlaceholders(goal.label), text: fillPlaceholders(goal.text) }))
+
   if (entry) {
     const removalGoal = `entry ${entry} of ${values.node} is removed`
     goals.push({ group: STATE_GOAL_GROUP, label: removalGoal, text: removalGoal })
@@ -95,10 +97,10 @@ export const formatStats = ({ states, transitions, millis: ms, bytes }) => [
  * @param {SearchProgress|null} progress
  */
 export function describeProgress(progress) {
-  const { depth = 0, random: chance, position } = progress ?? {}
+  const { depth = 0, random, position } = progress ?? {}
   if (position) return `Waiting for other searches to finish. Position in the queue: ${position}.`
-  if (progress?.scope?.exhausted && !chance) return 'Not found with the first budget. Trying larger ones…'
-  if (chance) return `Not found within ${pluralize(depth, 'step')}. Switching to random search to go deeper…`
+  if (random) return `Not found within ${pluralize(depth, 'step')}. Switching to random search to go deeper…`
+  if (progress?.scope?.exhausted) return 'Not found with the first budget. Trying larger ones…'
   return `Not found within ${pluralize(depth, 'step')}. Still searching…`
 }
 
@@ -114,8 +116,9 @@ export const describeCanceled = ({ depth, position }) =>
  * @param {Goal} goal
  */
 export function describeGoal({ text, label }) {
+  if (text) return `Looking for: ${label}.`
   const invariants = GOALS.filter(goal => goal.group === GOALS[0].group && goal.text)
-  return `Looking for: ${text ? label : `a violation of any of the ${invariants.length} invariants`}.`
+  return `Looking for: a violation of any of the ${invariants.length} invariants.`
 }
 
 /** Maps each reason for ending a search early to the explanation shown to the user. */
@@ -143,43 +146,57 @@ export const isViolationGoal = ({ text }) => GOALS.some(goal => goal.group === G
  * @returns {{outcome: 'violated'|'reachable'|'exhausted'|'inconclusive', heading: string, text: string}}
  */
 export function describeResult(answer, goal) {
-  const { trace, depth, states, stopReason, truncated, random, liveness, obstacle } = answer
+  const { trace, stopReason, liveness, obstacle } = answer
   if (liveness) {
     const { verdict, heading, detail } = liveness
-    return {
-      outcome: LIVENESS_OUTCOMES[verdict],
-      heading,
-      text: stopReason ? `${detail} ${STOP_REASONS[stopReason]}` : detail,
-    }
+    const text = stopReason ? `${detail} ${STOP_REASONS[stopReason]}` : detail
+    return { outcome: LIVENESS_OUTCOMES[verdict], heading, text }
   }
+
+  // An obstacle puts the goal out of reach. If it has a fix, the goal may be reachable with other settings.
   if (obstacle?.fix) {
-    return {
-      outcome: 'inconclusive',
-      heading: obstacle.heading ?? 'Not possible with these settings',
-      text: `${obstacle.reason} ${obstacle.fix}`,
-    }
+    const heading = obstacle.heading ?? 'Not possible with these settings'
+    return { outcome: 'inconclusive', heading, text: `${obstacle.reason} ${obstacle.fix}` }
   }
   if (obstacle) return { outcome: 'exhausted', heading: 'Impossible with any bounds', text: obstacle.reason }
-  if (trace) return describeFoundTrace(trace, answer, goal)
-  const nothing = isViolationGoal(goal) ? 'No violation' : 'Not found'
-  if (stopReason && answer.scope?.exhausted) {
+
+  return trace ? describeFoundTrace(trace, answer, goal) : describeNoTrace(answer, goal)
+}
+
+/**
+ * Describes how much a search covered without finding a trace.
+ * @param {SearchResult} answer
+ * @param {Goal} goal
+ * @returns {ReturnType<typeof describeResult>}
+ */
+function describeNoTrace({ depth, states, stopReason, truncated, random, scope }, goal) {
+  const verdict = isViolationGoal(goal) ? 'No violation' : 'Not found'
+  const stateCount = formatLargeCount(states, 'state')
+  const stepCount = pluralize(depth, 'step')
+
+  if (!stopReason) {
+    const caveat = truncated ? ' States with higher terms or longer logs were not explored.' : ''
     return {
-      outcome: 'inconclusive',
-      heading: `${nothing} in the exhausted budgets`,
-      text: `The model checker widened the budget step by step. It checked the last budget only up to ${pluralize(depth, 'step')}${random ? ' and sampled deeper states at random' : ''}. For a complete answer, choose fixed bounds.`,
+      outcome: 'exhausted',
+      heading: `${verdict} within these bounds`,
+      text: `The model checker explored all ${stateCount}, in runs of any length.${caveat}`,
     }
   }
-  if (stopReason) {
+
+  if (scope?.exhausted) {
+    const sampling = random ? ' and sampled deeper states at random' : ''
     return {
       outcome: 'inconclusive',
-      heading: `${nothing} within ${pluralize(depth, 'step')}`,
-      text: `The model checker explored ${formatLargeCount(states, 'state')}${random ? ' exhaustively and sampled deeper states at random' : ''}. ${STOP_REASONS[stopReason]}`,
+      heading: `${verdict} in the exhausted budgets`,
+      text: `The model checker widened the budget step by step. It checked the last budget only up to ${stepCount}${sampling}. For a complete answer, choose fixed bounds.`,
     }
   }
+
+  const sampling = random ? ' exhaustively and sampled deeper states at random' : ''
   return {
-    outcome: 'exhausted',
-    heading: `${nothing} within these bounds`,
-    text: `The model checker explored all ${formatLargeCount(states, 'state')}, in runs of any length.${truncated ? ' States with higher terms or longer logs were not explored.' : ''}`,
+    outcome: 'inconclusive',
+    heading: `${verdict} within ${stepCount}`,
+    text: `The model checker explored ${stateCount}${sampling}. ${STOP_REASONS[stopReason]}`,
   }
 }
 
@@ -191,13 +208,16 @@ export function describeResult(answer, goal) {
  * @returns {ReturnType<typeof describeResult>}
  */
 function describeFoundTrace(trace, answer, goal) {
-  const invariant = GOALS.find(({ group, label }) => group === GOALS[0].group && label === trace.goal)?.text
+  const violationGroup = GOALS[0].group
+  const invariant = GOALS.find(({ group, label }) => group === violationGroup && label === trace.goal)?.text
   const length = pluralize(trace.steps, 'step')
   const text = describeTraceLength(trace, answer)
+
   if (!invariant && !isViolationGoal(goal)) {
     const heading = trace.steps === 0 ? 'This is already true' : `This can happen in ${length}`
     return { outcome: 'reachable', heading, text }
   }
+
   const subject = invariant || 'An invariant'
   const heading = trace.steps === 0 ? `${subject} is already violated` : `${subject} is violated in ${length}`
   return { outcome: 'violated', heading, text }
@@ -210,11 +230,15 @@ function describeFoundTrace(trace, answer, goal) {
  */
 function describeTraceLength({ steps, hasRedundantStep }, { stopReason, depth }) {
   if (steps === 0) return 'No steps are needed.'
-  if (stopReason && steps > depth + 1) {
+
+  // Every trace of up to `depth` steps was checked, so a trace with one more step is still the shortest.
+  const mayHaveShorterTrace = stopReason && steps > depth + 1
+  if (mayHaveShorterTrace) {
     if (hasRedundantStep) return 'Random search found this trace, and time ran out before it was fully shrunk.'
     const limit = depth > 0 ? `, but not within ${pluralize(depth, 'step')}` : ''
     return `Random search found this trace, and none of its steps can be removed. A shorter trace may exist${limit}.`
   }
+
   if (steps === 1) return 'One step is enough.'
   return `No shorter trace exists within these bounds. Every trace of up to ${pluralize(steps - 1, 'step')} was checked.`
 }
