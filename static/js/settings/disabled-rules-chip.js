@@ -48,13 +48,11 @@ class RulesChip extends Component {
    * @param {Child} [symbol]
    */
   renderLabel(rules, menuTitle, symbol) {
-    const nodeCount = (this.app.store.state?.nodes.length ?? 1) - 1
-    const isMixed = rules.some(rule => rule.isOn !== rules[0].isOn)
-    const titles = rules
-      .map(({ name, isOn }) => getRuleTitle(name) + (isMixed ? ` (${isOn ? 'on' : 'off'})` : ''))
-      .join(', ')
+    const nodeCount = (this.app.store.state?.nodes.length ?? 1) - 1 // Node IDs start at 1.
+    const titles = formatRuleTitles(rules)
     const text = [h('b', null, `${summarizeRules(rules, nodeCount)}:`), ` ${titles}`]
     if (!this.canChangeRules) return renderStaticLabel(text, titles, symbol)
+
     return h(
       'button',
       {
@@ -84,36 +82,33 @@ class DisabledRulesChip extends RulesChip {
     const { branch, config, state } = this.app.store
     const rules = state ? listDisabledRules(config.rules ?? {}, state) : []
     if (!state || rules.length === 0) return []
+
+    // If only the profile turns the rules off, the chip names the profile instead.
     const profile = findDeviatingProfile(rules, config.rules, branch?.info.changedRules)
     if (profile) return [this.#renderProfile(profile)]
+
     if (couldRevealAnswer(rules, this.state)) {
-      return [
-        renderStaticLabel(
-          'A safety rule is off',
-          'The rule is named once you have answered the questions.',
-          icon('deviation'),
-        ),
-      ]
+      const tooltip = 'The rule is named once you have answered the questions.'
+      return [renderStaticLabel('A safety rule is off', tooltip, icon('deviation'))]
     }
-    const label = this.renderLabel(rules, 'Safety rules that are off', icon('deviation'))
-    if (!this.canChangeRules) return [label]
-    const restoreLabel = rules.length > 1 ? `Turn the ${rules.length} rules back on` : 'Turn the rule back on'
+
     return [
-      label,
-      h(
-        'button',
-        {
-          class: 'disabled-rules-restore',
-          'aria-label': restoreLabel,
-          title: restoreLabel,
-          onclick: () => this.#restore(rules),
-        },
-        icon('close'),
-      ),
+      this.renderLabel(rules, 'Safety rules that are off', icon('deviation')),
+      this.canChangeRules && this.#renderRestoreButton(rules),
     ]
   }
 
-  /** @param {(typeof PROFILES)[number]} profile */
+  /** @param {ChangedRule[]} rules */
+  #renderRestoreButton(rules) {
+    const label = rules.length > 1 ? `Turn the ${rules.length} rules back on` : 'Turn the rule back on'
+    const onclick = () => this.#restore(rules)
+    return h('button', { class: 'disabled-rules-restore', 'aria-label': label, title: label, onclick }, icon('close'))
+  }
+
+  /**
+   * Renders the profile's name. If the user can change rules, it opens a menu of the differences from the paper.
+   * @param {(typeof PROFILES)[number]} profile
+   */
   #renderProfile({ name, description }) {
     const attributes = { class: 'disabled-rules-label profile-label', title: description }
     const text = h('span', null, `Profile: ${name}`)
@@ -132,6 +127,20 @@ class DisabledRulesChip extends RulesChip {
   }
 }
 defineComponent('rp-disabled-rules', DisabledRulesChip)
+
+/**
+ * Joins the titles of rules. If some are on and others are off, each title says which.
+ * @param {ChangedRule[]} rules
+ */
+function formatRuleTitles(rules) {
+  const isMixed = rules.some(rule => rule.isOn !== rules[0].isOn)
+  const titles = rules.map(({ name, isOn }) => {
+    const title = getRuleTitle(name)
+    const status = isOn ? 'on' : 'off'
+    return isMixed ? `${title} (${status})` : title
+  })
+  return titles.join(', ')
+}
 
 /**
  * @param {Child} text
@@ -165,13 +174,16 @@ function openRules(rules, nodeCount, title, opener) {
  * @param {HTMLElement} opener
  */
 function openDifferences(clusterRules, opener) {
-  const items = RULES.filter(({ name }) => clusterRules[name] !== PROFILES[0].rules[name])
-    .sort((a, b) => Number(b.kind === 'safety') - Number(a.kind === 'safety'))
-    .map(({ name, title }) => ({
-      label: title,
-      note: clusterRules[name] ? 'On' : 'Off',
-      run: () => void openDialog('rp-settings', { query: title }),
-    }))
+  const [paper] = PROFILES
+  const differences = RULES.filter(({ name }) => clusterRules[name] !== paper.rules[name])
+  const safetyRules = differences.filter(({ kind }) => kind === 'safety')
+  const otherRules = differences.filter(({ kind }) => kind !== 'safety')
+
+  const items = [...safetyRules, ...otherRules].map(({ name, title }) => ({
+    label: title,
+    note: clusterRules[name] ? 'On' : 'Off',
+    run: () => void openDialog('rp-settings', { query: title }),
+  }))
   openMenu({ title: 'Rules that differ from the Raft paper', opener, items })
 }
 

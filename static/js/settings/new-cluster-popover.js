@@ -64,166 +64,144 @@ class NewClusterPopover extends Dialog {
   }
 
   render() {
-    const { implementation } = this.#draft.values
+    const header = h(
+      'div',
+      { class: 'new-cluster-header' },
+      h('h2', { id: 'new-cluster-title', tabindex: -1 }, 'New cluster'),
+      h('button', { class: 'btn ghost icon muted', 'aria-label': 'Close', onclick: () => this.close() }, icon('close')),
+    )
+
+    const startingPoints = STARTING_POINTS.map(point => this.#renderPoint(point))
+    const body = h(
+      'div',
+      { class: 'new-cluster-body' },
+      this.#renderNodes(),
+      this.#renderProfile(),
+      this.#renderImplementation(),
+      h('fieldset', { class: 'starting-points' }, h('legend', null, 'Starting point'), startingPoints),
+    )
+
+    const footer = h(
+      'div',
+      { class: 'new-cluster-footer' },
+      h('button', { class: 'btn ghost muted', onclick: () => this.#showMore() }, icon('settings'), 'More settings'),
+      h('button', { type: 'submit', class: 'btn primary', 'aria-disabled': this.#isStarting ? 'true' : null }, 'Start'),
+    )
+
+    const form = h('form', { onsubmit: (/** @type {SubmitEvent} */ event) => this.#start(event) }, header, body, footer)
+    const closeOnBackdrop = (/** @type {MouseEvent} */ event) => event.target === this.dialog && this.close()
     return [
-      h(
-        'dialog',
-        {
-          class: 'new-cluster',
-          'aria-labelledby': 'new-cluster-title',
-          onmousedown: (/** @type {MouseEvent} */ event) => event.target === this.dialog && this.close(),
-        },
-        h(
-          'form',
-          { onsubmit: (/** @type {SubmitEvent} */ event) => this.#start(event) },
-          h(
-            'div',
-            { class: 'new-cluster-header' },
-            h('h2', { id: 'new-cluster-title', tabindex: -1 }, 'New cluster'),
-            h(
-              'button',
-              { class: 'btn ghost icon muted', 'aria-label': 'Close', onclick: () => this.close() },
-              icon('close'),
-            ),
-          ),
-          h(
-            'div',
-            { class: 'new-cluster-body' },
-            this.#renderNodes(),
-            this.#renderProfile(),
-            renderSettingRow(
-              {
-                id: 'new-implementation',
-                title: 'Implementation',
-                summary: 'The Raft code that the nodes run.',
-                query: '',
-              },
-              attributes =>
-                renderSelect(attributes, listImplementations(this.state.implementations), implementation, name =>
-                  this.#set('implementation', name),
-                ),
-            ),
-            h(
-              'fieldset',
-              { class: 'starting-points' },
-              h('legend', null, 'Starting point'),
-              STARTING_POINTS.map(point => this.#renderPoint(point)),
-            ),
-          ),
-          h(
-            'div',
-            { class: 'new-cluster-footer' },
-            h(
-              'button',
-              { class: 'btn ghost muted', onclick: () => this.#showMore() },
-              icon('settings'),
-              'More settings',
-            ),
-            h(
-              'button',
-              { type: 'submit', class: 'btn primary', 'aria-disabled': this.#isStarting ? 'true' : null },
-              'Start',
-            ),
-          ),
-        ),
-      ),
+      h('dialog', { class: 'new-cluster', 'aria-labelledby': 'new-cluster-title', onmousedown: closeOnBackdrop }, form),
     ]
   }
 
+  /** Renders the row that chooses the Raft implementation from those that the server offers. */
+  #renderImplementation() {
+    const summary = 'The Raft code that the nodes run.'
+    const choices = listImplementations(this.state.implementations)
+    const { implementation } = this.#draft.values
+    return renderSettingRow({ id: 'new-implementation', title: 'Implementation', summary, query: '' }, attributes =>
+      renderSelect(attributes, choices, implementation, name => this.#set('implementation', name)),
+    )
+  }
+
+  /** Renders the row for the number of nodes, with a hidden status that announces each change. */
   #renderNodes() {
-    const nodes = Number(this.#draft.values.nodes)
+    const nodeCount = Number(this.#draft.values.nodes)
+    const summary = describeMajority(nodeCount)
+    const note = h('p', { class: 'visually-hidden', role: 'status' }, `${pluralize(nodeCount, 'node')}. ${summary}`)
+    return renderSettingRow({ id: 'new-nodes', title: 'Nodes', summary, query: '', note }, attributes =>
+      this.#renderStepper(nodeCount, attributes),
+    )
+  }
+
+  /**
+   * Renders the field for the number of nodes between a minus and a plus button. It ignores numbers out of bounds.
+   * @param {number} nodeCount
+   * @param {Record<string, string>} attributes  The attributes that link the field to its row.
+   */
+  #renderStepper(nodeCount, attributes) {
     const [min, max] = getNodeBounds(this.app.store)
     const isAllowed = (/** @type {number} */ count) => Number.isInteger(count) && count >= min && count <= max
-    const set = (/** @type {number} */ count) => isAllowed(count) && this.#set('nodes', count)
+    const setCount = (/** @type {number} */ count) => {
+      if (isAllowed(count)) this.#set('nodes', count)
+    }
+
     /**
-     * @param {'minus'|'plus'} name
+     * @param {'minus'|'plus'} iconName
      * @param {string} label
-     * @param {number} count
+     * @param {number} count  The number of nodes that the button chooses.
      */
-    const renderStep = (name, label, count) =>
-      h(
-        'button',
-        {
-          class: 'btn ghost icon',
-          'aria-label': label,
-          'aria-disabled': isAllowed(count) ? null : 'true',
-          onclick: () => set(count),
-        },
-        icon(name),
-      )
-    const note = h(
-      'p',
-      { class: 'visually-hidden', role: 'status' },
-      `${pluralize(nodes, 'node')}. ${describeMajority(nodes)}`,
-    )
-    return renderSettingRow(
-      { id: 'new-nodes', title: 'Nodes', summary: describeMajority(nodes), query: '', note },
-      attributes =>
-        h(
-          'div',
-          { class: 'stepper' },
-          renderStep('minus', 'Fewer nodes', nodes - 1),
-          h('input', {
-            ...attributes,
-            type: 'number',
-            min,
-            max,
-            // Focusing the field would open a touch screen's keyboard.
-            autofocus: !matchMedia('(pointer: coarse)').matches,
-            '.value': String(nodes),
-            oninput: (/** @type {any} */ event) => set(event.currentTarget.valueAsNumber),
-            onblur: () => this.refresh(), // This replaces an invalid number with the last valid one.
-          }),
-          renderStep('plus', 'More nodes', nodes + 1),
-        ),
-    )
+    const renderButton = (iconName, label, count) => {
+      const props = { class: 'btn ghost icon', 'aria-label': label, 'aria-disabled': isAllowed(count) ? null : 'true' }
+      return h('button', { ...props, onclick: () => setCount(count) }, icon(iconName))
+    }
+    const fewerButton = renderButton('minus', 'Fewer nodes', nodeCount - 1)
+    const moreButton = renderButton('plus', 'More nodes', nodeCount + 1)
+
+    const input = h('input', {
+      ...attributes,
+      type: 'number',
+      min,
+      max,
+      // Focusing the field would open a touch screen's keyboard.
+      autofocus: !matchMedia('(pointer: coarse)').matches,
+      '.value': String(nodeCount),
+      oninput: (/** @type {any} */ event) => setCount(event.currentTarget.valueAsNumber),
+      onblur: () => this.refresh(), // This replaces an invalid number with the last valid one.
+    })
+    return h('div', { class: 'stepper' }, fewerButton, input, moreButton)
   }
 
+  /** Renders the choice of a profile, which is disabled for other implementations than Raftplay's own. */
   #renderProfile() {
-    const isOwn = hasRules(this.#draft)
-    const summary = isOwn
+    const hasProfiles = hasRules(this.#draft)
+    const summary = hasProfiles
       ? 'Production adds pre-vote, snapshots and more.'
       : 'Only Raftplay’s own implementation has profiles.'
-    const select = (/** @type {string} */ name) => {
+
+    const selected = hasProfiles ? this.#draft.profile : ''
+    const control = segmentedControl('Profile', this.#profiles, selected, name => {
       this.#draft = applyPlaygroundProfile(this.#draft, name, this.state.limits)
       this.refresh()
-    }
+    })
+
     return renderSettingRow({ id: 'new-profile', title: 'Profile', summary, query: '' }, () =>
-      h(
-        'fieldset',
-        { role: 'none', disabled: !isOwn },
-        segmentedControl('Profile', this.#profiles, isOwn ? this.#draft.profile : '', select),
-      ),
+      h('fieldset', { role: 'none', disabled: !hasProfiles }, control),
     )
   }
 
-  /** @param {(typeof STARTING_POINTS)[number]} point */
+  /**
+   * Renders the radio button of a starting point. If the cluster is too small for it, it is disabled and says why.
+   * @param {(typeof STARTING_POINTS)[number]} point
+   */
   #renderPoint(point) {
     const { name, title, description } = point
     const disabledReason = explainTooFewNodes(this.#draft, point)
-    return h(
-      'label',
-      { class: 'starting-point', key: name },
-      h('input', {
-        type: 'radio',
-        name: 'starting-point',
-        disabled: Boolean(disabledReason),
-        'aria-labelledby': `start-${name}`,
-        'aria-describedby': `start-${name}-description`,
-        '.checked': point === this.#point,
-        onclick: () => {
-          this.#chosenPoint = point
-          this.refresh()
-        },
-      }),
-      renderStartingPointPicture(name, Number(this.#draft.values.nodes)),
-      h(
-        'span',
-        null,
-        h('strong', { id: `start-${name}` }, title),
-        h('span', { id: `start-${name}-description`, class: 'small muted' }, disabledReason || description),
-      ),
+    const titleId = `start-${name}`
+    const descriptionId = `${titleId}-description`
+
+    const radio = h('input', {
+      type: 'radio',
+      name: 'starting-point',
+      disabled: Boolean(disabledReason),
+      'aria-labelledby': titleId,
+      'aria-describedby': descriptionId,
+      '.checked': point === this.#point,
+      onclick: () => {
+        this.#chosenPoint = point
+        this.refresh()
+      },
+    })
+
+    const picture = renderStartingPointPicture(name, Number(this.#draft.values.nodes))
+    const text = h(
+      'span',
+      null,
+      h('strong', { id: titleId }, title),
+      h('span', { id: descriptionId, class: 'small muted' }, disabledReason || description),
     )
+    return h('label', { class: 'starting-point', key: name }, radio, picture, text)
   }
 
   #showMore() {
@@ -238,7 +216,10 @@ class NewClusterPopover extends Dialog {
     if (this.#isStarting) return
     this.#isStarting = true
     this.refresh()
-    if (await this.app.startCluster(buildConfig(this.#draft), this.#point.name)) return this.close()
+
+    const hasStarted = await this.app.startCluster(buildConfig(this.#draft), this.#point.name)
+    if (hasStarted) return this.close()
+
     this.#isStarting = false
     this.refresh()
   }

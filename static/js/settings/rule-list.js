@@ -73,27 +73,34 @@ class RuleList extends Component {
       this.#ownQuery = text
       this.refresh()
     }
-    return [
-      this.#model.query === undefined && [
-        renderSearchField('Search rules', query, search),
-        h('p', { class: 'small muted', role: 'status' }, found.length === 0 && 'No rules match.'),
-      ],
-      RULE_GROUPS.map(group => {
-        const rules = found.filter(rule => rule.group === group)
-        return rules.length > 0 && this.#renderGroup(group, rules, query)
-      }),
+
+    // A parent that passes a query has the search field itself.
+    const hasOwnSearch = this.#model.query === undefined
+    const searchControls = hasOwnSearch && [
+      renderSearchField('Search rules', query, search),
+      h('p', { class: 'small muted', role: 'status' }, found.length === 0 && 'No rules match.'),
     ]
+
+    const groups = RULE_GROUPS.map(group => {
+      const rules = found.filter(rule => rule.group === group)
+      return rules.length > 0 && this.#renderGroup(group, rules, query)
+    })
+    return [searchControls, groups]
   }
 
   /**
+   * Renders a collapsible group of rules. A search expands it, without changing whether it is expanded afterward.
    * @param {string} group
    * @param {Rule[]} rules
    * @param {string} query
    */
   #renderGroup(group, rules, query) {
     const searching = query.trim() !== ''
-    const remember = (/** @type {any} */ event) =>
-      event.currentTarget.open ? this.#expanded.add(group) : this.#expanded.delete(group)
+    const remember = (/** @type {any} */ event) => {
+      if (event.currentTarget.open) this.#expanded.add(group)
+      else this.#expanded.delete(group)
+    }
+
     return h(
       'details',
       {
@@ -107,38 +114,58 @@ class RuleList extends Component {
     )
   }
 
-  /** @param {string} group */
+  /**
+   * Renders how many of a group's rules are on, whatever the search query. It is a warning if a safety rule is off.
+   * @param {string} group
+   */
   #renderGroupStatus(group) {
     const { rules } = this.#model
     const members = searchRules(this.#model, '').filter(rule => rule.group === group)
-    const unsafe = members.some(rule => isUnsafe(rule, rules[rule.name]))
-    const on = members.filter(({ name }) => rules[name]).length
-    const text = on === members.length ? 'All on' : on === 0 ? 'All off' : `${on} of ${members.length} on`
-    return h('span', { class: `small ${unsafe ? 'warn' : 'muted'}` }, unsafe ? `${members.length - on} off` : text)
+    const onCount = members.filter(({ name }) => rules[name]).length
+    const offCount = members.length - onCount
+
+    const hasUnsafeRule = members.some(rule => isUnsafe(rule, rules[rule.name]))
+    if (hasUnsafeRule) return h('span', { class: 'small warn' }, `${offCount} off`)
+
+    let text = `${onCount} of ${members.length} on`
+    if (offCount === 0) text = 'All on'
+    else if (onCount === 0) text = 'All off'
+    return h('span', { class: 'small muted' }, text)
   }
 
   /**
+   * Renders a rule's switch. A note explains a value that the user has changed or that differs from the paper.
    * @param {Rule} rule
    * @param {string} query
    */
   #renderRule(rule, query) {
     const { rules, baseline, onChange } = this.#model
     const { name, title, summary, section, description, whenOff } = rule
-    const on = rules[name]
-    const changed = on !== baseline[name]
-    const unsafe = isUnsafe(rule, on)
-    const note =
-      (changed || on !== PROFILES[0].rules[name]) &&
-      h(
-        'div',
-        { class: `setting-note ${unsafe ? 'unsafe' : ''}` },
-        h('p', null, on ? description : whenOff),
-        unsafe && this.#renderOffer(name),
-      )
+    const isOn = rules[name]
+    const changed = isOn !== baseline[name]
+
+    const [paper] = PROFILES
+    const needsNote = changed || isOn !== paper.rules[name]
+    const note = needsNote && this.#renderNote(rule, isOn)
+
     const tooltip = `${name}: ${description}\nWithout it: ${whenOff}`
-    return renderSettingRow(
-      { id: `${this.#id}-${name}`, title, summary, query, changed, source: section, tooltip, note },
-      attributes => renderSwitch(attributes, on, value => onChange({ ...rules, [name]: value })),
+    const row = { id: `${this.#id}-${name}`, title, summary, query, changed, source: section, tooltip, note }
+    const setRule = (/** @type {boolean} */ value) => onChange({ ...rules, [name]: value })
+    return renderSettingRow(row, attributes => renderSwitch(attributes, isOn, setRule))
+  }
+
+  /**
+   * Renders the effect of a rule's current value, and offers its scenario if that value is unsafe.
+   * @param {Rule} rule
+   * @param {boolean} isOn
+   */
+  #renderNote(rule, isOn) {
+    const unsafe = isUnsafe(rule, isOn)
+    return h(
+      'div',
+      { class: `setting-note ${unsafe ? 'unsafe' : ''}` },
+      h('p', null, isOn ? rule.description : rule.whenOff),
+      unsafe && this.#renderOffer(rule.name),
     )
   }
 
@@ -150,24 +177,21 @@ class RuleList extends Component {
     const { draft, onMeetNeeds } = this.#model
     const unmet = listUnmetNeeds(name, draft)
     const status = explainNeeds(name, draft)
+
     const accept = () => {
-      document.getElementById(`${this.#id}-${name}`)?.focus() // The button is about to disappear.
+      const ruleSwitch = document.getElementById(`${this.#id}-${name}`)
+      ruleSwitch?.focus() // The button is about to disappear.
       onMeetNeeds(name)
     }
+    const acceptLabel = unmet.length > 1 ? 'Change these settings too' : 'Change this setting too'
+    const acceptButton = unmet.length > 0 && h('button', { class: 'btn', key: 'meet', onclick: accept }, acceptLabel)
+
+    // Every safety rule has a scenario of the same name. It opens in another tab, so that the draft is not lost.
+    const scenarioLink = h('a', { key: 'scenario', href: `#/scenario/${name}`, target: '_blank' }, 'Open the scenario')
+
     return [
       status && h('p', { role: 'status' }, status),
-      h(
-        'div',
-        { class: 'setting-offer' },
-        unmet.length > 0 &&
-          h(
-            'button',
-            { class: 'btn', key: 'meet', onclick: accept },
-            `Change ${unmet.length > 1 ? 'these settings' : 'this setting'} too`,
-          ),
-        // Every safety rule has a scenario of the same name. It opens in another tab, so that the draft is not lost.
-        h('a', { key: 'scenario', href: `#/scenario/${name}`, target: '_blank' }, 'Open the scenario'),
-      ),
+      h('div', { class: 'setting-offer' }, acceptButton, scenarioLink),
     ]
   }
 }

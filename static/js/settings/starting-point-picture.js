@@ -3,7 +3,22 @@
 import { h } from '../components/vdom.js'
 import { ROLE_ICONS } from '../diagram/node-header.js'
 
+/** The center of the ring, in the units of the picture's view box. */
+const CENTER_X = 31
+const CENTER_Y = 29
+
+/** The radius of a node in which the leader's icon has its original size. */
+const ICON_NODE_RADIUS = 13
+
+/** The classes of the entries of three logs, the first of which ends with entries from an older term. */
+const LOG_CLASSES = [
+  ['picture-term-1', 'picture-conflict', 'picture-conflict'],
+  ['picture-term-1', 'picture-term-2', 'picture-term-3'],
+  ['picture-term-1', 'picture-term-2', 'picture-term-3'],
+]
+
 /**
+ * Renders the decorative picture of a starting point.
  * @param {string} name  The name of a starting point.
  * @param {number} nodes
  */
@@ -14,47 +29,66 @@ export const renderStartingPointPicture = (name, nodes) =>
     name === 'conflicting-logs' ? renderLogs() : renderRing(nodes, name !== 'fresh', name === 'isolated-leader'),
   )
 
+/** @param {number} nodeCount */
+function chooseRadii(nodeCount) {
+  if (nodeCount === 1) return { ringRadius: 0, nodeRadius: 9 }
+  if (nodeCount <= 6) return { ringRadius: 18, nodeRadius: 6.5 }
+  return { ringRadius: 19, nodeRadius: 4.2 }
+}
+
 /**
- * @param {number} nodes
- * @param {boolean} hasLeader
- * @param {boolean} isCut
+ * Draws the nodes on a ring, clockwise from the top.
+ * @param {number} nodeCount
+ * @param {boolean} hasLeader  Whether the top node is the leader.
+ * @param {boolean} isCut  Whether the top node is cut off from the others.
  */
-function renderRing(nodes, hasLeader, isCut) {
-  const [ringRadius, radius] = nodes === 1 ? [0, 9] : nodes <= 6 ? [18, 6.5] : [19, 4.2]
-  const renderNode = (/** @type {unknown} */ _, /** @type {number} */ i) => {
-    const angle = (2 * Math.PI * i) / nodes
-    const [x, y] = [31 + ringRadius * Math.sin(angle), 29 - ringRadius * Math.cos(angle)]
-    const isLeader = hasLeader && i === 0
-    return h(
-      'g',
-      { class: isLeader ? 'picture-leader' : 'picture-follower', transform: `translate(${x} ${y})` },
-      h('circle', { r: radius }),
-      isLeader
-        ? h('path', { d: ROLE_ICONS.leader, transform: `scale(${radius / 13})` })
-        : h('circle', { class: 'picture-dot', r: radius / 4 }),
-    )
-  }
-  const gap = radius + 3
+function renderRing(nodeCount, hasLeader, isCut) {
+  const { ringRadius, nodeRadius } = chooseRadii(nodeCount)
+  const nodes = Array.from({ length: nodeCount }, (_, i) => {
+    const angle = (2 * Math.PI * i) / nodeCount
+    const x = CENTER_X + ringRadius * Math.sin(angle)
+    const y = CENTER_Y - ringRadius * Math.cos(angle)
+    return renderNode(x, y, nodeRadius, hasLeader && i === 0)
+  })
+
   return [
-    h('circle', { class: 'picture-ring', cx: 31, cy: 29, r: ringRadius }),
-    Array.from({ length: nodes }, renderNode),
-    isCut &&
-      nodes > 1 &&
-      h('path', { class: 'picture-cut', d: `M${28 - gap} 1L${31 - gap} 12a${gap} ${gap} 0 0 0 ${2 * gap} 0l3-11` }),
+    h('circle', { class: 'picture-ring', cx: CENTER_X, cy: CENTER_Y, r: ringRadius }),
+    nodes,
+    isCut && nodeCount > 1 && renderCut(nodeRadius),
   ]
 }
 
-/** Draws three logs, the first of which ends with entries from an older term. */
+/**
+ * Draws a node as a circle that contains the leader's icon or a follower's dot.
+ * @param {number} x
+ * @param {number} y
+ * @param {number} radius
+ * @param {boolean} isLeader
+ */
+function renderNode(x, y, radius, isLeader) {
+  const symbol = isLeader
+    ? h('path', { d: ROLE_ICONS.leader, transform: `scale(${radius / ICON_NODE_RADIUS})` })
+    : h('circle', { class: 'picture-dot', r: radius / 4 })
+  const props = { class: isLeader ? 'picture-leader' : 'picture-follower', transform: `translate(${x} ${y})` }
+  return h('g', props, h('circle', { r: radius }), symbol)
+}
+
+/**
+ * Draws a U-shaped line around the top node.
+ * @param {number} nodeRadius
+ */
+function renderCut(nodeRadius) {
+  const radius = nodeRadius + 3
+  const leftSide = `M${CENTER_X - 3 - radius} 1L${CENTER_X - radius} 12`
+  const halfCircle = `a${radius} ${radius} 0 0 0 ${2 * radius} 0`
+  const rightSide = 'l3-11'
+  return h('path', { class: 'picture-cut', d: leftSide + halfCircle + rightSide })
+}
+
+/** Draws each log as a row of boxes. */
 const renderLogs = () =>
-  [0, 1, 2].flatMap(row =>
-    [0, 1, 2].map(column =>
-      h('rect', {
-        class: column === 0 ? 'picture-term-1' : row === 0 ? 'picture-conflict' : `picture-term-${column + 1}`,
-        x: 9 + 16 * column,
-        y: 10 + 13 * row,
-        width: 12.5,
-        height: 9.5,
-        rx: 3,
-      }),
+  LOG_CLASSES.flatMap((log, row) =>
+    log.map((entryClass, column) =>
+      h('rect', { class: entryClass, x: 9 + 16 * column, y: 10 + 13 * row, width: 12.5, height: 9.5, rx: 3 }),
     ),
   )
