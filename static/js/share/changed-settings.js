@@ -32,11 +32,12 @@ export function listRuleChips({ branch, journal, config }, seq, concealed) {
   const describe = rule => `${summarizeRules([rule], state.nodes.length - 1)}: ${getRuleTitle(rule.name)}`
   const disabled = listDisabledRules(config.rules ?? {}, state).map(describe)
   const changed = listChangedRules(config.rules ?? {}, branch.info.changedRules ?? {}, state).map(describe)
-  const warnings = concealed?.disabled && disabled.length > 0 ? ['A safety rule is off'] : disabled
-  return [
-    ...warnings.map(text => ({ text, isWarning: true })),
-    ...(concealed?.changed ? [] : changed.map(text => ({ text }))),
-  ]
+
+  const concealsDisabled = concealed?.disabled && disabled.length > 0
+  const warnings = concealsDisabled ? ['A safety rule is off'] : disabled
+  const warningChips = warnings.map(text => ({ text, isWarning: true }))
+  if (concealed?.changed) return warningChips
+  return [...warningChips, ...changed.map(text => ({ text }))]
 }
 
 /**
@@ -49,12 +50,15 @@ export function listRuleChips({ branch, journal, config }, seq, concealed) {
 export function foldProfileChips(chips, { branch, journal, config }, seq) {
   const disabled = listDisabledRules(config.rules ?? {}, journal.at(seq))
   const profile = findDeviatingProfile(disabled, config.rules, branch.info.changedRules)
-  if (!profile || chips.filter(chip => chip.isWarning).length !== disabled.length) return chips
+  const warnings = chips.filter(chip => chip.isWarning)
+  if (!profile || warnings.length !== disabled.length) return chips
+
   const text = `Profile: ${profile.name}`
   return [{ text }, ...chips.filter(chip => !chip.isWarning && chip.text !== text)]
 }
 
 /**
+ * Formats a setting's value with its unit. A range whose bounds are equal appears as one number.
  * @param {ConfigSetting} setting
  * @param {SettingValue} value
  */
@@ -89,9 +93,26 @@ function listLinkChips({ nodes }) {
   const links = nodes.flatMap(({ id: from, linkOverrides }) =>
     linkOverrides.map(([to, settings]) => ({ from, to, settings })),
   )
-  return [...new Set(links.map(({ settings }) => settings))].map(settings => ({
-    text: `${formatLinkGroups(links.filter(link => link.settings === settings))}: ${settings}`,
-  }))
+
+  const distinctSettings = new Set(links.map(({ settings }) => settings))
+  return [...distinctSettings].map(settings => {
+    const group = links.filter(link => link.settings === settings)
+    return { text: `${formatLinkGroups(group)}: ${settings}` }
+  })
+}
+
+/**
+ * Returns the chip of a cluster-wide setting. It says "elsewhere" if a node or a link has its own value.
+ * @param {ConfigSetting} setting
+ * @param {SettingValue} value
+ * @param {Chip[]} overrides  The chips of the nodes and links, in which a colon or a comma precedes each setting.
+ * @returns {Chip}
+ */
+function buildSettingChip(setting, value, overrides) {
+  const mention = new RegExp(`[:,] ${setting.title}`, 'i')
+  const isOverridden = overrides.some(({ text }) => mention.test(text))
+  const label = isOverridden ? `${setting.title} elsewhere` : setting.title
+  return { text: `${label}: ${formatValue(setting, value)}` }
 }
 
 /**
@@ -103,20 +124,22 @@ function listLinkChips({ nodes }) {
  */
 export function listSettingChips({ journal, config }, seq) {
   const { profile, values } = createDraft(getConfigAt(journal, seq, config))
-  const scenario = createDraft({ profile })
-  const defaults = [scenario, applyPlaygroundProfile(scenario, profile, {})]
+  const scenarioDefaults = createDraft({ profile })
+  const playgroundDefaults = applyPlaygroundProfile(scenarioDefaults, profile, {})
+  const changedSettings = CONFIG_SETTINGS.filter(({ path }) => {
+    if (OMITTED_SETTINGS.includes(path)) return false
+    const text = String(values[path]) // A range is an array, so the values are compared as text.
+    return text !== String(scenarioDefaults.values[path]) && text !== String(playgroundDefaults.values[path])
+  })
+
   const state = journal.at(seq)
   const overrides = [...listOverrideChips(state), ...listLinkChips(state)]
-  /** @param {ConfigSetting} setting */
-  const describe = setting => {
-    const isOverridden = overrides.some(({ text }) => new RegExp(`[:,] ${setting.title}`, 'i').test(text))
-    return `${setting.title}${isOverridden ? ' elsewhere' : ''}: ${formatValue(setting, values[setting.path])}`
-  }
-  const clusterWide = CONFIG_SETTINGS.filter(({ path }) => !OMITTED_SETTINGS.includes(path))
-    .filter(({ path }) => defaults.every(draft => String(values[path]) !== String(draft.values[path])))
-    .map(setting => ({ text: describe(setting) }))
-  const settings = [...overrides, ...clusterWide]
-  const hasRules = values.implementation === scenario.values.implementation
-  const hasOtherProfile = hasRules && profile !== findProfile().name
-  return hasOtherProfile ? [{ text: `Profile: ${profile}` }, ...settings] : settings
+  const clusterWide = changedSettings.map(setting => buildSettingChip(setting, values[setting.path], overrides))
+  const chips = [...overrides, ...clusterWide]
+
+  // Only the default implementation, which is Raftplay's own, has profiles.
+  const isOwnImplementation = values.implementation === scenarioDefaults.values.implementation
+  const defaultProfile = findProfile().name
+  if (isOwnImplementation && profile !== defaultProfile) chips.unshift({ text: `Profile: ${profile}` })
+  return chips
 }

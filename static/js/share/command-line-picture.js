@@ -23,6 +23,8 @@ import { describeSingleRun, drawView, drawViewSummary, hasOwnSubject } from './v
 /** @import { ShownView, Style } from './view-picture.js' */
 
 /**
+ * Returns the current run, followed by the compared one, if any. The command line has no store, so this function builds
+ * stand-ins that have only the fields that the callees read.
  * @param {Journal} journal
  * @param {ImageRequest} request
  * @returns {ShownView['runs']}
@@ -30,34 +32,56 @@ import { describeSingleRun, drawView, drawViewSummary, hasOwnSubject } from './v
 function listRuns(journal, { branches: [current, other], comparedEvents = [] }) {
   const branch = /** @type {any} */ ({ info: current, journal })
   if (!other) return [toComparedBranch(branch, {})]
+
   const compared = { info: other, journal: new Journal(journal.nodes) }
   compared.journal.append(comparedEvents)
+
   const branches = new Map([branch, compared].map(each => [each.info.id, each]))
-  return getComparedBranches(/** @type {any} */ ({ branch, view: { branches, comparedBranch: other.id } })) ?? []
+  const store = /** @type {any} */ ({ branch, view: { branches, comparedBranch: other.id } })
+  return getComparedBranches(store) ?? []
 }
 
 /**
+ * Returns the first event of the requested section or of the run, and the cursor. It throws a RangeError if the cursor
+ * is outside those events.
+ * @param {Journal} journal
+ * @param {ImageRequest} request
+ */
+function selectEvents(journal, request) {
+  const { from = 1, to = journal.length } = resolveEventRange(journal, { section: request.section })
+  const { at: cursor = to } = request
+
+  // An empty run has the range 1 to 0, and the cursor 0.
+  const isOutside = cursor < Math.min(from, to) || cursor > to
+  if (isOutside) throw new RangeError(`event ${cursor} is not one of the selected events, ${from} to ${to}`)
+  return { from, cursor }
+}
+
+/**
+ * Draws a slide if the request has `only`. Otherwise it draws the run's summary if that suits the request, or else its
+ * events.
  * @param {Journal} journal  The events of the current branch.
  * @param {ImageRequest & Pick<ShownView, 'title'|'note'|'explanations'|'checklist'> & {style: Style}} request
  * @returns {{svg: string, omittedTo?: number}} see `drawSlide`. It throws a RangeError if the request is invalid.
  */
 export function drawRequestedImage(journal, request) {
   const { section, title, note, explanations, checklist, only, style } = request
-  const { from = 1, to: end = journal.length } = resolveEventRange(journal, { section })
-  const { at: cursor = end } = request
-  const isOutside = cursor < Math.min(from, end) || cursor > end
-  if (isOutside) throw new RangeError(`event ${cursor} is not one of the selected events, ${from} to ${end}`)
-  const view = parseView(request.page)
+  const { from, cursor } = selectEvents(journal, request)
+  const linkView = parseView(request.page)
   const runs = listRuns(journal, request)
-  const showsScreen = view && !only
-  const range = showsScreen
-    ? { hint: request.branches[0].hint }
-    : { panes: runs.map(() => ({ from })), hasFixedRange: true }
-  const shown = { runs, cursor, view: view ?? {}, title, note, explanations, checklist, ...range }
+  const { hint } = request.branches[0]
+
+  // The image of a link shows what its page would show. Any other image starts at the first selected event.
+  const showsScreen = linkView && !only
+  const framing = showsScreen ? { hint } : { panes: runs.map(() => ({ from })), hasFixedRange: true }
+  const shown = { runs, cursor, view: linkView ?? {}, title, note, explanations, checklist, ...framing }
   if (only) return drawSlide(journal, { ...describeSingleRun(shown), ...style, only })
-  const titled = { ...shown, title: title || request.defaultTitle, hasCaption: Boolean(view) }
+
+  const titled = { ...shown, title: title || request.defaultTitle, hasCaption: Boolean(linkView) }
   const wantsTrace = section || style.allHeartbeats || style.nameMessages
-  const summary =
-    wantsTrace || hasOwnSubject(shown) ? '' : drawViewSummary({ ...titled, hint: request.branches[0].hint }, style)
-  return { svg: summary || drawView(titled, style) }
+  if (!wantsTrace && !hasOwnSubject(shown)) {
+    const summary = drawViewSummary({ ...titled, hint }, style)
+    if (summary) return { svg: summary }
+  }
+  return { svg: drawView(titled, style) }
 }

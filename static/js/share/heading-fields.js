@@ -32,6 +32,7 @@ export function toHeading(typed) {
 }
 
 /**
+ * Renders the text fields for the title and the note.
  * @param {TypedHeading} typed
  * @param {(part: keyof TypedHeading, text: string) => void} onInput  Called for each keystroke.
  * @param {() => void} onChange  Called when the user leaves a changed field, or presses Enter in it.

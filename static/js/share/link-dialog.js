@@ -22,26 +22,39 @@ class LinkDialog extends Dialog {
   renderBody() {
     const { label, fragment, variant } = this.args
     const url = shareBase() + (variant?.isChecked ? variant.fragment : fragment)
-    const onchange = () => {
-      variant.isChecked = !variant.isChecked
-      this.refresh()
-    }
-    const checkbox = h('input', { type: 'checkbox', '.checked': variant?.isChecked, onchange })
+
     const copy = async () => {
-      this.#copied = { url, status: await copyLink(url) }
+      const status = await copyLink(url)
+      this.#copied = { url, status }
       this.refresh()
     }
+    // The status is about the link that was copied, so it disappears when the checkbox selects the other one.
+    const copyStatus = url === this.#copied.url && this.#copied.status
+
     return [
       labeledField(label, h('input', { type: 'text', readonly: true, '.value': url })),
       renderLocalFileNote(),
-      variant && h('label', { class: 'check' }, checkbox, variant.label),
+      variant && this.#renderVariantCheckbox(variant),
       h(
         'div',
         { class: 'row' },
         h('button', { class: 'btn primary', autofocus: true, onclick: copy }, 'Copy the link'),
-        h('span', { class: 'small muted', role: 'status' }, url === this.#copied.url && this.#copied.status),
+        h('span', { class: 'small muted', role: 'status' }, copyStatus),
       ),
     ]
+  }
+
+  /**
+   * Renders the checkbox that selects the other link. It keeps its state in `variant`.
+   * @param {{label: string, isChecked: boolean}} variant
+   */
+  #renderVariantCheckbox(variant) {
+    const onchange = () => {
+      variant.isChecked = !variant.isChecked
+      this.refresh()
+    }
+    const checkbox = h('input', { type: 'checkbox', '.checked': variant.isChecked, onchange })
+    return h('label', { class: 'check' }, checkbox, variant.label)
   }
 }
 defineComponent('rp-link-dialog', LinkDialog)

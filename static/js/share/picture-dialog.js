@@ -32,9 +32,9 @@ class ImageExportDialog extends Dialog {
   theme = /** @type {'light'|'dark'} */ ('light')
   #typedHeading = readTypedHeading(this.state)
   /** The last rendered image: its cache key, SVG source, error message and object URL. */
-  #cachedImage = { key: '', svg: '', why: '', url: '' }
+  #cachedImage = { key: '', svg: '', error: '', url: '' }
   /** The result of the last clipboard copy, and the cache key of the image that it applies to. */
-  #copyStatus = { key: '', words: '' }
+  #copyStatus = { key: '', message: '' }
   /**
    * What the page showed when the dialog opened.
    * @type {ShownView|null}
@@ -44,10 +44,13 @@ class ImageExportDialog extends Dialog {
   connectedCallback() {
     this.app.playback.pause() // An image shows one moment.
     this.theme = getComputedStyle(document.documentElement).colorScheme === 'dark' ? 'dark' : 'light'
-    this.#shown = readShownView(this.app.store, this.args.panes)
-    const shown = this.#shown
+
+    // The summary is the default, unless the page is about something that a summary would not show.
+    const shown = readShownView(this.app.store, this.args.panes)
+    this.#shown = shown
     this.#hasSummary = Boolean(shown && drawViewSummary(shown, {}))
     if (shown && this.#hasSummary && !hasOwnSubject(shown)) this.range = 'summary'
+
     super.connectedCallback()
   }
 
@@ -69,92 +72,102 @@ class ImageExportDialog extends Dialog {
   }
 
   get disabledReason() {
-    return this.#renderImage().why
+    return this.#renderImage().error
   }
 
-  /** Returns the image for the current options. The image is cached until an option changes. */
+  /** Returns the image for the current options, or the reason why there is none. It is cached until they change. */
   #renderImage() {
-    const { range, theme, format } = this
     const heading = toHeading(this.#typedHeading)
-    const key = JSON.stringify([range, theme, format, heading])
+    const key = JSON.stringify([this.range, this.theme, this.format, heading])
     if (this.#cachedImage.key === key) return this.#cachedImage
+
     URL.revokeObjectURL(this.#cachedImage.url)
-    this.#cachedImage = { key, svg: '', why: '', url: '' }
+    this.#cachedImage = { key, svg: '', error: '', url: '' }
+
     try {
-      if (!this.#shown) throw new RangeError('the run is still loading. Close this dialog and try again')
-      const draw = range === 'summary' ? drawViewSummary : drawView
-      const shown = { ...this.#shown, note: heading.note, title: heading.title ?? this.state.scenario?.title ?? '' }
-      const svg = draw(range === 'whole' ? expandToWholeRun(shown) : shown, { theme })
-      if (format === 'png' && !choosePngScale(parseSvgSize(svg))) {
-        throw new RangeError('the image is too large for PNG. Choose a shorter range, or use SVG')
-      }
-      Object.assign(this.#cachedImage, { svg, url: URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' })) })
+      const svg = this.#drawSvg(heading)
+      this.#cachedImage.url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }))
+      this.#cachedImage.svg = svg
     } catch (error) {
+      // Only a RangeError has a message for the user.
       if (!(error instanceof RangeError)) throw error
-      this.#cachedImage.why = capitalize(error.message)
+      this.#cachedImage.error = capitalize(error.message)
     }
     return this.#cachedImage
   }
 
+  /**
+   * Draws the chosen range as an SVG document. It throws a RangeError if the image cannot be exported.
+   * @param {ReturnType<typeof toHeading>} heading
+   */
+  #drawSvg(heading) {
+    const { range, theme, format } = this
+    if (!this.#shown) throw new RangeError('the run is still loading. Close this dialog and try again')
+
+    const title = heading.title ?? this.state.scenario?.title ?? ''
+    const titled = { ...this.#shown, note: heading.note, title }
+    const view = range === 'whole' ? expandToWholeRun(titled) : titled
+    const svg = range === 'summary' ? drawViewSummary(view, { theme }) : drawView(view, { theme })
+
+    if (format === 'png' && !choosePngScale(parseSvgSize(svg))) {
+      throw new RangeError('the image is too large for PNG. Choose a shorter range, or use SVG')
+    }
+    return svg
+  }
+
   renderBody() {
-    const { key, url, svg } = this.#renderImage()
-    return [
-      renderHeadingFields(
-        this.#typedHeading,
-        (part, text) => {
-          this.#typedHeading[part] = text
-          this.refresh()
-        },
-        () => this.app.store.set({ heading: toHeading(this.#typedHeading) }),
-      ),
-      h(
-        'div',
-        { class: 'image-options' },
-        this.#renderSelect('range', 'Range', [
-          ...(this.#hasSummary ? [['summary', 'Summary']] : []),
-          ['view', 'On screen'],
-          ['whole', 'Whole run'],
-        ]),
-        this.#renderSelect('format', 'Format', [
-          ['png', 'PNG'],
-          ['svg', 'SVG'],
-        ]),
-        this.#renderSelect('theme', 'Theme', [
-          ['light', 'Light'],
-          ['dark', 'Dark'],
-        ]),
-      ),
-      h(
-        'div',
-        { key: 'preview', class: `image-preview ${this.range}`, tabindex: 0, role: 'group', 'aria-label': 'Preview' },
-        url && h('img', { key: url, src: url, decoding: 'async', alt: `Preview of ${readAltText(svg)}` }),
-      ),
-      h(
-        'div',
-        { class: 'row', key: 'copy' },
-        svg && h('span', { class: 'small muted' }, this.#formatDimensions(svg)),
-        h('span', { class: 'small grow', role: 'status' }, this.#copyStatus.key === key && this.#copyStatus.words),
-        svg &&
-          'ClipboardItem' in window &&
-          h('button', { class: 'btn', onclick: () => void this.#copyAsPng(key, svg) }, 'Copy as PNG'),
-      ),
-    ]
+    const { key, url, svg } = this.#renderImage() // `url` and `svg` are empty if there is no image.
+
+    const headingFields = renderHeadingFields(
+      this.#typedHeading,
+      (part, text) => {
+        this.#typedHeading[part] = text
+        this.refresh()
+      },
+      () => this.app.store.set({ heading: toHeading(this.#typedHeading) }),
+    )
+
+    const preview = h(
+      'div',
+      { key: 'preview', class: `image-preview ${this.range}`, tabindex: 0, role: 'group', 'aria-label': 'Preview' },
+      url && h('img', { key: url, src: url, decoding: 'async', alt: `Preview of ${readAltText(svg)}` }),
+    )
+
+    const canCopy = svg && 'ClipboardItem' in window
+    const isStatusCurrent = this.#copyStatus.key === key
+    const copyRow = h(
+      'div',
+      { class: 'row', key: 'copy' },
+      svg && h('span', { class: 'small muted' }, this.#formatDimensions(svg)),
+      h('span', { class: 'small grow', role: 'status' }, isStatusCurrent && this.#copyStatus.message),
+      canCopy && h('button', { class: 'btn', onclick: () => void this.#copyAsPng(key, svg) }, 'Copy as PNG'),
+    )
+
+    return [headingFields, this.#renderOptions(), preview, copyRow]
+  }
+
+  /** Renders the lists that choose the image's range, format and theme. */
+  #renderOptions() {
+    const eventRanges = { view: 'On screen', whole: 'Whole run' }
+    const ranges = this.#hasSummary ? { summary: 'Summary', ...eventRanges } : eventRanges
+    return h(
+      'div',
+      { class: 'image-options' },
+      this.#renderSelect('range', 'Range', ranges),
+      this.#renderSelect('format', 'Format', { png: 'PNG', svg: 'SVG' }),
+      this.#renderSelect('theme', 'Theme', { light: 'Light', dark: 'Dark' }),
+    )
   }
 
   /**
    * @param {'range'|'format'|'theme'} field
    * @param {string} label
-   * @param {string[][]} options
+   * @param {Record<string, string>} choices  The label of each value.
    */
-  #renderSelect(field, label, options) {
-    return labeledField(
-      label,
-      h(
-        'select',
-        { '.value': this[field], autofocus: field === 'range', onchange: this.bindField(field) },
-        options.map(([value, text]) => h('option', { value }, text)),
-      ),
-    )
+  #renderSelect(field, label, choices) {
+    const options = Object.entries(choices).map(([value, text]) => h('option', { value }, text))
+    const props = { '.value': this[field], autofocus: field === 'range', onchange: this.bindField(field) }
+    return labeledField(label, h('select', props, options))
   }
 
   /** @param {string} svg */
@@ -173,11 +186,13 @@ class ImageExportDialog extends Dialog {
   async #copyAsPng(key, svg) {
     /** @param {string} message */
     const showStatus = message => {
-      this.#copyStatus = { key, words: message }
+      this.#copyStatus = { key, message }
       this.refresh()
     }
+
     const scale = choosePngScale(parseSvgSize(svg))
     if (!scale) return showStatus('The image is too large to copy. Choose a shorter range.')
+
     showStatus('Copying…')
     try {
       await navigator.clipboard.write([new ClipboardItem({ 'image/png': convertToPng(svg, scale) })])
@@ -187,12 +202,17 @@ class ImageExportDialog extends Dialog {
     }
   }
 
+  /** Downloads the image, and resolves to whether that succeeded. */
   async submit() {
     const { svg } = this.#renderImage()
     const name = this.state.scenario?.name ?? 'raftplay'
     try {
-      if (this.format === 'png') download(await convertToPng(svg, choosePngScale(parseSvgSize(svg))), `${name}.png`)
-      else download(new Blob([svg], { type: 'image/svg+xml' }), `${name}.svg`)
+      if (this.format === 'png') {
+        const scale = choosePngScale(parseSvgSize(svg))
+        download(await convertToPng(svg, scale), `${name}.png`)
+      } else {
+        download(new Blob([svg], { type: 'image/svg+xml' }), `${name}.svg`)
+      }
       return true
     } catch (error) {
       this.app.showToast(errorMessage(error), 'warn')

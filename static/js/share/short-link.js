@@ -17,7 +17,10 @@ export function qrCode(url) {
   })
 }
 
-/** @param {string} url */
+/**
+ * Renders a short link without its scheme, and with the run's ID in bold.
+ * @param {string} url
+ */
 export function shortLinkText(url) {
   const text = withoutScheme(url)
   const idStart = text.lastIndexOf('/') + 1
