@@ -21,6 +21,7 @@ import { listStoryMoments } from '../model/key-moments/story.js'
 const chipCache = new WeakMap()
 
 /**
+ * Returns the chip of a key moment. It is cached until a lesson changes what it hides, which can change the label.
  * @param {Journal} journal
  * @param {KeyMoment} moment
  * @returns {Chip}
@@ -28,6 +29,7 @@ const chipCache = new WeakMap()
 export function getChip(journal, moment) {
   const cached = chipCache.get(moment)
   if (cached?.key === hiddenKey()) return cached.chip
+
   const { seq, kind, node } = moment
   /** @type {Chip} */
   const chip = { seq, kind, label: labelKeyMoment(journal, moment) }

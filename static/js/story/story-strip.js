@@ -42,55 +42,58 @@ const ICON_PATHS = {
  * @param {(chip: Chip) => void} [strip.onSelect]
  */
 export function renderStoryStrip({ title, chips, current = chips.length - 1, onSelect }) {
-  const last = Math.min(Math.max(current + 1, VISIBLE_MOMENTS - 1), chips.length - 1)
+  const props = { class: onSelect ? 'story-strip selectable' : 'story-strip', key: 'story', 'aria-live': 'off' }
+  if (chips.length === 0) return h('div', props)
+
+  // The visible chips end with the one after the current chip, or later if that is needed to fill the strip.
+  const preferredLast = Math.max(current + 1, VISIBLE_MOMENTS - 1)
+  const last = Math.min(preferredLast, chips.length - 1)
   const first = Math.max(0, last + 1 - VISIBLE_MOMENTS)
+
+  const items = []
+  if (first > 0) items.push(renderFold('earlier', chips[first - 1], onSelect))
+  for (let i = first; i <= last; i++) items.push(renderChip(chips[i], i - current, last - i, onSelect))
+  if (last < chips.length - 1) items.push(renderFold('later', chips[last + 1], onSelect))
+
   // The chips that do not fit are left out at the end that is farther from the current one.
   const keepsLatest = current - first >= last - current
-  /**
-   * @param {Chip} chip
-   * @param {number} index
-   */
-  const renderChip = (chip, index) => {
-    const { seq, kind, label, term = 0 } = chip
-    return h(
-      'li',
-      {
-        class: index > current ? 'story-chip later' : 'story-chip',
-        key: `${seq} ${kind}`,
-        title: label,
-        'aria-current': index === current && 'step',
-        style: { '--age': String(last - index), '--term': `var(--term-${termColor(term)})` },
-        onclick: onSelect && (() => onSelect(chip)),
-      },
-      kind && drawIcon(`story-${kind}`, ICON_PATHS[kind]),
-      h('span', null, label),
-    )
-  }
-  /** @param {number} index  The nearest folded chip. */
-  const renderFold = index =>
-    h(
-      'li',
-      {
-        class: index < first ? 'story-fold earlier' : 'story-fold',
-        key: index < first ? 'earlier' : 'later',
-        onclick: onSelect && (() => onSelect(chips[index])),
-      },
-      'More',
-    )
+  const list = h('ol', { 'aria-label': title, class: keepsLatest ? 'keeps-latest' : null }, items)
+  return h('div', props, h('p', { 'aria-hidden': 'true' }, title), list)
+}
+
+/**
+ * Renders one chip of a strip.
+ * @param {Chip} chip
+ * @param {number} offset  The chip's position relative to the current one. It is positive for a later chip.
+ * @param {number} age  The number of visible chips after this one.
+ * @param {(chip: Chip) => void} [onSelect]
+ */
+function renderChip(chip, offset, age, onSelect) {
+  const { seq, kind, label, term = 0 } = chip
   return h(
-    'div',
-    { class: onSelect ? 'story-strip selectable' : 'story-strip', key: 'story', 'aria-live': 'off' },
-    chips.length > 0 && [
-      h('p', { 'aria-hidden': 'true' }, title),
-      h(
-        'ol',
-        { 'aria-label': title, class: keepsLatest ? 'keeps-latest' : null },
-        first > 0 && renderFold(first - 1),
-        chips.slice(first, last + 1).map((chip, i) => renderChip(chip, first + i)),
-        last < chips.length - 1 && renderFold(last + 1),
-      ),
-    ],
+    'li',
+    {
+      class: offset > 0 ? 'story-chip later' : 'story-chip',
+      key: `${seq} ${kind}`,
+      title: label,
+      'aria-current': offset === 0 && 'step',
+      style: { '--age': String(age), '--term': `var(--term-${termColor(term)})` },
+      onclick: onSelect && (() => onSelect(chip)),
+    },
+    kind && drawIcon(`story-${kind}`, ICON_PATHS[kind]),
+    h('span', null, label),
   )
+}
+
+/**
+ * Renders the item that stands for the folded chips at one end of a strip.
+ * @param {'earlier'|'later'} end
+ * @param {Chip} nearest  The nearest folded chip, which a click selects.
+ * @param {(chip: Chip) => void} [onSelect]
+ */
+function renderFold(end, nearest, onSelect) {
+  const onclick = onSelect && (() => onSelect(nearest))
+  return h('li', { class: end === 'earlier' ? 'story-fold earlier' : 'story-fold', key: end, onclick }, 'More')
 }
 
 /**
