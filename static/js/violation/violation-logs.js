@@ -30,46 +30,50 @@ export function findConflictIndex([first, second = first]) {
  * @param {number} violation  The event that violates the invariant.
  */
 export function renderLogEvidence(logs, journal, violation) {
-  /**
-   * Returns an entry's cell as the log grid showed it at that event.
-   * @param {number} id
-   * @param {number} seq
-   * @param {number} index
-   */
-  const findCell = (id, seq, index) => {
-    const node = seq <= journal.length ? journal.at(seq).nodes[id] : undefined
-    return node?.log.at(index) && buildLogCell(node, index, buildCommitView(journal, seq))
-  }
-  const indexes = [...new Set(logs.flatMap(log => [...log.entries.map(entry => entry.index), log.index]))].sort(
-    (a, b) => a - b,
+  const indexes = listIndexes(logs)
+  const conflictIndex = findConflictIndex(logs)
+  const indexHeadings = indexes.map(index =>
+    h('th', { scope: 'col', class: index === conflictIndex ? 'log-tinted' : null }, indexName(index)),
   )
-  const conflict = findConflictIndex(logs)
+
+  const rows = logs.map(({ node, event, entries }, row) => {
+    const when = event < violation ? ' earlier' : ' at the violation'
+    const heading = h('th', { scope: 'row' }, h('b', null, nodeName(node)), when)
+    const cells = indexes.map(index => {
+      const entry = entries.find(candidate => candidate.index === index)
+      const markClasses = index === conflictIndex ? listMarkClasses(row, logs.length) : ''
+      return renderCell(entry, markClasses, findCell(journal, node, event, index))
+    })
+    return h('tr', null, heading, cells)
+  })
+
   return h(
     'table',
     { class: 'violation-logs', 'aria-label': 'The logs involved', style: { '--columns': String(indexes.length) } },
-    h(
-      'tr',
-      null,
-      h('th', { scope: 'col' }, 'Index'),
-      indexes.map(index =>
-        h('th', { scope: 'col', class: index === conflict ? 'log-tinted' : null }, indexName(index)),
-      ),
-    ),
-    logs.map(({ node, event, entries }, row) =>
-      h(
-        'tr',
-        null,
-        h('th', { scope: 'row' }, h('b', null, nodeName(node)), event < violation ? ' earlier' : ' at the violation'),
-        indexes.map(index =>
-          renderCell(
-            entries.find(entry => entry.index === index),
-            index === conflict ? listMarkClasses(row, logs.length) : '',
-            findCell(node, event, index),
-          ),
-        ),
-      ),
-    ),
+    h('tr', null, h('th', { scope: 'col' }, 'Index'), indexHeadings),
+    rows,
   )
+}
+
+/**
+ * Lists the indexes of the excerpts' entries and their disputed indexes, in ascending order and without duplicates.
+ * @param {LogExcerpt[]} logs
+ */
+function listIndexes(logs) {
+  const indexes = logs.flatMap(log => [...log.entries.map(entry => entry.index), log.index])
+  return [...new Set(indexes)].sort((a, b) => a - b)
+}
+
+/**
+ * Returns an entry's cell as the log grid showed it at event `seq`, or undefined if the node had no such entry.
+ * @param {Journal} journal
+ * @param {number} id  The node's ID.
+ * @param {number} seq
+ * @param {number} index
+ */
+function findCell(journal, id, seq, index) {
+  const node = seq <= journal.length ? journal.at(seq).nodes[id] : undefined
+  return node?.log.at(index) && buildLogCell(node, index, buildCommitView(journal, seq))
 }
 
 /**
@@ -83,24 +87,26 @@ function listMarkClasses(row, rowCount) {
 }
 
 /**
+ * Renders the cell of a log entry, or an empty cell if the log has no entry at that index.
  * @param {LogExcerpt['entries'][number]|undefined} entry
  * @param {string} mark  The classes of a disputed cell, or ''.
  * @param {LogCell} [cell]  The entry's cell, unless a snapshot has replaced the entry.
  */
 function renderCell(entry, mark, cell) {
-  const status = cell ? `, ${cell.statusText}` : ''
   if (!entry) return h('td', { class: `log-empty ${mark}` }, h('div', { class: 'log-box' }, mark ? 'missing' : 'none'))
-  return h(
-    'td',
-    { class: `log-entry log-${cell?.status ?? 'known'} t${termColor(entry.term)} ${mark}`, title: entry.text + status },
-    h(
-      'div',
-      { class: 'log-box' },
-      h('span', { class: 'visually-hidden' }, `term ${entry.term}`),
-      h('b', { 'aria-hidden': 'true' }, termName(entry.term)),
-      ' ',
-      h('span', null, entry.text),
-      h('span', { class: 'visually-hidden' }, status, mark && ', part of a violation'),
-    ),
+
+  const statusSuffix = cell ? `, ${cell.statusText}` : ''
+  const box = h(
+    'div',
+    { class: 'log-box' },
+    h('span', { class: 'visually-hidden' }, `term ${entry.term}`),
+    h('b', { 'aria-hidden': 'true' }, termName(entry.term)),
+    ' ',
+    h('span', null, entry.text),
+    h('span', { class: 'visually-hidden' }, statusSuffix, mark && ', part of a violation'),
   )
+
+  const statusClass = `log-${cell?.status ?? 'known'}`
+  const termClass = `t${termColor(entry.term)}`
+  return h('td', { class: `log-entry ${statusClass} ${termClass} ${mark}`, title: entry.text + statusSuffix }, box)
 }
