@@ -117,9 +117,9 @@ func TestDiscardedAndDeliveredMessagesEndAlike(t *testing.T) {
 	}
 }
 
-func TestLoadErrorListsScenarios(t *testing.T) {
+func TestLoadErrorSuggestsOneScenario(t *testing.T) {
 	_, err := lang.Load("frist-election")
-	if err == nil || !regexp.MustCompile(`"frist-election".*first-election.*test_command_1`).MatchString(err.Error()) {
-		t.Errorf("the error should list the available scenarios, got: %v", err)
+	if err == nil || !regexp.MustCompile(`"frist-election" \(did you mean first-election\?\)$`).MatchString(err.Error()) {
+		t.Errorf("the error should suggest the closest name, got: %v", err)
 	}
 }

@@ -260,7 +260,7 @@ func TestWelcomeDescribesSessionAndPermission(t *testing.T) {
 		}
 		want := api.Welcome{
 			Type:            "welcome",
-			Version:         1,
+			Version:         2,
 			BehaviorVersion: sim.LatestVersion().Version,
 			Session:         s.ID,
 			Permission:      api.MayWatch,
