@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"path/filepath"
 	"regexp"
 	"strconv"
@@ -97,13 +98,16 @@ func TestNoteCallsPassTheRightNumberOfArguments(t *testing.T) {
 					codes[n.Names[0].Name] = NoteCode(number)
 				}
 			case *ast.CallExpr:
-				if f, ok := n.Fun.(*ast.SelectorExpr); ok && f.Sel.Name == "note" {
-					name := n.Args[0].(*ast.Ident).Name
+				if f, ok := n.Fun.(*ast.SelectorExpr); ok && f.Sel.Name == "recordNote" {
+					name := types.ExprString(n.Args[0])
 					calls[name] = append(calls[name], len(n.Args)-1)
 				}
 			}
 			return true
 		})
+	}
+	if len(calls) == 0 {
+		t.Fatal("found no call of recordNote; has it been renamed?")
 	}
 	for name, code := range codes {
 		if code.Kind() == nil {
@@ -116,7 +120,7 @@ func TestNoteCallsPassTheRightNumberOfArguments(t *testing.T) {
 			t.Errorf("%s is defined but never used", name)
 		}
 		for _, numbers := range calls[name] {
-			expect(t, "arguments passed to "+name+" in a call of note", numbers, code.Kind().NumArgs())
+			expect(t, "arguments passed to "+name+" in a call of recordNote", numbers, code.Kind().NumArgs())
 		}
 	}
 }
