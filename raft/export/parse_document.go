@@ -129,8 +129,8 @@ func (r *documentParser) parseRSTBlock() error {
 	return nil
 }
 
-// parseRSTTitle consumes a title and its underline. Only the titles of the document and of its later
-// runs also have an overline.
+// parseRSTTitle consumes a title and its underline. A title counts as that of the document or of a
+// later run only if it also has an overline.
 func (r *documentParser) parseRSTTitle() {
 	title := r.lines[r.pos]
 	underline := r.lines[r.pos+1]

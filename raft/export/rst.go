@@ -104,7 +104,7 @@ func escapeRST(s string) string {
 
 		isAlwaysMarkup := strings.ContainsRune("\\*`|", r)
 		endsReference := r == '_' && !isWordChar(next)
-		isFinalDoubleColon := after == "" && strings.HasSuffix(s, "::")
+		isFinalDoubleColon := r == ':' && after == "" && strings.HasSuffix(s, "::")
 		if isAlwaysMarkup || endsReference || isFinalDoubleColon {
 			b.WriteByte('\\')
 		}

@@ -96,7 +96,7 @@ func (t *tree) next(parent *step, request *nodeproto.Request, yield func()) (*st
 	defer t.released.Broadcast()
 	t.busy--
 	if err != nil {
-		return nil, err // The worker's node has been closed, so it does not return to the pool.
+		return nil, err // The worker has no open node, so it does not return to the pool.
 	}
 	t.idle = append(t.idle, w)
 	return parent.addChild(child, w)

@@ -35,7 +35,7 @@ func (n *node) updateView(r *nodeproto.Reply) {
 		n.guessPersistentState(&guess)
 	}
 
-	// Each call of choose also marks its part of v as inferred or unknown, if it is.
+	// If a part is not reported, choose also marks it in v as inferred or unknown.
 	v := raft.Visible{ID: n.visible.ID, Role: raft.Follower, LastApplied: n.machine.lastApplied}
 	v.CurrentTerm = raft.Term(valueOf(choose(&v, raft.TermPart, reported.Term, guess.Term)))
 	v.VotedFor = raft.NodeID(valueOf(choose(&v, raft.VotePart, reported.VotedFor, guess.VotedFor)))
