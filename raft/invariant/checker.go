@@ -151,7 +151,7 @@ func (c *Checker) checkNodeEvent(e *trace.Event, n *node) {
 	isIntervention := e.Kind == trace.Edit || e.Kind == trace.Wipe
 	switch {
 	case isIntervention:
-	// A change from outside the protocol may take the node's state backward.
+		// A change from outside the protocol may take the node's state backward.
 	case c.foreign:
 		c.checkReportedState(e, &old, n)
 	default:

@@ -101,7 +101,7 @@ func (b *Budget) AllowAction(a sim.Action) bool {
 	case sim.Request:
 		b.Commands = append(b.Commands, a.Command)
 	case sim.Deliver, sim.Restart, sim.Flush, sim.Delay:
-	// These actions need no budget.
+		// These actions need no budget.
 	default:
 		return false
 	}

@@ -325,7 +325,7 @@ func checkCommit(p Puzzle, tree *logTree, i int) *Occurrence {
 // canLearnCommit reports whether a leader can have committed prefix, which a majority may store, and told node i+1. If
 // not, it also returns a later term whose leader was elected without prefix.
 //
-// That leader replicated an entry of its own term, at or after the end of prefix, to a majority
+// A committing leader replicated an entry of its own term, at or after the end of prefix, to a majority
 // (§5.4.2). Those nodes still have it, every later leader had it (§5.4.3), and the node has reached
 // the leader's term.
 func canLearnCommit(p Puzzle, tree *logTree, i int, prefix []raft.Term) (ok bool, conflictingTerm raft.Term) {
