@@ -17,7 +17,8 @@ type packet struct {
 	msg        *raft.Message
 }
 
-// Index 0 is unused, nodes are indexed by ID, and clients come last.
+// numAddresses is the length of an array that is indexed by address. Index 0 is unused, nodes are indexed by ID, and
+// clients come last.
 const numAddresses = int(raft.Client) + raft.MaxClients
 
 // allAddresses is the bitmask that has the bit of every address.

@@ -176,8 +176,8 @@ func (a *advisor) listElectionInputs(id raft.NodeID) []stall.Change {
 
 	if a.leader != nil && a.leader.ID != id {
 		transfer := sim.Action{Do: sim.Transfer, Node: a.leader.ID, To: id}
-		inputs = append(inputs, stall.Input(fmt.Sprintf("transfer leadership from %s to %s",
-			a.leader.ID, id), transfer))
+		text := fmt.Sprintf("transfer leadership from %s to %s", a.leader.ID, id)
+		inputs = append(inputs, stall.Input(text, transfer))
 	}
 
 	campaign := func(*sim.Cluster) []sim.Action { return []sim.Action{{Do: sim.Campaign, Node: id}} }
