@@ -473,7 +473,7 @@ func (s *scenarioReader) parseActionValue(spec stepSpec, v yaml.Value, keys []ke
 			markRequired(v, spec.required...)
 		}
 	case v.Kind == yaml.Empty && len(spec.required) == 0:
-	// A bare name, such as "drain", has nothing to parse.
+		// A bare name, such as "drain", has nothing to parse.
 	case v.Kind != yaml.Empty && spec.shorthand != "":
 		read := findKeyParser(keys, spec.shorthand)
 		read(v)
@@ -485,27 +485,27 @@ func (s *scenarioReader) parseActionValue(spec stepSpec, v yaml.Value, keys []ke
 }
 
 // validateStepKeys reports the missing and the conflicting keys of the step at the given position.
-func (s *scenarioReader) validateStepKeys(f stepSpec, at yaml.Position, given map[string]bool) {
+func (s *scenarioReader) validateStepKeys(spec stepSpec, at yaml.Position, given map[string]bool) {
 	if given["between"] { // This key takes the place of "from" and "to", even where they are required.
 		for _, name := range []string{"from", "to"} {
 			if given[name] {
 				s.addError(at, "%s has both between and %s: between already selects the links, so remove %[2]s",
-					f.name, name)
+					spec.name, name)
 			}
 		}
 		return
 	}
 
-	for _, name := range f.required {
+	for _, name := range spec.required {
 		if !given[name] {
-			s.addError(at, "%s needs the key %q", f.name, name)
+			s.addError(at, "%s needs the key %q", spec.name, name)
 		}
 	}
-	if f.action.Do == sim.SetNetwork && given["from"] != given["to"] {
+	if spec.action.Do == sim.SetNetwork && given["from"] != given["to"] {
 		s.addError(at, "network needs both from and to for one link, or neither for all links")
 	}
 	if given["nodes"] && given["order"] {
-		s.addError(at, "%s has both nodes and order: order already selects the nodes, so remove nodes", f.name)
+		s.addError(at, "%s has both nodes and order: order already selects the nodes, so remove nodes", spec.name)
 	}
 }
 
