@@ -81,7 +81,7 @@ func (r joinRequest) buildClaimEntry(s *State) (Entry, error) {
 	p := s.Student(row)
 	isListedByName := p != nil && p.OnRoster && p.line.Name != ""
 	isMatch := isListedByName && matchesRosterName(name, p.line.Name)
-	// Further wrong names are not recorded, so this one may follow any number of them.
+	// A full row records no further wrong names, so this name may follow any number of them.
 	mayBeGuessed := s.isRowFull(row, true)
 
 	switch {
@@ -514,7 +514,7 @@ func (s *State) identityCells(p *Student) []string {
 	// Canvas matches a row by name if it does not know the ID. Appending the ID keeps it from giving
 	// this row's scores to another student whose name was entered with a wrong ID.
 	name := describeStudent(p.Name, p.SchoolID)
-	// Canvas would read this row as the maximum scores.
+	// Canvas would read a row with this phrase as the maximum scores.
 	name = strings.ReplaceAll(name, "Points Possible", "Points possible")
 	return escapeCells([]string{name, "", p.SchoolID, p.SchoolID, ""})
 }

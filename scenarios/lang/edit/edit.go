@@ -208,7 +208,7 @@ func (d *textEditor) setText(node, want *yaml.Value, name, text string) error {
 
 // setField sets the named field to text, both in the source of the mapping node and in want, its intended tree.
 // Empty text removes any field but the title. The text becomes a block scalar if block is true and the layout
-// permits. Otherwise the source gets written, which is the text as one line of YAML.
+// permits. Otherwise the value is the argument written, which is the text as one line of YAML.
 func (d *textEditor) setField(node, want *yaml.Value, name, text, written string, block bool) error {
 	old := node.FindField(name)
 	removes := text == "" && name != "title"

@@ -111,7 +111,7 @@ func (d *textEditor) outlineStep(item yaml.Value) OutlineStep {
 	first, _ := slices.BinarySearch(d.lineBreaks, item.From)
 	last, _ := slices.BinarySearch(d.lineBreaks, item.To)
 	out := OutlineStep{From: first + 1, To: last + 1}
-	// The step is part of an alias, so it has no source of its own.
+	// A step that is part of an alias has no source of its own.
 	if item.From == item.To && item.Kind != yaml.Empty {
 		return out
 	}

@@ -114,7 +114,7 @@ func (p *parser) atDocumentEnd() bool { return p.atEnd() || p.atMarker() }
 // startLine begins a new line at the current offset.
 func (p *parser) startLine() {
 	rest := p.src[p.at:]
-	p.line = p.line + 1
+	p.line++
 	p.lineStart = p.at
 	p.counted = p.at
 	p.column = 0
