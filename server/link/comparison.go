@@ -115,9 +115,8 @@ func (r Run) PlayComparison(limits budget.Limits) (older, newer Outcome, err err
 	}
 
 	if withoutBehavior(older.Run.Config()) != withoutBehavior(newer.Run.Config()) {
-		return Outcome{}, Outcome{},
-			errors.New(
-				"the link compares two branches whose settings differ in more than their rules and implementation")
+		return Outcome{}, Outcome{}, errors.New(
+			"the link compares two branches whose settings differ in more than their rules and implementation")
 	}
 	return older, newer, nil
 }

@@ -139,7 +139,7 @@ func FromLink(r link.Run, limits api.Limits) (Replay, error) {
 		scenario = scenario.FindRun(played.Run)
 	}
 
-	wholeLesson := playUnplayed(played.Run, scenario, limits) // nil if the lesson was already under way
+	wholeLesson := playUnplayed(played.Run, scenario, limits) // nil unless the run is at the start of a lesson
 	replay, err := fromRun(cmp.Or(wholeLesson, played.Run), scenario, limits)
 	replay.Cursor = played.Cursor
 	replay.Divergence = played.Divergence

@@ -56,7 +56,7 @@ type cleaner struct {
 func (c *cleaner) add(r rune) {
 	switch {
 	case r == utf8.RuneError, unicode.Is(unicode.Other_Default_Ignorable_Code_Point, r), r == emptyBraille:
-	// Drop invalid and invisible characters.
+		// Drop invalid and invisible characters.
 	case r == zeroWidthNonJoiner || r == zeroWidthJoiner:
 		c.joiner = r // Its effect depends on the next character.
 	case unicode.Is(unicode.Variation_Selector, r):

@@ -34,8 +34,8 @@ func (s *store) Put(id string, blob []byte) error {
 // addBlob stores a blob under an unused ID, and evicts sessions if it needs their space.
 func (s *store) addBlob(id string, blob []byte) error {
 	size := int64(len(blob)) + itemOverhead
-	maxBlobBytes := s.ledger.maxBytes / 2
-	if s.usage.blobBytes+size > maxBlobBytes {
+	blobCapacity := s.ledger.maxBytes / 2 // for all blobs together
+	if s.usage.blobBytes+size > blobCapacity {
 		return storage.ErrFull
 	}
 	if err := s.ensureCapacity(size, ""); err != nil {

@@ -118,7 +118,6 @@ func (s *store) reconcileWithGuard() error {
 		return err
 	}
 
-	// An error needs no rollback, because the caller then closes the database.
 	if err := s.exec("BEGIN IMMEDIATE"); err != nil {
 		return err
 	}
