@@ -382,7 +382,6 @@ func (c *Conn) writeLoop() {
 	defer c.stopReadLoop()
 	defer c.server.recoverPanic(c.id)
 
-	// Random delays spread out the pings of clients that connect together.
 	interval := c.server.limits.PingInterval
 	ping := time.NewTimer(rand.N(interval))
 	for {
