@@ -22,7 +22,7 @@ type watchedCall struct {
 }
 
 func (s *instance) watchCall(t *task, method string) *watchedCall {
-	return &watchedCall{t, method, time.Now(), s.answers}
+	return &watchedCall{task: t, method: method, since: time.Now(), answers: s.answers}
 }
 
 // detectBlockedCall records a fault if the node keeps working but does not return from c, which may be nil.
@@ -31,7 +31,8 @@ func (s *instance) detectBlockedCall(c *watchedCall) {
 		return
 	}
 	if s.isPaused() || c.task.blockedOn != nil { // The host or the holder of the lock is responsible for this wait.
-		c.since, c.answers = time.Now(), s.answers
+		c.since = time.Now()
+		c.answers = s.answers
 		return
 	}
 	if time.Since(c.since) >= blockedLimit && s.answers-c.answers >= blockedAnswers {

@@ -18,6 +18,7 @@ func (s *instance) detectDeadlock(t *task) {
 	if s.fault != nil || s.isPaused() || s.mayAwaitRPC(t) {
 		return
 	}
+
 	blockedOn := t.blockedOn
 	// A goroutine that sleeps under the lock can reach the pause meanwhile. The host itself then holds up t.
 	mayContinue := func() bool {
@@ -27,12 +28,15 @@ func (s *instance) detectDeadlock(t *task) {
 	if s.advance(callLimit, mayContinue) {
 		return
 	}
+
+	// Time alone has not freed t, so fail the pending RPCs and wait much longer.
 	sent := len(s.reply.Messages)
 	s.failCalls()
 	if s.advance(deadlockLimit, mayContinue) {
 		return
 	}
-	s.reply.Messages = s.reply.Messages[:sent]
+
+	s.reply.Messages = s.reply.Messages[:sent] // The report omits what the node sent during that wait.
 	s.reportDeadlock(t, "goroutines are blocked forever")
 }
 
@@ -46,10 +50,13 @@ func (s *instance) mayAwaitRPC(t *task) bool {
 	if t.blockedOn == nil {
 		return true
 	}
+
 	holders, _ := blockers(t)
 	newest := s.calls[len(s.calls)-1]
 	return slices.ContainsFunc(holders, func(h holder) bool {
-		return !h.task.exited && h.task.blockedOn == nil && h.event < newest.event
+		mayWaitForReply := !h.task.exited && h.task.blockedOn == nil
+		lockedBeforeCall := h.event < newest.event
+		return mayWaitForReply && lockedBeforeCall
 	})
 }
 
@@ -57,14 +64,20 @@ func (s *instance) mayAwaitRPC(t *task) bool {
 // stuck is true if each of those holders has exited or is itself waiting for a lock.
 func blockers(t *task) (holders []holder, stuck bool) {
 	stuck = true
-	for queue, i := []*task{t}, 0; i < len(queue); i++ {
-		if queue[i].blockedOn == nil {
-			stuck = stuck && queue[i].exited
+	queue := []*task{t}
+	for len(queue) > 0 {
+		current := queue[0]
+		queue = queue[1:]
+		if current.blockedOn == nil {
+			if !current.exited {
+				stuck = false // The task may still release its locks.
+			}
 			continue
 		}
-		for _, h := range queue[i].blockedOn.holders {
+
+		for _, h := range current.blockedOn.holders {
 			if h.task == nil {
-				return nil, false
+				return nil, false // Nothing is known about a goroutine outside the node.
 			}
 			if !slices.Contains(holders, h) {
 				holders = append(holders, h)
@@ -88,7 +101,8 @@ func (s *scheduler) lockWaiters() []*task {
 func (s *instance) detectLockCycle() {
 	blocksHandler := map[*lock]bool{}
 	for _, t := range s.lockWaiters() {
-		if _, stuck := blockers(t); !stuck || t.blockedOn == nil || t.background {
+		_, stuck := blockers(t)
+		if !stuck || t.blockedOn == nil || t.background {
 			continue
 		}
 		if !t.isHandler || blocksHandler[t.blockedOn] {
@@ -101,26 +115,45 @@ func (s *instance) detectLockCycle() {
 
 // reportDeadlock records a fault whose stack lists the holders of the locks for which t waits, and
 // then the other blocked goroutines.
-func (s *instance) reportDeadlock(t *task, message string) {
+// The fault has the fallback message if no lock explains the wait.
+func (s *instance) reportDeadlock(t *task, fallback string) {
 	holders, _ := blockers(t)
 	var involved []*task
-	var taken []string
 	for _, h := range holders {
 		involved = append(involved, h.task)
-		if at := positions(h.pc[:]); len(at) > 0 && len(taken) == 0 {
-			taken = at
-			message = "the lock taken at " + at[0] + " is never released"
-			if h.task.exited {
-				message += ", because its goroutine has returned"
-			}
-		}
 	}
-	involved = append(append(append(involved, s.service.reader), s.lockWaiters()...), t)
-	fault := &nodeproto.Fault{Kind: nodeproto.Deadlock, Message: message, Stack: taskPositions(involved)}
+	involved = append(involved, s.service.reader)
+	involved = append(involved, s.lockWaiters()...)
+	involved = append(involved, t)
+
+	fault := &nodeproto.Fault{
+		Kind:    nodeproto.Deadlock,
+		Message: cmp.Or(describeHeldLock(holders), fallback),
+		Stack:   taskPositions(involved),
+	}
 	if slices.ContainsFunc(involved, (*task).spinsWithLock) {
-		fault.Kind, fault.Message = nodeproto.BusyLoop, "a loop holds a lock and does not end"
+		fault.Kind = nodeproto.BusyLoop
+		fault.Message = "a loop holds a lock and does not end"
 	}
+
 	mu.Lock()
 	defer mu.Unlock()
 	s.setFault(fault)
+}
+
+// describeHeldLock describes the first of the holders that took its lock in the solution's code, or returns "".
+func describeHeldLock(holders []holder) string {
+	for _, h := range holders {
+		at := positions(h.pc[:])
+		if len(at) == 0 {
+			continue
+		}
+
+		message := "the lock taken at " + at[0] + " is never released"
+		if h.task.exited {
+			message += ", because its goroutine has returned"
+		}
+		return message
+	}
+	return ""
 }

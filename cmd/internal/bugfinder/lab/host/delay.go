@@ -55,39 +55,70 @@ type pause struct {
 }
 
 // maybeDelay holds t back if it is at the pause point, and otherwise with a chance of one in odds, or
-// never if odds is 0. The caller must not hold mu.
+// never if odds is 0. when describes the place, such as "before it takes a lock". The caller must not hold mu.
 func (t *task) maybeDelay(when string, odds int) {
-	if t.isObserver || t.pause.atWrite != (when == betweenWrites) {
-		return
-	}
-	if t.locks > 0 && !t.pause.atWrite { // Only a pause between two writes may be inside a critical section.
+	if !t.canBeDelayed(when) {
 		return
 	}
 	isRandom := odds > 0 && t.allowDelays && t.order.IntN(odds) == 0
 	if !isRandom && !t.pause.isArmed {
 		return
 	}
+
+	const hostFrames = 3 // Skip runtime.Callers, maybeDelay and its caller.
 	d := &delay{point: point{when: when}, task: t, release: make(chan struct{})}
-	if runtime.Callers(3, d.pcs[:]); t.creator != 0 {
-		d.pcs, d.since = [len(d.pcs)]uintptr{t.creator}, callStack{t.creator}
+	runtime.Callers(hostFrames, d.pcs[:])
+	t.locateDelay(d)
+
+	if t.pause.isArmed {
+		d.isPause = t.pause.reach(d.point)
 	}
+	if d.isPause || isRandom {
+		t.waitOut(d)
+	}
+}
+
+// canBeDelayed reports whether t may be held back at the place that when describes.
+func (t *task) canBeDelayed(when string) bool {
+	if t.isObserver {
+		return false
+	}
+	if t.pause.atWrite {
+		return when == betweenWrites // Only a pause between two writes may be inside a critical section.
+	}
+	return when != betweenWrites && t.locks <= 0
+}
+
+// locateDelay sets d.since to the place at which t was just started or has just released a lock, if there is one.
+func (t *task) locateDelay(d *delay) {
+	// A task that has not begun has no frames in the solution, so its go statement also stands for its stack.
+	if t.creator != 0 {
+		d.pcs = [len(d.pcs)]uintptr{t.creator}
+		d.since = callStack{t.creator}
+	}
+
 	// A task that has since slept or waited for a message must expect changes, so its release does not explain a race.
-	if r := t.released; !t.pause.atWrite && r.request == t.requests && r.at.Equal(time.Now()) {
-		d.since = r.stack
+	hasJustReleased := t.released.request == t.requests && t.released.at.Equal(time.Now())
+	if hasJustReleased && !t.pause.atWrite {
+		d.since = t.released.stack
 	}
-	if p := &t.pause; p.isArmed {
-		if !slices.Contains(p.reached, d.point) {
-			p.reached = append(p.reached, d.point)
-		}
-		d.isPause = slices.Index(p.reached, d.point)+1 == p.number
+}
+
+// reach records that a task has reached a point, and reports whether that is the point to pause at.
+func (p *pause) reach(at point) bool {
+	if !slices.Contains(p.reached, at) {
+		p.reached = append(p.reached, at)
 	}
-	var timeout <-chan time.Time
+	return slices.Index(p.reached, at)+1 == p.number
+}
+
+// waitOut blocks t until d ends or the node stops. The caller must not hold mu.
+func (t *task) waitOut(d *delay) {
+	var timeout <-chan time.Time // The pause has no timeout of its own.
 	if !d.isPause {
-		if !isRandom {
-			return
-		}
 		timeout = time.After(maxDelay)
 	}
+
 	t.delays = append(t.delays, d)
 	select {
 	case <-d.release:
@@ -99,6 +130,7 @@ func (t *task) maybeDelay(when string, odds int) {
 }
 
 // Persist must be called before each write to the persister.
+// It lets the host pause a task between two writes.
 func Persist() {
 	if t := waitForTurn(); t != nil && t.pause.isArmed {
 		if t.hasWritten {
@@ -111,18 +143,35 @@ func Persist() {
 // updatePause arms or ends the pause before a tick.
 func (s *instance) updatePause(tick *nodeproto.Request) {
 	if s.isPaused() {
-		if s.pause.ticked += tick.Ms; isProbe(tick) || s.pause.ticked >= nodeproto.MaxPauseMs {
-			isPause := func(d *delay) bool { return d.isPause }
-			resumed := handler{isExact: true}
-			copy(resumed.stack[:], s.delays[slices.IndexFunc(s.delays, isPause)].pcs[:])
-			if len(resumed.stack.positions()) > 0 { // The reader of applyCh can be paused outside the solution.
-				s.noteHandler(resumed)
-			}
-			s.endDelays(isPause)
+		s.pause.ticked += tick.Ms
+		if isProbe(tick) || s.pause.ticked >= nodeproto.MaxPauseMs {
+			s.endPause()
 		}
-	} else if isProbe(tick) && s.pausePoint > 0 {
-		s.pause, s.pausePoint = pause{number: (s.pausePoint-1)%nodeproto.WritePoints + 1, atWrite: s.pausePoint > nodeproto.WritePoints, isArmed: true}, 0
+		return
 	}
+
+	if isProbe(tick) && s.pausePoint > 0 {
+		// The points after WritePoints lie between two writes, and count from 1 again.
+		s.pause = pause{
+			number:  (s.pausePoint-1)%nodeproto.WritePoints + 1,
+			atWrite: s.pausePoint > nodeproto.WritePoints,
+			isArmed: true,
+		}
+		s.pausePoint = 0 // A run has only one pause.
+	}
+}
+
+// endPause lets the paused tasks continue, and makes the first of them the handler of the current request. The node must be paused.
+func (s *instance) endPause() {
+	isPause := func(d *delay) bool { return d.isPause }
+	first := s.delays[slices.IndexFunc(s.delays, isPause)]
+
+	resumed := handler{isExact: true}
+	copy(resumed.stack[:], first.pcs[:])
+	if len(resumed.stack.positions()) > 0 { // The reader of applyCh can be paused outside the solution.
+		s.noteHandler(resumed)
+	}
+	s.endDelays(isPause)
 }
 
 func (s *scheduler) isPaused() bool {
@@ -146,25 +195,47 @@ func (s *scheduler) isDelayed(t *task) bool {
 	return slices.ContainsFunc(s.delays, func(d *delay) bool { return d.task == t })
 }
 
-// reportDelays describes the delays that outlast the current request.
+// reportDelays describes the delays that outlast the current request. It also makes the random ones end with the next
+// request, and disarms a pause that has begun.
 func (s *instance) reportDelays() (paused []nodeproto.Pause) {
 	for _, d := range s.delays {
-		d.due, s.pause.isArmed = !d.isPause, s.pause.isArmed && !d.isPause
-		p := nodeproto.Pause{Goroutine: "the goroutine that reads applyCh", Where: d.when}
-		if stack := positions(d.pcs[:]); len(stack) > 0 {
-			line, _, _ := strings.Cut(stack[0], " ")
-			_, function, _ := strings.Cut(stack[len(stack)-1], " ")
-			p = nodeproto.Pause{Goroutine: "the goroutine in " + function, Where: d.when + " at " + line}
-			if name, _, isLiteral := strings.Cut(function, ".func"); isLiteral || d.task.creator != 0 {
-				p.Goroutine = "the goroutine started in " + name
-			}
+		if d.isPause {
+			s.pause.isArmed = false
+		} else {
+			d.due = true
 		}
-		if since := d.since.positions(); len(since) > 0 {
-			p.Since = since[0]
-		}
-		if !slices.Contains(paused, p) {
+
+		if p := d.describe(); !slices.Contains(paused, p) {
 			paused = append(paused, p)
 		}
 	}
 	return paused
+}
+
+// describe says which goroutine d holds back, and where.
+func (d *delay) describe() nodeproto.Pause {
+	p := nodeproto.Pause{Where: d.when}
+	if since := d.since.positions(); len(since) > 0 {
+		p.Since = since[0]
+	}
+
+	stack := positions(d.pcs[:])
+	if len(stack) == 0 { // The service has no frames in the solution.
+		p.Goroutine = "the goroutine that reads applyCh"
+		return p
+	}
+
+	// The positions have the form "raft.go:312 (*Raft).Start.func1", and the innermost comes first.
+	line, _, _ := strings.Cut(stack[0], " ")
+	p.Where += " at " + line
+
+	_, outermost, _ := strings.Cut(stack[len(stack)-1], " ")
+	function, _, isLiteral := strings.Cut(outermost, ".func")
+	isAtGoStatement := d.task.creator != 0
+	if isLiteral || isAtGoStatement {
+		p.Goroutine = "the goroutine started in " + function
+	} else {
+		p.Goroutine = "the goroutine in " + function
+	}
+	return p
 }

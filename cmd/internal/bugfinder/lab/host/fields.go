@@ -9,8 +9,9 @@ import (
 
 // indirect follows pointers and interfaces. It returns the zero Value for nil.
 func indirect(v reflect.Value) reflect.Value {
+	const maxIndirections = 8 // Pointers can form a cycle.
 	for depth := 0; v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface; depth++ {
-		if depth > 8 {
+		if depth > maxIndirections {
 			return reflect.Value{}
 		}
 		v = v.Elem()
@@ -22,7 +23,7 @@ func indirect(v reflect.Value) reflect.Value {
 func toInt(v reflect.Value) (int64, bool) {
 	v = indirect(v)
 	if v.Kind() == reflect.Struct && v.Type().PkgPath() == "sync/atomic" {
-		v = indirect(v.FieldByName("v"))
+		v = indirect(v.FieldByName("v")) // These types keep their value in this unexported field.
 	}
 	switch {
 	case v.CanInt():
@@ -64,23 +65,32 @@ func newPattern(expr string, fits func(reflect.Type) bool) *pattern {
 
 // in returns the shallowest matching field of the struct v, or the zero Value.
 func (p *pattern) in(v reflect.Value) reflect.Value {
-	if v = indirect(v); v.Kind() != reflect.Struct {
+	v = indirect(v)
+	if v.Kind() != reflect.Struct {
 		return reflect.Value{}
 	}
-	cached, ok := p.paths.Load(v.Type())
-	if !ok {
-		var path []int
-		for depth := 0; depth < 3 && path == nil; depth++ {
-			path = p.search(v.Type(), depth)
-		}
-		cached = path
-		p.paths.Store(v.Type(), path)
+
+	path := p.pathIn(v.Type())
+	if path == nil {
+		return reflect.Value{}
 	}
-	if path := cached.([]int); path != nil {
-		field, _ := v.FieldByIndexErr(path) // A nil pointer on the path gives the zero Value.
-		return field
+	field, _ := v.FieldByIndexErr(path) // A nil pointer on the path gives the zero Value.
+	return field
+}
+
+// pathIn returns the index path of the shallowest matching field of the struct type t, or nil.
+func (p *pattern) pathIn(t reflect.Type) []int {
+	if cached, ok := p.paths.Load(t); ok {
+		return cached.([]int)
 	}
-	return reflect.Value{}
+
+	const maxNesting = 2
+	var path []int
+	for depth := 0; depth <= maxNesting && path == nil; depth++ {
+		path = p.search(t, depth)
+	}
+	p.paths.Store(t, path)
+	return path
 }
 
 // search returns the path to a matching field that is nested exactly depth structs below t.
@@ -88,13 +98,22 @@ func (p *pattern) search(t reflect.Type, depth int) []int {
 	for i := range t.NumField() {
 		field := t.Field(i)
 		if depth == 0 {
-			if p.name.MatchString(strings.ToLower(strings.ReplaceAll(field.Name, "_", ""))) && p.fits(field.Type) {
+			// Implementations spell the same field as votedFor, VotedFor or voted_for.
+			name := strings.ToLower(strings.ReplaceAll(field.Name, "_", ""))
+			if p.name.MatchString(name) && p.fits(field.Type) {
 				return []int{i}
 			}
-		} else if inner := elem(field.Type); inner.Kind() == reflect.Struct && inner.PkgPath() == t.PkgPath() {
-			if path := p.search(inner, depth-1); path != nil {
-				return append([]int{i}, path...)
-			}
+			continue
+		}
+
+		// The fields of another package's type, such as sync.Mutex, could match by accident.
+		inner := elem(field.Type)
+		isOwnStruct := inner.Kind() == reflect.Struct && inner.PkgPath() == t.PkgPath()
+		if !isOwnStruct {
+			continue
+		}
+		if path := p.search(inner, depth-1); path != nil {
+			return append([]int{i}, path...)
 		}
 	}
 	return nil

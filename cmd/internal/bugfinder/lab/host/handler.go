@@ -44,7 +44,8 @@ type handler struct {
 // noteHandler records h, unless the current request already has a handler.
 func (s *scheduler) noteHandler(h handler) {
 	if !s.handler.isKnown {
-		s.handler, s.handler.isKnown = h, true
+		s.handler = h
+		s.handler.isKnown = true
 	}
 }
 
@@ -86,7 +87,7 @@ func (t *task) currentOrigin() origin {
 	if t.origin.request == t.requests && t.origin.stack[0] != 0 {
 		return t.origin
 	}
-	return origin{currentStack(), t.requests}
+	return origin{stack: currentStack(), request: t.requests}
 }
 
 // takeHandler returns the position of the current request's handler, or "" if none was observed, and begins the next request.
@@ -94,28 +95,38 @@ func (s *scheduler) takeHandler() string {
 	h := s.handler
 	s.handler = handler{}
 	s.requests++
+	return h.position()
+}
+
+// position returns the source position of the function that h has observed, or "" if there is none in the solution.
+func (h *handler) position() string {
 	if function := runtime.FuncForPC(h.function); function != nil {
 		file, line := function.FileLine(h.function)
 		at, _ := position(function.Name(), file, line)
 		return at
 	}
-	frames, locked := h.stack.positions(), h.locked.positions()
+
+	frames := h.stack.positions() // The innermost frame comes first.
 	if len(frames) == 0 {
 		return ""
 	}
 	if h.isExact {
 		return frames[0]
 	}
+
 	// A wrapper such as sendRequestVote has returned by the time the goroutine takes the lock to process the reply. The
 	// handler is therefore the innermost function that is on both stacks, or the goroutine's own function if it takes no lock.
+	locked := h.locked.positions()
 	i, j := len(frames)-1, len(locked)-1
-	for min(i, j) > 0 && frames[i] == locked[j] {
-		i, j = i-1, j-1
+	for i > 0 && j > 0 && frames[i] == locked[j] {
+		i--
+		j--
 	}
 	return frames[i]
 }
 
 // Receive must be called at the start of each function whose last parameter is one of TinyKV's messages.
+// It makes that function the handler if [Runner.Watch] has announced the message's type.
 func Receive(messageType int) {
 	mu.Lock()
 	defer mu.Unlock()

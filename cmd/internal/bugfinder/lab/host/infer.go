@@ -14,11 +14,11 @@ var (
 	commitIndex = newPattern(`(last)?commit(t?ed)?(index|idx)|committed`, isInteger)
 	nextIndex   = newPattern(`next(index|idx)(es|s)?|nextindices`, isIntegerSlice)
 	matchIndex  = newPattern(`match(ed)?(index|idx)(es|s)?|matchindices`, isIntegerSlice)
-	role        = newPattern(`(cur|current|raft|server|node|my)?(state|role|status|identity)`, func(t reflect.Type) bool {
-		return isInteger(t) || t.Kind() == reflect.String
-	})
-	logSlice = newPattern(`(raft)?logs?(entries|entry|list)?|entries`, isEntrySlice)
+	role        = newPattern(`(cur|current|raft|server|node|my)?(state|role|status|identity)`, isIntegerOrString)
+	logSlice    = newPattern(`(raft)?logs?(entries|entry|list)?|entries`, isEntrySlice)
 )
+
+func isIntegerOrString(t reflect.Type) bool { return isInteger(t) || t.Kind() == reflect.String }
 
 // findLog returns the slice of entries that is named like a log, or else any slice of entries.
 func findLog(raft reflect.Value) reflect.Value {
@@ -43,10 +43,13 @@ type guesser struct {
 func (g *guesser) calibrate(raft reflect.Value) {
 	g.indexes = map[string]uint64{}
 	g.follower = format(role.in(raft))
+
+	// The log of a new node holds at most a placeholder.
 	if log := findLog(raft); log.IsValid() {
 		g.placeholder = log.Len() == 1
 		g.wrongLog = log.Len() > 1
 	}
+
 	// If 0 means "no vote", then a vote for the first peer looks the same.
 	if vote, ok := toInt(votedFor.in(raft)); ok && vote == 0 {
 		g.wrongVote = true
@@ -68,51 +71,91 @@ func (s *instance) infer(reply *nodeproto.Reply) *nodeproto.State {
 	if state := s.declaredState(reply); state != nil {
 		return state
 	}
-	g := &s.guesser
-	state := &nodeproto.State{}
-	if field := role.in(s.raft); field.IsValid() && reply.State.Role == "notLeader" {
-		state.Role = "candidate"
-		if format(field) == g.follower {
-			state.Role = "follower"
-		}
-	}
-	if field := votedFor.in(s.raft); field.IsValid() && !g.wrongVote {
-		id := 0
-		if i, ok := toUint(field); ok && i < uint64(len(s.peers)) {
-			id = s.peers[i]
-		}
-		state.VotedFor = &id
-	}
-	for _, a := range reply.Applied {
-		if a.Command != "" {
-			g.indexes[a.Command] = a.Index
-		}
-	}
-	log := s.inferLog()
-	if log != nil && !logAgreesWithReply(log, reply, s.proposed) {
-		g.wrongLog = true
-	}
-	if !g.wrongLog {
-		state.Log = log
-	}
-	if g.placeholder && state.Log != nil { // A snapshot from the leader can turn an unapplied entry into the placeholder.
-		g.rememberIndexes(state.Log)
-	}
-	commit := optionalUint(commitIndex.in(s.raft))
-	if commit != nil && slices.ContainsFunc(reply.Applied, func(a nodeproto.Applied) bool { return a.Snapshot == nil && a.Index > *commit }) {
-		g.wrongCommit = true
-	}
+
+	state := &nodeproto.State{Role: s.inferRole(reply.State.Role), VotedFor: s.inferVote()}
+	log := s.inferCheckedLog(reply)
+	commit := s.inferCommitIndex(reply.Applied)
+
 	// Indexes are only as reliable as the log to which they refer.
-	if g.wrongLog {
+	if s.guesser.wrongLog {
 		return state
 	}
-	if !g.wrongCommit {
-		state.CommitIndex = commit
-	}
+	state.Log = log
+	state.CommitIndex = commit
 	if reply.State.Role == "leader" {
 		state.Progress = s.inferProgress()
 	}
 	return state
+}
+
+// inferRole tells a follower from a candidate if the reported role is "notLeader". It returns "" for any other role, or if
+// the solution has no field for its role.
+func (s *instance) inferRole(reported string) string {
+	field := role.in(s.raft)
+	if !field.IsValid() || reported != "notLeader" {
+		return ""
+	}
+	if format(field) == s.guesser.follower {
+		return "follower"
+	}
+	return "candidate"
+}
+
+// inferVote returns the ID of the node that has this node's vote, which is 0 for none. It returns nil if it cannot tell.
+func (s *instance) inferVote() *int {
+	field := votedFor.in(s.raft)
+	if !field.IsValid() || s.guesser.wrongVote {
+		return nil
+	}
+
+	// The field holds a position in the peers slice. Any other value, such as -1, means that there is no vote.
+	id := 0
+	if i, ok := toUint(field); ok && i < uint64(len(s.peers)) {
+		id = s.peers[i]
+	}
+	return &id
+}
+
+// inferCheckedLog returns the node's log, or nil if it has none or a reply in this run has contradicted the guess. It also
+// updates the indexes of the commands, which help to recognize a placeholder.
+func (s *instance) inferCheckedLog(reply *nodeproto.Reply) *nodeproto.Log {
+	g := &s.guesser
+	for _, applied := range reply.Applied {
+		if applied.Command != "" {
+			g.indexes[applied.Command] = applied.Index
+		}
+	}
+
+	log := s.inferLog()
+	if log != nil && !logAgreesWithReply(log, reply, s.proposed) {
+		g.wrongLog = true
+	}
+	if log == nil || g.wrongLog {
+		return nil
+	}
+
+	if g.placeholder { // A snapshot from the leader can turn an unapplied entry into the placeholder.
+		g.rememberIndexes(log)
+	}
+	return log
+}
+
+// inferCommitIndex returns the node's commit index. It returns nil if it finds none, and for the rest of the run once the
+// node has applied a command beyond the guess.
+func (s *instance) inferCommitIndex(applied []nodeproto.Applied) *uint64 {
+	commit := optionalUint(commitIndex.in(s.raft))
+	if commit == nil {
+		return nil
+	}
+
+	isBeyondCommit := func(a nodeproto.Applied) bool { return a.Snapshot == nil && a.Index > *commit }
+	if slices.ContainsFunc(applied, isBeyondCommit) {
+		s.guesser.wrongCommit = true
+	}
+	if s.guesser.wrongCommit {
+		return nil
+	}
+	return commit
 }
 
 // inferProgress reads a leader's nextIndex and matchIndex for each follower. It returns nil if it cannot find them.
@@ -135,17 +178,26 @@ func (s *instance) inferProgress() (progress []nodeproto.Progress) {
 // declaredState returns the result of the solution's optional RaftplayState method, or nil.
 func (s *instance) declaredState(reply *nodeproto.Reply) *nodeproto.State {
 	declarer, ok := s.raft.Interface().(interface{ RaftplayState() string })
-	if !ok || reply.State.Role == "" || s.fault != nil {
+	isResponsive := reply.State.Role != "" && s.fault == nil
+	if !ok || !isResponsive {
 		return nil
 	}
+
+	// The method may take the solution's lock, so it runs as a task.
 	var text string
 	t := s.spawn(func() { text = declarer.RaftplayState() })
 	t.isObserver = true
 	s.runUntilIdle()
-	var state nodeproto.State
-	if !t.exited || json.Unmarshal([]byte(text), &state) != nil {
+	if !t.exited {
 		return nil
 	}
+
+	var state nodeproto.State
+	if err := json.Unmarshal([]byte(text), &state); err != nil {
+		return nil
+	}
+
+	// The solution's commands still have the host's prefix.
 	if state.Log != nil {
 		for i, entry := range state.Log.Entries {
 			state.Log.Entries[i].Command = commandText(reflect.ValueOf(entry.Command))
@@ -161,24 +213,40 @@ func (s *instance) inferLog() *nodeproto.Log {
 		return nil
 	}
 	log := &nodeproto.Log{Entries: readEntries(slice)}
-	var named bool
-	if log.Snapshot.Index, named = toUint(snapshotIndex.in(s.raft)); !named {
-		log.Snapshot.Index = s.service.snapshotIndex
+
+	// Without a field for the snapshot's index, go by the last snapshot that the service has seen.
+	log.Snapshot.Index = s.service.snapshotIndex
+	if index, ok := toUint(snapshotIndex.in(s.raft)); ok {
+		log.Snapshot.Index = index
 	}
 	log.Snapshot.Term, _ = toUint(snapshotTerm.in(s.raft))
+
+	// A placeholder stands for the last entry of the snapshot.
 	if len(log.Entries) > 0 && s.guesser.startsWithPlaceholder(log) {
 		log.Snapshot.Term = max(log.Snapshot.Term, log.Entries[0].Term)
 		log.Entries = log.Entries[1:]
 	}
-	if slice.Len() > 0 {
-		if last, ok := toUint(entryIndex.in(slice.Index(slice.Len() - 1))); ok && last > 0 && last >= uint64(len(log.Entries)) {
-			log.Snapshot.Index = last - uint64(len(log.Entries))
-		}
+
+	// If the entries carry plausible indexes, those take precedence.
+	count := uint64(len(log.Entries))
+	if last := lastEntryIndex(slice); last > 0 && last >= count {
+		log.Snapshot.Index = last - count
 	}
+
 	if log.Snapshot.Index == 0 {
 		log.Snapshot.Term = 0
 	}
 	return log
+}
+
+// lastEntryIndex returns the index field of the last element in a slice of entries, or 0 if there is none.
+func lastEntryIndex(slice reflect.Value) uint64 {
+	if slice.Len() == 0 {
+		return 0
+	}
+	last := slice.Index(slice.Len() - 1)
+	index, _ := toUint(entryIndex.in(last))
+	return index
 }
 
 // startsWithPlaceholder reports whether the first element of log.Entries, which must exist, is not a real entry. A solution
@@ -199,11 +267,13 @@ func logAgreesWithReply(log *nodeproto.Log, reply *nodeproto.Reply, proposed str
 	if reply.Accepted != nil {
 		known = append(slices.Clip(known), nodeproto.Applied{Index: reply.Accepted.Index, Command: proposed})
 	}
+
 	for _, a := range known {
 		if a.Snapshot != nil || a.Index <= log.Snapshot.Index {
 			continue
 		}
-		if i := a.Index - log.Snapshot.Index - 1; i >= uint64(len(log.Entries)) || log.Entries[i].Command != a.Command {
+		i := a.Index - log.Snapshot.Index - 1
+		if i >= uint64(len(log.Entries)) || log.Entries[i].Command != a.Command {
 			return false
 		}
 	}

@@ -40,52 +40,69 @@ func (l *lock) mustWait(exclusive bool, writes int) bool {
 }
 
 // acquire takes the lock and reports whether it succeeded, which it always does if block is set.
+// exclusive is false for a read lock. acquire must be called directly by the method that the solution calls.
 func (l *lock) acquire(exclusive, block bool) bool {
 	noteLock()
-	// Delaying the first lock of a handler or of Start would be the same as delaying the request.
-	if t := waitForTurn(); t != nil && t.background {
-		t.maybeDelay("before it takes a lock", lockDelayOdds)
-	} else if t != nil && t.hasLocked {
-		t.maybeDelay("before it takes a lock", 0)
-	}
-	mu.Lock()
-	defer mu.Unlock()
-	t := waitForTurnLocked()
-	if l.scheduler != nil && l.scheduler.stopped {
-		*l = lock{} // A package-level lock outlives the node that held it.
-	}
-	h := holder{task: t}
-	if t != nil {
-		l.scheduler = t.scheduler
-		if t.preempt && t.order.IntN(2) == 0 {
-			t.yield()
+	if t := waitForTurn(); t != nil {
+		// Delaying the first lock of a handler or of Start would be the same as delaying the request.
+		if t.background {
+			t.maybeDelay("before it takes a lock", lockDelayOdds)
+		} else if t.hasLocked {
+			t.maybeDelay("before it takes a lock", 0)
 		}
 	}
-	for writes := l.writes; l.mustWait(exclusive, writes); {
+
+	mu.Lock()
+	defer mu.Unlock()
+	t := waitForTurnLocked() // t is nil if the goroutine belongs to no node.
+	l.prepareFor(t)
+
+	writesAtFirstTry := l.writes
+	for l.mustWait(exclusive, writesAtFirstTry) {
 		if !block {
 			return false
 		}
 		l.wait(t, exclusive)
 	}
+
+	h := holder{task: t}
 	if t != nil {
 		t.locks++
 		t.hasLocked = true
 		t.events++
 		h.event = t.events
-		runtime.Callers(3, h.pc[:])
+		runtime.Callers(3, h.pc[:]) // Skip runtime.Callers, acquire and Lock.
 	}
 	l.holders = append(l.holders, h)
 	l.exclusive = exclusive
 	return true
 }
 
-// wait blocks until the lock is next released.
+// prepareFor ties l to the node of t, which is about to take it and may be nil. In half of the cases, it then gives other
+// tasks a chance to run first. The caller must hold mu.
+func (l *lock) prepareFor(t *task) {
+	if l.scheduler != nil && l.scheduler.stopped {
+		*l = lock{} // A package-level lock outlives the node that held it.
+	}
+	if t == nil {
+		return
+	}
+
+	l.scheduler = t.scheduler
+	if t.preempt && t.order.IntN(2) == 0 {
+		t.yield()
+	}
+}
+
+// wait blocks until the lock is next released. t is the calling task, or nil. The caller must hold mu.
 func (l *lock) wait(t *task, exclusive bool) {
 	w := newWaiter(t)
 	l.waiters = append(l.waiters, w)
 	if exclusive {
 		l.writers++
 	}
+
+	// The cleanup is deferred because the goroutine exits during the wait if its node stops.
 	if t != nil {
 		t.blockedOn = l
 		t.blocked = append(t.blocked, t)
@@ -94,6 +111,7 @@ func (l *lock) wait(t *task, exclusive bool) {
 			t.blocked = slices.DeleteFunc(t.blocked, func(other *task) bool { return other == t })
 		}()
 	}
+
 	w.wait()
 	if exclusive {
 		l.writers--
@@ -106,16 +124,19 @@ func (l *lock) unlock(exclusive bool) {
 	if t == nil {
 		return
 	}
-	if t.released = (release{}); t.awaitsCond {
-		return
+
+	t.released = release{}
+	if t.awaitsCond {
+		return // The release is part of Cond.Wait, which blocks anyway.
 	}
 	if t.allowDelays || t.pause.isArmed {
-		t.released = release{currentStack(), t.requests, time.Now()}
+		t.released = release{stack: currentStack(), request: t.requests, at: time.Now()}
 	}
 	t.maybeDelay("after it releases a lock", 0)
 }
 
-// release releases the lock and returns the calling task.
+// release releases the lock, which is a read lock unless exclusive is set. It returns the calling task, or nil if the
+// goroutine belongs to no node.
 func (l *lock) release(exclusive bool) *task {
 	mu.Lock()
 	defer mu.Unlock()
@@ -125,10 +146,13 @@ func (l *lock) release(exclusive bool) *task {
 		if t == nil {
 			panic(message)
 		}
-		t.fail(nodeproto.Panic, message)
+		t.fail(nodeproto.Panic, message) // This does not return.
 	}
-	// Go lets one goroutine release a lock that another has taken.
-	i := max(0, slices.IndexFunc(l.holders, func(h holder) bool { return h.task == t }))
+
+	i := slices.IndexFunc(l.holders, func(h holder) bool { return h.task == t })
+	if i < 0 {
+		i = 0 // Go lets one goroutine release a lock that another has taken.
+	}
 	if owner := l.holders[i].task; owner != nil {
 		owner.locks--
 	}
@@ -136,6 +160,8 @@ func (l *lock) release(exclusive bool) *task {
 	if exclusive {
 		l.writes++
 	}
+
+	// All waiters try again, so the scheduler decides which of them gets the lock.
 	for _, w := range l.waiters {
 		w.wake()
 	}
@@ -186,6 +212,7 @@ func NewCond(l sync.Locker) *Cond { return &Cond{L: l} }
 
 // Wait unlocks c.L, waits for Signal or Broadcast, and locks c.L again.
 func (c *Cond) Wait() {
+	// Join the waiters before unlocking, so that no signal is lost.
 	w := newWaiter(waitForTurn())
 	mu.Lock()
 	c.waiters = append(c.waiters, w)
@@ -193,16 +220,21 @@ func (c *Cond) Wait() {
 		w.task.awaitsCond = true
 	}
 	mu.Unlock()
+
 	c.L.Unlock()
-	func() {
-		mu.Lock()
-		defer mu.Unlock()
-		w.wait()
-		if w.task != nil {
-			w.task.iterations, w.task.awaitsCond = 0, false
-		}
-	}()
+	w.awaitSignal()
 	c.L.Lock()
+}
+
+// awaitSignal blocks until a [Cond] wakes w. The caller must not hold mu.
+func (w waiter) awaitSignal() {
+	mu.Lock()
+	defer mu.Unlock()
+	w.wait()
+	if w.task != nil {
+		w.task.iterations = 0 // A loop that blocks is not polling.
+		w.task.awaitsCond = false
+	}
 }
 
 // Signal wakes the goroutine that has waited longest.
@@ -211,6 +243,7 @@ func (c *Cond) Signal() { c.wake(false) }
 // Broadcast wakes all waiting goroutines.
 func (c *Cond) Broadcast() { c.wake(true) }
 
+// wake wakes the goroutine that has waited longest, or every waiting goroutine if all is set.
 func (c *Cond) wake(all bool) {
 	mu.Lock()
 	defer mu.Unlock()

@@ -38,40 +38,52 @@ var replies = func() io.Writer {
 // Main serves the node protocol on standard input and output, and exits when the input ends. If the
 // host itself fails, Main prints the reason to standard error and exits with status 1.
 func Main(glue Glue) {
+	const gcPercent = 400
+	const maxStackBytes = 64 << 20
 	runtime.GOMAXPROCS(1)
-	debug.SetGCPercent(400)
-	debug.SetMaxStack(64 << 20)
-	cryptorand.Reader = source{}
+	debug.SetGCPercent(gcPercent)
+	debug.SetMaxStack(maxStackBytes)
+	cryptorand.Reader = source{} // Even these random numbers must depend only on the node's seed.
+
 	// Package synctest needs a testing.T, and only the testing package can create one.
-	testing.Main(func(_, _ string) (bool, error) { return true, nil }, []testing.InternalTest{{
-		Name: "host",
-		F: func(t *testing.T) {
-			if err := serve(NewNode(t, glue)); err != nil {
-				fmt.Fprintln(os.Stderr, "lab host:", err)
-				os.Exit(1)
-			}
-			os.Exit(0)
-		},
-	}}, nil, nil)
+	run := func(t *testing.T) {
+		if err := serve(NewNode(t, glue)); err != nil {
+			fmt.Fprintln(os.Stderr, "lab host:", err)
+			os.Exit(1)
+		}
+		os.Exit(0)
+	}
+	matchAll := func(_, _ string) (bool, error) { return true, nil }
+	testing.Main(matchAll, []testing.InternalTest{{Name: "host", F: run}}, nil, nil)
 }
 
+// serve passes the requests on standard input to node, and writes its replies, until the input ends.
 func serve(node nodeproto.Node) error {
+	// After replaceProcess, the first request comes from the environment.
 	pending := os.Getenv(pendingRequest)
 	if err := os.Unsetenv(pendingRequest); err != nil {
 		return err
 	}
-	in := json.NewDecoder(bufio.NewReader(io.MultiReader(strings.NewReader(pending), os.Stdin)))
+	input := io.MultiReader(strings.NewReader(pending), os.Stdin)
+	in := json.NewDecoder(bufio.NewReader(input))
 	out := json.NewEncoder(replies)
-	for first := true; ; first = false {
+
+	for served := 0; ; served++ {
 		var request nodeproto.Request
-		if err := in.Decode(&request); err == io.EOF {
+		err := in.Decode(&request)
+		if err == io.EOF {
 			return nil
-		} else if err != nil {
+		}
+		if err != nil {
 			return fmt.Errorf("reading a request: %w", err)
 		}
-		if request.Op == nodeproto.Start && !first && runtime.NumGoroutine() > maxGoroutines {
+
+		// A start discards all state, so it is the time to get rid of the goroutines that earlier runs have leaked.
+		startsAnotherRun := request.Op == nodeproto.Start && served > 0
+		if startsAnotherRun && runtime.NumGoroutine() > maxGoroutines {
 			replaceProcess(&request)
 		}
+
 		reply, err := node.Handle(&request)
 		if err != nil {
 			return err

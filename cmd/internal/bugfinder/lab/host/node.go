@@ -43,15 +43,18 @@ type result struct {
 	err   error
 }
 
+// Handle passes request to the node of the current run. A start request ends that run and begins another.
 func (h *host) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 	if request.Op == nodeproto.Start {
 		h.endRun()
-		h.requests, h.results = make(chan *nodeproto.Request), make(chan result)
+		h.requests = make(chan *nodeproto.Request)
+		h.results = make(chan result)
 		go h.runBubble(h.requests, h.results)
 	}
 	if h.requests == nil {
 		return nil, fmt.Errorf("the first request is %q, but it must be %q", request.Op, nodeproto.Start)
 	}
+
 	h.requests <- request
 	r := <-h.results
 	return r.reply, r.err
@@ -70,10 +73,13 @@ func (h *host) endRun() {
 	}
 }
 
+// runBubble runs one node in a new synctest bubble. It sends a result for each request until requests is closed, and then
+// closes results.
 func (h *host) runBubble(requests <-chan *nodeproto.Request, results chan<- result) {
 	defer close(results)
 	// Test panics if the solution leaves blocked goroutines behind, which the course allows.
 	defer func() { _ = recover() }()
+
 	synctest.Test(h.t, func(*testing.T) {
 		var n nodeproto.Node = &node{glue: h.glue}
 		if h.glue.NewNode != nil {
@@ -84,7 +90,7 @@ func (h *host) runBubble(requests <-chan *nodeproto.Request, results chan<- resu
 			if err == nil {
 				err = checkHostFault(reply.Fault)
 			}
-			results <- result{reply, err}
+			results <- result{reply: reply, err: err}
 		}
 		_ = n.Close() // The run has ended, so nobody could receive the error.
 	})
@@ -97,9 +103,13 @@ func checkHostFault(fault *nodeproto.Fault) error {
 	case fault == nil || fault.Kind != nodeproto.Panic:
 		return nil
 	case len(fault.Stack) == 0:
-		return fmt.Errorf("the solution's methods or types differ from the skeleton's in a way that Raftplay does not support (%s)", fault.Message)
+		return fmt.Errorf(
+			"the solution's methods or types differ from the skeleton's in a way that Raftplay does not support (%s)",
+			fault.Message)
 	case strings.Contains(fault.Message, "interface {} is string, not "):
-		return fmt.Errorf("%s assumes that commands have a particular type, but Raftplay proposes strings; treat commands as opaque", fault.Stack[0])
+		return fmt.Errorf(
+			"%s assumes that commands have a particular type, but Raftplay proposes strings; treat commands as opaque",
+			fault.Stack[0])
 	}
 	return nil
 }
@@ -124,6 +134,7 @@ func (n *node) Close() error {
 	return nil
 }
 
+// Handle passes request to the solution, lets it become idle, and returns what it has done.
 func (n *node) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 	began := time.Now()
 	switch request.Op {
@@ -134,8 +145,8 @@ func (n *node) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 		return &nodeproto.Reply{}, nil
 	case nodeproto.Restart:
 		n.crash()
-		began = time.Now()
-		stored := n.hasStoredState()
+		began = time.Now()           // Stopping the old instance takes time, which the reply does not count.
+		stored := n.hasStoredState() // This comes first, because Make may write to the persister.
 		if err := n.boot(); err != nil {
 			return nil, err
 		}
@@ -148,10 +159,12 @@ func (n *node) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 			return nil, err
 		}
 	}
+
 	reply := n.instance.finish(began)
 	if err := n.instance.service.err; err != nil {
 		return nil, err
 	}
+
 	isDeadlocked := reply.Fault != nil && reply.Fault.Kind == nodeproto.Deadlock
 	if isDeadlocked || isProbe(request) {
 		reply.Waiting = n.instance.waits()
@@ -170,22 +183,30 @@ func isProbe(request *nodeproto.Request) bool {
 	return request.Op == nodeproto.Tick && request.Ms == nodeproto.ProbeMs
 }
 
+// start boots the node with an empty persister. Its reply also declares the node's capabilities.
 func (n *node) start(request *nodeproto.Request) (*nodeproto.Reply, error) {
-	n.id, n.seed, n.mayDelay, n.pausePoint = request.ID, request.Seed, request.Delays, request.PausePoint
+	n.id = request.ID
+	n.seed = request.Seed
+	n.mayDelay = request.Delays
+	n.pausePoint = request.PausePoint
 	n.peers = slices.Sorted(slices.Values(request.Peers))
 	if !slices.Contains(n.peers, n.id) {
 		return nil, errors.New("the lab has no membership changes, so each node must be one of the initial peers")
 	}
+
 	// Some solutions derive their timeouts from the time of day, so each node's clock must start at a
 	// different time.
 	time.Sleep(time.Duration(n.mixSeed() % uint64(time.Hour)))
+
 	began := time.Now()
 	n.persister = reflect.ValueOf(n.glue.NewPersister())
 	if err := n.boot(); err != nil {
 		return nil, err
 	}
+
 	reply := n.instance.finish(began)
-	reply.Version, reply.Name = nodeproto.Version, "Your Raft"
+	reply.Version = nodeproto.Version
+	reply.Name = "Your Raft"
 	reply.Capabilities = []nodeproto.Capability{nodeproto.CanRestart, nodeproto.CanTick, nodeproto.CanHandleLoss}
 	if n.instance.snapshot.IsValid() {
 		reply.Capabilities = append(reply.Capabilities, nodeproto.CanSnapshot)
@@ -198,15 +219,18 @@ func (n *node) mixSeed() uint64 {
 	return (uint64(n.seed)<<32 | uint64(n.id)<<20 | uint64(n.boots)) * 0x9e3779b97f4a7c15
 }
 
+// crash stops the running instance, if there is one, and keeps what it has persisted.
 func (n *node) crash() {
 	if n.instance == nil {
 		return
 	}
+
 	// Like the course's tester, the host continues with a copy of the persister, because the old
 	// goroutines can still write to the original.
 	saved := reflect.New(n.persister.Type().Elem())
 	saved.Elem().Set(n.persister.Elem())
 	n.persister = saved
+
 	n.instance.stop()
 	n.instance = nil
 }
@@ -231,76 +255,126 @@ type instance struct {
 	answers int // answers counts the replies that the node has sent or received.
 }
 
-// boot calls Make.
+// boot starts a new instance by calling Make. It returns an error if the solution has changed the lab's interface. If Make
+// fails or hangs, the instance has a fault instead.
 func (n *node) boot() error {
 	n.boots++
 	s := &instance{node: n, scheduler: newScheduler(n.mixSeed()), reply: &nodeproto.Reply{}, callCounts: map[int]int{}}
 	n.instance = s
+
 	constructor := reflect.ValueOf(n.glue.Make)
-	signature := constructor.Type()
-	required := signature.NumIn()
-	if signature.IsVariadic() {
-		required--
+	if !hasMakeSignature(constructor.Type()) {
+		return fmt.Errorf("the function Make has the type %v, but it must keep the skeleton's signature",
+			constructor.Type())
 	}
-	if required != 4 || signature.NumOut() != 1 || signature.In(3).Kind() != reflect.Chan {
-		return fmt.Errorf("the function Make has the type %v, but it must keep the skeleton's signature", signature)
-	}
-	ends := reflect.MakeSlice(signature.In(0), len(n.peers), len(n.peers))
-	for i, peer := range n.peers {
-		ends.Index(i).Set(reflect.ValueOf(n.glue.NewEnd(func(method string, args, reply any) bool {
-			return s.call(peer, method, args, reply)
-		})))
-	}
-	me := reflect.ValueOf(slices.Index(n.peers, n.id)).Convert(signature.In(1))
-	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, signature.In(3).Elem()), 0)
-	s.startService(applyCh)
-	s.noteHandler(handler{function: constructor.Pointer()})
-	t := s.spawn(func() {
-		ResetPackages()
-		raft := constructor.Call([]reflect.Value{ends, me, n.persister, applyCh})[0]
-		waitForTurn()
-		s.raft = reflect.ValueOf(raft.Interface())
-		if n.boots == 1 {
-			n.guesser.calibrate(s.raft)
-		}
-	})
-	if !s.advance(timeoutLimit, func() bool { return t.exited }) {
-		s.reportDeadlock(t, "Make does not return")
-	}
+	s.callMake(constructor)
 	if s.fault != nil {
 		return nil
 	}
-	s.preempt, s.allowDelays = true, n.mayDelay
-	if !s.raft.IsValid() || !s.raft.MethodByName("GetState").IsValid() || !s.raft.MethodByName("Start").IsValid() {
-		return errors.New("the function Make must return a value with the methods GetState and Start")
-	}
-	s.getState = s.raft.MethodByName("GetState")
-	if m := s.raft.MethodByName("Snapshot"); m.IsValid() && m.Type().NumIn() == 2 && m.Type().In(1) == reflect.TypeFor[[]byte]() {
-		s.snapshot = m
+
+	// Preemption and delays begin only once Make has returned.
+	s.preempt = true
+	s.allowDelays = n.mayDelay
+
+	if err := s.findMethods(); err != nil {
+		return err
 	}
 	s.registerTypes()
 	return nil
 }
 
+// These are the positions of the parameters of Make(peers, me, persister, applyCh), and their number.
+const (
+	peersParameter   = 0
+	meParameter      = 1
+	applyChParameter = 3
+	makeParameters   = 4
+)
+
+// hasMakeSignature reports whether a function can be called like the skeleton's Make.
+func hasMakeSignature(signature reflect.Type) bool {
+	required := signature.NumIn()
+	if signature.IsVariadic() {
+		required--
+	}
+	if required != makeParameters || signature.NumOut() != 1 {
+		return false
+	}
+	return signature.In(applyChParameter).Kind() == reflect.Chan
+}
+
+// callMake starts the service, and sets s.raft to the result of constructor, which is the solution's Make. It records a
+// fault if the call does not return.
+func (s *instance) callMake(constructor reflect.Value) {
+	signature := constructor.Type()
+	ends := s.newEnds(signature.In(peersParameter))
+	me := reflect.ValueOf(slices.Index(s.peers, s.id)).Convert(signature.In(meParameter))
+	applyMsg := signature.In(applyChParameter).Elem()
+	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, applyMsg), 0)
+
+	s.startService(applyCh)
+	s.noteHandler(handler{function: constructor.Pointer()})
+	t := s.spawn(func() {
+		ResetPackages()
+		raft := constructor.Call([]reflect.Value{ends, me, s.persister, applyCh})[0]
+		waitForTurn()
+		s.raft = reflect.ValueOf(raft.Interface()) // Make may return an interface, which hides other methods.
+		if s.boots == 1 {
+			s.guesser.calibrate(s.raft)
+		}
+	})
+
+	hasReturned := s.advance(timeoutLimit, func() bool { return t.exited })
+	if !hasReturned {
+		s.reportDeadlock(t, "Make does not return")
+	}
+}
+
+// newEnds returns a slice of the given type that has a labrpc.ClientEnd for each peer.
+func (s *instance) newEnds(sliceType reflect.Type) reflect.Value {
+	ends := reflect.MakeSlice(sliceType, len(s.peers), len(s.peers))
+	for i, peer := range s.peers {
+		end := s.glue.NewEnd(func(method string, args, reply any) bool {
+			return s.call(peer, method, args, reply)
+		})
+		ends.Index(i).Set(reflect.ValueOf(end))
+	}
+	return ends
+}
+
+// findMethods sets s.getState and, if the solution has a method Snapshot(index, data), s.snapshot. It returns an error if a
+// required method is missing.
+func (s *instance) findMethods() error {
+	hasMethod := func(name string) bool { return s.raft.IsValid() && s.raft.MethodByName(name).IsValid() }
+	if !hasMethod("GetState") || !hasMethod("Start") {
+		return errors.New("the function Make must return a value with the methods GetState and Start")
+	}
+	s.getState = s.raft.MethodByName("GetState")
+
+	snapshot := s.raft.MethodByName("Snapshot")
+	if snapshot.IsValid() && snapshot.Type().NumIn() == 2 && snapshot.Type().In(1) == reflect.TypeFor[[]byte]() {
+		s.snapshot = snapshot
+	}
+	return nil
+}
+
+// handle passes a request to the running solution, whose outputs collect in s.reply. It does nothing after a fault.
 func (s *instance) handle(request *nodeproto.Request) error {
 	if s.fault != nil {
 		return nil
 	}
+
 	switch request.Op {
 	case nodeproto.Receive:
 		return s.receive(request.From, request.Payload)
 	case nodeproto.Lost:
 		return s.lose(request)
 	case nodeproto.ElectionTimeout, nodeproto.HeartbeatTimeout:
-		s.advance(timeoutLimit, func() bool {
-			if len(s.reply.Messages) > 0 {
-				return true
-			}
-			return s.pause.isArmed && s.isPaused()
-		})
+		s.awaitTimeout()
 	case nodeproto.Tick:
 		s.updatePause(request)
-		s.advance(time.Duration(request.Ms)*time.Millisecond, func() bool { return false })
+		neverFinished := func() bool { return false }
+		s.advance(time.Duration(request.Ms)*time.Millisecond, neverFinished)
 	case nodeproto.Propose:
 		s.propose(request.Command)
 	case nodeproto.TakeSnapshot:
@@ -318,46 +392,78 @@ func (s *instance) handle(request *nodeproto.Request) error {
 	return nil
 }
 
+// awaitTimeout lets time pass until the node sends a message or the pause begins. That stands for a timeout, because the
+// host cannot tell the solution's timers apart.
+func (s *instance) awaitTimeout() {
+	s.advance(timeoutLimit, func() bool {
+		hasJustPaused := s.pause.isArmed && s.isPaused()
+		return len(s.reply.Messages) > 0 || hasJustPaused
+	})
+}
+
 // propose calls Start, and records a fault if it does not return even after the node's RPCs have failed. A call that waits
 // behind GetState, or for a lock that is held during an RPC, stays pending.
 func (s *instance) propose(command string) {
 	if s.isQueryBlocked() {
-		s.endDelays((*delay).isDue)
+		s.endDelays((*delay).isDue) // A delay that holds up GetState may hold up Start too.
 	}
+
+	t := s.callStart(command)
+	isOver := func() bool { return t.exited || s.isPaused() } // The outcome of a paused call is never reported.
+	s.advance(callLimit, isOver)
+	if isOver() || s.isQueryBlocked() {
+		return
+	}
+
+	// Start may be waiting for a goroutine that calls one peer after another.
+	for round := 0; round < failureRounds && !isOver(); round++ {
+		s.failCalls()
+		s.advance(callLimit/failureRounds, isOver)
+	}
+
+	// A loop gets much more time before it counts as endless.
+	if t.spinsWithLock() {
+		s.advance(deadlockLimit, isOver)
+		if !isOver() {
+			s.reportDeadlock(t, "Start does not return")
+		}
+	}
+	if isOver() {
+		return
+	}
+
+	// If GetState is blocked too, this looks for a deadlock, and the time that takes can still let Start return.
+	s.readState()
+	if isOver() {
+		return
+	}
+	if t.blockedOn != nil {
+		s.detectDeadlock(t)
+	} else {
+		s.reportBlocked(t, "Start")
+	}
+}
+
+// callStart returns a new task that passes command to Start. If the node accepts the command during the current request,
+// the task records its position in the reply.
+func (s *instance) callStart(command string) *task {
 	reply := s.reply
 	s.proposed = command
 	s.noteMethod("Start")
-	t := s.spawn(func() {
+
+	return s.spawn(func() {
+		// Start returns (index, term, isLeader).
 		out := s.raft.MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(commandPrefix + command)})
 		waitForTurn()
-		if out[2].Bool() && reply == s.reply {
+
+		isLeader := out[2].Bool()
+		isSameRequest := reply == s.reply
+		if isLeader && isSameRequest {
 			index, _ := toUint(out[0])
 			term, _ := toUint(out[1])
 			reply.Accepted = &nodeproto.Position{Index: index, Term: term}
 		}
 	})
-	returned := func() bool { return t.exited || s.isPaused() } // The outcome of a paused call is never reported.
-	if s.advance(callLimit, returned) || s.isQueryBlocked() {
-		return
-	}
-	for i := 0; i < failureRounds && !returned(); i++ {
-		s.failCalls() // Start may be waiting for a goroutine that calls one peer after another.
-		s.advance(callLimit/failureRounds, returned)
-	}
-	if t.spinsWithLock() && !s.advance(deadlockLimit, returned) {
-		s.reportDeadlock(t, "Start does not return")
-	}
-	if returned() {
-		return
-	}
-	if s.readState(); returned() {
-		return
-	}
-	if t.blockedOn != nil {
-		s.detectDeadlock(t)
-		return
-	}
-	s.reportBlocked(t, "Start")
 }
 
 // finish lets the node become idle and returns the reply to the current request.
@@ -367,25 +473,49 @@ func (s *instance) finish(began time.Time) *nodeproto.Reply {
 	s.readState()
 	s.detectBlockedCall(s.watched.getState)
 	s.detectBlockedCall(s.watched.snapshot)
+
+	// Any output from here on belongs to the next request.
 	reply := s.reply
-	reply.Paused, reply.Handler = s.reportDelays(), s.takeHandler()
 	s.reply = &nodeproto.Reply{}
+
 	// The order in which a solution sends to different peers can depend on the iteration of a map.
 	slices.SortStableFunc(reply.Messages, func(a, b nodeproto.Message) int { return a.To - b.To })
+	reply.Paused = s.reportDelays()
+	reply.Handler = s.takeHandler()
 	reply.ElapsedMs = time.Since(began).Milliseconds()
 	reply.Fault = s.fault
-	if state := s.persister.Elem().FieldByName("raftstate"); state.IsValid() && state.Type() == reflect.TypeFor[[]byte]() {
-		reply.StoredHash = fmt.Sprint(crc32.ChecksumIEEE(state.Bytes()))
-	}
-	if s.raft.IsValid() {
+	reply.StoredHash = s.storedHash()
+
+	if s.raft.IsValid() { // Make may have failed.
 		reply.Inferred = s.infer(reply)
-		reply.Variables = append(s.variables(reply.State.Role), Leftovers()...)
-		if stored := s.storedSnapshot(); len(stored) > 0 || s.hadSnapshot {
-			s.hadSnapshot = true
-			reply.Variables = append(reply.Variables, nodeproto.Variable{Name: nodeproto.StoredSnapshot, Value: fmt.Sprintf("%d bytes", len(stored))})
-		}
+		reply.Variables = s.reportVariables(reply.State.Role)
 	}
 	return reply
+}
+
+// storedHash returns a checksum of the Raft state in the persister, or "" if the persister lacks the course's field for it.
+func (n *node) storedHash() string {
+	state := n.persister.Elem().FieldByName("raftstate")
+	if !state.IsValid() || state.Type() != reflect.TypeFor[[]byte]() {
+		return ""
+	}
+	return fmt.Sprint(crc32.ChecksumIEEE(state.Bytes()))
+}
+
+// reportVariables returns the solution's variables, followed by those that the host adds.
+func (s *instance) reportVariables(reportedRole string) []nodeproto.Variable {
+	variables := append(s.variables(reportedRole), Leftovers()...)
+
+	// Once there has been a snapshot, even an empty one is listed, so that the bug finder can see its loss.
+	stored := s.storedSnapshot()
+	if len(stored) > 0 {
+		s.hadSnapshot = true
+	}
+	if s.hadSnapshot {
+		size := fmt.Sprintf("%d bytes", len(stored))
+		variables = append(variables, nodeproto.Variable{Name: nodeproto.StoredSnapshot, Value: size})
+	}
+	return variables
 }
 
 func (s *instance) isQueryBlocked() bool { return s.query != nil && !s.query.exited }
@@ -394,29 +524,23 @@ func (s *instance) isQueryBlocked() bool { return s.query != nil && !s.query.exi
 // The state is unknown if there was no such answer, or if the node has since answered an RPC or used applyCh.
 func (s *instance) readState() {
 	// A result that had to wait may be out of date, so GetState is then called again.
-	for attempt := 0; attempt < 3 && s.fault == nil; attempt++ {
+	const maxAttempts = 3
+	for attempt := 1; attempt <= maxAttempts && s.fault == nil; attempt++ {
 		if s.isQueryBlocked() {
 			// A delayed reader of applyCh may be the cause, and the next request may be its snapshot.
 			if !s.isDelayed(s.service.reader) {
-				s.detectDeadlock(s.query)
+				s.detectDeadlock(s.query) // This lets time pass, in which the call may return.
 			}
 			if s.isQueryBlocked() || s.fault != nil {
 				return
 			}
 		}
-		s.query = s.spawn(func() {
-			out := s.getState.Call(nil)
-			waitForTurn()
-			s.reply.State = nodeproto.State{Role: "notLeader", Term: optionalUint(out[0])}
-			if out[1].Bool() {
-				s.reply.State.Role = "leader"
-			}
-		})
-		s.query.isObserver = true
-		s.watched.getState = s.watchCall(s.query, "GetState")
-		s.runUntilIdle()
+
+		s.callGetState()
+
 		// In some solutions, GetState asks a goroutine that polls, so every call has to wait.
-		if attempt == 2 && s.isQueryBlocked() && s.query.blockedOn == nil {
+		mayAwaitPoll := s.isQueryBlocked() && s.query.blockedOn == nil
+		if attempt == maxAttempts && mayAwaitPoll {
 			s.advance(spinPause, func() bool { return s.query.exited })
 		}
 		if s.query.exited {
@@ -424,4 +548,20 @@ func (s *instance) readState() {
 			return
 		}
 	}
+}
+
+// callGetState sets s.query to a new task that calls GetState, and lets the node become idle. When the call returns, the task
+// sets the state in the reply that is current by then.
+func (s *instance) callGetState() {
+	s.query = s.spawn(func() {
+		out := s.getState.Call(nil) // GetState returns (term, isLeader).
+		waitForTurn()
+		s.reply.State = nodeproto.State{Role: "notLeader", Term: optionalUint(out[0])}
+		if out[1].Bool() {
+			s.reply.State.Role = "leader"
+		}
+	})
+	s.query.isObserver = true
+	s.watched.getState = s.watchCall(s.query, "GetState")
+	s.runUntilIdle()
 }

@@ -52,7 +52,8 @@ var (
 // AddVariable registers the package-level variable at pointer. label gives its name and position. isZeroed must be
 // true unless an initializer that is passed to [AddInitializer] assigns the variable.
 func AddVariable(label string, pointer any, isZeroed bool) {
-	packageVariables = append(packageVariables, &packageVariable{label: label, value: reflect.ValueOf(pointer).Elem(), isZeroed: isZeroed})
+	v := &packageVariable{label: label, value: reflect.ValueOf(pointer).Elem(), isZeroed: isZeroed}
+	packageVariables = append(packageVariables, v)
 }
 
 // AddInitializer registers a function that repeats the initializer or the init function at position, such as "raft.go:61".
@@ -67,7 +68,7 @@ func AddInitializer(order int, position string, run func()) {
 // maps and other data to which they refer keep their contents. [Leftovers] then names the variables that are affected.
 func ResetPackages() {
 	for _, v := range packageVariables {
-		if !v.original.IsValid() {
+		if !v.original.IsValid() { // The first call saves the values from Go's own initialization.
 			v.original = reflect.New(v.value.Type()).Elem()
 			v.original.Set(v.value)
 		}
@@ -79,13 +80,16 @@ func ResetPackages() {
 	if len(initializers) == 0 {
 		return
 	}
+
 	flag.CommandLine = flag.NewFlagSet("node", flag.ContinueOnError) // Defining a flag twice would panic.
 	for _, step := range initializers {
-		if !step.try() {
+		if succeeded := step.try(); !succeeded {
 			restoreOriginals(step.position)
 			return
 		}
 	}
+
+	// The node now has its own copies of the packages' goroutines, so the original ones must end.
 	mu.Lock()
 	defer mu.Unlock()
 	isReinitialized = true
@@ -108,6 +112,8 @@ func restoreOriginals(position string) {
 	var labels []string
 	for _, v := range packageVariables {
 		v.value.Set(v.original)
+
+		// The copy is shallow, so a change in the text shows that the data behind it has changed.
 		text := format(v.value)
 		v.originalText = cmp.Or(v.originalText, text)
 		readsWallClock := v.value.Type() == reflect.TypeFor[time.Time]() && !v.value.IsZero()
@@ -115,6 +121,7 @@ func restoreOriginals(position string) {
 			labels = append(labels, v.label)
 		}
 	}
+
 	if len(labels) > 0 {
 		leftovers = fmt.Sprintf("Raftplay cannot reset the package-level state in %s, because the initialization at %s fails if it runs twice; "+
 			"move that state into your Raft struct", strings.Join(labels, ", "), position)

@@ -38,10 +38,12 @@ func (e envelope) String() string {
 	return kind + " " + e.id + " " + base64.StdEncoding.EncodeToString(e.body) + " " + e.method
 }
 
+// parseEnvelope is the inverse of [envelope.String].
 func parseEnvelope(payload string) (envelope, error) {
 	if parts := strings.SplitN(payload, " ", 4); len(parts) == 4 {
-		if body, err := base64.StdEncoding.DecodeString(parts[2]); err == nil {
-			return envelope{reply: parts[0] == "reply", id: parts[1], method: parts[3], body: body}, nil
+		kind, id, encodedBody, method := parts[0], parts[1], parts[2], parts[3]
+		if body, err := base64.StdEncoding.DecodeString(encodedBody); err == nil {
+			return envelope{reply: kind == "reply", id: id, method: method, body: body}, nil
 		}
 	}
 	return envelope{}, fmt.Errorf("the payload %.40q does not come from a lab host", payload)
@@ -57,7 +59,7 @@ type call struct {
 	result chan *envelope // result receives the reply, or nil if the call has failed.
 }
 
-// call implements labrpc's ClientEnd.Call.
+// call implements labrpc's ClientEnd.Call. It blocks until the RPC ends, and reports whether it got a reply.
 func (s *instance) call(to int, method string, args, reply any) bool {
 	t := waitForTurn()
 	callsItselfInMake := to == s.id && !s.raft.IsValid()
@@ -67,17 +69,13 @@ func (s *instance) call(to int, method string, args, reply any) bool {
 	if t != nil && !s.handler.isKnown { // A timer has woken t, or the goroutine that started t.
 		s.noteHandler(handler{stack: t.currentOrigin().stack})
 	}
-	s.events++
-	c := &call{event: s.events, result: make(chan *envelope, 1)}
-	// Calls are numbered per peer, so that their IDs do not depend on the order of sending.
-	s.callCounts[to]++
-	c.id = fmt.Sprintf("%d.%d.%d", s.boots, to, s.callCounts[to])
-	s.calls = append(s.calls, c)
+
+	c := s.beginCall(to)
 	s.send(to, envelope{id: c.id, method: method}, args, reflect.Value{})
 
 	timeout := time.NewTimer(rpcTimeout)
 	defer timeout.Stop()
-	var answer *envelope
+	var answer *envelope // answer stays nil if the call fails.
 	select {
 	case answer = <-c.result:
 	case <-timeout.C:
@@ -88,6 +86,7 @@ func (s *instance) call(to int, method string, args, reply any) bool {
 	if answer == nil {
 		return false
 	}
+
 	s.answers++
 	s.noteHandler(handler{stack: currentStack(), receiver: t})
 	// As in labrpc, the reply is decoded into the caller's value. That matters because gob does not
@@ -98,6 +97,21 @@ func (s *instance) call(to int, method string, args, reply any) bool {
 	return true
 }
 
+// beginCall adds a pending call to the peer with the ID to, and returns it.
+func (s *instance) beginCall(to int) *call {
+	s.events++
+	// Calls are numbered per peer, so that their IDs do not depend on the order of sending.
+	s.callCounts[to]++
+
+	c := &call{
+		id:     fmt.Sprintf("%d.%d.%d", s.boots, to, s.callCounts[to]),
+		event:  s.events,
+		result: make(chan *envelope, 1),
+	}
+	s.calls = append(s.calls, c)
+	return c
+}
+
 // send encodes value and sends it in e. For a reply, args holds the arguments of the call.
 func (s *instance) send(to int, e envelope, value any, args reflect.Value) {
 	var body bytes.Buffer
@@ -105,28 +119,44 @@ func (s *instance) send(to int, e envelope, value any, args reflect.Value) {
 		panic(fmt.Sprintf("labrpc cannot encode the arguments of %s: %v", e.method, err))
 	}
 	e.body = body.Bytes()
-	if to == s.id {
+
+	if to == s.id { // The node protocol has no messages from a node to itself.
 		s.deliver(to, e)
 		return
 	}
 	if len(s.reply.Messages) >= maxMessages {
 		mu.Lock()
 		defer mu.Unlock()
-		waitForTurnLocked().fail(nodeproto.BusyLoop, fmt.Sprintf("the node sent %d RPCs without a pause", maxMessages))
+		t := waitForTurnLocked()
+		// This call does not return.
+		t.fail(nodeproto.BusyLoop, fmt.Sprintf("the node sent %d RPCs without a pause", maxMessages))
 	}
-	message := nodeproto.Message{To: to, Payload: e.String(), Name: e.name(), Reply: e.reply}
+
+	message := nodeproto.Message{To: to, Payload: e.String(), Reply: e.reply}
 	if e.reply {
 		s.reply.State = nodeproto.State{} // The handler may have changed it.
-		message.Name += "Reply"
-		if message.View = viewReply(e.name(), args, reflect.ValueOf(value)); message.View.Type == "" {
-			message.Name = "the reply to " + e.name() // A method can have the name with the suffix.
-		} else if v := message.View; v.Type == "AppendEntriesReply" && v.OK != nil && !*v.OK {
-			message.Detail = formatHint(reflect.ValueOf(value))
-		}
+		annotateReply(&message, e.name(), args, reflect.ValueOf(value))
 	} else {
+		message.Name = e.name()
 		message.View = viewCall(e.name(), reflect.ValueOf(value))
 	}
 	s.reply.Messages = append(s.reply.Messages, message)
+}
+
+// annotateReply sets the name, the view and the detail of a message that carries the reply to a call of method with args.
+func annotateReply(message *nodeproto.Message, method string, args, reply reflect.Value) {
+	view := viewReply(method, args, reply)
+	message.View = view
+
+	message.Name = method + "Reply"
+	if view.Type == "" {
+		message.Name = "the reply to " + method // A method can have the name with the suffix.
+	}
+
+	rejectsEntries := view.Type == "AppendEntriesReply" && view.OK != nil && !*view.OK
+	if rejectsEntries {
+		message.Detail = formatHint(reply)
+	}
 }
 
 func (s *instance) receive(from int, payload string) error {
@@ -143,27 +173,39 @@ func (s *instance) deliver(from int, e envelope) {
 		s.complete(e.id, &e)
 		return
 	}
-	s.spawn(func() {
-		handler := s.raft.MethodByName(e.name())
-		if !isHandler(handler) {
-			Fatalf("labrpc cannot call %s, because there is no exported method of that name with two parameters and no result", e.method)
-		}
-		// Like labrpc, the host ignores a decoding error, and the handler gets what was decoded.
-		args := reflect.New(handler.Type().In(0))
-		if args.Elem().Kind() == reflect.Pointer {
-			args.Elem().Set(reflect.New(args.Type().Elem().Elem()))
-		}
-		_ = s.glue.Decode(bytes.NewReader(e.body), args.Interface())
-		reply := reflect.New(handler.Type().In(1).Elem())
-		s.noteMethod(e.name())
-		handler.Call([]reflect.Value{args.Elem(), reply})
-		waitForTurn()
-		e.reply = true
-		s.answers++
-		s.send(from, e, reply.Interface(), args)
-	}).isHandler = true
+	t := s.spawn(func() { s.serveCall(from, e) })
+	t.isHandler = true
 }
 
+// serveCall runs the solution's handler for the call in e, and sends the reply to the node from.
+func (s *instance) serveCall(from int, e envelope) {
+	handler := s.raft.MethodByName(e.name())
+	if !isHandler(handler) {
+		Fatalf(
+			"labrpc cannot call %s, because there is no exported method of that name with two parameters and no result",
+			e.method)
+	}
+
+	// A handler takes its arguments by value or by pointer, and its reply by pointer.
+	argsType := handler.Type().In(0)
+	args := reflect.New(argsType)
+	if argsType.Kind() == reflect.Pointer {
+		args.Elem().Set(reflect.New(argsType.Elem()))
+	}
+	// Like labrpc, the host ignores a decoding error, and the handler gets what was decoded.
+	_ = s.glue.Decode(bytes.NewReader(e.body), args.Interface())
+	reply := reflect.New(handler.Type().In(1).Elem())
+
+	s.noteMethod(e.name())
+	handler.Call([]reflect.Value{args.Elem(), reply})
+	waitForTurn()
+
+	e.reply = true
+	s.answers++
+	s.send(from, e, reply.Interface(), args)
+}
+
+// isHandler reports whether method exists and has the form func(args, *reply).
 func isHandler(method reflect.Value) bool {
 	if !method.IsValid() {
 		return false
@@ -183,14 +225,18 @@ func (s *instance) complete(id string, answer *envelope) {
 // lose fails the call whose request or reply the network has lost, if this node made that call.
 func (s *instance) lose(request *nodeproto.Request) error {
 	e, err := parseEnvelope(request.Payload)
+	if err != nil {
+		return err
+	}
+
 	caller := request.From
 	if e.reply {
 		caller = request.To
 	}
-	if err == nil && caller == s.id {
+	if caller == s.id {
 		s.complete(e.id, nil)
 	}
-	return err
+	return nil
 }
 
 // failCalls fails all pending calls.
@@ -206,17 +252,16 @@ func (s *instance) registerTypes() {
 	if _, done := registered.LoadOrStore(s.raft.Type(), true); done {
 		return
 	}
+
 	for i := range s.raft.NumMethod() {
-		if method := s.raft.Method(i); isHandler(method) {
-			for k := range 2 {
-				t := method.Type().In(k)
-				if t.Kind() == reflect.Pointer {
-					t = t.Elem()
-				}
-				// The result is irrelevant, and a method that merely looks like a handler may fail.
-				if t.Kind() == reflect.Struct {
-					_ = gob.NewEncoder(io.Discard).Encode(reflect.New(t).Interface())
-				}
+		method := s.raft.Method(i)
+		if !isHandler(method) {
+			continue
+		}
+		for parameter := range method.Type().NumIn() {
+			// The result is irrelevant, and a method that merely looks like a handler may fail.
+			if t := elem(method.Type().In(parameter)); t.Kind() == reflect.Struct {
+				_ = gob.NewEncoder(io.Discard).Encode(reflect.New(t).Interface())
 			}
 		}
 	}

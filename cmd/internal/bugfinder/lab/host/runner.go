@@ -25,9 +25,12 @@ func (r Runner) Run(d time.Duration, f func()) *nodeproto.Fault {
 	if s.fault != nil {
 		return s.fault
 	}
+
 	t := s.spawn(f)
-	if !s.advance(d+runLimit, func() bool { return t.exited }) && s.fault == nil {
-		s.fault = &nodeproto.Fault{Kind: nodeproto.BusyLoop, Message: "the call does not return", Stack: taskPositions([]*task{t})}
+	hasReturned := s.advance(d+runLimit, func() bool { return t.exited })
+	if !hasReturned && s.fault == nil {
+		stack := taskPositions([]*task{t})
+		s.fault = &nodeproto.Fault{Kind: nodeproto.BusyLoop, Message: "the call does not return", Stack: stack}
 	}
 	return s.fault
 }

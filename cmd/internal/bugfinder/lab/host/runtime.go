@@ -36,6 +36,8 @@ var selectState = sync.OnceValue(func() []int {
 	procPin()
 	defer procUnpin()
 	m := currentThread()
+
+	// A word belongs to the generator if it changes in several calls in a row.
 	changes := func(i int) bool {
 		for range 4 {
 			before := m[i]
@@ -55,6 +57,8 @@ var selectState = sync.OnceValue(func() []int {
 			break
 		}
 	}
+
+	// Restoring the words must repeat the generator's output.
 	saved := [2]uint32{}
 	for k, i := range words {
 		saved[k] = m[i]
@@ -75,6 +79,8 @@ var selectState = sync.OnceValue(func() []int {
 func seedSelect(seed uint64) {
 	words := selectState()
 	growStack()
+
+	// Pinning keeps the goroutine on this thread while it writes the seed, 32 bits to each word.
 	procPin()
 	m := currentThread()
 	for k, i := range words {

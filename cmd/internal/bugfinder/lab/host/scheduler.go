@@ -176,16 +176,20 @@ func (s *scheduler) spawn(f func()) *task {
 
 // run runs f as task t on the calling goroutine, and turns a panic into a fault.
 func (t *task) run(f func()) {
-	pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), pprof.Labels("task", strconv.Itoa(t.id))))
+	// The goroutine's profiler labels are the key by which the hooks find its task.
+	labels := pprof.Labels("task", strconv.Itoa(t.id))
+	pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), labels))
 	key := profilerLabels()
 	mu.Lock()
 	tasks[key] = t
 	mu.Unlock()
+
 	defer func() {
 		var fault *nodeproto.Fault
 		if r := recover(); r != nil {
 			fault = &nodeproto.Fault{Kind: nodeproto.Panic, Message: fmt.Sprint(r), Stack: callerPositions()}
 		}
+
 		mu.Lock()
 		defer mu.Unlock()
 		delete(tasks, key)
@@ -194,6 +198,7 @@ func (t *task) run(f func()) {
 			t.setFault(fault)
 		}
 	}()
+
 	waitForTurn()
 	f()
 }
@@ -217,14 +222,16 @@ func (t *task) fail(kind nodeproto.FaultKind, message string) {
 func (s *scheduler) runUntilIdle() {
 	for switches := 0; ; switches++ {
 		s.fireTimers()
-		if !s.resumeNext(switches > maxSwitches) {
+		livelocked := switches > maxSwitches
+		if hasResumed := s.resumeNext(livelocked); !hasResumed {
 			s.restartTickers()
 			return
 		}
 	}
 }
 
-// resumeNext resumes a random ready task and reports whether there was one.
+// resumeNext resumes a random ready task and reports whether it did. If livelocked is true, it records a busy loop at that
+// task's position instead.
 func (s *scheduler) resumeNext(livelocked bool) bool {
 	mu.Lock()
 	defer mu.Unlock()
@@ -232,6 +239,7 @@ func (s *scheduler) resumeNext(livelocked bool) bool {
 	if len(s.ready) == 0 || s.fault != nil {
 		return false
 	}
+
 	// The order in which tasks became ready depends on the Go scheduler, so it must not matter.
 	slices.SortStableFunc(s.ready, func(a, b waiter) int { return cmp.Compare(a.task.id, b.task.id) })
 	i := s.order.IntN(len(s.ready))
@@ -244,8 +252,11 @@ func (s *scheduler) resumeNext(livelocked bool) bool {
 		})
 		return false
 	}
+
 	s.ready = slices.Delete(s.ready, i, i+1)
-	s.running, w.task.resumedAt, w.task.timeout = w.task, time.Now(), 0
+	s.running = w.task
+	w.task.resumedAt = time.Now()
+	w.task.timeout = 0
 	close(w.resume)
 	return true
 }
@@ -265,15 +276,18 @@ func (s *scheduler) advance(d time.Duration, finished func() bool) bool {
 	if finished() {
 		return true
 	}
+
 	deadline := time.Now().Add(d)
 	timer := time.NewTimer(d)
 	defer timer.Stop()
 	for s.fault == nil && time.Now().Before(deadline) {
+		// The bubble's clock advances only while all goroutines are blocked, so this wait is what lets time pass.
 		timer.Reset(time.Until(s.nextDeadline(deadline)))
 		select {
 		case <-s.woken:
 		case <-timer.C:
 		}
+
 		s.runUntilIdle()
 		if finished() {
 			return true

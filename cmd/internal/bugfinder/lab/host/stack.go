@@ -36,7 +36,8 @@ func isStudentFrame(function, file string) bool {
 	switch {
 	case !strings.HasSuffix(file, ".go") || isStandardLibrary(file):
 		return false
-	case path.Dir(file) == path.Dir(self) && !strings.HasSuffix(file, "_test.go"): // The host's tests stand in for a solution.
+	case path.Dir(file) == path.Dir(self) && !strings.HasSuffix(file, "_test.go"):
+		// The host's tests stand in for a solution.
 		return false
 	case path.Base(path.Dir(file)) == "labrpc":
 		return false
@@ -50,13 +51,19 @@ func isStudentFrame(function, file string) bool {
 
 // isStandardLibrary reports whether file, which comes from a stack frame, belongs to the standard library.
 func isStandardLibrary(file string) bool {
-	library, _ := runtime.FuncForPC(reflect.ValueOf(strings.Cut).Pointer()).FileLine(reflect.ValueOf(strings.Cut).Pointer())
-	if root := strings.TrimSuffix(library, "strings/strings.go"); root != "" {
+	// The file of any standard function shows where the library is.
+	pc := reflect.ValueOf(strings.Cut).Pointer()
+	knownFile, _ := runtime.FuncForPC(pc).FileLine(pc)
+	if root := strings.TrimSuffix(knownFile, "strings/strings.go"); root != "" {
 		return strings.HasPrefix(file, root)
 	}
+
 	// With -trimpath, the standard library's files have no common prefix.
+	standardDirs := []string{
+		"runtime", "internal", "reflect", "sync", "time", "testing", "log", "fmt", "encoding", "math", "sort", "slices",
+	}
 	top, _, _ := strings.Cut(file, "/")
-	return slices.Contains([]string{"runtime", "internal", "reflect", "sync", "time", "testing", "log", "fmt", "encoding", "math", "sort", "slices"}, top)
+	return slices.Contains(standardDirs, top)
 }
 
 // positions formats the solution's frames among pcs.
@@ -83,17 +90,22 @@ func callerPositions() []string {
 
 // taskStacks returns the call stack of each task, by its ID.
 func taskStacks() map[int][]uintptr {
+	const textFormat = 1 // This format lists each goroutine's program counters and labels.
 	var profile bytes.Buffer
-	_ = pprof.Lookup("goroutine").WriteTo(&profile, 1) // Writing to a buffer cannot fail.
+	_ = pprof.Lookup("goroutine").WriteTo(&profile, textFormat) // Writing to a buffer cannot fail.
+
 	stacks := map[int][]uintptr{}
 	for _, record := range profileRecord.FindAllStringSubmatch(profile.String(), -1) {
+		counters, label := record[1], record[2]
 		var pcs []uintptr
-		for _, field := range strings.Fields(record[1]) {
+		for _, field := range strings.Fields(counters) {
 			pc, _ := strconv.ParseUint(field, 0, 64)
 			pcs = append(pcs, uintptr(pc))
 		}
-		// A goroutine that a library starts inherits the label of its parent.
-		if id, _ := strconv.Atoi(record[2]); len(positions(pcs)) > 0 {
+
+		// A goroutine that a library starts inherits the label of its parent, but runs none of the solution's code.
+		if len(positions(pcs)) > 0 {
+			id, _ := strconv.Atoi(label) // The pattern admits only numbers.
 			stacks[id] = pcs
 		}
 	}
@@ -106,7 +118,8 @@ var profileRecord = regexp.MustCompile(`@ (.*)\n# labels: \{"task":"(\d+)"\}`)
 func taskPositions(blocked []*task) (found []string) {
 	stacks := taskStacks()
 	for _, t := range blocked {
-		if at := positions(stacks[t.id]); len(at) > 0 && !slices.Contains(found, at[0]) && len(found) < maxPositions {
+		at := positions(stacks[t.id]) // The innermost frame comes first.
+		if len(at) > 0 && !slices.Contains(found, at[0]) && len(found) < maxPositions {
 			found = append(found, at[0])
 		}
 	}
@@ -115,9 +128,15 @@ func taskPositions(blocked []*task) (found []string) {
 
 // blockingFunctions gives the value of [nodeproto.Wait.On] for each function that can block.
 var blockingFunctions = map[string]string{
-	"runtime.chansend": "a channel send", "runtime.chanrecv": "a channel receive", "runtime.selectgo": "a select statement",
-	"sync.(*WaitGroup).Wait": "a WaitGroup", "host.(*Cond).Wait": "a condition variable", "host.(*lock).wait": "a lock",
-	"host.Sleep": "a sleep", "host.Loop": "the next iteration of a busy loop", "host.(*instance).call": "an RPC",
+	"runtime.chansend":       "a channel send",
+	"runtime.chanrecv":       "a channel receive",
+	"runtime.selectgo":       "a select statement",
+	"sync.(*WaitGroup).Wait": "a WaitGroup",
+	"host.(*Cond).Wait":      "a condition variable",
+	"host.(*lock).wait":      "a lock",
+	"host.Sleep":             "a sleep",
+	"host.Loop":              "the next iteration of a busy loop",
+	"host.(*instance).call":  "an RPC",
 }
 
 // waitReason returns the reason that belongs to the outermost blocking function in a stack.
@@ -136,29 +155,53 @@ func (s *scheduler) waits() (waits []nodeproto.Wait) {
 	stacks := taskStacks()
 	mu.Lock()
 	defer mu.Unlock()
+
 	for _, t := range tasks {
 		if t.scheduler != s || stacks[t.id] == nil {
 			continue
 		}
-		at, on := positions(stacks[t.id])[0], waitReason(stacks[t.id])
-		i := slices.IndexFunc(waits, func(w nodeproto.Wait) bool { return w.Position == at && w.On == on })
+
+		// The tasks that wait at one position for one reason share an element.
+		position := positions(stacks[t.id])[0]
+		reason := waitReason(stacks[t.id])
+		i := slices.IndexFunc(waits, func(w nodeproto.Wait) bool { return w.Position == position && w.On == reason })
 		if i < 0 {
-			i, waits = len(waits), append(waits, nodeproto.Wait{Position: at, On: on})
+			i = len(waits)
+			waits = append(waits, nodeproto.Wait{Position: position, On: reason})
 		}
-		w := &waits[i]
-		w.Goroutines++
-		w.HoldsLock = w.HoldsLock || slices.ContainsFunc(s.blocked, func(other *task) bool {
-			return slices.ContainsFunc(other.blockedOn.holders, func(h holder) bool { return h.task == t })
-		})
-		w.WaitedMs = max(w.WaitedMs, time.Since(t.resumedAt).Milliseconds())
-		if t.blockedOn == nil && on != "an RPC" && on != "a channel send" {
-			w.DurationMs = max(w.DurationMs, t.timeout.Milliseconds())
-		}
+		t.addToWait(&waits[i])
 	}
+
+	// A timer with a suspiciously long duration is listed too, whether or not a task waits for it.
 	if w := s.longTimer; w.DurationMs > 0 {
 		w.WaitedMs = time.Since(s.longTimerAt).Milliseconds()
 		waits = append(waits, w)
 	}
+
 	slices.SortFunc(waits, func(a, b nodeproto.Wait) int { return cmp.Compare(a.Position+a.On, b.Position+b.On) })
 	return waits
+}
+
+// addToWait counts the blocked task t among the goroutines that w describes. The caller must hold mu.
+func (t *task) addToWait(w *nodeproto.Wait) {
+	w.Goroutines++
+	w.HoldsLock = w.HoldsLock || t.holdsAwaitedLock()
+	w.WaitedMs = max(w.WaitedMs, time.Since(t.resumedAt).Milliseconds())
+
+	// The task's last timeout does not end a wait for a lock, an RPC or a channel send.
+	mayAwaitTimeout := t.blockedOn == nil && w.On != "an RPC" && w.On != "a channel send"
+	if mayAwaitTimeout {
+		w.DurationMs = max(w.DurationMs, t.timeout.Milliseconds())
+	}
+}
+
+// holdsAwaitedLock reports whether t holds a lock for which a task waits. The caller must hold mu.
+func (t *task) holdsAwaitedLock() bool {
+	isOwn := func(h holder) bool { return h.task == t }
+	for _, waiting := range t.blocked {
+		if slices.ContainsFunc(waiting.blockedOn.holders, isOwn) {
+			return true
+		}
+	}
+	return false
 }

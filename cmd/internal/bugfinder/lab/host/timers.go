@@ -28,7 +28,9 @@ func (t *scheduledTimer) reset(d, period time.Duration) bool {
 	mu.Lock()
 	defer mu.Unlock()
 	wasActive := t.stopLocked()
-	t.deadline, t.period = time.Now().Add(max(d, 0)), period
+
+	t.deadline = time.Now().Add(max(d, 0))
+	t.period = period
 	if d <= 0 {
 		t.fire()
 		return wasActive
@@ -45,15 +47,19 @@ func (t *scheduledTimer) stop() bool {
 	return t.stopLocked()
 }
 
+// stopLocked is like [scheduledTimer.stop], but the caller must hold mu.
 func (t *scheduledTimer) stopLocked() bool {
 	if t.deadline.IsZero() {
 		return false // The timer has never been set.
 	}
+
 	s := t.scheduler
 	if i := slices.Index(s.timers, t); i >= 0 {
 		s.timers = slices.Delete(s.timers, i, i+1)
 		return true
 	}
+
+	// The timer is not pending. It still counts as active if it has fired and its value has not been received.
 	if i := slices.Index(s.firedTickers, t); i >= 0 {
 		s.firedTickers = slices.Delete(s.firedTickers, i, i+1)
 	}
@@ -113,7 +119,10 @@ func (s *scheduler) restartTickers() {
 		if len(t.c) > 0 {
 			return false
 		}
-		t.deadline = time.Now().Add(t.period - time.Since(t.deadline)%t.period)
+
+		// Missed ticks are skipped, and the next one stays in phase with the earlier ones.
+		sinceLastTick := time.Since(t.deadline) % t.period
+		t.deadline = time.Now().Add(t.period - sinceLastTick)
 		t.enqueue()
 		return true
 	})
@@ -148,7 +157,8 @@ func (s *scheduler) startFuncTimer(d time.Duration, f func()) *scheduledTimer {
 func waitToSetTimer(d time.Duration) *task {
 	t := waitForTurn()
 	if t != nil && looksMultipliedTwice(d) {
-		t.longTimer, t.longTimerAt = nodeproto.Wait{Position: callerPositions()[0], On: "a timer", DurationMs: d.Milliseconds()}, time.Now()
+		t.longTimer = nodeproto.Wait{Position: callerPositions()[0], On: "a timer", DurationMs: d.Milliseconds()}
+		t.longTimerAt = time.Now()
 	}
 	return t
 }
@@ -170,7 +180,8 @@ func After(d time.Duration) <-chan time.Time {
 	}
 	t.timeout = d
 	if t.isPolling() {
-		return time.After(d) // The loop can abandon millions of timers, which the scheduler would keep until they expire.
+		// The loop can abandon millions of timers, which the scheduler would keep until they expire.
+		return time.After(d)
 	}
 	return t.startTimer(d, 0).c
 }
@@ -199,11 +210,16 @@ func AfterFunc(d time.Duration, f func()) *Timer {
 	if parent == nil {
 		return &Timer{standard: time.AfterFunc(d, f)}
 	}
+
 	// The task's ID determines its scheduling order, so it is assigned during the parent's turn.
 	mu.Lock()
 	id := parent.newTask().id
 	mu.Unlock()
-	run := func() { (&task{scheduler: parent.scheduler, id: id, background: true}).run(f) }
+
+	run := func() {
+		t := &task{scheduler: parent.scheduler, id: id, background: true}
+		t.run(f)
+	}
 	return &Timer{scheduled: parent.startFuncTimer(d, run)}
 }
 
@@ -290,12 +306,14 @@ func WithTimeout(parent context.Context, d time.Duration) (context.Context, cont
 // WithDeadline replaces [context.WithDeadline].
 func WithDeadline(parent context.Context, deadline time.Time) (context.Context, context.CancelFunc) {
 	if inherited, ok := parent.Deadline(); ok && !inherited.After(deadline) {
-		return WithCancel(parent)
+		return WithCancel(parent) // The parent expires first.
 	}
 	t := waitForTurn()
 	if t == nil || time.Until(deadline) <= 0 {
 		return context.WithDeadline(parent, deadline)
 	}
+
+	// The scheduler's timer stands in for the context's own, so that it fires in a deterministic order.
 	ctx, cancel := context.WithCancelCause(parent)
 	timer := t.startFuncTimer(time.Until(deadline), func() { cancel(context.DeadlineExceeded) })
 	return deadlineContext{ctx, deadline}, func() {

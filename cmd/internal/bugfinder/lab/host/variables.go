@@ -25,9 +25,12 @@ func (s *instance) variables(reported string) []nodeproto.Variable {
 	if n, ok := toInt(field); ok {
 		roleName = s.glue.Roles[n]
 	}
-	if reported != "" && (reported == "leader") != strings.Contains(strings.ToLower(roleName), "lead") {
+	namesLeader := strings.Contains(strings.ToLower(roleName), "lead")
+	reportsLeader := reported == "leader"
+	if reported != "" && namesLeader != reportsLeader {
 		roleName = ""
 	}
+
 	return appendVariables(nil, "rf.", indirect(s.raft), 0, func(v reflect.Value) string {
 		isRoleField := v.CanAddr() && field.CanAddr() && v.UnsafeAddr() == field.UnsafeAddr()
 		if isRoleField && roleName != "" {
@@ -37,17 +40,25 @@ func (s *instance) variables(reported string) []nodeproto.Variable {
 	})
 }
 
-func appendVariables(list []nodeproto.Variable, prefix string, v reflect.Value, depth int, format func(reflect.Value) string) []nodeproto.Variable {
+// appendVariables appends the fields of the struct v that hold plain data to list, with prefix before their names. It flattens
+// the solution's own nested structs, and depth counts those that enclose v.
+func appendVariables(
+	list []nodeproto.Variable, prefix string, v reflect.Value, depth int, format func(reflect.Value) string,
+) []nodeproto.Variable {
 	if v.Kind() != reflect.Struct {
 		return list
 	}
+
+	const maxFlattenedDepth = 2
 	t := v.Type()
 	for i := range t.NumField() {
 		field := t.Field(i)
 		inner := elem(field.Type)
+		isOwnStruct := inner.Kind() == reflect.Struct && inner.PkgPath() == t.PkgPath()
 		switch {
 		case inner == t || inner.Name() == "Persister" || inner.Name() == "Raft":
-		case inner.Kind() == reflect.Struct && inner.PkgPath() == t.PkgPath() && depth < 2:
+			// Skip the persister, and any reference back to this struct or to the node.
+		case isOwnStruct && depth < maxFlattenedDepth:
 			list = appendVariables(list, prefix+field.Name+".", indirect(v.Field(i)), depth+1, format)
 		case isPlain(field.Type, t.PkgPath(), 0):
 			list = append(list, nodeproto.Variable{Name: prefix + field.Name, Value: format(v.Field(i))})
@@ -77,12 +88,17 @@ func isPlain(t reflect.Type, pkg string, depth int) bool {
 // format is like fmt's %v, but it runs none of the solution's methods and prints no addresses.
 func format(v reflect.Value) string { return string(appendValue(nil, v, 0)) }
 
+// appendValue appends the text of [format] for v to b. depth counts the structs and collections that enclose v.
 func appendValue(b []byte, v reflect.Value, depth int) []byte {
-	switch v := indirect(v); {
-	case v.Kind() == reflect.Int64 && v.Type() == reflect.TypeFor[time.Duration]():
-		return append(b, time.Duration(v.Int()).String()...)
-	case v.CanAddr() && v.Type() == reflect.TypeFor[time.Time]():
-		return appendTime(b, *(*time.Time)(v.Addr().UnsafePointer()))
+	target := indirect(v)
+
+	// Times and integers are short, so they appear at any depth.
+	if target.Kind() == reflect.Int64 && target.Type() == reflect.TypeFor[time.Duration]() {
+		return append(b, time.Duration(target.Int()).String()...)
+	}
+	if target.CanAddr() && target.Type() == reflect.TypeFor[time.Time]() {
+		t := (*time.Time)(target.Addr().UnsafePointer()) // Value.Interface would panic for an unexported field.
+		return appendTime(b, *t)
 	}
 	if n, ok := toInt(v); ok {
 		return strconv.AppendInt(b, n, 10)
@@ -90,50 +106,90 @@ func appendValue(b []byte, v reflect.Value, depth int) []byte {
 	if depth > maxDepth {
 		return append(b, "…"...)
 	}
-	switch v = indirect(v); v.Kind() {
+
+	switch target.Kind() {
 	case reflect.Invalid:
 		return append(b, "nil"...)
 	case reflect.Bool:
-		return strconv.AppendBool(b, v.Bool())
+		return strconv.AppendBool(b, target.Bool())
 	case reflect.Float32, reflect.Float64:
-		return strconv.AppendFloat(b, v.Float(), 'g', -1, 64)
+		return strconv.AppendFloat(b, target.Float(), 'g', -1, 64)
 	case reflect.String:
-		text := strings.TrimPrefix(v.String(), commandPrefix)
-		if len(text) > maxText {
-			text = strings.ToValidUTF8(text[:maxText], "") + "…"
-		}
-		if depth > 0 && strings.Contains(text, " ") { // Spaces also separate fields and elements.
-			return strconv.AppendQuote(b, text)
-		}
-		return append(b, text...)
+		return appendString(b, target.String(), depth)
 	case reflect.Slice, reflect.Array:
-		if v.Type().Elem().Kind() == reflect.Uint8 {
-			return append(strconv.AppendInt(b, int64(v.Len()), 10), " bytes"...)
-		}
-		return appendList(b, "[]", v.Len(), func(b []byte, i int) []byte { return appendValue(b, v.Index(i), depth+1) })
+		return appendSlice(b, target, depth)
 	case reflect.Map:
-		var items []string
-		for key, value := range v.Seq2() {
-			items = append(items, string(appendValue(append(appendValue(nil, key, depth+1), ':'), value, depth+1)))
-		}
-		slices.Sort(items)
-		return appendList(b, "{}", len(items), func(b []byte, i int) []byte { return append(b, items[i]...) })
+		return appendMap(b, target, depth)
 	case reflect.Struct:
-		if v.Type().PkgPath() == "time" || v.Type().PkgPath() == reflect.TypeFor[lock]().PkgPath() {
-			return append(b, '_')
-		}
-		return appendList(b, "{}", v.NumField(), func(b []byte, i int) []byte { return appendValue(b, v.Field(i), depth+1) })
+		return appendStruct(b, target, depth)
 	default:
-		return append(b, '_')
+		return append(b, omittedValue)
 	}
+}
+
+// omittedValue stands for a value that holds no plain data, such as a channel.
+const omittedValue = '_'
+
+// appendString is like [appendValue] for a string. It removes the host's prefix from a command, and shortens a long text.
+func appendString(b []byte, text string, depth int) []byte {
+	text = strings.TrimPrefix(text, commandPrefix)
+	if len(text) > maxText {
+		text = strings.ToValidUTF8(text[:maxText], "") + "…"
+	}
+
+	if depth > 0 && strings.Contains(text, " ") { // Spaces also separate fields and elements.
+		return strconv.AppendQuote(b, text)
+	}
+	return append(b, text...)
+}
+
+// appendSlice is like [appendValue] for a slice or an array. For bytes, it shows only their number.
+func appendSlice(b []byte, v reflect.Value, depth int) []byte {
+	if v.Type().Elem().Kind() == reflect.Uint8 {
+		b = strconv.AppendInt(b, int64(v.Len()), 10)
+		return append(b, " bytes"...)
+	}
+
+	appendElement := func(b []byte, i int) []byte { return appendValue(b, v.Index(i), depth+1) }
+	return appendList(b, "[]", v.Len(), appendElement)
+}
+
+// appendMap is like [appendValue] for a map. It sorts the items by their text, so that the result is deterministic.
+func appendMap(b []byte, v reflect.Value, depth int) []byte {
+	var items []string
+	for key, value := range v.Seq2() {
+		item := appendValue(nil, key, depth+1)
+		item = append(item, ':')
+		item = appendValue(item, value, depth+1)
+		items = append(items, string(item))
+	}
+	slices.Sort(items)
+
+	appendItem := func(b []byte, i int) []byte { return append(b, items[i]...) }
+	return appendList(b, "{}", len(items), appendItem)
+}
+
+// appendStruct is like [appendValue] for a struct. It omits the types of package time and of the host, such as timers and locks.
+func appendStruct(b []byte, v reflect.Value, depth int) []byte {
+	hostPackage := reflect.TypeFor[lock]().PkgPath()
+	if pkg := v.Type().PkgPath(); pkg == "time" || pkg == hostPackage {
+		return append(b, omittedValue)
+	}
+
+	appendField := func(b []byte, i int) []byte { return appendValue(b, v.Field(i), depth+1) }
+	return appendList(b, "{}", v.NumField(), appendField)
 }
 
 // appendTime formats a time on the node's clock, with the date only if it is not today's.
 func appendTime(b []byte, t time.Time) []byte {
-	switch t = t.UTC(); {
-	case t.IsZero():
+	if t.IsZero() {
 		return append(b, "unset"...)
-	case t.Truncate(24 * time.Hour).Equal(time.Now().Truncate(24 * time.Hour)):
+	}
+
+	const day = 24 * time.Hour
+	t = t.UTC()
+	isToday := t.Truncate(day).Equal(time.Now().Truncate(day))
+	if isToday {
 		return t.AppendFormat(b, "15:04:05.000")
 	}
 	return t.AppendFormat(b, time.DateTime)
@@ -145,8 +201,11 @@ func appendList(b []byte, brackets string, n int, appendElement func([]byte, int
 	b = append(b, brackets[0])
 	first := max(0, n-maxElements)
 	if first > 0 {
-		b = append(strconv.AppendInt(append(b, '('), int64(first), 10), " more) "...)
+		b = append(b, '(')
+		b = strconv.AppendInt(b, int64(first), 10)
+		b = append(b, " more) "...)
 	}
+
 	for i := first; i < n; i++ {
 		if i > first {
 			b = append(b, ' ')

@@ -22,7 +22,7 @@ var (
 	preVote       = newPattern(`(is)?prevote`, isBool)
 	snapshotData  = newPattern(`.*`, func(t reflect.Type) bool { return t == reflect.TypeFor[[]byte]() })
 	entrySlice    = newPattern(`.*`, isEntrySlice)
-	termSlice     = newPattern(`.*terms?`, func(t reflect.Type) bool { return t.Kind() == reflect.Slice && isInteger(t.Elem()) })
+	termSlice     = newPattern(`.*terms?`, isIntegerSlice)
 	commandSlice  = newPattern(`.*`, func(t reflect.Type) bool { return t == reflect.TypeFor[[]any]() })
 )
 
@@ -32,10 +32,14 @@ var answerName = regexp.MustCompile(`(?i:reply|replies|resp|rsp|result|answer|gr
 // messageType returns the paper's name for an RPC, or "" if it is unrecognizable or is not a request.
 func messageType(method string, args reflect.Value) string {
 	name := strings.ToLower(method)
-	switch isPreVote := preVote.in(args); {
-	case answerName.MatchString(method), accepted.in(args).IsValid():
+	isAnswer := answerName.MatchString(method) || accepted.in(args).IsValid()
+	preVoteField := preVote.in(args)
+	setsPreVote := preVoteField.IsValid() && preVoteField.Bool()
+
+	switch {
+	case isAnswer:
 		return ""
-	case strings.Contains(name, "prevote"), isPreVote.IsValid() && isPreVote.Bool():
+	case strings.Contains(name, "prevote"), setsPreVote:
 		return "PreVote"
 	case strings.Contains(name, "vote"):
 		return "RequestVote"
@@ -47,38 +51,58 @@ func messageType(method string, args reflect.Value) string {
 	return ""
 }
 
+// viewCall describes a call in the paper's terms. It finds the fields of args by their names, and omits those that it cannot find.
 func viewCall(method string, args reflect.Value) *nodeproto.View {
 	view := &nodeproto.View{Type: messageType(method, args), Term: optionalUint(messageTerm.in(args))}
 	switch view.Type {
 	case "PreVote", "RequestVote":
-		view.LastLogIndex, view.LastLogTerm = optionalUint(lastLogIndex.in(args)), optionalUint(lastLogTerm.in(args))
+		view.LastLogIndex = optionalUint(lastLogIndex.in(args))
+		view.LastLogTerm = optionalUint(lastLogTerm.in(args))
+
 	case "InstallSnapshot":
-		view.LastLogIndex, view.LastLogTerm = optionalUint(snapshotIndex.in(args)), optionalUint(snapshotTerm.in(args))
+		view.LastLogIndex = optionalUint(snapshotIndex.in(args))
+		view.LastLogTerm = optionalUint(snapshotTerm.in(args))
 		if data := snapshotData.in(args); data.IsValid() {
 			size := uint64(data.Len())
 			view.SnapshotBytes = &size
 		}
+
 	case "AppendEntries":
-		view.PrevLogIndex, view.PrevLogTerm = optionalUint(prevLogIndex.in(args)), optionalUint(prevLogTerm.in(args))
+		view.PrevLogIndex = optionalUint(prevLogIndex.in(args))
+		view.PrevLogTerm = optionalUint(prevLogTerm.in(args))
 		view.LeaderCommit = optionalUint(leaderCommit.in(args))
 		view.Entries = readEntries(entrySlice.in(args))
-		// Some solutions send the terms and the commands in separate slices.
-		if terms, commands := termSlice.in(args), commandSlice.in(args); view.Entries == nil && terms.IsValid() && commands.IsValid() {
-			for i := range min(terms.Len(), commands.Len()) {
-				term, _ := toUint(terms.Index(i))
-				view.Entries = append(view.Entries, nodeproto.Entry{Term: term, Command: commandText(commands.Index(i))})
-			}
+		if view.Entries == nil { // Some solutions send the terms and the commands in separate slices.
+			view.Entries = zipEntries(termSlice.in(args), commandSlice.in(args))
 		}
 	}
 	return view
 }
 
+// zipEntries combines a slice of terms with a slice of commands. It returns nil if either is the zero Value.
+func zipEntries(terms, commands reflect.Value) (entries []nodeproto.Entry) {
+	if !terms.IsValid() || !commands.IsValid() {
+		return nil
+	}
+
+	for i := range min(terms.Len(), commands.Len()) {
+		term, _ := toUint(terms.Index(i))
+		entries = append(entries, nodeproto.Entry{Term: term, Command: commandText(commands.Index(i))})
+	}
+	return entries
+}
+
+// viewReply is like [viewCall] for the reply to a call of method with args.
 func viewReply(method string, args, reply reflect.Value) *nodeproto.View {
 	view := &nodeproto.View{Term: optionalUint(messageTerm.in(reply))}
-	// The reply to a one-way RPC has no fields.
-	if name, fields := messageType(method, args), indirect(reply); name != "" && fields.Kind() == reflect.Struct && fields.NumField() > 0 {
-		view.Type = name + "Reply"
+
+	// The reply to a one-way RPC has no fields, and gets no type.
+	body := indirect(reply)
+	hasFields := body.Kind() == reflect.Struct && body.NumField() > 0
+	if requestType := messageType(method, args); requestType != "" && hasFields {
+		view.Type = requestType + "Reply"
 	}
+
 	if field := accepted.in(reply); field.IsValid() {
 		ok := field.Bool()
 		view.OK = &ok
