@@ -47,15 +47,10 @@ func (s *solution) copyFiles(instrumented bool) (tree, error) {
 		for _, file := range p.files {
 			e := &editor{solution: s, file: file}
 			e.rewriteImports(p.dir)
-			if instrumented && p.student {
-				e.instrument()
+			if instrumented {
+				e.addHooks(p)
 			}
-			if instrumented && p == s.messages && !s.TinyKV {
-				e.hookCall()
-			}
-			if instrumented && strings.HasPrefix(filepath.Base(p.dir), "tester") && !p.student {
-				e.disableAnnotations()
-			}
+
 			name := file.name
 			if isTestFile(name) {
 				name = strings.TrimSuffix(name, ".go") + testFileSuffix
@@ -66,14 +61,33 @@ func (s *solution) copyFiles(instrumented bool) (tree, error) {
 	return files, s.copyModuleFiles(files)
 }
 
+// addHooks makes the changes that the host needs in a file of the package p.
+func (e *editor) addHooks(p *sourcePackage) {
+	if p.student {
+		e.instrument()
+	}
+
+	isLabRPC := p == e.messages && !e.TinyKV
+	if isLabRPC {
+		e.hookCall()
+	}
+
+	isTester := !p.student && strings.HasPrefix(filepath.Base(p.dir), "tester")
+	if isTester {
+		e.disableAnnotations()
+	}
+}
+
 // testFileSuffix replaces ".go" in the name of a test file, so that "go build" compiles the file.
 const testFileSuffix = "_file.go"
 
+// copyModuleFiles adds go.mod to files, and go.sum and the vendor directory if the solution uses them.
 func (s *solution) copyModuleFiles(files tree) error {
 	if s.goMod == nil {
 		files["go.mod"] = fmt.Appendf(nil, "module %s\n\ngo %s\n", modfile.AutoQuote(s.module), gopathGoVersion)
 		return nil
 	}
+
 	if s.usesVendor() {
 		// The replace directives stay as they are, because they must match vendor/modules.txt.
 		if err := s.copyVendor(files); err != nil {
@@ -82,6 +96,7 @@ func (s *solution) copyModuleFiles(files tree) error {
 	} else if err := s.makeReplacementsAbsolute(); err != nil {
 		return err
 	}
+
 	files["go.mod"] = modfile.Format(s.goMod.Syntax)
 	if sums, err := os.ReadFile(filepath.Join(s.Root, "go.sum")); err == nil {
 		files["go.sum"] = sums
@@ -89,6 +104,7 @@ func (s *solution) copyModuleFiles(files tree) error {
 	return nil
 }
 
+// copyVendor adds every file in the module's vendor directory to files.
 func (s *solution) copyVendor(files tree) error {
 	root := os.DirFS(s.Root)
 	return fs.WalkDir(root, "vendor", func(name string, entry fs.DirEntry, err error) error {
@@ -102,10 +118,12 @@ func (s *solution) copyVendor(files tree) error {
 // makeReplacementsAbsolute lets the copy find the directories that replace directives name.
 func (s *solution) makeReplacementsAbsolute() error {
 	for _, r := range s.goMod.Replace {
-		if r.New.Version == "" && !filepath.IsAbs(r.New.Path) {
-			if err := s.goMod.AddReplace(r.Old.Path, r.Old.Version, filepath.Join(s.Root, r.New.Path), ""); err != nil {
-				return err
-			}
+		isRelativeDir := r.New.Version == "" && !filepath.IsAbs(r.New.Path)
+		if !isRelativeDir {
+			continue
+		}
+		if err := s.goMod.AddReplace(r.Old.Path, r.Old.Version, filepath.Join(s.Root, r.New.Path), ""); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -116,10 +134,13 @@ func (e *editor) hookCall() {
 	call := e.messages.function("ClientEnd", "Call")
 	ast.Inspect(e.file.syntax, func(node ast.Node) bool {
 		if node == call {
-			p := parameterNames(call.Type.Params)
-			e.insert(call.Body.Lbrace+1, fmt.Sprintf("if hook := %s.RaftplayCall; hook != nil { return hook(%s, %s, %s) };",
-				parameterNames(call.Recv)[0], p[0], p[1], p[2]))
+			// checkInterface has verified that the receiver and the method, args and reply parameters have names.
+			receiver := parameterNames(call.Recv)[0]
+			arguments := strings.Join(parameterNames(call.Type.Params)[:3], ", ")
+			hook := fmt.Sprintf("if hook := %s.RaftplayCall; hook != nil { return hook(%s) };", receiver, arguments)
+			e.insert(call.Body.Lbrace+1, hook)
 		}
+
 		if spec, ok := node.(*ast.TypeSpec); ok && spec.Name.Name == "ClientEnd" {
 			if fields, ok := spec.Type.(*ast.StructType); ok {
 				e.insert(fields.Fields.Opening+1, "RaftplayCall func(string, interface{}, interface{}) bool;")
@@ -157,7 +178,8 @@ func parameterNames(list *ast.FieldList) (names []string) {
 
 // hasCallSignature reports whether f has a named receiver, at least three named parameters and one result, as labrpc's Call does.
 func hasCallSignature(f *ast.FuncDecl) bool {
-	return len(parameterNames(f.Recv)) == 1 && len(parameterNames(f.Type.Params)) >= 3 && f.Type.Results.NumFields() == 1
+	hasNames := len(parameterNames(f.Recv)) == 1 && len(parameterNames(f.Type.Params)) >= 3
+	return hasNames && f.Type.Results.NumFields() == 1
 }
 
 // countRequiredParameters returns the number of parameters of f, other than a variadic one.
@@ -177,15 +199,20 @@ func (s *solution) checkInterface() error {
 	if s.TinyKV {
 		return nil // The compiler checks the interface.
 	}
+
 	call := s.messages.function("ClientEnd", "Call")
 	if call == nil || !hasCallSignature(call) {
 		return fmt.Errorf("%s does not declare the method (*ClientEnd).Call(method, args, reply) bool, "+
 			"through which Raftplay intercepts RPCs; restore the course's labrpc", s.messages.dir)
 	}
+
 	constructor := s.raft.function("", "Make")
 	if constructor == nil || countRequiredParameters(constructor) != 4 || constructor.Type.Results.NumFields() != 1 {
-		return fmt.Errorf("%s must declare Make(peers, me, persister, applyCh) with one result, as the course's skeleton does", s.RaftDir)
+		return fmt.Errorf(
+			"%s must declare Make(peers, me, persister, applyCh) with one result, as the course's skeleton does",
+			s.RaftDir)
 	}
+
 	if s.raft.types.Name() == "main" {
 		return errors.New("the solution is in package main, which Raftplay cannot import; move it to package raft")
 	}
@@ -194,16 +221,20 @@ func (s *solution) checkInterface() error {
 
 // addHost adds the host and a main package that connects it to the solution.
 func (s *solution) addHost(files tree) error {
-	adapt := strings.NewReplacer("//go:build ignore", "",
+	// The added files import each other and the solution by their paths in the copy.
+	adapt := strings.NewReplacer(
+		"//go:build ignore", "",
 		`"raftplay/raft/nodeproto"`, strconv.Quote(path.Join(s.module, addedDir, "nodeproto")),
 		`"raftplay/cmd/internal/bugfinder/lab/host"`, strconv.Quote(s.hostPath()),
 		`"tinykv/raft"`, "raft "+strconv.Quote(s.packagePath(s.RaftDir)),
-		`"tinykv/eraftpb"`, strconv.Quote(s.packagePath(s.messages.dir)))
+		`"tinykv/eraftpb"`, strconv.Quote(s.packagePath(s.messages.dir)),
+	)
 	add := func(name, source string) {
 		files[path.Join(addedDir, name)] = []byte("//go:build " + hostGoVersion + "\n\n" + adapt.Replace(source))
 	}
 	add("nodeproto/protocol.go", nodeproto.Source)
 	add("host/scratch.go", scratchSource)
+
 	names, err := fs.Glob(hostSource, "*/*.go")
 	if err != nil {
 		return err
@@ -213,17 +244,24 @@ func (s *solution) addHost(files tree) error {
 		if err != nil {
 			return err
 		}
-		if name, isTinyKV := strings.CutPrefix(name, "tinykv/"); s.TinyKV || !isTinyKV {
-			add(name, string(source))
+		// The files for TinyKV form its main package, so they move up to addedDir itself.
+		target, isForTinyKV := strings.CutPrefix(name, "tinykv/")
+		if s.TinyKV || !isForTinyKV {
+			add(target, string(source))
 		}
 	}
-	if s.TinyKV {
-		return nil
+
+	if !s.TinyKV {
+		add("main.go", s.generateMain())
 	}
-	conditional, restores := s.testerBehavior()
-	add("main.go", fmt.Sprintf(mainSource, s.hostPath(), s.packagePath(s.RaftDir), s.packagePath(s.messages.dir),
-		s.encoderPath(), conditional, restores, s.testerAllowsGaps(), s.testerExtendsSnapshots(), s.roleNames()))
 	return nil
+}
+
+// generateMain returns the source of the main package for a solution to the MIT lab.
+func (s *solution) generateMain() string {
+	conditional, restores := s.testerBehavior()
+	return fmt.Sprintf(mainSource, s.hostPath(), s.packagePath(s.RaftDir), s.packagePath(s.messages.dir),
+		s.encoderPath(), conditional, restores, s.testerAllowsGaps(), s.testerExtendsSnapshots(), s.roleNames())
 }
 
 var roleConstant = regexp.MustCompile(`(?i)foll|candi|lead`)
@@ -231,15 +269,23 @@ var roleConstant = regexp.MustCompile(`(?i)foll|candi|lead`)
 // roleNames returns the names of the integer constants that are named like roles, by their values. A value
 // that has several such names gets the shortest, or none if they name different roles.
 func (s *solution) roleNames() map[int64]string {
-	names, scope := map[int64]string{}, s.raft.types.Scope()
+	names := map[int64]string{}
+	scope := s.raft.types.Scope()
 	for _, name := range scope.Names() {
-		if c, ok := scope.Lookup(name).(*types.Const); ok && c.Val().Kind() == constant.Int && roleConstant.MatchString(name) {
-			value, _ := constant.Int64Val(c.Val())
-			if other, isTaken := names[value]; isTaken && !strings.EqualFold(roleConstant.FindString(other), roleConstant.FindString(name)) {
-				name = ""
-			} else if isTaken && len(other) < len(name) {
-				name = other
-			}
+		c, isConstant := scope.Lookup(name).(*types.Const)
+		role := roleConstant.FindString(name)
+		if !isConstant || c.Val().Kind() != constant.Int || role == "" {
+			continue
+		}
+
+		value, _ := constant.Int64Val(c.Val())
+		previous, isTaken := names[value]
+		switch {
+		case !isTaken:
+			names[value] = name
+		case !strings.EqualFold(roleConstant.FindString(previous), role):
+			names[value] = "" // This matches no role, so it stays.
+		case len(name) <= len(previous):
 			names[value] = name
 		}
 	}
@@ -262,15 +308,18 @@ func (s *solution) encoderPath() string {
 func (s *solution) testerBehavior() (conditional, restores bool) {
 	applier := s.raft.function("*", "applierSnap")
 	if applier == nil {
-		return s.raft.function("*", "CondInstallSnapshot") != nil, true
+		declaresMethod := s.raft.function("*", "CondInstallSnapshot") != nil
+		return declaresMethod, true
 	}
+
 	ast.Inspect(applier, func(node ast.Node) bool {
 		if selector, ok := node.(*ast.SelectorExpr); ok && selector.Sel.Name == "CondInstallSnapshot" {
 			conditional = true
 		}
 		return true
 	})
-	return conditional, s.raft.function("*", "ingestSnap") != nil
+	restores = s.raft.function("*", "ingestSnap") != nil
+	return conditional, restores
 }
 
 // testerAllowsGaps reports whether the student has removed the tester's check for skipped indexes.

@@ -33,38 +33,53 @@ func (e *editor) registerInitializers() {
 	for _, declaration := range e.file.syntax.Decls {
 		switch d := declaration.(type) {
 		case *ast.FuncDecl:
-			if isInitFunction(d) { // No code can refer to a function with that name.
-				name := fmt.Sprint("raftplayInit", e.initOrder[d])
-				e.replace(d.Name.Pos(), d.Name.End(), name)
-				statements = append(statements, name+"()", e.addInitializer(d, name))
+			if isInitFunction(d) {
+				statements = append(statements, e.registerInitFunction(d)...)
 			}
 		case *ast.GenDecl:
+			if d.Tok != token.VAR {
+				continue
+			}
 			for _, spec := range d.Specs {
-				if d.Tok == token.VAR {
-					statements = append(statements, e.registerVariables(spec.(*ast.ValueSpec))...)
-				}
+				statements = append(statements, e.registerVariables(spec.(*ast.ValueSpec))...)
 			}
 		}
 	}
+
 	if len(statements) > 0 {
 		e.trailer = append(e.trailer, "func init() {\n"+strings.Join(statements, "\n")+"\n}")
 	}
 }
 
+// registerInitFunction renames the init function f, because no code can refer to a function with that name. It returns the
+// statements that call f, which Go no longer does, and register it.
+func (e *editor) registerInitFunction(f *ast.FuncDecl) []string {
+	name := fmt.Sprint("raftplayInit", e.initOrder[f])
+	e.replace(f.Name.Pos(), f.Name.End(), name)
+	return []string{name + "()", e.addInitializer(f, name)}
+}
+
 // registerVariables returns the statements that register the variables of one declaration and their initializers.
 func (e *editor) registerVariables(spec *ast.ValueSpec) (statements []string) {
+	isZeroed := len(spec.Values) == 0
 	var names []string
 	for _, name := range spec.Names {
-		if names = append(names, name.Name); name.Name != "_" {
+		names = append(names, name.Name)
+		if name.Name != "_" {
 			label := fmt.Sprintf("%s (%s)", name.Name, e.position(name))
-			statements = append(statements, fmt.Sprintf("%s.AddVariable(%q, &%s, %t)", hostName, label, name.Name, len(spec.Values) == 0))
+			call := fmt.Sprintf("%s.AddVariable(%q, &%s, %t)", hostName, label, name.Name, isZeroed)
+			statements = append(statements, call)
 		}
 	}
+
 	for i, value := range spec.Values {
+		// Either one expression gives all the values, as in "var a, b = f()", or each name has its own.
 		targets := names
 		if len(spec.Values) == len(names) {
 			targets = names[i : i+1]
 		}
+
+		// A declaration such as "var _ I = &T{}" only checks a type, so it need not run again.
 		_, isCall := ast.Unparen(value).(*ast.CallExpr)
 		_, isOrdered := e.initOrder[value]
 		hasEffect := isCall || !slices.Equal(targets, []string{"_"})
@@ -87,10 +102,14 @@ func (e *editor) position(node ast.Node) string {
 
 // instrumentedCopy returns the instrumented text of x. A line directive keeps the positions of any function literals in it.
 func (e *editor) instrumentedCopy(x ast.Expr) string {
-	c := &editor{solution: e.solution, file: e.file}
-	ast.Inspect(x, c.visit)
-	c.trailer = nil // The original expression has added the same declarations.
-	text := c.result()
-	following := len(e.file.text) - e.offset(x.End())
-	return fmt.Sprintf("/*line :%d:1*/%s", e.fset.Position(x.Pos()).Line, text[e.offset(x.Pos()):len(text)-following])
+	scratch := &editor{solution: e.solution, file: e.file}
+	ast.Inspect(x, scratch.visit)
+	scratch.trailer = nil // The original expression has added the same declarations.
+	text := scratch.result()
+
+	// All edits lie within x, so the text before and after it has kept its length.
+	bytesBefore := e.offset(x.Pos())
+	bytesAfter := len(e.file.text) - e.offset(x.End())
+	line := e.fset.Position(x.Pos()).Line
+	return fmt.Sprintf("/*line :%d:1*/%s", line, text[bytesBefore:len(text)-bytesAfter])
 }

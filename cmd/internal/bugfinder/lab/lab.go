@@ -52,13 +52,19 @@ func Build(ctx context.Context, dir string) (process.Command, error) {
 	if err := checkToolchain(ctx); err != nil {
 		return process.Command{}, err
 	}
+
 	command, err := buildSolution(ctx, layout, false)
-	// Students compile only with "go test", so their code may use a declaration in a test file.
-	if failure := (*CompileError)(nil); errors.As(err, &failure) && strings.Contains(failure.Output, "undefined") {
-		if command, err := buildSolution(ctx, layout, true); err == nil {
-			return command, nil
+
+	// Students compile only with "go test", so their code may use a declaration in a test file. If including those
+	// files does not help, the first error stands.
+	failure, isCompileError := errors.AsType[*CompileError](err)
+	if isCompileError && strings.Contains(failure.Output, "undefined") {
+		withTests, retryErr := buildSolution(ctx, layout, true)
+		if retryErr == nil {
+			return withTests, nil
 		}
 	}
+
 	if ctx.Err() != nil {
 		return process.Command{}, ctx.Err()
 	}
@@ -75,32 +81,45 @@ func checkSetup(command process.Command) error {
 		return err
 	}
 	defer node.Close()
-	_, err = node.Handle(&nodeproto.Request{Op: nodeproto.Start, Version: nodeproto.Version, ID: 1, Peers: []int{1, 2, 3}})
-	if failure := (*process.Error)(nil); errors.As(err, &failure) && len(failure.Debug) > 0 {
-		if _, advice, found := strings.Cut(failure.Debug[len(failure.Debug)-1], "lab host: "); found {
-			return errors.New("your code compiles, but is not ready for Raftplay: " + advice)
-		}
+
+	start := &nodeproto.Request{Op: nodeproto.Start, Version: nodeproto.Version, ID: 1, Peers: []int{1, 2, 3}}
+	_, err = node.Handle(start)
+	failure, ok := errors.AsType[*process.Error](err)
+	if !ok || len(failure.Debug) == 0 {
+		return nil
+	}
+
+	// The host prints its reason just before it exits.
+	lastLine := failure.Debug[len(failure.Debug)-1]
+	if _, advice, found := strings.Cut(lastLine, "lab host: "); found {
+		return errors.New("your code compiles, but is not ready for Raftplay: " + advice)
 	}
 	return nil
 }
 
+// checkToolchain returns an error if the go command is missing, or is known to be too old for the host.
 func checkToolchain(ctx context.Context) error {
 	output, err := runGo(ctx, os.TempDir(), "env", "GOVERSION")
 	if err != nil {
-		return fmt.Errorf("cannot run the go command, which builds the lab; install Go from https://go.dev/dl/: %w", err)
+		return fmt.Errorf("cannot run the go command, which builds the lab; install Go from https://go.dev/dl/: %w",
+			err)
 	}
-	if installed, _, _ := strings.Cut(output, " "); version.IsValid(installed) && version.Compare(installed, hostGoVersion) < 0 {
+
+	installed, _, _ := strings.Cut(output, " ")
+	if version.IsValid(installed) && version.Compare(installed, hostGoVersion) < 0 {
 		return fmt.Errorf("building the lab needs %s or later, but %s is installed; upgrade from https://go.dev/dl/ (your go.mod can stay as it is)",
 			hostGoVersion, installed)
 	}
 	return nil
 }
 
+// buildSolution builds the program for one node. If withTests is set, it includes the Raft package's test files.
 func buildSolution(ctx context.Context, layout *Layout, withTests bool) (process.Command, error) {
 	s, err := load(layout, withTests)
 	if err != nil {
 		return process.Command{}, err
 	}
+
 	command, err := s.buildInstrumented(ctx)
 	if err != nil {
 		// The student's own errors take precedence, and only an unmodified copy gives their columns.
@@ -111,32 +130,47 @@ func buildSolution(ctx context.Context, layout *Layout, withTests bool) (process
 	return command, err
 }
 
-func (s *solution) buildInstrumented(ctx context.Context) (command process.Command, err error) {
+// instrumentedTree returns the files of a module that consists of the instrumented solution and the host.
+func (s *solution) instrumentedTree() (tree, error) {
 	if s.malformed {
-		return command, errors.New("the solution uses syntax that this version of Raftplay cannot parse")
+		return nil, errors.New("the solution uses syntax that this version of Raftplay cannot parse")
 	}
 	if err := s.checkInterface(); err != nil {
-		return command, err
+		return nil, err
 	}
+
 	files, err := s.copyFiles(true)
 	if err != nil {
-		return command, err
+		return nil, err
 	}
 	if err := s.addHost(files); err != nil {
-		return command, err
+		return nil, err
 	}
+	return files, nil
+}
+
+// buildInstrumented compiles the solution and the host into a cached program, and returns the command that runs it. Its
+// errors assume that the unmodified solution compiles, which the caller must check.
+func (s *solution) buildInstrumented(ctx context.Context) (process.Command, error) {
+	files, err := s.instrumentedTree()
+	if err != nil {
+		return process.Command{}, err
+	}
+
 	dir, err := cacheEntry(files)
 	if err != nil {
-		return command, fmt.Errorf("cannot create the build directory; set %s to a writable directory: %w", CacheVariable, err)
+		return process.Command{}, fmt.Errorf("cannot create the build directory; set %s to a writable directory: %w",
+			CacheVariable, err)
 	}
 	program := filepath.Join(dir, "node")
 	if runtime.GOOS == "windows" {
 		program += ".exe"
 	}
+
 	// The go command skips the linker if the program is up to date.
 	err = s.compile(ctx, files, "-ldflags=-s -w", "-o", program, "./"+addedDir)
-	if failure := (*CompileError)(nil); errors.As(err, &failure) {
-		return command, fmt.Errorf("your code compiles, but Raftplay's instrumented copy of it does not; "+
+	if failure, ok := errors.AsType[*CompileError](err); ok {
+		return process.Command{}, fmt.Errorf("your code compiles, but Raftplay's instrumented copy of it does not; "+
 			"unless you have changed the course's interfaces, this is a limitation of Raftplay:\n%s", failure.Output)
 	}
 	return process.Command{Path: program, Dir: dir, Env: []string{"GOMAXPROCS=1"}}, err
@@ -168,33 +202,52 @@ func (s *solution) compile(ctx context.Context, files tree, arguments ...string)
 		return err
 	}
 	defer os.RemoveAll(dir)
-	for name, data := range files {
-		name = filepath.Join(dir, name)
-		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, data, 0o600)); err != nil {
-			return err
-		}
+	if err := files.writeInto(dir); err != nil {
+		return err
 	}
+
 	mode := "-mod=mod"
 	if s.usesVendor() {
 		mode = "-mod=vendor"
 	}
-	output, err := runGo(ctx, dir, append([]string{"build", "-trimpath", "-buildvcs=false", mode}, arguments...)...)
-	if exit := (*exec.ExitError)(nil); !errors.As(err, &exit) {
-		return err
+	arguments = append([]string{"build", "-trimpath", "-buildvcs=false", mode}, arguments...)
+	output, err := runGo(ctx, dir, arguments...)
+	if _, hasFailed := errors.AsType[*exec.ExitError](err); !hasFailed {
+		return err // The build has succeeded, or the go command could not be run.
 	}
-	if moduleLookup.MatchString(output) && !compilerHeading.MatchString(output) {
+
+	isDownloadFailure := moduleLookup.MatchString(output) && !compilerHeading.MatchString(output)
+	if isDownloadFailure {
 		return fmt.Errorf("cannot download the modules that your code requires; check your network connection, GOPROXY and import paths, "+
 			"or run \"go mod download\" in %s when you are online:\n%s", s.Root, output)
 	}
-	return &CompileError{sourcePosition.ReplaceAllStringFunc(output, func(position string) string {
+	return &CompileError{Output: s.restorePaths(output)}
+}
+
+// writeInto writes the files of t below dir.
+func (t tree) writeInto(dir string) error {
+	for name, data := range t {
+		target := filepath.Join(dir, name)
+		mkdirErr := os.MkdirAll(filepath.Dir(target), 0o700)
+		writeErr := os.WriteFile(target, data, 0o600)
+		if err := errors.Join(mkdirErr, writeErr); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// restorePaths replaces the paths of the copy in the compiler's output with the absolute paths of the student's files.
+func (s *solution) restorePaths(output string) string {
+	originalNames := strings.NewReplacer("_test"+testFileSuffix, "_test.go", renamedVendor, "vendor")
+	return sourcePosition.ReplaceAllStringFunc(output, func(position string) string {
 		match := sourcePosition.FindStringSubmatch(position)
 		indent, name := match[1], match[2]
 		if !filepath.IsLocal(name) {
-			return position
+			return position // The file is not part of the copy.
 		}
-		original := strings.NewReplacer("_test"+testFileSuffix, "_test.go", renamedVendor, "vendor").Replace(name)
-		return indent + filepath.Join(s.Root, original) + ":"
-	})}
+		return indent + filepath.Join(s.Root, originalNames.Replace(name)) + ":"
+	})
 }
 
 // runGo runs the go command in dir and returns its combined output. It overrides the settings that
@@ -202,8 +255,11 @@ func (s *solution) compile(ctx context.Context, files tree, arguments ...string)
 func runGo(ctx context.Context, dir string, arguments ...string) (string, error) {
 	command := exec.Command("go", arguments...)
 	command.Dir = dir
-	command.Env = append(command.Environ(), "GO111MODULE=on", "GOWORK=off", "GOFLAGS=-buildvcs=false", "GOOS=", "GOARCH=")
-	command.Env = append(command.Env, "GOTMPDIR="+dir) // A killed go command does not delete its temporary files.
+	command.Env = append(command.Environ(),
+		"GO111MODULE=on", "GOWORK=off", "GOFLAGS=-buildvcs=false", "GOOS=", "GOARCH=",
+		"GOTMPDIR="+dir, // A killed go command does not delete its temporary files.
+	)
+
 	var output strings.Builder
 	command.Stdout, command.Stderr = &output, &output
 	err := process.Run(ctx, command)
@@ -213,30 +269,49 @@ func runGo(ctx context.Context, dir string, arguments ...string) (string, error)
 // cacheEntry returns the directory for the program that is built from files. Its name is a hash of
 // the files, so a new build never replaces a program that an earlier check is still running.
 func cacheEntry(files tree) (string, error) {
-	cache := os.Getenv(CacheVariable)
-	if cache == "" {
-		base, err := os.UserCacheDir()
-		if err != nil {
-			base = os.TempDir()
-		}
-		cache = filepath.Join(base, "raftplay", "lab")
-	}
+	const hashBytes = 12
 	hash := sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		fmt.Fprintf(hash, "%q %d %s", name, len(files[name]), files[name])
 	}
-	dir, err := filepath.Abs(filepath.Join(cache, fmt.Sprintf("%s%x", cachePrefix, hash.Sum(nil)[:12])))
+	entryName := fmt.Sprintf("%s%x", cachePrefix, hash.Sum(nil)[:hashBytes])
+
+	cache := cacheDir()
+	dir, err := filepath.Abs(filepath.Join(cache, entryName))
 	if err != nil {
 		return "", err
 	}
+
 	now := time.Now()
+	pruneCache(cache, now)
+	mkdirErr := os.MkdirAll(dir, 0o700)
+	touchErr := os.Chtimes(dir, now, now) // This marks the entry as used.
+	return dir, errors.Join(mkdirErr, touchErr)
+}
+
+// cacheDir returns the directory for built programs, which may not exist yet.
+func cacheDir() string {
+	if dir := os.Getenv(CacheVariable); dir != "" {
+		return dir
+	}
+
+	base, err := os.UserCacheDir()
+	if err != nil {
+		base = os.TempDir()
+	}
+	return filepath.Join(base, "raftplay", "lab")
+}
+
+// pruneCache deletes Raftplay's entries in the directory cache that have not been used for cacheLifetime.
+func pruneCache(cache string, now time.Time) {
 	entries, _ := os.ReadDir(cache) // The cache does not exist before the first build.
 	for _, entry := range entries {
-		if info, err := entry.Info(); err == nil && strings.HasPrefix(entry.Name(), cachePrefix) && now.Sub(info.ModTime()) > cacheLifetime {
+		info, err := entry.Info()
+		isExpired := err == nil && now.Sub(info.ModTime()) > cacheLifetime
+		if isExpired && strings.HasPrefix(entry.Name(), cachePrefix) {
 			_ = os.RemoveAll(filepath.Join(cache, entry.Name())) // The next build tries again.
 		}
 	}
-	return dir, errors.Join(os.MkdirAll(dir, 0o700), os.Chtimes(dir, now, now))
 }
 
 // cachePrefix marks the directories that Raftplay may delete from the cache.

@@ -39,34 +39,57 @@ const gopathModule = "lab"
 // as src or the root of the repository. It recognizes the package by its Make or NewRawNode
 // function, not by its name. It returns an error if there is no solution or more than one.
 func Detect(dir string) (*Layout, error) {
-	start, err := filepath.Abs(dir)
-	if err == nil {
-		start, err = filepath.EvalSymlinks(start)
-	}
+	start, err := resolveDir(dir)
 	if err != nil {
 		return nil, fmt.Errorf("cannot read the lab directory: %w", err)
 	}
-	if info, err := os.Stat(start); err == nil && !info.IsDir() {
-		start = filepath.Dir(start)
+	candidates := findSolutions(start)
+	if len(candidates) == 0 {
+		return nil, fmt.Errorf("%s contains no Raft lab: no Go package there imports labrpc and declares "+
+			"Make(peers, me, persister, applyCh), or imports eraftpb and declares NewRawNode; "+
+			"name the directory that contains your raft.go", dir)
 	}
-	err = fmt.Errorf("%s contains no Raft lab: no Go package there imports labrpc and declares "+
-		"Make(peers, me, persister, applyCh), or imports eraftpb and declares NewRawNode; name the directory that contains your raft.go", dir)
+
 	// A stray copy of raft.go without the course's packages does not make the choice ambiguous.
-	var l *Layout
+	var layout *Layout
 	var complete []string
-	for _, found := range findSolutions(start) {
-		candidate := &Layout{RaftDir: found, TinyKV: path.Base(messagesImport(found)) == "eraftpb"}
-		if err = candidate.findModule(); err == nil {
-			l, complete = candidate, append(complete, found)
+	var lastErr error
+	for _, raftDir := range candidates {
+		candidate := &Layout{RaftDir: raftDir, TinyKV: path.Base(messagesImport(raftDir)) == "eraftpb"}
+		if err := candidate.findModule(); err != nil {
+			lastErr = err
+			continue
 		}
+		layout = candidate
+		complete = append(complete, raftDir)
 	}
-	if len(complete) > 1 {
-		return nil, fmt.Errorf("%s contains %d Raft labs; name one of them:\n  %s", dir, len(complete), strings.Join(complete, "\n  "))
+
+	switch len(complete) {
+	case 0:
+		return nil, lastErr
+	case 1:
+		return layout, nil
+	default:
+		return nil, fmt.Errorf("%s contains %d Raft labs; name one of them:\n  %s",
+			dir, len(complete), strings.Join(complete, "\n  "))
 	}
-	if l == nil {
-		return nil, err
+}
+
+// resolveDir returns the absolute path of name without symbolic links, or that of its directory if name is a file.
+func resolveDir(name string) (string, error) {
+	absolute, err := filepath.Abs(name)
+	if err != nil {
+		return "", err
 	}
-	return l, nil
+	resolved, err := filepath.EvalSymlinks(absolute)
+	if err != nil {
+		return "", err
+	}
+
+	if info, err := os.Stat(resolved); err == nil && !info.IsDir() {
+		return filepath.Dir(resolved), nil
+	}
+	return resolved, nil
 }
 
 // findSolutions returns the directories at or below start that contain a solution. It does not
@@ -77,11 +100,14 @@ func findSolutions(start string) (found []string) {
 		if err != nil || !entry.IsDir() {
 			return nil
 		}
+
 		name := entry.Name()
 		isIgnored := name[0] == '.' || name == "vendor" || name == "node_modules"
-		if dir != start && (isIgnored || strings.Count(dir[len(start):], string(filepath.Separator)) > maxSearchDepth) {
+		depth := strings.Count(dir[len(start):], string(filepath.Separator))
+		if dir != start && (isIgnored || depth > maxSearchDepth) {
 			return fs.SkipDir
 		}
+
 		if messagesImport(dir) != "" {
 			found = append(found, dir)
 			return fs.SkipDir
@@ -100,9 +126,12 @@ func messagesImport(dir string) string {
 		if err != nil || isTestFile(name) {
 			continue
 		}
+
 		file, _ := parser.ParseFile(token.NewFileSet(), name, source, parser.ImportsOnly)
 		for _, spec := range file.Imports {
-			if imported := importPath(spec); constructors[path.Base(imported)] != nil && constructors[path.Base(imported)].Match(source) {
+			imported := importPath(spec)
+			constructor := constructors[path.Base(imported)]
+			if constructor != nil && constructor.Match(source) {
 				return imported
 			}
 		}
@@ -120,32 +149,54 @@ var constructors = map[string]*regexp.Regexp{
 // the package for messages that the solution imports, because that file belongs to an enclosing project.
 func (l *Layout) findModule() error {
 	messages := messagesImport(l.RaftDir)
-	for dir := l.RaftDir; ; dir = filepath.Dir(dir) {
+	dir, goMod, err := findGoMod(l.RaftDir)
+	if err != nil {
+		return err
+	}
+
+	hasModule := goMod != nil && goMod.Module != nil
+	if hasModule && strings.HasPrefix(messages, goMod.Module.Mod.Path+"/") {
+		l.Root = dir
+		l.module = goMod.Module.Mod.Path
+		l.goMod = goMod
+		if _, exists := l.resolve(l.RaftDir, messages); exists {
+			return nil
+		}
+	}
+
+	if l.TinyKV {
+		return fmt.Errorf(
+			"%s imports %q, but no go.mod above it provides that package; Raftplay needs your whole TinyKV repository",
+			l.RaftDir, messages)
+	}
+	return l.useGOPATH(messages)
+}
+
+// findGoMod parses the nearest go.mod file in or above start, and returns it with its directory. The file is nil if there is none.
+func findGoMod(start string) (string, *modfile.File, error) {
+	for dir := start; ; dir = filepath.Dir(dir) {
 		name := filepath.Join(dir, "go.mod")
 		if data, err := os.ReadFile(name); err == nil {
 			file, err := modfile.Parse(name, data, nil)
-			if err != nil {
-				return err
-			}
-			if file.Module != nil && strings.HasPrefix(messages, file.Module.Mod.Path+"/") {
-				l.Root, l.module, l.goMod = dir, file.Module.Mod.Path, file
-				if _, ok := l.resolve(l.RaftDir, messages); ok {
-					return nil
-				}
-			}
-			break
+			return dir, file, err
 		}
-		if dir == filepath.Dir(dir) {
-			break
+		if isRoot := dir == filepath.Dir(dir); isRoot {
+			return "", nil, nil
 		}
 	}
-	if l.TinyKV {
-		return fmt.Errorf("%s imports %q, but no go.mod above it provides that package; Raftplay needs your whole TinyKV repository", l.RaftDir, messages)
-	}
-	l.Root, l.module, l.goMod = filepath.Dir(l.RaftDir), gopathModule, nil
+}
+
+// useGOPATH sets the root and the module for a tree without go.mod. messages is the path by which the solution imports labrpc.
+func (l *Layout) useGOPATH(messages string) error {
+	l.Root = filepath.Dir(l.RaftDir)
+	l.goMod = nil
+
+	// An import such as "6.824/labrpc" reveals the path that the tree's packages use for each other.
+	l.module = gopathModule
 	if prefix := path.Dir(messages); prefix != "." && !build.IsLocalImport(messages) {
 		l.module = prefix
 	}
+
 	if _, ok := l.resolve(l.RaftDir, messages); !ok {
 		return fmt.Errorf("%s imports %q, but that package is missing; Raftplay needs the course's whole src directory, not only your Raft package",
 			l.RaftDir, messages)
@@ -156,10 +207,11 @@ func (l *Layout) findModule() error {
 // resolve returns the directory of the package that a file in from imports as imported. It returns
 // false for a package of the standard library or of another module.
 func (l *Layout) resolve(from, imported string) (dir string, ok bool) {
-	switch rest, inModule := strings.CutPrefix(imported+"/", l.module+"/"); {
+	rest, inModule := strings.CutPrefix(imported+"/", l.module+"/")
+	switch {
 	case inModule:
 		dir = filepath.Join(l.Root, rest)
-	case l.goMod != nil:
+	case l.goMod != nil: // The remaining cases apply only to a GOPATH tree.
 		return "", false
 	case build.IsLocalImport(imported):
 		dir = filepath.Join(from, imported)
@@ -168,7 +220,9 @@ func (l *Layout) resolve(from, imported string) (dir string, ok bool) {
 	default:
 		dir = l.searchGOPATH(from, imported)
 	}
-	return dir, filepath.IsLocal(l.relative(dir)) && len(goFiles(dir)) > 0
+
+	isInTree := filepath.IsLocal(l.relative(dir))
+	return dir, isInTree && len(goFiles(dir)) > 0
 }
 
 // searchGOPATH returns the directory in which a file in from looks for imported. As in the go command,

@@ -51,16 +51,30 @@ var tinyKVDirs = []string{"kv", "proto", "scheduler"}
 
 // load parses the solution. If withTests is set, it includes the Raft package's test files.
 func load(l *Layout, withTests bool) (*solution, error) {
-	s := &solution{Layout: l, fset: token.NewFileSet(), packages: map[string]*sourcePackage{}, initOrder: map[ast.Node]int{}, info: &types.Info{
-		Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}, Scopes: map[ast.Node]*types.Scope{}}}
+	s := &solution{
+		Layout:    l,
+		fset:      token.NewFileSet(),
+		packages:  map[string]*sourcePackage{},
+		initOrder: map[ast.Node]int{},
+		info: &types.Info{
+			Types:  map[ast.Expr]types.TypeAndValue{},
+			Uses:   map[*ast.Ident]types.Object{},
+			Scopes: map[ast.Node]*types.Scope{},
+		},
+	}
+
 	var err error
-	if s.raft, err = s.loadPackage(l.RaftDir, withTests); err != nil {
+	s.raft, err = s.loadPackage(l.RaftDir, withTests)
+	if err != nil {
 		return nil, err
 	}
-	messagesDir, _ := l.resolve(l.RaftDir, messagesImport(l.RaftDir))
-	if s.messages, err = s.loadPackage(messagesDir, false); err != nil {
+
+	messagesDir, _ := l.resolve(l.RaftDir, messagesImport(l.RaftDir)) // Detect has checked that the package exists.
+	s.messages, err = s.loadPackage(messagesDir, false)
+	if err != nil {
 		return nil, err
 	}
+
 	s.markStudent(s.raft)
 	return s, nil
 }
@@ -73,37 +87,69 @@ func (s *solution) loadPackage(dir string, withTests bool) (*sourcePackage, erro
 		return p, nil
 	}
 	p := &sourcePackage{dir: dir}
-	s.packages[dir] = p
+	s.packages[dir] = p // Registering p first ends the recursion in an import cycle.
+
 	imports := importer{}
 	var syntax []*ast.File
 	for _, name := range goFiles(dir) {
 		if isTestFile(name) && !withTests {
 			continue
 		}
-		text, err := os.ReadFile(filepath.Join(dir, name))
+		file, err := s.parseFile(dir, name)
 		if err != nil {
 			return nil, err
 		}
-		file, err := parser.ParseFile(s.fset, name, text, parser.SkipObjectResolution)
-		if isTestFile(name) && strings.HasSuffix(file.Name.Name, "_test") {
-			continue
+		if file == nil {
+			continue // The file belongs to an external test package.
 		}
-		s.malformed = s.malformed || err != nil
-		p.files, syntax = append(p.files, &sourceFile{name, text, file}), append(syntax, file)
-		for _, spec := range file.Imports {
-			if local, ok := s.resolve(dir, importPath(spec)); ok {
-				dependency, err := s.loadPackage(local, false)
-				if err != nil {
-					return nil, err
-				}
-				imports[importPath(spec)] = dependency.types
-			}
+
+		p.files = append(p.files, file)
+		syntax = append(syntax, file.syntax)
+		if err := s.loadImports(dir, file.syntax, imports); err != nil {
+			return nil, err
 		}
 	}
+
 	config := types.Config{Importer: imports, Error: func(error) {}}
 	p.types, _ = config.Check(s.packagePath(dir), s.fset, syntax, s.info)
 	s.orderInitializers(syntax)
 	return p, nil
+}
+
+// parseFile reads and parses the named file in dir. It returns nil for a file of an external test package. A syntax error
+// only sets s.malformed, so that the compiler gets to report it.
+func (s *solution) parseFile(dir, name string) (*sourceFile, error) {
+	text, err := os.ReadFile(filepath.Join(dir, name))
+	if err != nil {
+		return nil, err
+	}
+
+	syntax, syntaxErr := parser.ParseFile(s.fset, name, text, parser.SkipObjectResolution)
+	if isTestFile(name) && strings.HasSuffix(syntax.Name.Name, "_test") {
+		return nil, nil
+	}
+	if syntaxErr != nil {
+		s.malformed = true
+	}
+	return &sourceFile{name: name, text: text, syntax: syntax}, nil
+}
+
+// loadImports loads the local packages that a file in dir imports, and adds them to imports.
+func (s *solution) loadImports(dir string, file *ast.File, imports importer) error {
+	for _, spec := range file.Imports {
+		imported := importPath(spec)
+		importedDir, isLocal := s.resolve(dir, imported)
+		if !isLocal {
+			continue
+		}
+
+		dependency, err := s.loadPackage(importedDir, false)
+		if err != nil {
+			return err
+		}
+		imports[imported] = dependency.types
+	}
+	return nil
 }
 
 // declarations holds the parts of standard packages that are needed to recognize the methods of a Logger
@@ -120,19 +166,26 @@ func (*Logger) Fatalln(...any)`}
 // empty except for [declarations].
 type importer map[string]*types.Package
 
+// Import implements [types.Importer].
 func (local importer) Import(imported string) (*types.Package, error) {
 	if p := local[imported]; p != nil {
 		return p, nil
 	}
+
 	if source := declarations[imported]; source != "" {
 		fset := token.NewFileSet()
 		file, err := parser.ParseFile(fset, imported+".go", source, 0)
 		if err != nil {
 			return nil, err
 		}
-		return (&types.Config{IgnoreFuncBodies: true}).Check(imported, fset, []*ast.File{file}, nil)
+		config := types.Config{IgnoreFuncBodies: true}
+		return config.Check(imported, fset, []*ast.File{file}, nil)
 	}
-	p := types.NewPackage(imported, strings.TrimPrefix(path.Base(strings.TrimSuffix(imported, "/v2")), "go-"))
+
+	// Any other package is empty. Its name follows from paths such as math/rand/v2 and github.com/sasha-s/go-deadlock.
+	name := path.Base(strings.TrimSuffix(imported, "/v2"))
+	name = strings.TrimPrefix(name, "go-")
+	p := types.NewPackage(imported, name)
 	p.MarkComplete()
 	return p, nil
 }
@@ -146,6 +199,7 @@ func (s *solution) belongsToCourse(p *sourcePackage) bool {
 	return s.TinyKV && p != s.raft && slices.Contains(tinyKVDirs, top)
 }
 
+// markStudent marks p and the local packages that it depends on as the student's. It stops at the course's packages.
 func (s *solution) markStudent(p *sourcePackage) {
 	if p.student || s.belongsToCourse(p) {
 		return
