@@ -7,22 +7,27 @@ import (
 	"raftplay/raft/nodeproto"
 )
 
+// checkReplication checks that the leader's commands reach every node, and that a follower accepts none.
 func checkReplication(c *cluster) {
 	c.electFirstNode()
 	for range 3 {
 		c.commit(1)
 	}
-	if c.propose(2).Accepted != nil {
+
+	reply := c.propose(2)
+	if reply.Accepted != nil {
 		c.failf(2, "a follower set accepted; only a leader accepts a command")
 	}
 	c.commit(1)
 }
 
+// checkUnreliableNetwork checks that the nodes tolerate a stray timer, and old messages that arrive again in reverse order.
 func checkUnreliableNetwork(c *cluster) {
 	c.electFirstNode()
 	c.propose(1)
 	old := c.drain()
 	c.commit(1)
+
 	c.send(2, nodeproto.Request{Op: nodeproto.HeartbeatTimeout}) // A node can step down before its timer fires.
 	for _, e := range slices.Backward(old) {
 		c.deliver(e)
@@ -30,95 +35,125 @@ func checkUnreliableNetwork(c *cluster) {
 	c.commit(1)
 }
 
+// checkRestart checks that a follower catches up after a restart, and that a leader loses its role in one.
 func checkRestart(c *cluster) {
 	c.electFirstNode()
 	c.commit(1)
 	c.restart(2)
 	c.commit(1)
+
 	c.restart(1)
 	if c.state(1).Role == "leader" {
 		c.failf(1, "the node is still the leader after a restart; discard the volatile state on crash")
 	}
 }
 
-// restart crashes and restarts a node.
+// restart crashes and restarts a node, and checks that its log has not become shorter.
 func (c *cluster) restart(id int) {
 	c.drain()
 	before := c.state(id).Log
 	c.send(id, nodeproto.Request{Op: nodeproto.Crash})
 	reply := c.send(id, nodeproto.Request{Op: nodeproto.Restart})
 	if after := reply.State.Log; before != nil && after != nil && lastIndex(after) < lastIndex(before) {
-		c.failf(id, "state.log ended at index %d before the crash and ends at %d after it; keep the persistent state in memory across crash and restart",
+		c.failf(id,
+			"state.log ended at index %d before the crash and ends at %d after it; keep the persistent state in memory across crash and restart",
 			lastIndex(before), lastIndex(after))
 	}
 }
 
+// checkSnapshots checks that node 3 catches up after the others have compacted the entries that it missed, and that a node
+// can restart from its snapshot.
 func checkSnapshots(c *cluster) {
 	c.electFirstNode()
 	c.isolated = 3
 	c.commit(1)
 	index := c.commit(1)
-	c.snapshots[index] = fmt.Sprintf(`{"é":%d}`, index)
+
+	c.snapshots[index] = fmt.Sprintf(`{"é":%d}`, index) // The data has characters that need care in JSON.
 	for _, id := range []int{1, 2} {
-		c.send(id, nodeproto.Request{Op: nodeproto.TakeSnapshot, Snapshot: &nodeproto.Snapshot{Index: index, Data: c.snapshots[index]}})
+		snapshot := &nodeproto.Snapshot{Index: index, Data: c.snapshots[index]}
+		c.send(id, nodeproto.Request{Op: nodeproto.TakeSnapshot, Snapshot: snapshot})
 	}
 	c.drain()
-	c.isolated = 0
+
+	c.isolated = 0 // Reconnect node 3.
 	c.commit(1)
+
 	if c.can(nodeproto.CanRestart) {
 		c.restart(2)
 		c.commit(1)
 	}
 }
 
+// checkReads checks that the leader answers a read.
 func checkReads(c *cluster) {
 	c.electFirstNode()
 	c.commit(1)
+
 	const id = "read-1"
-	c.readIDs[id] = false
+	c.readIDs[id] = false // validateReads sets this when the answer arrives.
 	c.send(1, nodeproto.Request{Op: nodeproto.Read, ReadID: id})
-	if !c.heartbeatUntil(1, func() bool { return c.readIDs[id] }) {
-		c.failf(1, "the leader has not answered the read %q after %d heartbeats; list its ID and index in reads", id, maxRounds)
+	isAnswered := c.heartbeatUntil(1, func() bool { return c.readIDs[id] })
+	if !isAnswered {
+		c.failf(1, "the leader has not answered the read %q after %d heartbeats; list its ID and index in reads",
+			id, maxRounds)
 	}
 }
 
+// checkTransfer checks that node 1 can transfer its leadership to node 2.
 func checkTransfer(c *cluster) {
 	c.electFirstNode()
 	c.commit(1)
+
 	c.send(1, nodeproto.Request{Op: nodeproto.Transfer, To: 2})
-	if !c.heartbeatUntil(1, func() bool { return c.state(2).Role == "leader" }) {
+	hasTakenOver := c.heartbeatUntil(1, func() bool { return c.state(2).Role == "leader" })
+	if !hasTakenOver {
 		c.failf(1, "node 2 has not become the leader %d heartbeats after transfer", maxRounds)
 	}
 	c.commit(2)
 }
 
+// checkReconfiguration checks that the leader can remove node 3, and then reports the remaining voters.
 func checkReconfiguration(c *cluster) {
 	c.electFirstNode()
 	c.commit(1)
+
 	voters := []int{1, 2}
-	if c.send(1, nodeproto.Request{Op: nodeproto.Reconfigure, Configuration: &nodeproto.Configuration{Voters: voters}}).Accepted == nil {
+	target := &nodeproto.Configuration{Voters: voters}
+	reply := c.send(1, nodeproto.Request{Op: nodeproto.Reconfigure, Configuration: target})
+	if reply.Accepted == nil {
 		c.failf(1, "the leader did not set accepted; reply to reconfigure with the index and term of the new entry")
 	}
-	c.isolated = 3
+
+	c.isolated = 3 // The removed node need not apply the next command.
 	c.commit(1)
-	if got := c.state(1).Configuration; got != nil && !slices.Equal(slices.Sorted(slices.Values(got.Voters)), voters) {
+	got := c.state(1).Configuration
+	if got != nil && !slices.Equal(slices.Sorted(slices.Values(got.Voters)), voters) {
 		c.failf(1, "state.configuration.voters is %v after a change to %v", got.Voters, voters)
 	}
 }
 
+// checkTimers checks that ticks alone lead to an election.
 func checkTimers(c *cluster) {
 	const limitMs = 600_000
-	// The protocol does not limit the election timeout, so the ticks grow to reach a long one quickly.
-	for now, stepMs := int64(0), int64(0); now < limitMs && c.problem == nil; now += stepMs {
-		stepMs = max(25, now/100)
+	const minTickMs = 25
+
+	var elapsedMs int64
+	for elapsedMs < limitMs && c.problem == nil {
+		// The protocol does not limit the election timeout, so the ticks grow to reach a long one quickly.
+		tickMs := max(minTickMs, elapsedMs/100)
 		for _, id := range peers {
-			c.send(id, nodeproto.Request{Op: nodeproto.Tick, Ms: stepMs})
-			if c.drain(); c.state(id).Role == "leader" {
+			c.send(id, nodeproto.Request{Op: nodeproto.Tick, Ms: tickMs})
+			c.drain()
+			if c.state(id).Role == "leader" {
 				return
 			}
 		}
+		elapsedMs += tickMs
 	}
-	c.failf(0, "no leader was elected within %d s of ticks; fire the node's own timers on tick, or do not declare the capability", limitMs/1000)
+	c.failf(0,
+		"no leader was elected within %d s of ticks; fire the node's own timers on tick, or do not declare the capability",
+		limitMs/1000)
 }
 
 func checkLoss(c *cluster) {

@@ -46,25 +46,45 @@ type envelope struct {
 
 // runCluster starts new nodes, runs check, and closes the nodes.
 func runCluster(newNode func() (nodeproto.Node, error), check check) (*cluster, error) {
-	c := &cluster{members: map[int]*member{}, proposed: map[string]bool{}, snapshots: map[uint64]string{}, readIDs: map[string]bool{},
-		accepted: map[uint64]bool{}, isFaultFree: check.required}
+	c := &cluster{
+		members:     map[int]*member{},
+		isFaultFree: check.required, // The required checks inject no faults.
+		proposed:    map[string]bool{},
+		accepted:    map[uint64]bool{},
+		snapshots:   map[uint64]string{},
+		readIDs:     map[string]bool{},
+	}
 	for _, id := range peers {
 		node, err := newNode()
 		if err != nil {
 			return nil, err
 		}
-		defer node.Close()
+		defer node.Close() // Every node stays open until the check has ended.
 		c.members[id] = &member{id: id, node: node, hashes: map[string]int{}}
 	}
-	for _, id := range peers {
-		c.send(id, nodeproto.Request{Op: nodeproto.Start, Version: nodeproto.Version, ID: id, Peers: peers, Seed: uint32(100 + id)})
-	}
-	if c.problem != nil && (c.problem.Reply == nil || c.problem.Reply.Fault == nil) {
-		c.problem.IsAdapterMistake = true // No Raft has run yet.
-	} else if c.problem == nil {
+
+	c.startNodes()
+	if c.problem == nil {
 		check.run(c)
 	}
 	return c, nil
+}
+
+// startNodes sends each node its start request, with a seed of its own.
+func (c *cluster) startNodes() {
+	const baseSeed = 100
+	for _, id := range peers {
+		seed := uint32(baseSeed + id)
+		c.send(id, nodeproto.Request{Op: nodeproto.Start, Version: nodeproto.Version, ID: id, Peers: peers, Seed: seed})
+	}
+	if c.problem == nil {
+		return
+	}
+
+	isReportedFault := c.problem.Reply != nil && c.problem.Reply.Fault != nil
+	if !isReportedFault {
+		c.problem.IsAdapterMistake = true // No Raft has run yet.
+	}
 }
 
 // can reports whether the nodes declare a capability.
@@ -78,27 +98,36 @@ func (c *cluster) send(id int, request nodeproto.Request) *nodeproto.Reply {
 	if c.problem != nil {
 		return new(nodeproto.Reply)
 	}
+
 	m := c.members[id]
 	m.requests = append(m.requests, request)
 	reply, err := m.node.Handle(&request)
 	m.replies = append(m.replies, reply)
 	if err != nil {
 		c.problem = describeError(err)
-		c.problem.Node, c.problem.Requests = id, m.requests
+		c.problem.Node = id
+		c.problem.Requests = m.requests
 		return new(nodeproto.Reply)
 	}
+
 	if err := c.validateReply(m, &request, reply); err != nil {
 		c.failf(id, "%v", err)
-		mayBeRaftBug := !c.isFaultFree || errors.As(err, new(behaviorError))
-		c.problem.IsAdapterMistake = errors.As(err, new(adapterError)) || !mayBeRaftBug
+		c.problem.IsAdapterMistake = c.isAdapterMistake(err)
 	}
+
 	if request.Op == nodeproto.Propose && reply.Accepted != nil {
 		c.accepted[reply.Accepted.Index] = true
 	}
 	for _, message := range reply.Messages {
-		c.inFlight = append(c.inFlight, envelope{id, message})
+		c.inFlight = append(c.inFlight, envelope{from: id, Message: message})
 	}
 	return reply
+}
+
+// isAdapterMistake reports whether no Raft bug can have caused err, which comes from [cluster.validateReply].
+func (c *cluster) isAdapterMistake(err error) bool {
+	mayBeRaftBug := !c.isFaultFree || errors.As(err, new(behaviorError))
+	return errors.As(err, new(adapterError)) || !mayBeRaftBug
 }
 
 // failf records a problem with the last reply of a node, or with the cluster if id is 0. It keeps
@@ -110,7 +139,10 @@ func (c *cluster) failf(id int, format string, args ...any) {
 	c.problem = problemf(format, args...)
 	if m := c.members[id]; m != nil {
 		reply := m.replies[len(m.replies)-1]
-		c.problem.Node, c.problem.Requests, c.problem.Reply, c.problem.Debug = id, m.requests, reply, reply.Debug
+		c.problem.Node = id
+		c.problem.Requests = m.requests
+		c.problem.Reply = reply
+		c.problem.Debug = reply.Debug
 	}
 }
 
@@ -126,6 +158,9 @@ func (c *cluster) deliver(e envelope) {
 	c.send(e.To, nodeproto.Request{Op: nodeproto.Receive, From: e.from, Payload: e.Payload})
 }
 
+// isLost reports whether e is from or to the isolated node.
+func (c *cluster) isLost(e envelope) bool { return e.from == c.isolated || e.To == c.isolated }
+
 // maxDeliveries is far more than the number of messages that one step of a check needs.
 const maxDeliveries = 1000
 
@@ -134,12 +169,14 @@ func (c *cluster) drain() (delivered []envelope) {
 	for len(c.inFlight) > 0 && c.problem == nil {
 		e := c.inFlight[0]
 		c.inFlight = c.inFlight[1:]
-		if e.from == c.isolated || e.To == c.isolated {
+		if c.isLost(e) {
 			c.reportLoss(e)
 			continue
 		}
+
 		c.deliver(e)
-		if delivered = append(delivered, e); len(delivered) == maxDeliveries {
+		delivered = append(delivered, e)
+		if len(delivered) == maxDeliveries {
 			c.failf(e.To, "the nodes are still answering each other after %d deliveries; "+
 				"list each message in only one reply, and send heartbeats only on heartbeatTimeout", maxDeliveries)
 		}
@@ -153,13 +190,16 @@ func (c *cluster) reportLoss(e envelope) {
 	if !c.can(nodeproto.CanHandleLoss) {
 		return
 	}
-	caller, count := e.from, len(c.inFlight)
+
+	caller := e.from
 	if e.Reply {
 		caller = e.To
 	}
+	firstNew := len(c.inFlight)
 	c.send(caller, nodeproto.Request{Op: nodeproto.Lost, From: e.from, To: e.To, Payload: e.Payload})
-	retries := slices.DeleteFunc(c.inFlight[count:], func(e envelope) bool { return e.from == c.isolated || e.To == c.isolated })
-	c.inFlight = c.inFlight[:count+len(retries)]
+
+	kept := slices.DeleteFunc(c.inFlight[firstNew:], c.isLost) // This filters the new messages in place.
+	c.inFlight = c.inFlight[:firstNew+len(kept)]
 }
 
 // maxRounds limits the timeouts that a check fires while it waits for progress.
@@ -169,7 +209,8 @@ const maxRounds = 20
 // It reports whether that happened.
 func (c *cluster) heartbeatUntil(leader int, done func() bool) bool {
 	for range maxRounds {
-		if c.drain(); done() {
+		c.drain()
+		if done() {
 			return true
 		}
 		c.send(leader, nodeproto.Request{Op: nodeproto.HeartbeatTimeout})
@@ -180,11 +221,17 @@ func (c *cluster) heartbeatUntil(leader int, done func() bool) bool {
 // electFirstNode makes the first node of a new cluster the leader.
 func (c *cluster) electFirstNode() {
 	const id = 1
-	if reply := c.send(id, nodeproto.Request{Op: nodeproto.ElectionTimeout}); len(reply.Messages) == 0 {
-		c.failf(id, "the node sent no messages after electionTimeout; start an election at once, and list the RequestVote messages in messages")
+	reply := c.send(id, nodeproto.Request{Op: nodeproto.ElectionTimeout})
+	if len(reply.Messages) == 0 {
+		c.failf(id,
+			"the node sent no messages after electionTimeout; start an election at once, and list the RequestVote messages in messages")
 	}
-	if c.drain(); c.state(id).Role != "leader" {
-		c.failf(id, "state.role is %q after the node timed out and every message was delivered; it should be \"leader\"", c.state(id).Role)
+
+	c.drain()
+	if c.state(id).Role != "leader" {
+		c.failf(id,
+			"state.role is %q after the node timed out and every message was delivered; it should be \"leader\"",
+			c.state(id).Role)
 	}
 }
 
@@ -202,10 +249,17 @@ func (c *cluster) commit(leader int) uint64 {
 		c.failf(leader, "the leader did not set accepted; reply to propose with the index and term of the new entry")
 		return 0
 	}
+
+	// Only the first problem is kept, so the leader comes before the followers that depend on it.
 	for _, id := range append([]int{leader}, peers...) {
-		m := c.members[id]
-		if id != c.isolated && !c.heartbeatUntil(leader, func() bool { return m.lastApplied >= accepted.Index }) {
-			c.failf(id, "the node has not applied the entry at index %d after %d heartbeats; list each committed entry in applied", accepted.Index, maxRounds)
+		if id == c.isolated {
+			continue
+		}
+		hasApplied := c.heartbeatUntil(leader, func() bool { return c.members[id].lastApplied >= accepted.Index })
+		if !hasApplied {
+			c.failf(id,
+				"the node has not applied the entry at index %d after %d heartbeats; list each committed entry in applied",
+				accepted.Index, maxRounds)
 		}
 	}
 	return accepted.Index

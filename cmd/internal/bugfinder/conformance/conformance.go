@@ -65,13 +65,13 @@ var checks = []check{
 // It returns an error only if a node cannot be created.
 func Check(newNode func() (nodeproto.Node, error)) ([]Result, error) {
 	var results []Result
-	var passed []*cluster
-	var failed string
+	var passed []*cluster  // The first check is required, so passed[0] exists for every later check that runs.
+	var abortReason string // abortReason is set once a required check has failed.
 	for _, check := range checks {
 		result := Result{Name: check.name}
 		switch {
-		case failed != "":
-			result.SkipReason = failed
+		case abortReason != "":
+			result.SkipReason = abortReason
 		case check.capability != "" && !passed[0].can(check.capability):
 			result.SkipReason = fmt.Sprintf("the node does not declare the capability %q", check.capability)
 		default:
@@ -79,16 +79,22 @@ func Check(newNode func() (nodeproto.Node, error)) ([]Result, error) {
 			if err != nil {
 				return nil, err
 			}
-			if result.Problem = c.problem; c.problem == nil {
+			result.Problem = c.problem
+			if c.problem == nil {
 				passed = append(passed, c)
 			} else if check.required {
-				failed = fmt.Sprintf("the check %q failed", check.name)
+				abortReason = fmt.Sprintf("the check %q failed", check.name)
 			}
 		}
 		results = append(results, result)
 	}
-	if failed != "" {
-		return append(results, Result{Name: determinismCheck, SkipReason: failed}, Result{Name: reuseCheck, SkipReason: failed}), nil
+
+	// The last two checks replay the runs that have passed.
+	if abortReason != "" {
+		for _, name := range []string{determinismCheck, reuseCheck} {
+			results = append(results, Result{Name: name, SkipReason: abortReason})
+		}
+		return results, nil
 	}
 	replayed, err := checkReplays(newNode, passed)
 	return append(results, replayed...), err
@@ -97,20 +103,25 @@ func Check(newNode func() (nodeproto.Node, error)) ([]Result, error) {
 // CheckQuickly is like [Check], but reuses three nodes instead of creating dozens. It falls back on Check
 // to describe an adapter's mistake, because a reused node cannot tell leftover state from other mistakes.
 func CheckQuickly(newNode func() (nodeproto.Node, error)) ([]Result, error) {
-	var idle []nodeproto.Node
-	results, err := Check(func() (node nodeproto.Node, err error) {
+	var idle []nodeproto.Node // Closing a reusedNode adds it to this list.
+	reuseNode := func() (nodeproto.Node, error) {
 		if len(idle) == 0 {
-			node, err = newNode()
-		} else {
-			node, idle = idle[0], idle[1:]
+			node, err := newNode()
+			return reusedNode{Node: node, idle: &idle}, err
 		}
-		return reusedNode{node, &idle}, err
-	})
+		node := idle[0]
+		idle = idle[1:]
+		return reusedNode{Node: node, idle: &idle}, nil
+	}
+
+	results, err := Check(reuseNode)
 	for _, node := range idle {
 		node.Close()
 	}
+
 	// The first check always has new nodes.
-	if err == nil && slices.ContainsFunc(results[1:], func(r Result) bool { return r.Problem != nil && r.Problem.IsAdapterMistake }) {
+	blamesAdapter := func(r Result) bool { return r.Problem != nil && r.Problem.IsAdapterMistake }
+	if err == nil && slices.ContainsFunc(results[1:], blamesAdapter) {
 		return Check(newNode)
 	}
 	return results, err
