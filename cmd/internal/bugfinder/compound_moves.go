@@ -26,15 +26,19 @@ func (r *run) fireTimer(ids ...raft.NodeID) {
 
 // fireTimerAmong fires the timer of hub, and returns a filter for the messages that hub and the peers exchange from then on.
 func (r *run) fireTimerAmong(hub raft.NodeID, peers ...raft.NodeID) filter {
-	linked, start := between(hub, peers...), r.lastID
+	linked := between(hub, peers...)
+	lastOldID := r.lastID
 	r.fireTimer(hub)
-	return func(m message) bool { return linked(m) && m.id > start }
+	return func(m message) bool { return linked(m) && m.id > lastOldID }
 }
 
 // tick lets ms milliseconds pass on the clock of each of the nodes, if they have clocks.
 func (r *run) tick(ms int64, ids ...raft.NodeID) {
-	for i := 0; i < len(ids) && r.search.canTick; i++ {
-		r.perform(Move{Do: doTick, Node: ids[i], Amount: ms})
+	if !r.search.canTick {
+		return
+	}
+	for _, id := range ids {
+		r.perform(Move{Do: doTick, Node: id, Amount: ms})
 	}
 }
 
@@ -58,7 +62,8 @@ func (r *run) reboot(ids ...raft.NodeID) {
 func (r *run) snapshot(ids ...raft.NodeID) {
 	for _, id := range ids {
 		r.perform(Move{Do: doSnapshot, Node: id})
-		r.expect(r.oracle.Nodes[id].Snapshot > 0 || !r.search.result.Features.Snapshots, "%s had applied nothing to take a snapshot of", id)
+		hasSnapshot := r.oracle.Nodes[id].Snapshot > 0
+		r.expect(hasSnapshot || !r.search.result.Features.Snapshots, "%s had applied nothing to take a snapshot of", id)
 	}
 }
 
@@ -81,12 +86,17 @@ func between(hub raft.NodeID, peers ...raft.NodeID) filter {
 // performOnAll delivers, drops or duplicates the selected messages, but not the messages that the
 // nodes send as a result.
 func (r *run) performOnAll(do string, selected filter) {
-	for last, done := r.lastID, trace.MessageID(0); r.isActive(); {
-		i := slices.IndexFunc(r.inFlight, func(m message) bool { return done < m.id && m.id <= last && selected(m) })
+	// Each move changes r.inFlight, so the loop tracks its position by message IDs, which only increase.
+	lastID := r.lastID
+	var doneID trace.MessageID
+	isPending := func(m message) bool { return doneID < m.id && m.id <= lastID && selected(m) }
+
+	for r.isActive() {
+		i := slices.IndexFunc(r.inFlight, isPending)
 		if i < 0 {
 			return
 		}
-		done = r.inFlight[i].id
+		doneID = r.inFlight[i].id
 		r.performOnMessage(do, i)
 		r.awaitReply()
 	}
@@ -114,7 +124,8 @@ func (r *run) awaitReply() {
 	if !r.search.repliesLate || !r.isActive() {
 		return
 	}
-	s := &r.steps[len(r.steps)-1]
+
+	s := r.lastStep()
 	if !s.deliversKnownRequest() || s.after == nil || s.sendsReply() {
 		return
 	}
@@ -133,13 +144,21 @@ func (r *run) exchange(hub raft.NodeID, peers ...raft.NodeID) {
 	r.deliverUntil(between(hub, peers...), maxDeliveries, nil)
 }
 
+// These are the values of the parameter held of [onLink].
+const (
+	heldMessages   = true
+	unheldMessages = false
+)
+
 // onLink selects the messages from one node to another that are held, or those that are not.
 func onLink(from, to raft.NodeID, held bool) filter {
 	return func(m message) bool { return m.ref.From == from && m.to == to && m.held == held }
 }
 
 // deliver delivers the messages from one node to another, but not the replies.
-func (r *run) deliver(from, to raft.NodeID) { r.performOnAll(doDeliver, onLink(from, to, false)) }
+func (r *run) deliver(from, to raft.NodeID) {
+	r.performOnAll(doDeliver, onLink(from, to, unheldMessages))
+}
 
 // dropBetween drops the messages between hub and the peers.
 func (r *run) dropBetween(hub raft.NodeID, peers ...raft.NodeID) {
@@ -150,7 +169,11 @@ func (r *run) dropBetween(hub raft.NodeID, peers ...raft.NodeID) {
 // to that follower. It fires the timer more than once for a leader that has a timer for each follower.
 func (r *run) sendAgain(leader, follower raft.NodeID) {
 	r.dropBetween(leader, follower)
-	for i := 0; i < r.all.Len() && r.isLeader(leader) && !slices.ContainsFunc(r.inFlight, onLink(leader, follower, false)); i++ {
+	for range r.all.Len() {
+		hasRequest := slices.ContainsFunc(r.inFlight, onLink(leader, follower, unheldMessages))
+		if hasRequest || !r.isLeader(leader) {
+			return
+		}
 		r.fireTimer(leader)
 	}
 }
@@ -159,7 +182,7 @@ func (r *run) sendAgain(leader, follower raft.NodeID) {
 func (r *run) hold(from, to raft.NodeID, kind messageKind) {
 	r.expect(r.hasSent(from, to, kind), "%s sent %s no %s that could be delayed", from, to, kind)
 	for i, m := range r.inFlight {
-		r.inFlight[i].held = m.held || onLink(from, to, false)(m)
+		r.inFlight[i].held = m.held || onLink(from, to, unheldMessages)(m)
 	}
 }
 
@@ -180,13 +203,16 @@ func (r *run) dropSentDuring(moves func()) {
 }
 
 // release delivers the held messages from one node to another.
-func (r *run) release(from, to raft.NodeID) { r.performOnAll(doDeliver, onLink(from, to, true)) }
+func (r *run) release(from, to raft.NodeID) {
+	r.performOnAll(doDeliver, onLink(from, to, heldMessages))
+}
 
 // resetLinks drops the messages between hub and the peers that were sent before hub's term, unless
 // r.keepDelayed is set. It returns a filter for the newer messages. Dropping the old ones unblocks
 // a node that waits for each RPC to return.
 func (r *run) resetLinks(hub raft.NodeID, peers []raft.NodeID) filter {
-	linked, term := between(hub, peers...), r.term(hub)
+	linked := between(hub, peers...)
+	term := r.term(hub)
 	if !r.keepDelayed {
 		r.performOnAll(doDrop, func(m message) bool { return linked(m) && m.term < term })
 	}
@@ -199,14 +225,21 @@ func (r *run) isMajority(peers []raft.NodeID) bool { return 2*(len(peers)+1) > r
 // sendEntries makes the followers store the leader's log, and stops before a heartbeat tells them what has
 // been committed, or after an exchange that does not end.
 func (r *run) sendEntries(leader raft.NodeID, followers ...raft.NodeID) {
-	for round, isRejected := 0, true; round < 10 && isRejected && r.isLeader(leader); round++ {
-		linked, start := r.resetLinks(leader, followers), len(r.steps)
+	const maxRounds = 10
+	involvesRejection := func(s step) bool { return isRejection(view(s.message.Message)) }
+
+	// A leader may wait for its next heartbeat after a rejection, so each round begins with a timer.
+	for round := 0; round < maxRounds && r.isLeader(leader); round++ {
+		linked := r.resetLinks(leader, followers)
+		start := len(r.steps)
 		r.fireTimer(leader)
 		r.deliverUntil(linked, maxDeliveries, nil)
-		isRejected = len(r.steps)-start < maxDeliveries && slices.ContainsFunc(r.steps[start:], func(s step) bool {
-			ok := view(s.message.Message).OK
-			return ok != nil && !*ok
-		})
+
+		exchange := r.steps[start:]
+		isEndless := len(exchange) >= maxDeliveries
+		if isEndless || !slices.ContainsFunc(exchange, involvesRejection) {
+			break
+		}
 	}
 	r.letApply(leader)
 }
@@ -222,9 +255,8 @@ func (r *run) replicate(leader raft.NodeID, followers ...raft.NodeID) {
 func (r *run) commit(count int, leader raft.NodeID, followers ...raft.NodeID) {
 	r.propose(leader, count)
 	r.replicate(leader, followers...)
-	isDone := func() bool {
-		return r.oracle.Nodes[leader].Applied >= r.oracle.LastAccepted || !r.isMajority(followers)
-	}
+
+	isDone := func() bool { return r.hasAppliedLastCommand(leader) || !r.isMajority(followers) }
 	if !isDone() { // Some leaders need several heartbeats to repair a log.
 		r.replicate(leader, followers...)
 	}
@@ -243,7 +275,7 @@ func (r *run) electAndCommit(count int, leader raft.NodeID, followers ...raft.No
 func (r *run) letApply(ids ...raft.NodeID) {
 	for _, id := range ids {
 		needsHeartbeat := r.search.commitsLate || r.replies[id].State.Role == ""
-		if needsHeartbeat && r.isLeader(id) && r.oracle.Nodes[id].Applied < r.oracle.LastAccepted {
+		if needsHeartbeat && r.isLeader(id) && !r.hasAppliedLastCommand(id) {
 			r.dropSentDuring(func() { r.fireTimer(id) })
 		}
 		if r.search.appliesLate {

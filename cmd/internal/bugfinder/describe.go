@@ -13,35 +13,65 @@ import (
 
 // describeSteps returns the numbered steps that lead to p. Consecutive commands for one node form one
 // step.
-func (r *run) describeSteps(p *problem) (described []Step) {
+func (r *run) describeSteps(p *problem) []Step {
 	steps := r.stepsBefore(p)
-	normalized := newHistory(r.steps[:p.step], r.all).steps
+	normalized := newHistory(r.steps[:p.step], r.all).steps // The texts number entries from 1.
+
+	var described []Step
 	for i := 0; i < len(steps); i++ {
+		// Skip to the last of any consecutive commands.
 		first := &steps[i]
 		for i+1 < len(steps) && steps[i+1].continuesProposals(&steps[i]) {
 			i++
 		}
-		s := &steps[i]
-		text := describeStep(&normalized[i]) + describePauses(s)
-		if s != first {
-			text = fmt.Sprintf("%s accepts %d commands, at indexes %d to %d.", s.Node, s.ID-first.ID+1, first.after.Accepted.Index, s.after.Accepted.Index)
+		last := &steps[i]
+
+		next := last.export(describeStep(&normalized[i]))
+		next.Number = len(described) + 1
+		if last != first {
+			next.Before = first.before
+			next.Text = fmt.Sprintf("%s accepts %d commands, at indexes %d to %d.",
+				last.Node, last.ID-first.ID+1, first.after.Accepted.Index, last.after.Accepted.Index)
 		}
-		described = append(described, Step{Number: len(described) + 1, Text: text, Private: describePauses(s), Action: s.ID, Event: s.event,
-			Node: s.node, Request: s.request, Before: first.before, After: s.after, Message: s.message.id, Received: s.message.Message})
+		described = append(described, next)
 	}
+
 	if p.isLiveness() {
 		described = r.describeStall(p, described, normalized)
 	}
-	var campaigners raft.NodeSet
-	for _, id := range r.all.IDs() {
-		if sent := r.booted[id].Messages; len(sent) > 0 && view(&sent[0]).Type == "RequestVote" {
-			campaigners = campaigners.With(id)
-		}
-	}
-	if campaigners != 0 && len(described) > 0 {
-		described[0].Text = fmt.Sprintf("At startup, %s began an election without waiting for a timeout. %s", campaigners, described[0].Text)
+	if candidates := r.candidatesAtStartup(); candidates != 0 && len(described) > 0 {
+		described[0].Text = fmt.Sprintf("At startup, %s began an election without waiting for a timeout. %s",
+			candidates, described[0].Text)
 	}
 	return described
+}
+
+// export returns s as a step of a finding, without its number. It appends a description of any pauses to text.
+func (s *step) export(text string) Step {
+	pauses := describePauses(s)
+	return Step{
+		Text:     text + pauses,
+		Private:  pauses,
+		Action:   s.ID,
+		Event:    s.event,
+		Node:     s.node,
+		Request:  s.request,
+		Before:   s.before,
+		After:    s.after,
+		Message:  s.message.id,
+		Received: s.message.Message,
+	}
+}
+
+// candidatesAtStartup returns the nodes that requested votes as soon as they were started.
+func (r *run) candidatesAtStartup() (candidates raft.NodeSet) {
+	for _, id := range r.all.IDs() {
+		sent := r.booted[id].Messages
+		if len(sent) > 0 && view(&sent[0]).Type == "RequestVote" {
+			candidates = candidates.With(id)
+		}
+	}
+	return candidates
 }
 
 // isPlainProposal reports whether a leader accepted a command in s and nothing else happened.
@@ -60,51 +90,23 @@ func (s *step) continuesProposals(previous *step) bool {
 	return s.Node == previous.Node && s.after.Accepted.Index == previous.after.Accepted.Index+1
 }
 
+// describeStep returns a sentence that names the input of s and its visible effects.
 func describeStep(s *step) string {
-	var clauses []string
-	add := func(format string, args ...any) { clauses = append(clauses, fmt.Sprintf(format, args...)) }
 	switch s.Do {
 	case doDrop:
 		return fmt.Sprintf("The network loses %s from %s to %s.", describeMessage(s.message), s.Message.From, s.Node)
 	case doDuplicate:
-		return fmt.Sprintf("The network duplicates %s from %s to %s.", describeMessage(s.message), s.Message.From, s.Node)
+		return fmt.Sprintf("The network duplicates %s from %s to %s.",
+			describeMessage(s.message), s.Message.From, s.Node)
 	case doCrash:
 		return fmt.Sprintf("%s crashes.", s.Node)
-	case doRestart:
-		add("restarts")
-	case doTimer:
-		switch {
-		case s.before != nil && isLeader(s.before) && slices.ContainsFunc(s.after.Messages, func(m nodeproto.Message) bool { return view(&m).Type != "RequestVote" }):
-			add("sends heartbeats")
-		case s.before != nil && (s.before.State.Role == "" || isLeader(s.before)):
-			add("waits for its next timer")
-		default:
-			add("times out")
-		}
-	case doTick:
-		add("waits for %d ms", s.Amount)
-	case doPropose:
-		if s.after != nil && s.after.Accepted != nil {
-			add("accepts %q at index %d", s.action.Command, s.after.Accepted.Index)
-		} else {
-			add("receives the command %q", s.action.Command)
-		}
-	case doRead:
-		add("receives the read %q", s.action.Command)
-	case doRepeatRead:
-		add("receives the earlier read %q again", s.action.Command)
-	case doReconfigure:
-		add("%s", describeChange(s))
-	case doTransfer:
-		add("is asked to transfer leadership to %s", s.To)
-	case doSnapshot:
-		add("takes a snapshot through index %d", s.action.UpTo)
-	case doDeliver:
-		add("receives %s from %s", describeMessage(s.message), s.Message.From)
 	}
+
+	clauses := []string{describeInput(s)}
 	if s.after != nil {
 		clauses = append(clauses, describeEffects(s)...)
 	}
+
 	last := len(clauses) - 1
 	if last == 0 {
 		return fmt.Sprintf("%s %s.", s.Node, clauses[0])
@@ -112,55 +114,126 @@ func describeStep(s *step) string {
 	return fmt.Sprintf("%s %s and %s.", s.Node, strings.Join(clauses[:last], ", "), clauses[last])
 }
 
+// describeInput returns a clause, such as "restarts", for the input that a running node processes in s. It returns ""
+// if s has no such input.
+func describeInput(s *step) string {
+	switch s.Do {
+	case doRestart:
+		return "restarts"
+	case doTimer:
+		return describeTimer(s)
+	case doTick:
+		return fmt.Sprintf("waits for %d ms", s.Amount)
+	case doPropose:
+		if s.after != nil && s.after.Accepted != nil {
+			return fmt.Sprintf("accepts %q at index %d", s.action.Command, s.after.Accepted.Index)
+		}
+		return fmt.Sprintf("receives the command %q", s.action.Command)
+	case doRead:
+		return fmt.Sprintf("receives the read %q", s.action.Command)
+	case doRepeatRead:
+		return fmt.Sprintf("receives the earlier read %q again", s.action.Command)
+	case doReconfigure:
+		return describeChange(s)
+	case doTransfer:
+		return fmt.Sprintf("is asked to transfer leadership to %s", s.To)
+	case doSnapshot:
+		return fmt.Sprintf("takes a snapshot through index %d", s.action.UpTo)
+	case doDeliver:
+		return fmt.Sprintf("receives %s from %s", describeMessage(s.message), s.Message.From)
+	}
+	return ""
+}
+
+// describeTimer returns the clause for a step that fires a node's timer. It names the timer only if the node's role and
+// messages show which one it was.
+func describeTimer(s *step) string {
+	wasLeader := s.before != nil && isLeader(s.before)
+	hadUnknownRole := s.before != nil && s.before.State.Role == ""
+	mayBeHeartbeat := func(m nodeproto.Message) bool { return view(&m).Type != "RequestVote" }
+
+	switch {
+	case wasLeader && slices.ContainsFunc(s.after.Messages, mayBeHeartbeat):
+		return "sends heartbeats"
+	case wasLeader || hadUnknownRole:
+		return "waits for its next timer"
+	default:
+		return "times out"
+	}
+}
+
 // describeEffects returns a clause for each visible effect of a step.
 func describeEffects(s *step) (clauses []string) {
-	add := func(format string, args ...any) { clauses = append(clauses, fmt.Sprintf(format, args...)) }
 	if s.after.Fault != nil {
 		return []string{"fails"}
 	}
-	term, votes := termOf(s.after), s.votes
-	switch {
-	case isLeader(s.after) && s.before.State.Role == "":
-		add("is the leader of term %d", term)
-	case s.hasWon():
-		add("becomes the leader of term %d", term)
-	case len(votes) > 0 && votes[0] == s.node:
-		add("becomes a candidate in term %d", term)
-	case s.Do == doRestart && s.after.State.Term != nil:
-		add("is in term %d", term)
-	case s.hasSteppedDown() && s.after.State.Role != "":
-		add("steps down")
+
+	if clause := describeRoleChange(s); clause != "" {
+		clauses = append(clauses, clause)
 	}
+
 	before, after := configurationOf(s.before), configurationOf(s.after)
 	changesVoters := before.Voters != after.Voters || before.Old != after.Old
 	if changesVoters && after.Voters != 0 {
-		add("now has the voters %s", monitor.DescribeVoters(after))
+		clauses = append(clauses, fmt.Sprintf("now has the voters %s", monitor.DescribeVoters(after)))
 	}
+
 	if len(s.after.Reads) > 0 {
-		add("allows a read at index %d", s.after.Reads[0].Index)
+		clauses = append(clauses, fmt.Sprintf("allows a read at index %d", s.after.Reads[0].Index))
 	}
-	switch ok, answered := s.answer(); {
-	case !answered:
-	case s.Message.Type == "RequestVote" && ok:
-		add("grants its vote")
-	case ok:
-		add("accepts it")
-	default:
-		add("rejects it")
+
+	if ok, answered := s.answer(); answered {
+		switch {
+		case !ok:
+			clauses = append(clauses, "rejects it")
+		case s.Message.Type == "RequestVote":
+			clauses = append(clauses, "grants its vote")
+		default:
+			clauses = append(clauses, "accepts it")
+		}
 	}
-	for i := 0; i < len(s.after.Applied); i++ {
-		applied := s.after.Applied
+
+	return append(clauses, describeApplied(s.after.Applied)...)
+}
+
+// describeRoleChange returns a clause for the role that the node takes in s, or for the term in which it restarts. It
+// returns "" if there is neither. A busy node reports an empty role, which does not count as a change.
+func describeRoleChange(s *step) string {
+	term := termOf(s.after)
+	votesForItself := len(s.votes) > 0 && s.votes[0] == s.node
+
+	switch {
+	case isLeader(s.after) && s.before.State.Role == "":
+		return fmt.Sprintf("is the leader of term %d", term)
+	case s.hasWon():
+		return fmt.Sprintf("becomes the leader of term %d", term)
+	case votesForItself:
+		return fmt.Sprintf("becomes a candidate in term %d", term)
+	case s.Do == doRestart && s.after.State.Term != nil:
+		return fmt.Sprintf("is in term %d", term)
+	case s.hasSteppedDown() && s.after.State.Role != "":
+		return "steps down"
+	}
+	return ""
+}
+
+// describeApplied returns a clause for each snapshot and for each range of consecutive commands in applied.
+func describeApplied(applied []nodeproto.Applied) (clauses []string) {
+	for i := 0; i < len(applied); i++ {
+		// Skip to the end of the range.
 		first := applied[i]
 		for i+1 < len(applied) && areConsecutiveCommands(applied[i], applied[i+1]) {
 			i++
 		}
+		last := applied[i]
+
 		switch {
 		case first.Snapshot != nil:
-			add("installs a snapshot through index %d", first.Index)
-		case first.Index == applied[i].Index:
-			add("applies index %d", first.Index)
+			clauses = append(clauses, fmt.Sprintf("installs a snapshot through index %d", first.Index))
+		case first.Index == last.Index:
+			clauses = append(clauses, fmt.Sprintf("applies index %d", first.Index))
 		default:
-			add("applies indexes %d to %d", first.Index, applied[i].Index)
+			clauses = append(clauses, fmt.Sprintf("applies indexes %d to %d", first.Index, last.Index))
 		}
 	}
 	return clauses
@@ -178,7 +251,9 @@ func (s *step) answer() (ok, answered bool) {
 	}
 	for i := range s.after.Messages {
 		m := &s.after.Messages[i]
-		if v := view(m); raft.NodeID(m.To) == s.Message.From && v.Type == s.Message.Type+"Reply" && v.OK != nil {
+		v := view(m)
+		isReplyToRequest := raft.NodeID(m.To) == s.Message.From && v.Type == s.Message.Type+"Reply"
+		if isReplyToRequest && v.OK != nil {
 			return *v.OK, true
 		}
 	}
@@ -193,31 +268,57 @@ func describeMessage(m message) string {
 	if v.Term != nil && *v.Term == m.term { // Some nodes leave the term of a reply unset.
 		details = append(details, fmt.Sprintf("term %d", *v.Term))
 	}
-	name := cmp.Or(v.Type, valueOf(m.Message).Name, "a message")
-	switch first, n := valueOf(v.PrevLogIndex)+1, uint64(len(v.Entries)); {
-	case v.Type == "":
-	case m.Name == "MsgHeartbeat": // TinyKV and etcd handle heartbeats apart from AppendEntries.
-		name = "a heartbeat"
-	case strings.HasPrefix(m.Name, "MsgHeartbeatResp"):
-		name = "the reply to a heartbeat"
-	case v.Type == "RequestVoteReply" && valueOf(v.OK):
-		name = "a vote"
-	case v.Type == "AppendEntriesReply" && valueOf(v.OK):
-		name = "an acknowledgment"
-	case v.OK != nil && !*v.OK && v.Type != "InstallSnapshotReply":
-		name = "a rejection"
-	case v.Type == "InstallSnapshot" && v.LastLogIndex != nil:
-		details = append(details, fmt.Sprintf("through index %d", *v.LastLogIndex))
-	case v.Type != "AppendEntries" || v.PrevLogIndex == nil:
-	case n == 0:
-		details = append(details, fmt.Sprintf("no entries after index %d", first-1))
-	case n == 1:
-		details = append(details, fmt.Sprintf("entry %d", first))
-	default:
-		details = append(details, fmt.Sprintf("entries %d to %d", first, first+n-1))
+
+	name := plainMessageName(m)
+	if name == "" {
+		name = cmp.Or(v.Type, valueOf(m.Message).Name, "a message")
+		if indexes := describeCarriedIndexes(v); indexes != "" {
+			details = append(details, indexes)
+		}
 	}
+
 	if len(details) == 0 {
 		return name
 	}
 	return fmt.Sprintf("%s (%s)", name, strings.Join(details, ", "))
+}
+
+// plainMessageName returns a name, such as "a vote", that says more about m than its type, or "" if there is none.
+func plainMessageName(m message) string {
+	v := view(m.Message)
+	switch {
+	case v.Type == "":
+		return ""
+	case m.Name == "MsgHeartbeat": // TinyKV and etcd handle heartbeats apart from AppendEntries.
+		return "a heartbeat"
+	case strings.HasPrefix(m.Name, "MsgHeartbeatResp"):
+		return "the reply to a heartbeat"
+	case v.Type == "RequestVoteReply" && valueOf(v.OK):
+		return "a vote"
+	case v.Type == "AppendEntriesReply" && valueOf(v.OK):
+		return "an acknowledgment"
+	case isRejection(v) && v.Type != "InstallSnapshotReply":
+		return "a rejection"
+	}
+	return ""
+}
+
+// describeCarriedIndexes says which part of the log a request carries. It returns "" if the view v does not show that.
+func describeCarriedIndexes(v *nodeproto.View) string {
+	if v.Type == "InstallSnapshot" && v.LastLogIndex != nil {
+		return fmt.Sprintf("through index %d", *v.LastLogIndex)
+	}
+	if v.Type != "AppendEntries" || v.PrevLogIndex == nil {
+		return ""
+	}
+
+	prev := *v.PrevLogIndex
+	switch count := uint64(len(v.Entries)); count {
+	case 0:
+		return fmt.Sprintf("no entries after index %d", prev)
+	case 1:
+		return fmt.Sprintf("entry %d", prev+1)
+	default:
+		return fmt.Sprintf("entries %d to %d", prev+1, prev+count)
+	}
 }

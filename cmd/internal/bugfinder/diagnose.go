@@ -34,6 +34,9 @@ func blameCause(s *step, cause Cause, format string, args ...any) diagnosis {
 	return diagnosis{step: s.ID, cause: cause, text: s.node.String() + " " + fmt.Sprintf(format, args...)}
 }
 
+// blamesStep reports whether d names a faulty step.
+func (d diagnosis) blamesStep() bool { return d.step != 0 }
+
 // withSender returns d with the step that sent the bad value.
 func (d diagnosis) withSender(sender *step) diagnosis {
 	d.sender = sender
@@ -53,13 +56,17 @@ type history struct {
 func newHistory(steps []step, nodes raft.NodeSet) *history {
 	h := &history{steps: slices.Clone(steps), nodes: nodes}
 	accepted := h.learnNumbering()
+
+	// The messages and replies still belong to the original steps, so they are copied before they are changed.
 	for i := range h.steps {
 		s := &h.steps[i]
 		if s.message.Message != nil {
-			s.message.Message = new(h.normalize(*s.message.Message, s.misread, accepted))
+			received := h.normalize(*s.message.Message, s.misread, accepted)
+			s.message.Message = &received
 		}
 		if s.after != nil {
-			s.before, s.after = s.misread.omitFrom(*s.before), s.misread.omitFrom(*s.after)
+			s.before = s.misread.omitFrom(*s.before)
+			s.after = s.misread.omitFrom(*s.after)
 			s.after.Messages = slices.Clone(s.after.Messages)
 			for j, m := range s.after.Messages {
 				s.after.Messages[j] = h.normalize(m, s.misread, accepted)
@@ -85,23 +92,41 @@ func (accepted commandIndexes) prevLogIndexOf(v *nodeproto.View) (prev uint64, o
 // learnNumbering sets h.shift and h.isMisread, and returns the accepted commands. It works out how the implementation numbers its
 // entries by comparing the position of a command in AppendEntries with the index at which the leader accepted it.
 func (h *history) learnNumbering() commandIndexes {
-	accepted, isKnown := commandIndexes{}, false
+	accepted := commandIndexes{}
+	isShiftKnown := false
 	for s := range h.inputs {
 		if s.Do == doPropose && s.after.Accepted != nil {
-			accepted[s.request.Command] = s.after.Accepted.Index
-			if log := visibleState(s.after).Log; log != nil && endOf(log) < s.after.Accepted.Index {
+			index := s.after.Accepted.Index
+			accepted[s.request.Command] = index
+
+			// A log that ends before the new command counts as misread.
+			if log := visibleState(s.after).Log; log != nil && endOf(log) < index {
 				h.isMisread = true
 			}
 		}
-		for i := 0; i < len(s.after.Messages) && !isKnown; i++ {
-			v := view(&s.after.Messages[i])
-			var prev uint64
-			if prev, isKnown = accepted.prevLogIndexOf(v); isKnown && countsFromZero(v, prev) {
-				h.shift = 1
-			}
+
+		if !isShiftKnown {
+			h.shift, isShiftKnown = accepted.shiftOf(s.after.Messages)
 		}
 	}
 	return accepted
+}
+
+// shiftOf returns the index shift of the first message that carries an accepted command. That is 1 if the message numbers
+// entries from 0, and 0 otherwise. ok is false if there is no such message.
+func (accepted commandIndexes) shiftOf(messages []nodeproto.Message) (shift uint64, ok bool) {
+	for i := range messages {
+		v := view(&messages[i])
+		prev, carriesCommand := accepted.prevLogIndexOf(v)
+		if !carriesCommand {
+			continue
+		}
+		if countsFromZero(v, prev) {
+			return 1, true
+		}
+		return 0, true
+	}
+	return 0, false
 }
 
 // countsFromZero reports whether the prevLogIndex in v is one less than prev, which is its value in Figure 2.
@@ -118,16 +143,18 @@ func (h *history) normalize(m nodeproto.Message, misread misreadings, accepted c
 	if v.PrevLogIndex != nil {
 		v.PrevLogIndex = new(*v.PrevLogIndex + h.shift)
 	} else if prev, ok := accepted.prevLogIndexOf(&v); ok {
-		v.PrevLogIndex = &prev
+		v.PrevLogIndex = &prev // The view lacks the index, but the commands reveal it.
 	}
 	if v.LastLogIndex != nil {
 		v.LastLogIndex = new(*v.LastLogIndex + h.shift)
 	}
+
 	if v.Type == "AppendEntries" && misread.entries {
 		v.Entries, v.PrevLogIndex = nil, nil // Without its position, the request is not described as empty.
 	} else if v.Type == "InstallSnapshot" && misread.snapshots {
 		v.LastLogIndex, v.LastLogTerm = nil, nil
 	}
+
 	m.View = &v
 	return m
 }
@@ -147,9 +174,10 @@ func (h *history) inputs(yield func(*step) bool) {
 
 // latest searches backward from s, inclusive, and returns the first matching step of the same node, or nil.
 func (h *history) latest(s *step, matches func(*step) bool) *step {
-	for i := s.ID - 1; i >= 0; i-- {
-		if e := &h.steps[i]; e.node == s.node && e.Do != doCrash && matches(e) {
-			return e
+	for i := s.ID - 1; i >= 0; i-- { // Step IDs count from 1.
+		earlier := &h.steps[i]
+		if earlier.node == s.node && earlier.Do != doCrash && matches(earlier) {
+			return earlier
 		}
 	}
 	return nil
@@ -171,10 +199,13 @@ func (h *history) sender(s *step) *step {
 	if s.Do != doDeliver {
 		return nil
 	}
-	for s = &h.steps[s.Message.Origin-1]; s.Do == doDuplicate; {
-		s = &h.steps[s.Message.Origin-1]
+
+	// Step IDs count from 1. A duplicate leads back to the step that sent the original.
+	origin := &h.steps[s.Message.Origin-1]
+	for origin.Do == doDuplicate {
+		origin = &h.steps[origin.Message.Origin-1]
 	}
-	return s
+	return origin
 }
 
 // received returns the view of the message that s delivers, which is empty if there is none.
@@ -188,13 +219,20 @@ func (s *step) received() *nodeproto.View {
 // termOfExchange returns the term of the request that s delivers or whose reply it delivers. It does not trust the
 // term in a reply, which some nodes leave unset or fill in before they update their own.
 func (h *history) termOfExchange(s *step) uint64 {
-	request := s.received()
-	if sender := h.sender(s); sender != nil && sender.Message.From == s.node && sender.received().Type+"Reply" == request.Type {
-		request = sender.received()
-	} else if s.isReply() {
-		return s.message.term
+	received := s.received()
+	sendersTerm := s.message.term
+
+	if sender := h.sender(s); sender != nil {
+		request := sender.received()
+		answersRequest := sender.Message.From == s.node && received.Type == request.Type+"Reply"
+		if answersRequest {
+			return cmp.Or(valueOf(request.Term), sendersTerm)
+		}
 	}
-	return cmp.Or(valueOf(request.Term), s.message.term)
+	if s.isReply() {
+		return sendersTerm // The request is unknown.
+	}
+	return cmp.Or(valueOf(received.Term), sendersTerm)
 }
 
 // isReply reports whether s delivers a reply.
@@ -213,14 +251,31 @@ func (h *history) isStaleReply(s *step) bool {
 // isMajority reports whether the nodes are a majority in the configuration of s.node. After a membership change, it always
 // returns true if s.node does not report its configuration.
 func (h *history) isMajority(s *step, nodes raft.NodeSet) bool {
-	isEnough := func(c *nodeproto.Configuration) bool {
-		return c != nil && 2*len(slices.DeleteFunc(slices.Clone(c.Voters), func(id int) bool { return nodes.Has(raft.NodeID(id)) })) < len(c.Voters)
+	if after := s.after.State.Configuration; after != nil {
+		before := s.before.State.Configuration
+		return isMajorityOfVoters(nodes, after) || isMajorityOfVoters(nodes, before)
 	}
-	if c := s.after.State.Configuration; c != nil {
-		return isEnough(c) || isEnough(s.before.State.Configuration)
+	if 2*nodes.Len() > h.nodes.Len() {
+		return true
 	}
-	return 2*nodes.Len() > h.nodes.Len() ||
-		slices.ContainsFunc(h.steps[:s.ID], func(e step) bool { return e.request != nil && e.request.Op == nodeproto.Reconfigure })
+
+	changesMembership := func(e step) bool { return e.request != nil && e.request.Op == nodeproto.Reconfigure }
+	return slices.ContainsFunc(h.steps[:s.ID], changesMembership)
+}
+
+// isMajorityOfVoters reports whether nodes includes more than half of the voters in c. It returns false if c is nil.
+func isMajorityOfVoters(nodes raft.NodeSet, c *nodeproto.Configuration) bool {
+	if c == nil {
+		return false
+	}
+
+	count := 0
+	for _, id := range c.Voters {
+		if nodes.Has(raft.NodeID(id)) {
+			count++
+		}
+	}
+	return 2*count > len(c.Voters)
 }
 
 // visibleState returns the vote, commit index, log and progress from a node's reply. For a value that
@@ -250,7 +305,7 @@ func progressOf(reply *nodeproto.Reply, follower raft.NodeID) (nodeproto.Progres
 
 // ifObserved returns d, or no diagnosis if the node did not report its role and term before the step that d blames.
 func (h *history) ifObserved(d diagnosis) diagnosis {
-	if d.step > 0 && valueOf(h.steps[d.step-1].before).State.Role == "" {
+	if d.blamesStep() && valueOf(h.steps[d.step-1].before).State.Role == "" {
 		return diagnosis{}
 	}
 	return d
@@ -258,7 +313,9 @@ func (h *history) ifObserved(d diagnosis) diagnosis {
 
 // hasLed reports whether the node id was the leader, before s, of the term that s.node is in after s.
 func (h *history) hasLed(id raft.NodeID, s *step) bool {
-	return slices.ContainsFunc(h.steps[:s.ID-1], func(e step) bool { return e.node == id && isLeader(e.after) && termOf(e.after) == termOf(s.after) })
+	return slices.ContainsFunc(h.steps[:s.ID-1], func(e step) bool {
+		return e.node == id && leadsTerm(e.after, termOf(s.after))
+	})
 }
 
 // hasWon reports whether the node became the leader of a term in s.
@@ -282,28 +339,33 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 	if p.kind == SuspectedMistake || p.kind == NeedlessDelay {
 		return p.suspicion
 	}
-	if p.stall != nil && p.stall.hasLostEntry && p.stall.cause == AcceptsMatchingLog {
-		return cmp.Or(newHistory(steps, nodes).findLogMistake(), p.stall.diagnosis)
-	}
+
 	if p.stall != nil && p.stall.cause != "" {
+		// A follower that rejects an entry that it once had may have removed that entry in an earlier step.
+		if p.stall.hasLostEntry && p.stall.cause == AcceptsMatchingLog {
+			earlier := newHistory(steps, nodes).findLogMistake()
+			return cmp.Or(earlier, p.stall.diagnosis)
+		}
 		return p.stall.diagnosis
 	}
+
 	if d, ok := diagnoseExtension(steps, p); ok {
 		return d
 	}
 	if len(steps) == 0 {
 		return diagnosis{}
 	}
-	h := newHistory(steps, nodes)
-	last := &h.steps[len(steps)-1]
+	return newHistory(steps, nodes).diagnoseSymptom(p)
+}
+
+// diagnoseSymptom returns the likely mistake behind p, or the zero value if it is unknown. h must have at least one step.
+func (h *history) diagnoseSymptom(p *problem) diagnosis {
+	last := &h.steps[len(h.steps)-1]
 	switch p.kind {
 	case TwoLeaders, DoubleVote:
 		return h.ifObserved(h.findElectionMistake(termOf(last.after)))
 	case TermDecreased:
-		if last.Do == doRestart {
-			return blame(last, raft.RulePersistsTerm, "was in term %d before the crash, but restarted in term %d.", termOf(last.before), termOf(last.after))
-		}
-		return blameCause(last, TermOnlyIncreases, "lowered its term from %d to %d.", termOf(last.before), termOf(last.after))
+		return blameDecreasedTerm(last)
 	case IgnoredTerm:
 		return blame(last, raft.RuleStepsDown, "did not adopt term %d.", last.message.term)
 	case WrongLastTerm:
@@ -321,26 +383,53 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 	case DivergentApply, LostCommit, WrongIndex, NotLinearizable, NoCommit, ConflictingLogs:
 		return h.ifObserved(h.findSafetyMistake())
 	case Deadlock:
-		if i := slices.IndexFunc(valueOf(last.after).Waiting, func(w nodeproto.Wait) bool { return w.HoldsLock }); i >= 0 && !p.isLiveness() {
-			return blameCause(last, BlocksWithLock, "holds a lock while it waits for %s, which blocks every goroutine that needs the lock.", last.after.Waiting[i].On)
+		if !p.isLiveness() {
+			return blameLockHolder(last)
 		}
 	case BlockedCall:
 		return blameBlockedCall(last)
 	case BusyLoop, SlowProgress, NoLeader, WrongConfiguration, DisruptiveTransfer, SuspectedMistake, NeedlessDelay:
+		// If these have a diagnosis, [diagnose] has already returned it.
 	}
 	return diagnosis{}
 }
 
+// blameDecreasedTerm diagnoses the step s, after which the node has an earlier term than before.
+func blameDecreasedTerm(s *step) diagnosis {
+	before, after := termOf(s.before), termOf(s.after)
+	if s.Do == doRestart {
+		return blame(s, raft.RulePersistsTerm, "was in term %d before the crash, but restarted in term %d.",
+			before, after)
+	}
+	return blameCause(s, TermOnlyIncreases, "lowered its term from %d to %d.", before, after)
+}
+
+// blameLockHolder blames s if it leaves a goroutine blocked with a lock.
+func blameLockHolder(s *step) diagnosis {
+	for _, wait := range valueOf(s.after).Waiting {
+		if wait.HoldsLock {
+			return blameCause(s, BlocksWithLock,
+				"holds a lock while it waits for %s, which blocks every goroutine that needs the lock.", wait.On)
+		}
+	}
+	return diagnosis{}
+}
+
+// anyTerm makes [history.findElectionMistake] look in all terms.
+const anyTerm = 0
+
 // findSafetyMistake returns the first step that endangers a committed entry, if there is one.
 func (h *history) findSafetyMistake() diagnosis {
-	election, log := h.findElectionMistake(0), h.findLogMistake()
-	if election.step == 0 {
-		return log
+	inElection := h.findElectionMistake(anyTerm)
+	inLog := h.findLogMistake()
+
+	if !inElection.blamesStep() {
+		return inLog
 	}
-	if log.step > 0 && log.step < election.step {
-		return log
+	if inLog.blamesStep() && inLog.step < inElection.step {
+		return inLog
 	}
-	return election
+	return inElection
 }
 
 // election records the vote that one node has cast and the votes that it has received in its highest term.
@@ -358,7 +447,7 @@ type election struct {
 }
 
 // findElectionMistake returns the step behind the first second vote, or the first victory without a majority, in the given
-// term (§5.2). If the term is 0, it looks in all terms, but ignores a second vote, which is harmless without a second leader.
+// term (§5.2). With [anyTerm], it looks in all terms, but ignores a second vote, which is harmless without a second leader.
 func (h *history) findElectionMistake(inTerm uint64) diagnosis {
 	var elections [raft.MaxNodes + 1]election
 	for s := range h.inputs {
@@ -369,10 +458,11 @@ func (h *history) findElectionMistake(inTerm uint64) diagnosis {
 		}
 		h.checkVoteIsKept(e, s)
 		h.countVote(e, s)
-		if inTerm != 0 && inTerm != termOf(s.after) {
+
+		if inTerm != anyTerm && inTerm != termOf(s.after) {
 			continue
 		}
-		if d := h.checkVictory(e, s); d.step > 0 {
+		if d := h.checkVictory(e, s); d.blamesStep() {
 			return d
 		}
 	}
@@ -388,7 +478,8 @@ func (e *election) trackTerm(s *step) {
 	}
 	showsStoredTerm := s.Do == doRestart && s.after.State.Term != nil && !s.followsTornWrite()
 	if showsStoredTerm && term < e.term {
-		e.lostTerm = blame(s, raft.RulePersistsTerm, "restarted in term %d, although it had reached term %d.", term, e.term)
+		e.lostTerm = blame(s, raft.RulePersistsTerm, "restarted in term %d, although it had reached term %d.",
+			term, e.term)
 	}
 }
 
@@ -396,22 +487,29 @@ func (e *election) trackTerm(s *step) {
 // and d is the reason, which may be unknown. inTerm has the same meaning as in [history.findElectionMistake].
 func (h *history) checkCastVotes(e *election, s *step, inTerm uint64) (d diagnosis, isFinal bool) {
 	term := termOf(s.after)
-	matters := inTerm == 0 || inTerm == term
+	isRelevantTerm := inTerm == anyTerm || inTerm == term
 	for _, candidate := range s.votes {
-		isSecond := term == e.term && e.candidate != raft.None && e.candidate != candidate
-		campaignsAgain := candidate == s.node && e.candidate == s.node
-		reusesTerm := isSecond || term < e.term || campaignsAgain
-		switch {
-		case isSecond && h.hasLed(candidate, s):
-			continue
-		case e.lostTerm.step > 0 && matters && reusesTerm:
-			return e.lostTerm, true
-		case isSecond && inTerm == term && e.mayHaveForgotten:
-			return e.forgot, true
-		case isSecond && inTerm == term:
-			return cmp.Or(e.forgot,
-				blame(s, raft.RuleVotesOncePerTerm, "voted for %s in term %d, in which it had already voted for %s.", candidate, term, e.candidate)), true
+		isSecondVote := term == e.term && e.candidate != raft.None && e.candidate != candidate
+		if isSecondVote && h.hasLed(candidate, s) {
+			continue // A node may replace its vote with the winner.
 		}
+
+		// A restart that lost the term explains any further vote in a term that the node had already used.
+		campaignsAgain := candidate == s.node && e.candidate == s.node
+		reusesTerm := isSecondVote || term < e.term || campaignsAgain
+		if e.lostTerm.blamesStep() && isRelevantTerm && reusesTerm {
+			return e.lostTerm, true
+		}
+
+		// A second vote is itself the mistake only if the node still remembered the first.
+		if isSecondVote && inTerm == term {
+			if e.forgot.blamesStep() || e.mayHaveForgotten {
+				return e.forgot, true
+			}
+			return blame(s, raft.RuleVotesOncePerTerm, "voted for %s in term %d, in which it had already voted for %s.",
+				candidate, term, e.candidate), true
+		}
+
 		e.candidate = candidate
 	}
 	return diagnosis{}, false
@@ -422,14 +520,20 @@ func (h *history) countVote(e *election, s *step) {
 	if s.Do != doDeliver {
 		return
 	}
-	v, from, term := s.received(), s.Message.From, termOf(s.after)
+
+	reply := s.received()
+	from := s.Message.From
+	term := termOf(s.after)
 	switch {
-	case v.Type != "" && v.Type != "RequestVoteReply":
-	case v.Type == "" || v.OK == nil:
+	case reply.Type != "" && reply.Type != "RequestVoteReply":
+		// The message is not a vote.
+	case reply.Type == "" || reply.OK == nil:
 		e.isUnclear = true
-	case !*v.OK:
+	case !*reply.OK:
+		// The vote was refused.
 	case h.termOfExchange(s) < term:
-		e.miscounted = blame(s, raft.RuleCountsCurrentVotesOnly, "counted a vote from term %d in term %d.", h.termOfExchange(s), term)
+		e.miscounted = blame(s, raft.RuleCountsCurrentVotesOnly, "counted a vote from term %d in term %d.",
+			h.termOfExchange(s), term)
 	case e.voters.Has(from):
 		e.miscounted = blame(s, raft.RuleCountsVotersOnce, "counted the vote of %s twice.", from)
 	default:
@@ -439,42 +543,60 @@ func (h *history) countVote(e *election, s *step) {
 
 // checkVictory returns the mistake that lets the node become leader in s without a majority, if it does so.
 func (h *history) checkVictory(e *election, s *step) diagnosis {
-	if !s.hasWon() || s.before.State.Role == "" {
+	hadUnknownRole := s.before.State.Role == ""
+	if !s.hasWon() || hadUnknownRole {
 		return diagnosis{}
 	}
-	voters, term := e.voters.With(s.node), termOf(s.after)
+	voters := e.voters.With(s.node)
+	if h.isMajority(s, voters) {
+		return diagnosis{}
+	}
+
+	term := termOf(s.after)
 	switch {
-	case h.isMajority(s, voters):
 	case isLeader(s.before) && s.Do == doDeliver:
 		return blame(s, raft.RuleStepsDown, "adopted term %d but remained leader.", term)
-	case e.miscounted.step > 0:
+	case e.miscounted.blamesStep():
 		return e.miscounted
 	case !e.isUnclear:
-		return blame(s, raft.RuleElectionNeedsMajority, "became the leader of term %d with %d of %d votes.", term, voters.Len(), h.nodes.Len())
+		return blame(s, raft.RuleElectionNeedsMajority, "became the leader of term %d with %d of %d votes.",
+			term, voters.Len(), h.nodes.Len())
 	}
-	return diagnosis{}
+	return diagnosis{} // The missing votes may have been in messages without a full view.
 }
 
 // checkVoteIsKept records s in e if the node's state no longer shows its vote after s.
 func (h *history) checkVoteIsKept(e *election, s *step) {
-	switch vote := visibleState(s.after).VotedFor; {
+	vote := visibleState(s.after).VotedFor // This is nil if the vote is hidden, and points to 0 if there is none.
+	switch {
 	case vote != nil && raft.NodeID(*vote) == e.candidate:
 		e.forgot = diagnosis{}
-	case e.candidate == raft.None || e.forgot.step > 0:
-	case valueOf(vote) != 0 && h.hasLed(raft.NodeID(*vote), s): // A node may replace its vote with the winner.
+	case e.candidate == raft.None || e.forgot.blamesStep():
+		// The node has no vote to lose, or an earlier step has already lost it.
+	case valueOf(vote) != 0 && h.hasLed(raft.NodeID(*vote), s):
+		// A node may replace its vote with the winner.
 	case s.Do == doRestart:
 		e.forgot = blame(s, raft.RulePersistsVote, "did not recover its vote for %s after the crash.", e.candidate)
-	case vote == nil:
-		if s.received().Type == "AppendEntries" || s.hasSteppedDown() {
-			e.mayHaveForgotten = true
-		}
+	case vote != nil:
+		e.forgot = e.blameChangedVote(s, *vote)
+	case s.received().Type == "AppendEntries" || s.hasSteppedDown():
+		// The node may have cleared its hidden vote as it became a follower.
+		e.mayHaveForgotten = true
+	}
+}
+
+// blameChangedVote diagnoses the step s, after which a running node shows vote, or 0 for none, instead of e.candidate.
+func (e *election) blameChangedVote(s *step, vote int) diagnosis {
+	switch {
 	case len(s.votes) > 0:
-		e.forgot = blame(s, raft.RuleVotesOncePerTerm, "voted for %s in term %d, but did not record the vote.", e.candidate, e.term)
-	case *vote != 0:
-		e.forgot = blame(s, raft.RuleVotesOncePerTerm, "changed its vote from %s to %s although its term did not change.", e.candidate, raft.NodeID(*vote))
+		return blame(s, raft.RuleVotesOncePerTerm, "voted for %s in term %d, but did not record the vote.",
+			e.candidate, e.term)
+	case vote != 0:
+		return blame(s, raft.RuleVotesOncePerTerm, "changed its vote from %s to %s although its term did not change.",
+			e.candidate, raft.NodeID(vote))
 	case s.hasWon():
-		e.forgot = blame(s, raft.RuleVotesOncePerTerm, "cleared its vote when it became leader.")
+		return blame(s, raft.RuleVotesOncePerTerm, "cleared its vote when it became leader.")
 	default:
-		e.forgot = blame(s, raft.RuleKeepsVoteOnStepDown, "cleared its vote although its term did not change.")
+		return blame(s, raft.RuleKeepsVoteOnStepDown, "cleared its vote although its term did not change.")
 	}
 }

@@ -95,13 +95,21 @@ type logModel struct {
 
 // findLogMistake returns the first step that breaks a rule of §5.3, §5.4 or §7, if there is one.
 func (h *history) findLogMistake() diagnosis {
-	m := &logModel{history: h, logsAfter: map[int]fullLog{}, leaderLogs: map[uint64]fullLog{}, leaders: map[uint64]raft.NodeID{},
-		unchecked: map[int]diagnosis{}, missent: map[int]diagnosis{}}
+	m := &logModel{
+		history:    h,
+		logsAfter:  map[int]fullLog{},
+		leaderLogs: map[uint64]fullLog{},
+		leaders:    map[uint64]raft.NodeID{},
+		unchecked:  map[int]diagnosis{},
+		missent:    map[int]diagnosis{},
+	}
+
 	for s := range h.inputs {
 		if !s.hasPredictableLog() {
 			break
 		}
-		if m.update(s); m.isDone {
+		m.update(s)
+		if m.isDone {
 			break
 		}
 	}
@@ -119,178 +127,322 @@ func (s *step) hasPredictableLog() bool {
 
 func endOf(log *nodeproto.Log) uint64 { return log.Snapshot.Index + uint64(len(log.Entries)) }
 
-// conclude ends the analysis with d, which may be empty.
+// conclude ends the analysis with d, which may be empty. Only the first call has an effect.
 func (m *logModel) conclude(d diagnosis) {
 	if !m.isDone {
 		m.mistake, m.isDone = d, true
 	}
 }
 
+// giveUp ends the analysis without a diagnosis, unless it has already ended.
+func (m *logModel) giveUp() { m.conclude(diagnosis{}) }
+
+// update advances the model by the step s, and checks the node's behavior against it. The first check that finds a
+// mistake decides, so their order matters.
 func (m *logModel) update(s *step) {
-	id, before := s.node, m.logs[s.node]
-	if s.Do == doRestart && termOf(s.after) < termOf(s.before) {
-		m.lostTerm[id] = s
-	}
-	switch v := s.received(); {
-	case s.Do == doRestart && len(before) > 0:
-		m.removed[id] = blame(s, raft.RulePersistsLog, "did not recover its whole log after the crash.")
-		m.kept[id] = blame(s, raft.RulePersistsLog, "recovered an outdated log after the crash.")
-	case v.Type == "RequestVote":
-		m.checkVote(s, v)
-	case v.Type == "AppendEntries":
-		m.appendEntries(s, v)
-	case v.Type == "InstallSnapshot" && m.termOfExchange(s) >= termOf(s.before):
-		m.installSnapshot(s, valueOf(v.LastLogIndex))
-	}
+	id := s.node
+	before := m.logs[id]
+	m.applyInput(s)
 	m.addOwnEntries(s)
-	if m.readLog(s, before) {
-		m.isHidden[id], m.removed[id], m.kept[id] = false, diagnosis{}, diagnosis{}
+
+	isReadable := m.readLog(s, before)
+	m.isHidden[id] = !isReadable
+	if isReadable {
+		// The real log has been checked, which settles the tentative diagnoses.
+		m.removed[id] = diagnosis{}
+		m.kept[id] = diagnosis{}
 	} else {
-		if m.isHidden[id] = true; s.Do == doDeliver && s.received().Type == "" && !s.isReply() {
-			m.conclude(diagnosis{}) // The message may have changed the log.
+		if s.isRequest() && s.received().Type == "" {
+			m.giveUp() // A request of an unknown type may have changed the log.
 		}
 		m.checkHiddenLog(s, before)
 	}
-	if m.logsAfter[s.ID] = m.logs[id]; isLeader(s.after) {
-		m.leaders[termOf(s.after)], m.leaderLogs[termOf(s.after)] = id, m.logs[id]
+
+	m.logsAfter[s.ID] = m.logs[id]
+	if isLeader(s.after) {
+		m.recordLeader(id, termOf(s.after))
 	}
+
 	m.checkRequests(s)
 	m.checkCommit(s)
 }
 
-// checkVote compares the logs themselves rather than the fields of the request, whose conventions vary.
-func (m *logModel) checkVote(s *step, v *nodeproto.View) {
-	sender := m.sender(s)
-	log, theirs := m.logs[s.node], m.logsAfter[sender.ID]
-	switch granted, _ := s.answer(); {
-	case !granted || theirs.isUpToDate(log):
-	case valueOf(v.LastLogTerm) > theirs.lastTerm() && len(theirs) > 0:
-		m.conclude(cmp.Or(m.kept[sender.node],
-			blame(sender, raft.RuleSendsLastEntryTerm, "claimed that its log ends in term %d, but it ends in term %d.", *v.LastLogTerm, theirs.lastTerm())))
-	case valueOf(v.LastLogTerm) >= log.lastTerm() && len(theirs) == 0:
-		m.conclude(blame(sender, raft.RuleSendsLastEntryTerm, "claimed that its log ends in term %d, but it is empty.", *v.LastLogTerm))
-	case m.isHidden[s.node] && valueOf(m.latest(s, func(e *step) bool { return e.hasWon() || e.after.Accepted != nil })).Do == doDeliver:
-		m.conclude(diagnosis{}) // The voter has not revealed its log since it won an election, in which it may have lost entries.
-	case len(theirs) >= len(log) && m.kept[s.node].step > 0:
-		m.conclude(diagnosis{}) // Either the voter has kept an outdated entry, or it ignores the terms.
-	case len(theirs) >= len(log):
-		m.conclude(cmp.Or(m.removed[s.node], blame(s, raft.RuleVoteComparesTerms,
-			"voted for %s, whose log ends in term %d, although its own log ends in term %d.", sender.node, theirs.lastTerm(), log.lastTerm())))
-	default:
-		m.conclude(cmp.Or(m.removed[s.node], blame(s, raft.RuleVoteComparesLogs, "voted for %s, whose log is behind its own.", sender.node)))
+// recordLeader records that the node id leads term with its current log.
+func (m *logModel) recordLeader(id raft.NodeID, term uint64) {
+	m.leaders[term] = id
+	m.leaderLogs[term] = m.logs[id]
+}
+
+// applyInput passes the restart or the request in s, if any, to the model.
+func (m *logModel) applyInput(s *step) {
+	id := s.node
+	if s.Do == doRestart {
+		if termOf(s.after) < termOf(s.before) {
+			m.lostTerm[id] = s
+		}
+		if len(m.logs[id]) > 0 {
+			// These diagnoses are tentative. They count only if the log turns out to differ from the model's.
+			m.removed[id] = blame(s, raft.RulePersistsLog, "did not recover its whole log after the crash.")
+			m.kept[id] = blame(s, raft.RulePersistsLog, "recovered an outdated log after the crash.")
+		}
+		return
 	}
+
+	switch request := s.received(); request.Type {
+	case "RequestVote":
+		m.checkVote(s, request)
+	case "AppendEntries":
+		m.appendEntries(s, request)
+	case "InstallSnapshot":
+		if m.termOfExchange(s) >= termOf(s.before) {
+			m.installSnapshot(s, valueOf(request.LastLogIndex))
+		}
+	}
+}
+
+// checkVote ends the analysis if s grants a vote to a candidate whose log is not up-to-date (§5.4.1). It compares the
+// logs themselves rather than the fields of the request, whose conventions vary.
+func (m *logModel) checkVote(s *step, request *nodeproto.View) {
+	sender := m.sender(s)
+	voterLog := m.logs[s.node]
+	candidateLog := m.logsAfter[sender.ID]
+	granted, _ := s.answer()
+	if !granted || candidateLog.isUpToDate(voterLog) {
+		return
+	}
+
+	// The candidate is at fault if it has overstated its log.
+	claimedTerm := valueOf(request.LastLogTerm)
+	switch {
+	case len(candidateLog) > 0 && claimedTerm > candidateLog.lastTerm():
+		falseClaim := blame(sender, raft.RuleSendsLastEntryTerm,
+			"claimed that its log ends in term %d, but it ends in term %d.", claimedTerm, candidateLog.lastTerm())
+		m.conclude(cmp.Or(m.kept[sender.node], falseClaim)) // Wrongly kept entries could make the claim true.
+	case len(candidateLog) == 0 && claimedTerm >= voterLog.lastTerm():
+		m.conclude(blame(sender, raft.RuleSendsLastEntryTerm, "claimed that its log ends in term %d, but it is empty.",
+			*request.LastLogTerm))
+	default:
+		m.conclude(m.blameVoter(s, sender.node, candidateLog))
+	}
+}
+
+// blameVoter explains why the node in s voted for candidate, although candidateLog is behind the node's log in the model.
+// It prefers an earlier step that may have removed the node's entries, and returns the zero value if it cannot tell.
+func (m *logModel) blameVoter(s *step, candidate raft.NodeID, candidateLog fullLog) diagnosis {
+	if m.isHidden[s.node] {
+		// A node may have lost entries when it won an election. Accepting a command would have revealed that.
+		last := m.latest(s, func(e *step) bool { return e.hasWon() || e.after.Accepted != nil })
+		isUnrevealedSinceVictory := last != nil && last.Do == doDeliver
+		if isUnrevealedSinceVictory {
+			return diagnosis{}
+		}
+	}
+
+	voterLog := m.logs[s.node]
+	if len(candidateLog) < len(voterLog) {
+		ignoresLogs := blame(s, raft.RuleVoteComparesLogs, "voted for %s, whose log is behind its own.", candidate)
+		return cmp.Or(m.removed[s.node], ignoresLogs)
+	}
+
+	if m.kept[s.node].blamesStep() {
+		return diagnosis{} // Either the voter has kept an outdated entry, or it ignores the terms.
+	}
+	ignoresTerms := blame(s, raft.RuleVoteComparesTerms,
+		"voted for %s, whose log ends in term %d, although its own log ends in term %d.",
+		candidate, candidateLog.lastTerm(), voterLog.lastTerm())
+	return cmp.Or(m.removed[s.node], ignoresTerms)
 }
 
 // appendEntries changes the model's log as Figure 2 prescribes for a request that the node has accepted.
-func (m *logModel) appendEntries(s *step, v *nodeproto.View) {
-	id, log, term := s.node, m.logs[s.node], m.termOfExchange(s)
+func (m *logModel) appendEntries(s *step, request *nodeproto.View) {
 	accepted, answered := s.answer()
 	_, isMissent := m.missent[m.sender(s).ID]
-	isEffectUnknown := !answered || v.PrevLogIndex == nil || isMissent
+	hasEntries := len(request.Entries) > 0
+	isEffectUnknown := !answered || request.PrevLogIndex == nil || isMissent
 	isLogUnreadable := m.isMisread || visibleState(s.after).Log == nil
-	if len(v.Entries) > 0 && isEffectUnknown && isLogUnreadable {
-		m.conclude(diagnosis{})
+	if hasEntries && isEffectUnknown && isLogUnreadable {
+		m.giveUp() // The model can neither predict the log nor read it.
 	}
-	if !accepted || v.PrevLogIndex == nil || isMissent {
+	if !accepted || isEffectUnknown {
 		return
 	}
+
+	term := m.termOfExchange(s)
 	if term < termOf(s.before) && !isLogUnreadable && s.onlyReportsTerm() {
 		return // The sender steps down when it sees the reply's term, so the claim of success does no harm.
 	}
-	prev, source := *v.PrevLogIndex, m.leaderLogs[term]
-	if term < termOf(s.before) {
-		m.conclude(blame(s, raft.RuleRejectsStaleLeaders, "accepted AppendEntries from term %d, although it was in term %d.", term, termOf(s.before)))
-	} else if lost := m.lostTerm[id]; lost != nil && term < termOf(lost.before) && len(v.Entries) > 0 {
-		m.conclude(blame(lost, raft.RulePersistsTerm, "restarted in term %d, although it had reached term %d.", termOf(lost.after), termOf(lost.before)))
-	}
-	if !log.shares(source, prev) {
-		d := cmp.Or(m.kept[id], blame(s, raft.RuleChecksPrevLog,
-			"accepted AppendEntries, although it has no entry of term %d at index %d.", source.termAt(prev), prev))
-		if claimed := v.PrevLogTerm; prev > source.lastIndex() {
-			d = diagnosis{}
-		} else if claimed != nil && prev <= log.lastIndex() && *claimed == log.termAt(prev) {
-			d = blameCause(m.sender(s), SendsOwnLog, "sent prevLogTerm %d, although its entry at index %d has term %d.", *claimed, prev, source.termAt(prev))
-		}
-		if m.unchecked[s.ID] = d; len(v.Entries) > 0 {
-			m.conclude(d)
-		}
+	m.checkAcceptedTerm(s, term)
+
+	leaderLog := m.leaderLogs[term]
+	if m.logs[s.node].shares(leaderLog, *request.PrevLogIndex) {
+		m.storeEntries(s, request)
 		return
 	}
-	end := prev + uint64(len(v.Entries))
-	for i, e := range v.Entries {
-		if index := prev + uint64(i) + 1; !log.has(index, e) {
-			if index <= log.lastIndex() {
-				m.kept[id] = blame(s, raft.RuleTruncatesConflicts, "did not remove its conflicting entry at index %d and the entries after it.", index)
-			}
-			log = append(log[:index-1:index-1], v.Entries[i:]...)
-			break
+
+	// Accepting a mere heartbeat is a mistake only if a node later relies on the match.
+	mismatch := m.blameAcceptedMismatch(s, leaderLog)
+	m.unchecked[s.ID] = mismatch
+	if hasEntries {
+		m.conclude(mismatch)
+	}
+}
+
+// checkAcceptedTerm ends the analysis if the AppendEntries request that the node accepts in s is stale (§5.1), or if it
+// has entries and would be stale had the node not lost its term in a restart. term is the request's term.
+func (m *logModel) checkAcceptedTerm(s *step, term uint64) {
+	if term < termOf(s.before) {
+		m.conclude(blame(s, raft.RuleRejectsStaleLeaders,
+			"accepted AppendEntries from term %d, although it was in term %d.", term, termOf(s.before)))
+		return
+	}
+
+	restart := m.lostTerm[s.node]
+	if restart != nil && term < termOf(restart.before) && len(s.received().Entries) > 0 {
+		m.conclude(blame(restart, raft.RulePersistsTerm, "restarted in term %d, although it had reached term %d.",
+			termOf(restart.after), termOf(restart.before)))
+	}
+}
+
+// blameAcceptedMismatch explains why the node accepts AppendEntries in s, although its log differs from leaderLog at
+// prevLogIndex. It returns the zero value if leaderLog does not reach that index.
+func (m *logModel) blameAcceptedMismatch(s *step, leaderLog fullLog) diagnosis {
+	prev := s.prevLogIndex()
+	if prev > leaderLog.lastIndex() {
+		return diagnosis{}
+	}
+
+	// If the follower has the entry that the request asks for, the request itself is wrong.
+	log := m.logs[s.node]
+	claimedTerm := s.received().PrevLogTerm
+	if claimedTerm != nil && prev <= log.lastIndex() && *claimedTerm == log.termAt(prev) {
+		return blameCause(m.sender(s), SendsOwnLog, "sent prevLogTerm %d, although its entry at index %d has term %d.",
+			*claimedTerm, prev, leaderLog.termAt(prev))
+	}
+
+	skippedCheck := blame(s, raft.RuleChecksPrevLog,
+		"accepted AppendEntries, although it has no entry of term %d at index %d.", leaderLog.termAt(prev), prev)
+	return cmp.Or(m.kept[s.node], skippedCheck)
+}
+
+// storeEntries merges the entries of a request into the model's log, which must match at prevLogIndex (§5.3). It records
+// tentative diagnoses, which count only if the node turns out to have kept or removed too much.
+func (m *logModel) storeEntries(s *step, request *nodeproto.View) {
+	log := m.logs[s.node]
+	for i, entry := range request.Entries {
+		index := *request.PrevLogIndex + uint64(i) + 1
+		if log.has(index, entry) {
+			continue
 		}
+		if index <= log.lastIndex() {
+			m.kept[s.node] = blame(s, raft.RuleTruncatesConflicts,
+				"did not remove its conflicting entry at index %d and the entries after it.", index)
+		}
+		// The logs of earlier steps share this array, so append must copy it.
+		log = append(slices.Clip(log[:index-1]), request.Entries[i:]...)
+		break
 	}
-	if end < log.lastIndex() {
-		m.removed[id] = blame(s, raft.RuleKeepsMatchingEntries, "removed the entries after index %d, although they did not conflict with the request.", end)
+	m.logs[s.node] = log
+
+	if end := endOfRequest(request); end < log.lastIndex() {
+		m.removed[s.node] = blame(s, raft.RuleKeepsMatchingEntries,
+			"removed the entries after index %d, although they did not conflict with the request.", end)
 	}
-	m.logs[id] = log
 }
 
-// installSnapshot changes the model's log as Figure 13 prescribes.
+// endOfRequest returns the last index that an AppendEntries request covers. A missing prevLogIndex counts as 0.
+func endOfRequest(v *nodeproto.View) uint64 { return valueOf(v.PrevLogIndex) + uint64(len(v.Entries)) }
+
+// installSnapshot changes the model's log as Figure 13 prescribes for a snapshot through index.
 func (m *logModel) installSnapshot(s *step, index uint64) {
-	switch id := s.node; {
+	log := m.logs[s.node]
+	switch {
 	case index > m.committed.lastIndex():
-		m.conclude(diagnosis{})
-	case !m.logs[id].shares(m.committed, index):
-		m.logs[id] = m.committed[:index:index]
-	case index < m.logs[id].lastIndex():
-		m.removed[id] = blame(s, raft.RuleSnapshotKeepsSuffix, "removed the entries that follow the snapshot through index %d.", index)
+		m.giveUp() // The model does not know the entries in the snapshot.
+	case !log.shares(m.committed, index):
+		m.logs[s.node] = slices.Clip(m.committed[:index])
+	case index < log.lastIndex():
+		// The node must keep the later entries. This diagnosis counts only if it turns out to lack them.
+		m.removed[s.node] = blame(s, raft.RuleSnapshotKeepsSuffix,
+			"removed the entries that follow the snapshot through index %d.", index)
 	}
 }
 
-// addOwnEntries adds the entries that a leader creates in s to the model's log. Only its requests reveal a no-op.
+// addOwnEntries adds the entries that a leader creates in s to the model's log.
 func (m *logModel) addOwnEntries(s *step) {
-	log, term := m.logs[s.node], termOf(s.after)
+	log := m.logs[s.node] // The logs of earlier steps share this array, so it is clipped before each append.
+	term := termOf(s.after)
 	if s.after.Accepted != nil {
 		log = append(slices.Clip(log), nodeproto.Entry{Term: term, Command: s.request.Command})
-		if m.latest(s, func(e *step) bool { return e != s && e.after.Accepted != nil && *e.after.Accepted == *s.after.Accepted }) != nil {
-			m.conclude(blameCause(s, ReturnsNewIndex, "returned index %d for this command, as it had for another one in this term.", s.after.Accepted.Index))
-		}
+		m.checkIndexIsNew(s)
 	}
+
+	// Only a request reveals a no-op, by ending one entry beyond the known log.
 	for i := range s.after.Messages {
-		if v := view(&s.after.Messages[i]); len(v.Entries) > 0 && v.PrevLogIndex != nil && *v.PrevLogIndex+uint64(len(v.Entries)) == log.lastIndex()+1 {
-			if e := v.Entries[len(v.Entries)-1]; e.Term == term && e.Command == "" && isLeader(s.after) {
-				log = append(slices.Clip(log), e)
-			}
+		request := view(&s.after.Messages[i])
+		if len(request.Entries) == 0 || request.PrevLogIndex == nil {
+			continue
+		}
+		last := request.Entries[len(request.Entries)-1]
+		isOwnNoOp := isLeader(s.after) && last.Term == term && last.Command == ""
+		if isOwnNoOp && endOfRequest(request) == log.lastIndex()+1 {
+			log = append(slices.Clip(log), last)
 		}
 	}
 	m.logs[s.node] = log
+}
+
+// checkIndexIsNew ends the analysis if the command that the node accepts in s has the index and term of an earlier one.
+func (m *logModel) checkIndexIsNew(s *step) {
+	position := *s.after.Accepted
+	usesSamePosition := func(e *step) bool { return e != s && e.after.Accepted != nil && *e.after.Accepted == position }
+	if m.latest(s, usesSamePosition) != nil {
+		m.conclude(blameCause(s, ReturnsNewIndex,
+			"returned index %d for this command, as it had for another one in this term.", position.Index))
+	}
 }
 
 // readLog replaces the model's log with the one that the node shows after s, and checks the change from the log before s.
 // It returns false if the node shows no log, or one that the host has probably misread.
 func (m *logModel) readLog(s *step, before fullLog) bool {
-	visible, expected := visibleState(s.after).Log, m.logs[s.node]
+	visible := visibleState(s.after).Log
 	isBusy := s.after.State.Term == nil // The node may be in the middle of a handler.
 	if visible == nil || m.isMisread || isBusy {
 		return false
 	}
-	base, prefix := visible.Snapshot.Index, m.committed
-	if base > prefix.lastIndex() {
-		prefix = expected
+
+	expected := m.logs[s.node]
+	log, ok := m.expandSnapshot(visible, expected)
+	if !ok {
+		return false
 	}
-	if base > prefix.lastIndex() {
-		return false // The model does not know the entries in the snapshot.
-	}
-	log := slices.Concat(prefix[:base], visible.Entries)
-	if len(log) == len(expected) && log.commonPrefix(expected) == log.lastIndex() {
+	isAsExpected := len(log) == len(expected) && log.commonPrefix(expected) == log.lastIndex()
+	if isAsExpected {
 		return true
 	}
-	mayHaveShiftedBase := m.shift > 0 && base > 0 && !s.hasWon()
+
+	// The difference can be blamed on s only if the log was readable before s, and its indexes are reliable.
+	mayHaveShiftedBase := m.shift > 0 && visible.Snapshot.Index > 0 && !s.hasWon()
 	if m.isHidden[s.node] || mayHaveShiftedBase {
 		return false
 	}
-	if !m.checkLogChange(s, before, log) {
-		return false
+
+	isPlausible := m.checkLogChange(s, before, log)
+	if isPlausible {
+		m.logs[s.node] = log
 	}
-	m.logs[s.node] = log
-	return true
+	return isPlausible
+}
+
+// expandSnapshot returns the visible log with its snapshot replaced by entries. It takes them from the committed
+// entries, or else from expected. ok is false if neither reaches the end of the snapshot.
+func (m *logModel) expandSnapshot(visible *nodeproto.Log, expected fullLog) (log fullLog, ok bool) {
+	base := visible.Snapshot.Index
+	for _, known := range []fullLog{m.committed, expected} {
+		if base <= known.lastIndex() {
+			return slices.Concat(known[:base], visible.Entries), true
+		}
+	}
+	return nil, false
 }
 
 // firstForeignIndex returns the first index from start on at which the node's log after s has a new entry that did not come from
@@ -306,129 +458,259 @@ func (m *logModel) firstForeignIndex(s *step, before, log fullLog, start uint64)
 	return log.lastIndex() + 1
 }
 
+// logChange describes how a step has changed a node's log.
+type logChange struct {
+	oldBase, base uint64 // oldBase and base are the indexes of the node's snapshot before and after the step.
+	common        uint64 // common is the last index up to which the log is unchanged.
+	stale         uint64 // stale is the first index at which the leader has another entry, or none.
+	foreign       uint64 // foreign is the result of [logModel.firstForeignIndex].
+
+	removesEntries    bool // removesEntries is true if the old log went on after common.
+	addsEntries       bool // addsEntries is true if the new log goes on after common.
+	losesLeadersEntry bool // losesLeadersEntry is true if the leader has the first entry that was removed.
+	keepsStale        bool // keepsStale is true if the node still has its old entry at stale.
+	addsForeign       bool // addsForeign is true if the node has an entry at foreign.
+}
+
+// compareLogs compares the node's logs before and after s with each other, and with the log of its leader.
+func (m *logModel) compareLogs(s *step, before, after fullLog) logChange {
+	leaderLog := m.leaderLogs[termOf(s.after)]
+	common := before.commonPrefix(after)
+	stale := after.commonPrefix(leaderLog) + 1
+	foreign := m.firstForeignIndex(s, before, after, common+1)
+
+	return logChange{
+		oldBase: valueOf(visibleState(s.before).Log).Snapshot.Index,
+		base:    visibleState(s.after).Log.Snapshot.Index,
+		common:  common,
+		stale:   stale,
+		foreign: foreign,
+
+		removesEntries:    common < before.lastIndex(),
+		addsEntries:       common < after.lastIndex(),
+		losesLeadersEntry: before.shares(leaderLog, common+1),
+		keepsStale:        after.shares(before, stale),
+		addsForeign:       foreign <= after.lastIndex(),
+	}
+}
+
 // checkLogChange looks for the mistake in a step s that changes the node's log from before to log, which is not the log that
 // Figure 2 prescribes. It returns false if the host has probably misread log.
 func (m *logModel) checkLogChange(s *step, before, log fullLog) bool {
-	v, source := s.received(), m.leaderLogs[termOf(s.after)]
-	base, oldBase := visibleState(s.after).Log.Snapshot.Index, valueOf(visibleState(s.before).Log).Snapshot.Index
-	common := before.commonPrefix(log)
-	isLost := before.shares(source, common+1) // A node may remove the entries that its leader does not have.
-	foreign := m.firstForeignIndex(s, before, log, common+1)
-	involvesSnapshot := v.Type == "InstallSnapshot" || s.Do == doSnapshot
-	stale := log.commonPrefix(source) + 1 // stale is the first index at which the leader has another entry, or none.
-	keepsStale := log.shares(before, stale)
-	end, isAccepted := s.acknowledged()
-	requestCoversStale := valueOf(v.PrevLogIndex) < stale && stale <= end
+	change := m.compareLogs(s, before, log)
+	if s.Do == doRestart {
+		m.checkRecoveredLog(s, before, change)
+		return true
+	}
+	if m.misreadsSnapshotIndex(s, change) {
+		return false
+	}
+
+	hasNewSnapshot := change.base > change.oldBase
+	matchedSnapshot := change.common >= change.base
 	switch {
-	case s.Do == doRestart && base != oldBase:
-		m.conclude(blameCause(s, PersistsSnapshot,
-			"restarted with a log that starts at index %d, although it started at index %d before the crash.", base+1, oldBase+1))
-	case s.Do == doRestart && common < log.lastIndex():
-		m.conclude(m.kept[s.node])
-	case s.Do == doRestart:
-		if m.replicas(before, common+1).Without(s.node) != 0 { // A node may lose an entry that it has told no other node about.
-			m.conclude(blame(s, raft.RulePersistsLog, "restarted without the entries after index %d, which it had before the crash.", common))
-		}
-	case base != oldBase && !m.isSnapshotIndex(base):
-		return false // No snapshot ends at the index that the host has read.
-	case base == oldBase && involvesSnapshot && common < before.lastIndex():
-		return false // The node has probably compacted its log, and the host has missed the snapshot's index.
-	case base > oldBase && isLost && common >= base:
+	case hasNewSnapshot && matchedSnapshot && change.losesLeadersEntry:
 		m.conclude(blame(s, raft.RuleSnapshotKeepsSuffix,
-			"removed the entries after index %d, although its log matched the snapshot through index %d.", common, base))
-	case base > oldBase && common < base && keepsStale:
-		m.conclude(blame(s, raft.RuleSnapshotDiscardsLog, "kept the entries after index %d, although its log conflicted with the snapshot.", base))
-	case s.hasWon() && common < before.lastIndex():
-		m.conclude(blame(s, raft.RuleLeaderAppendOnly, "removed the entries after index %d from its log when it became leader.", common))
-	case v.Type != "AppendEntries":
-		if isLost || foreign <= log.lastIndex() {
-			return false
-		}
-	case foreign <= log.lastIndex() && m.missent[m.sender(s).ID].step > 0:
-		m.conclude(m.missent[m.sender(s).ID])
-	case isAccepted && keepsStale && requestCoversStale:
-		m.conclude(blame(s, raft.RuleTruncatesConflicts, "did not replace its conflicting entry at index %d.", stale))
-	case foreign <= log.lastIndex():
-		m.conclude(blameCause(s, StoresAtIndex, "stored an entry at index %d that the leader does not have at that index.", foreign))
-	case isLost:
-		m.conclude(blame(s, raft.RuleKeepsMatchingEntries, "removed the entries after index %d, although they did not conflict with the request.", common))
-	case common < before.lastIndex() && stale > common+1 && keepsStale:
-		m.conclude(blame(s, raft.RuleTruncatesTail, "replaced its conflicting entry at index %d, but kept the stale entries from index %d on.", common+1, stale))
+			"removed the entries after index %d, although its log matched the snapshot through index %d.",
+			change.common, change.base))
+
+	case hasNewSnapshot && !matchedSnapshot && change.keepsStale:
+		m.conclude(blame(s, raft.RuleSnapshotDiscardsLog,
+			"kept the entries after index %d, although its log conflicted with the snapshot.", change.base))
+
+	case s.hasWon() && change.removesEntries:
+		m.conclude(blame(s, raft.RuleLeaderAppendOnly,
+			"removed the entries after index %d from its log when it became leader.", change.common))
+
+	case s.received().Type == "AppendEntries":
+		m.checkStoredEntries(s, change)
+
+	case change.losesLeadersEntry || change.addsForeign:
+		return false // No known mistake explains such a change in this kind of step.
 	}
 	return true
+}
+
+// misreadsSnapshotIndex reports whether the host has probably read a wrong index for the node's snapshot after s.
+func (m *logModel) misreadsSnapshotIndex(s *step, change logChange) bool {
+	if change.base != change.oldBase {
+		return !m.isSnapshotIndex(change.base)
+	}
+
+	// If entries vanish with a snapshot, the node has probably compacted its log, and the host has missed the new index.
+	involvesSnapshot := s.received().Type == "InstallSnapshot" || s.Do == doSnapshot
+	return involvesSnapshot && change.removesEntries
+}
+
+// checkRecoveredLog looks for the mistake in the restart s, which has made the given change to the log before.
+func (m *logModel) checkRecoveredLog(s *step, before fullLog, change logChange) {
+	if change.base != change.oldBase {
+		m.conclude(blameCause(s, PersistsSnapshot,
+			"restarted with a log that starts at index %d, although it started at index %d before the crash.",
+			change.base+1, change.oldBase+1))
+		return
+	}
+	if change.addsEntries {
+		m.conclude(m.kept[s.node]) // The node has recovered an outdated log.
+		return
+	}
+
+	// A node may lose an entry that it has told no other node about.
+	otherReplicas := m.replicas(before, change.common+1).Without(s.node)
+	if otherReplicas != 0 {
+		m.conclude(blame(s, raft.RulePersistsLog,
+			"restarted without the entries after index %d, which it had before the crash.", change.common))
+	}
+}
+
+// checkStoredEntries looks for the mistake behind a change that the node makes to its log for the AppendEntries request
+// in s. There may be none, because a node may remove the entries that its leader does not have.
+func (m *logModel) checkStoredEntries(s *step, change logChange) {
+	sendersMistake := m.missent[m.sender(s).ID]
+	end, isAccepted := s.acknowledged()
+	acknowledgesStale := isAccepted && s.prevLogIndex() < change.stale && change.stale <= end
+	firstChanged := change.common + 1
+	repairsConflict := change.removesEntries && change.stale > firstChanged
+
+	switch {
+	case change.addsForeign && sendersMistake.blamesStep():
+		m.conclude(sendersMistake)
+
+	case change.keepsStale && acknowledgesStale:
+		m.conclude(blame(s, raft.RuleTruncatesConflicts, "did not replace its conflicting entry at index %d.",
+			change.stale))
+
+	case change.addsForeign:
+		m.conclude(blameCause(s, StoresAtIndex,
+			"stored an entry at index %d that the leader does not have at that index.", change.foreign))
+
+	case change.losesLeadersEntry:
+		m.conclude(blame(s, raft.RuleKeepsMatchingEntries,
+			"removed the entries after index %d, although they did not conflict with the request.", change.common))
+
+	case change.keepsStale && repairsConflict:
+		m.conclude(blame(s, raft.RuleTruncatesTail,
+			"replaced its conflicting entry at index %d, but kept the stale entries from index %d on.",
+			firstChanged, change.stale))
+	}
 }
 
 // acknowledged returns the last index of the AppendEntries request that s delivers, and whether the node's reply
 // confirms all of it.
 func (s *step) acknowledged() (end uint64, ok bool) {
-	v := s.received()
-	end = valueOf(v.PrevLogIndex) + uint64(len(v.Entries))
-	ok, _ = s.answer()
-	return end, ok && v.PrevLogIndex != nil && !slices.ContainsFunc(s.after.Messages, func(reply nodeproto.Message) bool {
-		return view(&reply).MatchIndex != nil && *reply.View.MatchIndex < end
-	})
+	request := s.received()
+	end = endOfRequest(request)
+	accepted, _ := s.answer()
+	if !accepted || request.PrevLogIndex == nil {
+		return end, false
+	}
+
+	confirmsLess := func(reply nodeproto.Message) bool {
+		match := view(&reply).MatchIndex
+		return match != nil && *match < end
+	}
+	return end, !slices.ContainsFunc(s.after.Messages, confirmsLess)
 }
 
 // isSnapshotIndex reports whether any node was asked to take a snapshot through index.
 func (h *history) isSnapshotIndex(index uint64) bool {
-	return slices.ContainsFunc(h.steps, func(s step) bool { return s.Do == doSnapshot && uint64(s.action.UpTo) == index })
+	isSnapshotThere := func(s step) bool { return s.Do == doSnapshot && uint64(s.action.UpTo) == index }
+	return slices.ContainsFunc(h.steps, isSnapshotThere)
 }
 
 // checkHiddenLog compares the model with what a node reveals about its log when it accepts a command, applies one or requests votes.
+// before is the model's log before s. A difference confirms the tentative diagnosis in m.removed or m.kept.
 func (m *logModel) checkHiddenLog(s *step, before fullLog) {
-	compare := func(index, lastTerm uint64) {
-		if index < before.lastIndex() {
+	checkEnd := func(lastIndex, lastTerm uint64) {
+		if lastIndex < before.lastIndex() {
 			m.conclude(m.removed[s.node])
-		} else if index > before.lastIndex() || lastTerm != before.lastTerm() {
+		} else if lastIndex > before.lastIndex() || lastTerm != before.lastTerm() {
 			m.conclude(m.kept[s.node])
 		}
 	}
-	if at := s.after.Accepted; at != nil {
-		compare(at.Index-1, before.lastTerm())
+
+	// A new command follows the old end of the log.
+	if accepted := s.after.Accepted; accepted != nil {
+		checkEnd(accepted.Index-1, before.lastTerm())
 	}
-	for _, a := range s.after.Applied {
-		// An earlier leader's command at this index shows that the node did not replace that entry.
-		if log := m.logs[s.node]; m.kept[s.node].step > 0 && a.Index <= log.lastIndex() && !log.hasCommand(a.Index, a.Command) {
-			for term, earlier := range m.leaderLogs {
-				if term < log.termAt(a.Index) && earlier.hasCommand(a.Index, a.Command) && !log.shares(earlier, a.Index) {
-					m.conclude(m.kept[s.node])
-				}
-			}
+
+	for _, applied := range s.after.Applied {
+		if m.kept[s.node].blamesStep() && m.isReplacedCommand(m.logs[s.node], applied) {
+			m.conclude(m.kept[s.node])
 		}
 	}
+
 	for i := range s.after.Messages {
 		v := view(&s.after.Messages[i])
-		describesLog := v.Type == "RequestVote" && v.LastLogIndex != nil && valueOf(v.LastLogTerm) != termOf(s.after)
+		lastTerm := valueOf(v.LastLogTerm)
+		// A candidate has no entry of its new term, so a request that names that term does not describe its log.
+		describesLog := v.Type == "RequestVote" && v.LastLogIndex != nil && lastTerm != termOf(s.after)
 		if describesLog && len(before) > 0 {
-			compare(*v.LastLogIndex, cmp.Or(valueOf(v.LastLogTerm), before.lastTerm()))
+			checkEnd(*v.LastLogIndex, cmp.Or(lastTerm, before.lastTerm()))
 			m.removed[s.node] = diagnosis{} // The node still has its whole log, or the analysis has ended.
 		}
 	}
 }
 
+// isReplacedCommand reports whether applied is an earlier leader's command, in whose place log has a later entry.
+func (m *logModel) isReplacedCommand(log fullLog, applied nodeproto.Applied) bool {
+	index := applied.Index
+	if index > log.lastIndex() || log.hasCommand(index, applied.Command) {
+		return false
+	}
+
+	for term, leaderLog := range m.leaderLogs {
+		isEarlierLeader := term < log.termAt(index)
+		if isEarlierLeader && leaderLog.hasCommand(index, applied.Command) && !log.shares(leaderLog, index) {
+			return true
+		}
+	}
+	return false
+}
+
 // checkRequests checks that the AppendEntries requests in s come from the leader of their term and carry its entries.
 func (m *logModel) checkRequests(s *step) {
 	for i := range s.after.Messages {
-		v := view(&s.after.Messages[i])
-		hasIndex := v.PrevLogIndex != nil || v.LeaderCommit != nil
-		if v.Type != "AppendEntries" || v.Term == nil || !hasIndex {
+		request := view(&s.after.Messages[i])
+		hasIndex := request.PrevLogIndex != nil || request.LeaderCommit != nil
+		if request.Type != "AppendEntries" || request.Term == nil || !hasIndex {
 			continue
 		}
-		hasNoLeader := m.leaders[*v.Term] == raft.None && *v.Term == termOf(s.after)
-		if s.after.State.Role == "" || hasNoLeader && m.mayLead(s) {
-			m.leaders[*v.Term], m.leaderLogs[*v.Term] = s.node, m.logs[s.node]
-		} else if m.leaders[*v.Term] != s.node {
-			m.conclude(blameCause(s, OnlyLeaderReplicates, "sent AppendEntries for term %d, although it is not the leader of that term.", *v.Term))
+
+		// A leader may be too busy to report its role, or may hide that role until it has committed an entry.
+		term := *request.Term
+		isBusy := s.after.State.Role == ""
+		hasNoKnownLeader := m.leaders[term] == raft.None && term == termOf(s.after)
+		if isBusy || (hasNoKnownLeader && m.mayLead(s)) {
+			m.recordLeader(s.node, term)
 		}
-		for j, e := range v.Entries {
-			switch index := valueOf(v.PrevLogIndex) + uint64(j) + 1; {
-			case v.PrevLogIndex == nil || m.leaderLogs[*v.Term].has(index, e):
-			case m.isHidden[s.node]:
-				m.conclude(cmp.Or(m.kept[s.node], m.removed[s.node]))
-			default:
-				m.missent[s.ID] = cmp.Or(m.missent[s.ID],
-					blameCause(s, SendsOwnLog, "sent an entry for index %d that it did not have at that index as the leader of term %d.", index, *v.Term))
-			}
+		if m.leaders[term] != s.node {
+			m.conclude(blameCause(s, OnlyLeaderReplicates,
+				"sent AppendEntries for term %d, although it is not the leader of that term.", term))
+		}
+
+		if request.PrevLogIndex != nil {
+			m.checkSentEntries(s, request)
+		}
+	}
+}
+
+// checkSentEntries compares the entries of a request that s sends with the log of the leader of its term. The request must
+// show its term and its prevLogIndex.
+func (m *logModel) checkSentEntries(s *step, request *nodeproto.View) {
+	term := *request.Term
+	for i, entry := range request.Entries {
+		index := *request.PrevLogIndex + uint64(i) + 1
+		if m.leaderLogs[term].has(index, entry) {
+			continue
+		}
+
+		if m.isHidden[s.node] {
+			// The request reveals that the hidden log differs from the model's.
+			m.conclude(cmp.Or(m.kept[s.node], m.removed[s.node]))
+		} else if _, isRecorded := m.missent[s.ID]; !isRecorded {
+			m.missent[s.ID] = blameCause(s, SendsOwnLog,
+				"sent an entry for index %d that it did not have at that index as the leader of term %d.", index, term)
 		}
 	}
 }
@@ -451,11 +733,16 @@ func (m *logModel) committedIn(s *step) (index, applied uint64) {
 			applied = max(applied, a.Index)
 		}
 	}
+
 	for i := range s.after.Messages {
-		index = max(index, valueOf(view(&s.after.Messages[i]).LeaderCommit))
+		announced := valueOf(view(&s.after.Messages[i]).LeaderCommit)
+		index = max(index, announced)
 	}
+
 	if !m.isHidden[s.node] {
-		index = max(index, min(valueOf(visibleState(s.after).CommitIndex), m.logs[s.node].lastIndex()))
+		commitIndex := valueOf(visibleState(s.after).CommitIndex)
+		withinLog := min(commitIndex, m.logs[s.node].lastIndex())
+		index = max(index, withinLog)
 	}
 	return max(index, applied), applied
 }
@@ -463,46 +750,89 @@ func (m *logModel) committedIn(s *step) (index, applied uint64) {
 // checkCommit checks the entries that a node treats as committed in s.
 func (m *logModel) checkCommit(s *step) {
 	index, applied := m.committedIn(s)
-	log, commit := m.logs[s.node], visibleState(s.after).CommitIndex
-	wrong, replicas := log.commonPrefix(m.committed)+1, m.replicas(log, index)
-	contradictsCommitted := wrong <= m.committed.lastIndex()
-	switch leads := isLeader(s.after) || s.wasLeaderOfTerm(); {
-	case index > log.lastIndex():
-		m.conclude(m.kept[s.node])
-	case index < wrong:
-	case commit != nil && *commit+m.shift < applied:
-		m.conclude(blame(s, raft.RuleAppliesCommittedOnly, "applied index %d although its commit index was %d.", applied, *commit+m.shift))
-	case !leads && (contradictsCommitted || !m.isMajority(s, replicas)):
-		m.conclude(m.blameFollowerCommit(s, index))
-	case leads && !m.isMajority(s, replicas):
-		m.conclude(cmp.Or(m.traceMatchIndex(s, index), blame(s, raft.RuleCommitNeedsMajority,
-			"committed index %d, which only %d of %d nodes stored.", index, replicas.Len(), m.nodes.Len())))
-	default:
-		term := termOf(s.after)
-		own := uint64(slices.IndexFunc(log, func(e nodeproto.Entry) bool { return e.Term == term }) + 1)
-		hasReplicatedOwnEntry := own > 0 && m.isMajority(s, m.replicas(log, max(own, index)))
-		if leads && !hasReplicatedOwnEntry {
-			m.conclude(blame(s, raft.RuleCommitsOwnTermOnly,
-				"committed an entry of term %d by counting replicas, although it was in term %d.", log.termAt(index), term))
-		}
-		m.committed = slices.Clip(log[:index])
+	log := m.logs[s.node]
+	if index > log.lastIndex() {
+		m.conclude(m.kept[s.node]) // The node may have entries that the model's log lacks.
+		return
 	}
+	agreed := log.commonPrefix(m.committed)
+	if index <= agreed {
+		return // These entries are already known to be committed.
+	}
+
+	if shown := visibleState(s.after).CommitIndex; shown != nil {
+		commitIndex := *shown + m.shift
+		if commitIndex < applied {
+			m.conclude(blame(s, raft.RuleAppliesCommittedOnly, "applied index %d although its commit index was %d.",
+				applied, commitIndex))
+			return
+		}
+	}
+
+	if isLeader(s.after) || s.wasLeaderOfTerm() {
+		m.checkLeaderCommit(s, index)
+		return
+	}
+
+	contradictsCommitted := agreed < m.committed.lastIndex()
+	if contradictsCommitted || !m.isMajority(s, m.replicas(log, index)) {
+		m.conclude(m.blameFollowerCommit(s, index))
+		return
+	}
+	m.committed = slices.Clip(log[:index])
+}
+
+// checkLeaderCommit checks that the leader in s may commit index, and records the commit if a majority stores that entry.
+func (m *logModel) checkLeaderCommit(s *step, index uint64) {
+	log := m.logs[s.node]
+	replicas := m.replicas(log, index)
+	if !m.isMajority(s, replicas) {
+		wrongMatchIndex := m.traceMatchIndex(s, index)
+		wrongCount := blame(s, raft.RuleCommitNeedsMajority, "committed index %d, which only %d of %d nodes stored.",
+			index, replicas.Len(), m.nodes.Len())
+		m.conclude(cmp.Or(wrongMatchIndex, wrongCount))
+		return
+	}
+
+	// A majority must also store an entry of the leader's own term (§5.4.2).
+	term := termOf(s.after)
+	isOwn := func(e nodeproto.Entry) bool { return e.Term == term }
+	firstOwnIndex := uint64(slices.IndexFunc(log, isOwn) + 1) // This is 0 if there is no such entry.
+	hasReplicatedOwnEntry := firstOwnIndex > 0 && m.isMajority(s, m.replicas(log, max(firstOwnIndex, index)))
+	if !hasReplicatedOwnEntry {
+		m.conclude(blame(s, raft.RuleCommitsOwnTermOnly,
+			"committed an entry of term %d by counting replicas, although it was in term %d.", log.termAt(index), term))
+	}
+	m.committed = slices.Clip(log[:index])
 }
 
 // blameFollowerCommit explains why a follower treats index as committed in s, although its entry at that index is not.
 func (m *logModel) blameFollowerCommit(s *step, index uint64) diagnosis {
-	w := cmp.Or(m.latest(s, func(e *step) bool { return e.received().Type == "AppendEntries" }), s)
-	log, leader := m.logs[s.node], m.leaderLogs[m.termOfExchange(w)]
-	if w.Do != doDeliver || log.shares(leader, index) {
-		return blame(s, raft.RuleAppliesCommittedOnly, "treated index %d as committed, although no leader had committed it.", index)
+	// A follower takes its commit index from AppendEntries.
+	delivery := m.latest(s, func(e *step) bool { return e.received().Type == "AppendEntries" })
+	if delivery == nil {
+		delivery = s
 	}
-	if w.received().PrevLogIndex == nil { // The follower cannot check such a heartbeat, so the leader limits it to matchIndex.
-		if counted := m.countedSince(m.sender(w), s.node, index); counted != nil {
+
+	log := m.logs[s.node]
+	leaderLog := m.leaderLogs[m.termOfExchange(delivery)]
+	if delivery.Do != doDeliver || log.shares(leaderLog, index) {
+		return blame(s, raft.RuleAppliesCommittedOnly,
+			"treated index %d as committed, although no leader had committed it.", index)
+	}
+
+	// The follower cannot check a heartbeat without prevLogIndex, so the leader limits its commit index to matchIndex.
+	if delivery.received().PrevLogIndex == nil {
+		if counted := m.countedSince(m.sender(delivery), s.node, index); counted != nil {
 			return m.blameMatchIndex(counted, s.node, index)
 		}
 	}
-	return cmp.Or(m.unchecked[w.ID], m.kept[s.node], blame(w, raft.RuleClampsCommit,
-		"treated its own entry at index %d as committed, although the leader does not have that entry.", log.commonPrefix(leader)+1))
+
+	// A skipped consistency check or a kept conflict would be the earlier mistake.
+	unclamped := blame(delivery, raft.RuleClampsCommit,
+		"treated its own entry at index %d as committed, although the leader does not have that entry.",
+		log.commonPrefix(leaderLog)+1)
+	return cmp.Or(m.unchecked[delivery.ID], m.kept[s.node], unclamped)
 }
 
 // isAckFrom reports whether s delivers a successful reply to AppendEntries from follower.
@@ -515,17 +845,24 @@ func (s *step) isAckFrom(follower raft.NodeID) bool {
 func (m *logModel) traceMatchIndex(s *step, index uint64) diagnosis {
 	term := termOf(s.after)
 	for _, follower := range m.nodes.IDs() {
-		var w *step
-		switch _, isVisible := progressOf(s.after, follower); {
-		case m.logs[follower].shares(m.logs[s.node], index):
-		case !isVisible && s.received().Type == "InstallSnapshotReply": // This reply, not an earlier one, led to the commit.
-		case !isVisible || index <= m.shift:
-			w = m.latest(s, func(e *step) bool { return termOf(e.before) == term && e.isAckFrom(follower) })
-		default:
-			w = m.countedSince(s, follower, index)
+		if m.logs[follower].shares(m.logs[s.node], index) {
+			continue
 		}
-		if w != nil {
-			return m.blameMatchIndex(w, follower, index)
+		_, showsMatchIndex := progressOf(s.after, follower)
+		if !showsMatchIndex && s.received().Type == "InstallSnapshotReply" {
+			continue // This reply, not an earlier one, led to the commit.
+		}
+
+		// If entries are numbered from 0, a matchIndex of 0 may also mean none. Without a usable matchIndex, the
+		// follower's last acknowledgment is the best guess.
+		var culprit *step
+		if showsMatchIndex && index > m.shift {
+			culprit = m.countedSince(s, follower, index)
+		} else {
+			culprit = m.latest(s, func(e *step) bool { return termOf(e.before) == term && e.isAckFrom(follower) })
+		}
+		if culprit != nil {
+			return m.blameMatchIndex(culprit, follower, index)
 		}
 	}
 	return diagnosis{}
@@ -544,28 +881,45 @@ func (h *history) countedSince(s *step, follower raft.NodeID, index uint64) *ste
 }
 
 // blameMatchIndex explains why the leader wrongly counted follower as a replica of index from step s on.
-func (m *logModel) blameMatchIndex(s *step, follower raft.NodeID, index uint64) (d diagnosis) {
-	v, sender := s.received(), m.sender(s)
-	switch p, _ := progressOf(s.after, follower); {
+func (m *logModel) blameMatchIndex(s *step, follower raft.NodeID, index uint64) diagnosis {
+	switch {
 	case s.hasWon():
+		progress, _ := progressOf(s.after, follower)
 		return blameCause(s, ResetsMatchIndex,
-			"started its term with matchIndex %d for %s, and later counted %[2]s as a replica of index %d.", p.MatchIndex+m.shift, follower, index)
+			"started its term with matchIndex %d for %s, and later counted %[2]s as a replica of index %d.",
+			progress.MatchIndex+m.shift, follower, index)
+
 	case m.isStaleReply(s):
-		d = blame(s, raft.RuleCountsCurrentAcksOnly, "counted a reply from term %d in term %d.", m.termOfExchange(s), termOf(s.before))
+		d := blame(s, raft.RuleCountsCurrentAcksOnly, "counted a reply from term %d in term %d.",
+			m.termOfExchange(s), termOf(s.before))
+		return d.withSender(m.sender(s))
+
 	case !s.isAckFrom(follower):
-		d = blame(s, raft.RuleMatchIndexFromRequest, "counted %s as a replica of index %d without an acknowledgment of that entry.", follower, index)
-	default:
-		end, ok := sender.acknowledged()
-		confirmsIndex := ok && end >= index
-		if confirmsIndex || valueOf(v.MatchIndex) >= index {
-			return cmp.Or(m.unchecked[sender.ID], blame(sender, raft.RuleReportsMatchedOnly,
-				"acknowledged index %d, although it did not have the leader's entry there.", index))
-		}
-		rule := raft.RuleMatchIndexFromRequest
-		if m.logs[follower].lastIndex() >= index {
-			rule = raft.RuleReportsMatchedOnly
-		}
-		d = blame(s, rule, "counted %s as a replica of index %d, which the acknowledged request did not carry.", follower, index)
+		d := blame(s, raft.RuleMatchIndexFromRequest,
+			"counted %s as a replica of index %d without an acknowledgment of that entry.", follower, index)
+		return d.withSender(m.sender(s))
 	}
+	return m.blameAcknowledgment(s, follower, index)
+}
+
+// blameAcknowledgment explains why the acknowledgment that s delivers made the leader count follower as a replica of
+// index, which it is not.
+func (m *logModel) blameAcknowledgment(s *step, follower raft.NodeID, index uint64) diagnosis {
+	// The follower is at fault if it has confirmed the entry.
+	sender := m.sender(s)
+	end, isAccepted := sender.acknowledged()
+	confirmsIndex := isAccepted && end >= index
+	if confirmsIndex || valueOf(s.received().MatchIndex) >= index {
+		falseAck := blame(sender, raft.RuleReportsMatchedOnly,
+			"acknowledged index %d, although it did not have the leader's entry there.", index)
+		return cmp.Or(m.unchecked[sender.ID], falseAck)
+	}
+
+	rule := raft.RuleMatchIndexFromRequest
+	if m.logs[follower].lastIndex() >= index {
+		rule = raft.RuleReportsMatchedOnly // The leader may have gone by the length of the follower's log.
+	}
+	d := blame(s, rule, "counted %s as a replica of index %d, which the acknowledged request did not carry.",
+		follower, index)
 	return d.withSender(sender)
 }

@@ -15,25 +15,38 @@ import (
 // false, the rules for a fixed set of voters have to explain p.
 func diagnoseExtension(steps []step, p *problem) (d diagnosis, ok bool) {
 	if p.kind == DisruptiveTransfer {
-		s := &steps[p.step-1]
-		if isLeader(s.after) && slices.ContainsFunc(s.after.Messages, func(m nodeproto.Message) bool { return view(&m).Type == "TimeoutNow" }) {
-			return blame(s, raft.RuleTransferCatchUp, "sent TimeoutNow before it had brought the target's log up to date."), true
-		}
-		return blame(s, raft.RuleIgnoresOldTimeoutNow, "obeyed a TimeoutNow from term %d in term %d.", s.message.term, termOf(s.before)), true
+		return blameDisruptiveTransfer(&steps[p.step-1]), true
 	}
-	isReconfigured := p.fault == nil && slices.ContainsFunc(steps, func(s step) bool { return s.Do == doReconfigure })
-	onlyState := p.kind == WrongConfiguration || p.isLiveness() // Majorities that do not overlap cannot explain these problems.
+
+	changesMembership := func(s step) bool { return s.Do == doReconfigure }
+	isReconfigured := p.fault == nil && slices.ContainsFunc(steps, changesMembership)
+	// Majorities that do not overlap cannot explain these problems.
+	onlyState := p.kind == WrongConfiguration || p.isLiveness()
 	if isReconfigured && (onlyState || p.kind.isSafetyViolation()) {
-		d = findMembershipMistake(steps, onlyState)
+		if mistake := findMembershipMistake(steps, onlyState); mistake.blamesStep() {
+			return mistake, true
+		}
 	}
-	if p.kind == NotLinearizable && d.step == 0 {
-		d = findReadMistake(steps, p)
+
+	if p.kind == NotLinearizable {
+		if mistake := findReadMistake(steps, p); mistake.blamesStep() {
+			return mistake, true
+		}
 	}
-	if d.step > 0 {
-		return d, true
-	}
+
+	// After a membership change, the rules for a fixed set of voters no longer apply, so the cause stays unknown.
 	dependsOnMembership := p.kind != ApplyOrder && p.kind != TermDecreased
-	return d, isReconfigured && dependsOnMembership
+	return diagnosis{}, isReconfigured && dependsOnMembership
+}
+
+// blameDisruptiveTransfer diagnoses the step s, which either sends TimeoutNow too early or obeys it too late.
+func blameDisruptiveTransfer(s *step) diagnosis {
+	isTimeoutNow := func(m nodeproto.Message) bool { return view(&m).Type == "TimeoutNow" }
+	if isLeader(s.after) && slices.ContainsFunc(s.after.Messages, isTimeoutNow) {
+		return blame(s, raft.RuleTransferCatchUp, "sent TimeoutNow before it had brought the target's log up to date.")
+	}
+	return blame(s, raft.RuleIgnoresOldTimeoutNow, "obeyed a TimeoutNow from term %d in term %d.",
+		s.message.term, termOf(s.before))
 }
 
 // findMembershipMistake returns the step that most likely breaks a rule of §6. It accepts both configurations that take
@@ -41,33 +54,53 @@ func diagnoseExtension(steps []step, p *problem) (d diagnosis, ok bool) {
 // ignores the rules that only keep majorities overlapping.
 func findMembershipMistake(steps []step, onlyState bool) diagnosis {
 	var latest [raft.MaxNodes + 1]*nodeproto.Reply
-	var lost [raft.MaxNodes + 1]diagnosis // lost holds a restart after which the node has not changed its voters again.
-	var state, quorum, early diagnosis
+	// lostVoters holds each node's faulty restart, unless its voters have changed again since.
+	var lostVoters [raft.MaxNodes + 1]diagnosis
+	// keptVoters and badQuorum hold the first mistake of their kinds, and earlyChange holds the last one.
+	var keptVoters, badQuorum, earlyChange diagnosis
+
 	for i := range steps {
 		s := &steps[i]
 		if s.node == raft.None || s.Do == doCrash {
 			continue
 		}
+
 		latest[s.node] = s.after
-		before, after := configurationOf(s.before), configurationOf(s.after)
-		if before.Voters != after.Voters {
-			lost[s.node] = diagnosis{}
-			if s.Do == doRestart && before.Voters != 0 && after.Voters != 0 {
-				lost[s.node] = blameCause(s, ConfigurationFromLog, "restarted with the voters %s instead of %s.",
-					monitor.DescribeVoters(after), monitor.DescribeVoters(before))
-			}
-		}
-		state, quorum = cmp.Or(state, checkKeptConfiguration(steps, s)), cmp.Or(quorum, checkChange(s), checkQuorum(s, &latest))
-		isAcceptedChange := s.Do == doReconfigure && s.after.Accepted != nil
-		switchesVotersDirectly := before.Voters != after.Voters && after.Old == 0
-		if isAcceptedChange && switchesVotersDirectly && lacksCommitInTerm(s.before) {
-			early = blame(s, raft.RuleCommitsBeforeConfigChange, "changed the voters before it had committed an entry of its own term.")
+		keptVoters = cmp.Or(keptVoters, checkKeptConfiguration(steps, s))
+		badQuorum = cmp.Or(badQuorum, checkChange(s), checkQuorum(s, &latest))
+		if configurationOf(s.before).Voters != configurationOf(s.after).Voters {
+			lostVoters[s.node] = checkRestartedVoters(s)
+			earlyChange = cmp.Or(checkEarlyChange(s), earlyChange)
 		}
 	}
-	if state = cmp.Or(state, cmp.Or(lost[:]...)); onlyState {
-		return state
+
+	anyLostVoters := cmp.Or(lostVoters[:]...)
+	if onlyState {
+		return cmp.Or(keptVoters, anyLostVoters)
 	}
-	return cmp.Or(quorum, state, early)
+	return cmp.Or(badQuorum, keptVoters, anyLostVoters, earlyChange)
+}
+
+// checkRestartedVoters blames s, which changes the node's voters, if it is a restart and both sets of voters are known.
+func checkRestartedVoters(s *step) diagnosis {
+	before, after := configurationOf(s.before), configurationOf(s.after)
+	if s.Do != doRestart || before.Voters == 0 || after.Voters == 0 {
+		return diagnosis{}
+	}
+	return blameCause(s, ConfigurationFromLog, "restarted with the voters %s instead of %s.",
+		monitor.DescribeVoters(after), monitor.DescribeVoters(before))
+}
+
+// checkEarlyChange blames s, which changes the node's voters, if a leader makes that change without a joint
+// configuration and before its first commit.
+func checkEarlyChange(s *step) diagnosis {
+	isAcceptedChange := s.Do == doReconfigure && s.after.Accepted != nil
+	isJoint := configurationOf(s.after).Old != 0
+	if isAcceptedChange && !isJoint && lacksCommitInTerm(s.before) {
+		return blame(s, raft.RuleCommitsBeforeConfigChange,
+			"changed the voters before it had committed an entry of its own term.")
+	}
+	return diagnosis{}
 }
 
 // configurationEntries returns the indexes and contents of the configuration entries in a node's log.
@@ -75,7 +108,8 @@ func configurationEntries(reply *nodeproto.Reply) (indexes []uint64, entries []r
 	log := valueOf(reply.State.Log)
 	for i, e := range log.Entries {
 		if e.Configuration != nil {
-			indexes, entries = append(indexes, log.Snapshot.Index+uint64(i)+1), append(entries, monitor.ToConfiguration(e.Configuration))
+			indexes = append(indexes, log.Snapshot.Index+uint64(i)+1)
+			entries = append(entries, monitor.ToConfiguration(e.Configuration))
 		}
 	}
 	return indexes, entries
@@ -86,7 +120,8 @@ func entryTerm(reply *nodeproto.Reply, index uint64) uint64 {
 	log := valueOf(reply.State.Log)
 	if index > log.Snapshot.Index && index <= endOf(&log) {
 		return log.Entries[index-log.Snapshot.Index-1].Term
-	} else if index == log.Snapshot.Index {
+	}
+	if index == log.Snapshot.Index {
 		return log.Snapshot.Term
 	}
 	return 0
@@ -94,7 +129,8 @@ func entryTerm(reply *nodeproto.Reply, index uint64) uint64 {
 
 // lacksCommitInTerm reports whether a node's state shows that it has committed no entry of its term.
 func lacksCommitInTerm(reply *nodeproto.Reply) bool {
-	return reply.State.Log != nil && reply.State.CommitIndex != nil && entryTerm(reply, *reply.State.CommitIndex) < termOf(reply)
+	state := &reply.State
+	return state.Log != nil && state.CommitIndex != nil && entryTerm(reply, *state.CommitIndex) < termOf(reply)
 }
 
 // checkKeptConfiguration blames s if it replaces the entry or the snapshot from which the node has its voters, but
@@ -110,20 +146,39 @@ func checkKeptConfiguration(steps []step, s *step) diagnosis {
 	if _, entries := configurationEntries(s.after); slices.Contains(entries, kept) {
 		return diagnosis{} // The log still has the entry for these voters.
 	}
-	indexes, removed := configurationEntries(s.before)
-	snapshot := s.after.State.Log.Snapshot.Index
-	if i := slices.Index(removed, kept); i >= 0 && indexes[i] > snapshot {
-		return blameCause(s, ConfigurationFromLog, "removed the configuration entry at index %d, but kept its voters %s.", indexes[i], monitor.DescribeVoters(kept))
+
+	// An entry that is gone was either removed, or compacted into the snapshot.
+	oldIndexes, oldEntries := configurationEntries(s.before)
+	i := slices.Index(oldEntries, kept)
+	wasRemoved := i >= 0 && oldIndexes[i] > s.after.State.Log.Snapshot.Index
+	if wasRemoved {
+		return blameCause(s, ConfigurationFromLog,
+			"removed the configuration entry at index %d, but kept its voters %s.",
+			oldIndexes[i], monitor.DescribeVoters(kept))
 	}
-	sender := (&history{steps: steps}).sender(s).after
-	if sender == nil || snapshot <= valueOf(s.before.State.Log).Snapshot.Index || valueOf(sender.State.Log).Snapshot.Index != snapshot {
+
+	h := &history{steps: steps}
+	return checkSnapshotVoters(s, h.sender(s).after)
+}
+
+// checkSnapshotVoters blames s if the node, which must report its log, installs a snapshot without adopting its voters.
+// sender is the reply that sent the message of s, or nil.
+func checkSnapshotVoters(s *step, sender *nodeproto.Reply) diagnosis {
+	snapshot := s.after.State.Log.Snapshot.Index
+	isNew := snapshot > valueOf(s.before.State.Log).Snapshot.Index
+	isFromSender := sender != nil && valueOf(sender.State.Log).Snapshot.Index == snapshot
+	if !isNew || !isFromSender {
 		return diagnosis{}
 	}
-	if later, _ := configurationEntries(sender); len(later) == 0 && configurationOf(sender).Voters != kept.Voters {
-		return blameCause(s, ConfigurationFromLog, "installed a snapshot whose voters are %s, but kept the voters %s.",
-			monitor.DescribeVoters(configurationOf(sender)), monitor.DescribeVoters(kept))
+
+	// The sender's voters are those of its snapshot only if its log has no later change.
+	laterChanges, _ := configurationEntries(sender)
+	sent, kept := configurationOf(sender), configurationOf(s.after)
+	if len(laterChanges) > 0 || sent.Voters == kept.Voters {
+		return diagnosis{}
 	}
-	return diagnosis{}
+	return blameCause(s, ConfigurationFromLog, "installed a snapshot whose voters are %s, but kept the voters %s.",
+		monitor.DescribeVoters(sent), monitor.DescribeVoters(kept))
 }
 
 // checkChange blames s if it accepts a change after which two majorities may not overlap.
@@ -131,12 +186,23 @@ func checkChange(s *step) diagnosis {
 	if s.Do != doReconfigure || s.after.Accepted == nil {
 		return diagnosis{}
 	}
-	indexes, _ := configurationEntries(s.before)
-	if commit := s.before.State.CommitIndex; commit != nil && len(indexes) > 0 && slices.Max(indexes) > *commit {
-		return blame(s, raft.RuleOneChangeAtATime, "accepted a membership change, although the one at index %d was not committed.", slices.Max(indexes))
+
+	oldIndexes, _ := configurationEntries(s.before)
+	commitIndex := s.before.State.CommitIndex
+	hasPendingChange := commitIndex != nil && len(oldIndexes) > 0 && slices.Max(oldIndexes) > *commitIndex
+	if hasPendingChange {
+		return blame(s, raft.RuleOneChangeAtATime,
+			"accepted a membership change, although the one at index %d was not committed.", slices.Max(oldIndexes))
 	}
+
 	indexes, entries := configurationEntries(s.after)
-	if i := slices.Index(indexes, s.after.Accepted.Index); i >= 0 && entries[i].Old == 0 && (entries[i].Voters^configurationOf(s.before).Voters).Len() > 1 {
+	i := slices.Index(indexes, s.after.Accepted.Index)
+	if i < 0 {
+		return diagnosis{}
+	}
+	isJoint := entries[i].Old != 0
+	addedOrRemoved := entries[i].Voters ^ configurationOf(s.before).Voters
+	if !isJoint && addedOrRemoved.Len() > 1 {
 		return blame(s, raft.RuleJointConsensus, "changed several voters at once without a joint configuration.")
 	}
 	return diagnosis{}
@@ -144,35 +210,46 @@ func checkChange(s *step) diagnosis {
 
 // checkQuorum blames s if a leader commits entries that no quorum stores. latest holds each node's latest reply.
 func checkQuorum(s *step, latest *[raft.MaxNodes + 1]*nodeproto.Reply) diagnosis {
-	from, to := valueOf(s.before.State.CommitIndex), valueOf(s.after.State.CommitIndex)
-	if !s.wasLeaderOfTerm() {
+	oldCommit, newCommit := valueOf(s.before.State.CommitIndex), valueOf(s.after.State.CommitIndex)
+	commitsVisibleEntry := newCommit > oldCommit && entryTerm(s.after, newCommit) != 0
+	if !s.wasLeaderOfTerm() || !commitsVisibleEntry {
 		return diagnosis{}
 	}
-	if to <= from || entryTerm(s.after, to) == 0 {
-		return diagnosis{}
-	}
-	replicas := func(index uint64) (nodes raft.NodeSet) {
-		for id, reply := range latest {
-			if reply != nil && mayStore(reply, index, entryTerm(s.after, index)) {
-				nodes = nodes.With(raft.NodeID(id))
-			}
-		}
-		return nodes
-	}
-	used := []raft.Configuration{configurationOf(s.before), configurationOf(s.after)}
+
+	// A joint configuration also needs a majority of the old voters (§6).
 	indexes, entries := configurationEntries(s.after)
 	for i, index := range indexes {
-		old, isNewlyCommitted := raft.Configuration{Voters: entries[i].Old}, from < index && index <= to
-		if isNewlyCommitted && old.Voters != 0 && !old.IsQuorum(replicas(index)) {
-			return blame(s, raft.RuleNeedsBothMajorities, "committed the joint configuration at index %d without a majority of the old voters %s.",
+		old := raft.Configuration{Voters: entries[i].Old}
+		isNewlyCommitted := oldCommit < index && index <= newCommit
+		if isNewlyCommitted && old.Voters != 0 && !old.IsQuorum(possibleReplicas(latest, s.after, index)) {
+			return blame(s, raft.RuleNeedsBothMajorities,
+				"committed the joint configuration at index %d without a majority of the old voters %s.",
 				index, monitor.DescribeVoters(old))
 		}
 	}
-	if nodes := replicas(to); !slices.ContainsFunc(append(used, entries...), func(c raft.Configuration) bool { return c.IsQuorum(nodes) }) {
-		return blame(s, raft.RuleCommitNeedsMajority, "committed index %d, which only {%s} stored, although the voters are %s.",
-			to, nodes, monitor.DescribeVoters(used[0]))
+
+	// Implementations differ in when a configuration takes effect, so a quorum in any of these is enough.
+	before, after := configurationOf(s.before), configurationOf(s.after)
+	replicas := possibleReplicas(latest, s.after, newCommit)
+	hasQuorum := func(c raft.Configuration) bool { return c.IsQuorum(replicas) }
+	if hasQuorum(before) || hasQuorum(after) || slices.ContainsFunc(entries, hasQuorum) {
+		return diagnosis{}
 	}
-	return diagnosis{}
+	return blame(s, raft.RuleCommitNeedsMajority,
+		"committed index %d, which only {%s} stored, although the voters are %s.",
+		newCommit, replicas, monitor.DescribeVoters(before))
+}
+
+// possibleReplicas returns the nodes that may store the leader's entry at index. latest holds each node's latest reply.
+func possibleReplicas(latest *[raft.MaxNodes + 1]*nodeproto.Reply, leader *nodeproto.Reply, index uint64) raft.NodeSet {
+	term := entryTerm(leader, index)
+	var nodes raft.NodeSet
+	for id, reply := range latest {
+		if reply != nil && mayStore(reply, index, term) {
+			nodes = nodes.With(raft.NodeID(id))
+		}
+	}
+	return nodes
 }
 
 // mayStore reports whether a node has an entry of the given term at index, or does not show which entry it has there.
@@ -185,9 +262,15 @@ func mayStore(reply *nodeproto.Reply, index, term uint64) bool {
 
 // describeChange returns the clause for a step that asks for a membership change.
 func describeChange(s *step) string {
+	formats := map[string]string{
+		"join":    "add %s as a voter",
+		"learner": "add %s as a learner",
+		"leave":   "remove %s",
+		"members": "change the voters to {%s}",
+	}
 	verb, nodes, _ := strings.Cut(s.Command, " ")
-	change := fmt.Sprintf(map[string]string{"join": "add %s as a voter", "learner": "add %s as a learner", "leave": "remove %s",
-		"members": "change the voters to {%s}"}[verb], strings.ReplaceAll(nodes, " ", ", "))
+	change := fmt.Sprintf(formats[verb], strings.ReplaceAll(nodes, " ", ", "))
+
 	if s.after == nil || s.after.Accepted == nil {
 		return "does not accept a request to " + change
 	}

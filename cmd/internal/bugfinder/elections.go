@@ -21,16 +21,22 @@ func (s *search) calibrateMoves() {
 	if r == nil {
 		return
 	}
+
 	r.elect(n1, n2, n3)
 	r.propose(n1, 1)
 	r.sendEntries(n1, n2, n3)
-	s.commitsLate = r.oracle.Nodes[n1].Applied < r.oracle.LastAccepted
-	s.hidesEntries = !slices.ContainsFunc(r.steps, func(e step) bool { return len(view(e.message.Message).Entries) > 0 })
-	s.isSticky = slices.ContainsFunc([]raft.NodeID{n1, n3}, func(voter raft.NodeID) bool {
-		c := r.clone()
-		c.elect(n2, voter)
-		return c.isActive() && !c.isLeader(n2)
-	})
+	s.commitsLate = !r.hasAppliedLastCommand(n1)
+
+	showsEntries := func(e step) bool { return len(view(e.message.Message).Entries) > 0 }
+	s.hidesEntries = !slices.ContainsFunc(r.steps, showsEntries)
+
+	// N-2 has the whole log, so a voter's only reason to refuse it is that the voter knows a leader.
+	refusesVote := func(voter raft.NodeID) bool {
+		trial := r.clone()
+		trial.elect(n2, voter)
+		return trial.isActive() && !trial.isLeader(n2)
+	}
+	s.isSticky = refusesVote(n1) || refusesVote(n3)
 }
 
 // campaign makes each node request votes for a new term, and leaves those requests in flight. It completes
@@ -38,39 +44,51 @@ func (s *search) calibrateMoves() {
 func (r *run) campaign(candidates ...raft.NodeID) {
 	for _, id := range candidates {
 		term := r.term(id)
-		peers := slices.DeleteFunc(r.all.Without(id).IDs(), func(peer raft.NodeID) bool { return r.term(peer) > term })
+		isAhead := func(peer raft.NodeID) bool { return r.term(peer) > term }
+		peers := slices.DeleteFunc(r.all.Without(id).IDs(), isAhead)
 		if !r.isMajority(peers) { // The node has to learn a later term first.
 			peers = r.all.IDs()
 		}
-		r.deliverUntil(r.fireTimerAmong(id, peers...), maxDeliveries, func() bool { return r.term(id) > term })
-		r.expect(r.term(id) > term, "%s did not start an election", id)
+
+		hasNewTerm := func() bool { return r.term(id) > term }
+		newMessages := r.fireTimerAmong(id, peers...)
+		r.deliverUntil(newMessages, maxDeliveries, hasNewTerm)
+		r.expect(hasNewTerm(), "%s did not start an election", id)
 	}
 }
 
 // elect makes a candidate leader with the votes of the given nodes, and stops as soon as it wins. The new
 // leader's first messages stay in flight.
 func (r *run) elect(candidate raft.NodeID, voters ...raft.NodeID) {
+	// A leader of an earlier term must step down before it can campaign.
 	for _, voter := range voters {
 		if r.isLeader(candidate) && r.term(voter) > r.term(candidate) {
 			r.depose(candidate, voter)
 		}
 	}
+
 	// The first attempt may only teach the candidate the voters' term, and the second may find that they have
 	// voted. Voters that refuse because they know a leader get two more chances.
-	hasWon, attempts := func() bool { return r.isLeader(candidate) }, 3
+	attempts := 3
 	if r.search.isSticky {
-		attempts = 5
+		attempts += 2
 	}
+
+	hasWon := func() bool { return r.isLeader(candidate) }
 	for attempt := 0; attempt < attempts && !hasWon(); attempt++ {
-		for _, voter := range voters {
-			if r.search.isSticky && attempt%2 == 1 {
-				r.forgetLeader(voter, candidate, attempt > 1)
+		// Before every second attempt, such voters forget their leader. The second time, they also wait out a lease.
+		if r.search.isSticky && attempt%2 == 1 {
+			waits := attempt > 1
+			for _, voter := range voters {
+				r.forgetLeader(voter, candidate, waits)
 			}
 		}
+
 		if !r.keepDelayed {
 			r.dropBetween(candidate, voters...)
 		}
-		r.deliverUntil(r.fireTimerAmong(candidate, voters...), maxDeliveries, hasWon)
+		newMessages := r.fireTimerAmong(candidate, voters...)
+		r.deliverUntil(newMessages, maxDeliveries, hasWon)
 	}
 	r.expect(hasWon() || !r.isMajority(voters), "%s was not elected by %s", candidate, raft.SetOf(voters...))
 }
@@ -82,7 +100,9 @@ func (r *run) forgetLeader(voter, candidate raft.NodeID, waits bool) {
 	if r.isLeader(voter) && r.term(candidate) > r.term(voter) {
 		r.depose(voter, candidate)
 	}
+
 	r.dropSentDuring(func() {
+		// Silence makes a leader that checks its quorum step down, and ends a follower's lease.
 		term := r.term(voter)
 		for ms := 0; ms < leaseMs && r.search.canTick; ms += leaseTickMs {
 			awaitsTimeout := waits && r.term(voter) == term
@@ -91,6 +111,8 @@ func (r *run) forgetLeader(voter, candidate raft.NodeID, waits bool) {
 			}
 			r.tick(leaseTickMs, voter)
 		}
+
+		// If time was not enough, a restart ends the leadership, and an election timeout ends the belief in a leader.
 		if r.isLeader(voter) {
 			r.reboot(voter)
 		}

@@ -22,9 +22,13 @@ func (f *Finding) Headline() string {
 	if !f.HasKnownCause() {
 		return strings.TrimSuffix(f.Title, ".") + " (cause unknown)."
 	}
-	mistake, _, _ := strings.Cut(f.CauseText, ". ")
-	mistake = strings.NewReplacer(" in this step", "", "this step", fmt.Sprint("step ", f.FaultyStep)).Replace(mistake)
-	mistake = inputPattern.ReplaceAllString(strings.TrimSuffix(mistake, "."), "a $1")
+
+	// The headline stands apart from the steps, so it cannot refer to "this step" or "this request".
+	firstSentence, _, _ := strings.Cut(f.CauseText, ". ")
+	stepReferences := strings.NewReplacer(" in this step", "", "this step", fmt.Sprint("step ", f.FaultyStep))
+	mistake := strings.TrimSuffix(stepReferences.Replace(firstSentence), ".")
+	mistake = inputPattern.ReplaceAllString(mistake, "a $1")
+
 	if f.Kind == SuspectedMistake {
 		return mistake + " (possible mistake)."
 	}
@@ -59,13 +63,17 @@ func (f *Finding) Handler() string {
 	if f.releasedAt != "" {
 		return f.releasedAt
 	}
-	if stack := valueOf(f.Fault).Stack; f.Kind == BlockedCall && len(stack) > 0 {
-		return stack[len(stack)-1] // The outermost function is the method that must not wait.
+
+	if stack := valueOf(f.Fault).Stack; len(stack) > 0 {
+		if f.Kind == BlockedCall {
+			return stack[len(stack)-1] // The outermost function is the method that must not wait.
+		}
+		blamesEarlierStep := f.FaultyStep != 0 && f.FaultyStep != len(f.Steps)
+		if !blamesEarlierStep {
+			return stack[0]
+		}
 	}
-	isLastStep := f.FaultyStep == 0 || f.FaultyStep == len(f.Steps)
-	if stack := valueOf(f.Fault).Stack; isLastStep && len(stack) > 0 {
-		return stack[0]
-	}
+
 	if f.FaultyStep == 0 {
 		return ""
 	}
@@ -85,11 +93,15 @@ func (f *Finding) SharesCause(g *Finding) bool {
 		return false
 	}
 	if f.isRace != g.isRace { // A race needs a different fix, unless a late message turns it into the other finding.
-		return f.asLateMessage == locatedCause{g.Cause, g.Handler()} || g.asLateMessage == locatedCause{f.Cause, f.Handler()}
+		fCause := locatedCause{cause: f.Cause, handler: f.Handler()}
+		gCause := locatedCause{cause: g.Cause, handler: g.Handler()}
+		return f.asLateMessage == gCause || g.asLateMessage == fCause
 	}
 	if f.Cause != g.Cause && !areRelated(f.Cause, g.Cause) {
 		return false
 	}
+
+	// A handler has the form "raft.go:212 (*Raft).RequestVote".
 	_, function, _ := strings.Cut(f.Handler(), " ")
 	_, other, _ := strings.Cut(g.Handler(), " ")
 	return function != "" && function == other
@@ -121,14 +133,17 @@ func (f *Finding) absorb(g *Finding) {
 	}
 }
 
+// addsInformation reports whether symptom names a place or a kind of failure that f does not list yet.
 func (f *Finding) addsInformation(symptom Symptom) bool {
 	if f.IsOtherMistake(symptom) {
-		return !slices.ContainsFunc(f.OtherSymptoms, func(listed Symptom) bool { return listed.Handler == symptom.Handler })
+		hasSameHandler := func(listed Symptom) bool { return listed.Handler == symptom.Handler }
+		return !slices.ContainsFunc(f.OtherSymptoms, hasSameHandler)
 	}
 	return symptom.kind != SuspectedMistake && !f.hasSymptom(symptom.kind)
 }
 
 // hasSymptom reports whether the run of f, or one that it has replaced, shows a problem of the given kind.
 func (f *Finding) hasSymptom(kind Kind) bool {
-	return f.Kind == kind || slices.ContainsFunc(f.OtherSymptoms, func(listed Symptom) bool { return listed.kind == kind })
+	hasKind := func(listed Symptom) bool { return listed.kind == kind }
+	return f.Kind == kind || slices.ContainsFunc(f.OtherSymptoms, hasKind)
 }

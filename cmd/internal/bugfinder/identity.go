@@ -17,11 +17,18 @@ var relatedCauses = [][]Cause{
 	{ruleCause(raft.RuleVotesOncePerTerm), ruleCause(raft.RuleKeepsVoteOnStepDown)},
 	{ruleCause(raft.RuleVotesOncePerTerm), ruleCause(raft.RulePersistsVote)},
 	{ruleCause(raft.RuleVoteComparesLogs), ruleCause(raft.RuleVoteComparesTerms)},
-	{ruleCause(raft.RuleElectionNeedsMajority), ruleCause(raft.RuleCountsCurrentVotesOnly), ruleCause(raft.RuleCountsVotersOnce)},
+	{
+		ruleCause(raft.RuleElectionNeedsMajority),
+		ruleCause(raft.RuleCountsCurrentVotesOnly),
+		ruleCause(raft.RuleCountsVotersOnce),
+	},
 	{ruleCause(raft.RuleTruncatesConflicts), ruleCause(raft.RuleTruncatesTail)},
 	{
-		ruleCause(raft.RuleCommitNeedsMajority), ruleCause(raft.RuleAppliesCommittedOnly), ruleCause(raft.RuleMatchIndexFromRequest),
-		ruleCause(raft.RuleReportsMatchedOnly), ruleCause(raft.RuleCommitsOwnTermOnly),
+		ruleCause(raft.RuleCommitNeedsMajority),
+		ruleCause(raft.RuleAppliesCommittedOnly),
+		ruleCause(raft.RuleMatchIndexFromRequest),
+		ruleCause(raft.RuleReportsMatchedOnly),
+		ruleCause(raft.RuleCommitsOwnTermOnly),
 	},
 	{ruleCause(raft.RuleCountsCurrentAcksOnly), IgnoresStaleReplies},
 	{RechecksState, OnlyLeaderReplicates},
@@ -31,7 +38,8 @@ var relatedCauses = [][]Cause{
 }
 
 func areRelated(a, b Cause) bool {
-	return slices.ContainsFunc(relatedCauses, func(group []Cause) bool { return slices.Contains(group, a) && slices.Contains(group, b) })
+	hasBoth := func(group []Cause) bool { return slices.Contains(group, a) && slices.Contains(group, b) }
+	return slices.ContainsFunc(relatedCauses, hasBoth)
 }
 
 // These patterns match what varies between occurrences of one panic: the values in its message, and the numbers that
@@ -97,21 +105,31 @@ func (s *search) identify(r *run, p *problem, d diagnosis) string {
 	if p.site() == "" || d.precedes(p) {
 		return cmp.Or(string(d.cause), string(p.kind))
 	}
-	var function, statement string
-	for _, position := range slices.Backward(p.fault.Stack[:min(2, len(p.fault.Stack))]) {
+
+	// The caller comes first, so the loop ends with the function that panicked.
+	innermostFrames := p.fault.Stack[:min(2, len(p.fault.Stack))]
+	var function, name, statement string
+	for _, position := range slices.Backward(innermostFrames) {
 		_, function, _ = strings.Cut(position, " ")
+		name = functionName(position)
 		statement += s.sourceLine(position)
 	}
-	statement = strings.ReplaceAll(statement, functionName(" "+function)+"(", "(") // The caller's line changes if the function is renamed.
-	statement = cmp.Or(statement, r.steps[p.step-1].received().Type)
+	function = literalPattern.ReplaceAllString(function, "")
+
+	// Leave out the function's name, or the caller's line would change if the function were renamed.
+	statement = strings.ReplaceAll(statement, name+"(", "(")
+	if statement == "" { // Without the source, the type of the message stands for the statement.
+		statement = r.steps[p.step-1].received().Type
+	}
+
 	hash := func(text string) uint16 { return uint16(raft.MixString(0, text)) }
-	return fmt.Sprintf("%s-%04x-%04x.%04x", p.kind, hash(literalPattern.ReplaceAllString(function, "")), hash(p.faultShape()), hash(statement))
+	return fmt.Sprintf("%s-%04x-%04x.%04x", p.kind, hash(function), hash(p.faultShape()), hash(statement))
 }
 
 // precedes reports whether d names a mistake that comes before the statement at which p shows. That is an earlier step, or a
 // check that the node omitted in the same step.
 func (d diagnosis) precedes(p *problem) bool {
-	if d.step == 0 {
+	if !d.blamesStep() {
 		return false
 	}
 	return d.step < p.step || d.cause == IgnoresStaleReplies || d.cause == RechecksState

@@ -30,6 +30,10 @@ const (
 	silenceMs   = 600_000
 	// repeatImpatience divides the wait for a cluster that repeats one failing exchange. The replay of a finding waits in full.
 	repeatImpatience = 4
+	// retryImpatience divides the wait in the second attempt of a liveness check.
+	retryImpatience = 4
+	// recognitionRounds is the number of rounds between two attempts to recognize a stall before the full wait.
+	recognitionRounds = 8
 
 	// loopDepth is the length at which a chain of messages that makes no progress counts as a loop.
 	loopDepth = 6
@@ -54,16 +58,19 @@ type livenessCheck struct {
 
 	now, electedAt, proposedAt, sentAt int64
 	rounds                             int
-	isCutShort                         bool // isCutShort is true if the check has recognized a stall before its full wait.
-	proposedTerm                       uint64
-	firstIndex, termIndex              uint64 // These are the indexes of the first command of the check and of proposedTerm.
+	// isCutShort is true if the check has recognized a stall before its full wait.
+	isCutShort   bool
+	proposedTerm uint64
+	// These are the indexes of the first command of the check and of proposedTerm.
+	firstIndex, termIndex uint64
 
 	// The following fields describe the last progress, and what has happened since then.
 	progressAt                            int64
 	progressStep, busyRounds, loopedSteps int
 	milestones                            map[milestone]bool
-	depths                                map[int]int // depths holds the length of the chain of messages that led to each step.
-	earlierCommands                       int
+	// depths holds the length of the chain of messages that led to each step.
+	depths          map[int]int
+	earlierCommands int
 }
 
 // milestone is an index that a node has applied, or the prevLogIndex of a request that it has received. Only the
@@ -82,19 +89,30 @@ func (r *run) checkLiveness(absent raft.NodeID) bool { return r.checkRecovery(Mo
 
 // checkRecovery is like [run.checkLiveness], but leaves out all nodes that move makes unreachable.
 func (r *run) checkRecovery(move Move) bool {
-	r.endsEarly, r.knownStalls = r.search.isCalibrated, r.search.stalls
-	other := r.clone()
-	if r.heal(move) {
+	r.endsEarly = r.search.isCalibrated
+	r.knownStalls = r.search.stalls
+	retry := r.clone()
+	if recovered := r.heal(move); recovered {
 		return true
 	}
-	if p := r.findStall(); p == nil || slices.ContainsFunc(r.knownStalls, func(q *problem) bool { return q.kind == p.kind }) {
-		return false // A second attempt would rarely be worth its cost, and [search.recurs] guards every finding.
-	}
-	if other.impatience, move.Amount = 4, fineOrder; !other.heal(move) {
+
+	p := r.findStall()
+	if p == nil {
 		return false
 	}
-	other.impatience = r.impatience
-	*r = *other
+	isKnownKind := slices.ContainsFunc(r.knownStalls, func(known *problem) bool { return known.kind == p.kind })
+	if isKnownKind {
+		return false // A second attempt would rarely be worth its cost, and [search.recurs] guards every finding.
+	}
+
+	// Nodes with short timeouts may recover in shorter rounds. If they do, that run replaces r.
+	retry.impatience = retryImpatience
+	move.Amount = fineOrder
+	if recovered := retry.heal(move); !recovered {
+		return false
+	}
+	retry.impatience = r.impatience
+	*r = *retry
 	return true
 }
 
@@ -115,6 +133,7 @@ func (r *run) canDoWithout(absent raft.NodeSet) bool {
 }
 
 // heal performs the liveness check of [run.checkLiveness] in the one order that move selects.
+// It reports whether the cluster recovered.
 func (r *run) heal(move Move) bool {
 	if !r.isActive() {
 		return false
@@ -122,30 +141,63 @@ func (r *run) heal(move Move) bool {
 	if absent := move.unreachable(); absent != 0 && !r.canDoWithout(absent) {
 		return false
 	}
+
 	clear(r.snapshotIntervals[:]) // A schedule records the whole check as one move, which takes no snapshots.
-	move.ID, move.Do = len(r.steps)+1, doHeal
-	c := &livenessCheck{run: r, move: move, connected: r.all &^ move.unreachable(),
-		rng:        rand.New(rand.NewPCG(r.cluster.Config().Seed, uint64(move.Amount))),
-		milestones: map[milestone]bool{}, depths: map[int]int{}, earlierCommands: r.commands}
+	c := newLivenessCheck(r, move)
+
 	r.performOnAll(doDrop, func(message) bool { return true })
 	ids := c.connected.IDs()
 	for _, id := range ids {
-		r.perform(Move{Do: doRestart, Node: id})
+		r.perform(Move{Do: doRestart, Node: id}) // This does nothing to a node that is running.
 	}
+
 	c.rng.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
-	for c.progressStep = len(r.steps); r.isActive() && !c.isStuck() && !c.isFlooded(); {
-		c.playRound(ids)
-		if c.electedAt > 0 && (!r.search.result.Features.Replication || r.laggingNodes(c.connected, move.ID) == 0) {
-			c.checkSpeed()
-			return r.isActive()
-		}
-		c.isCutShort = r.endsEarly && c.rounds%8 == 0 && c.recognizesStall()
+	return c.playRounds(ids)
+}
+
+// newLivenessCheck returns the check for move, which begins with the next step of r.
+func newLivenessCheck(r *run, move Move) *livenessCheck {
+	move.ID = len(r.steps) + 1
+	move.Do = doHeal
+	return &livenessCheck{
+		run:             r,
+		move:            move,
+		connected:       r.all &^ move.unreachable(),
+		rng:             rand.New(rand.NewPCG(r.cluster.Config().Seed, uint64(move.Amount))),
+		milestones:      map[milestone]bool{},
+		depths:          map[int]int{},
+		earlierCommands: r.commands,
 	}
-	r.tick(nodeproto.ProbeMs, ids...) // The replies say where the goroutines wait.
-	if r.isActive() && r.mustProgress(c.connected) {
+}
+
+// playRounds runs the nodes in the given order until the cluster recovers or stalls, and reports whether it recovered.
+// It records a problem for a stall or a slow recovery.
+func (c *livenessCheck) playRounds(ids []raft.NodeID) bool {
+	c.progressStep = len(c.steps)
+	for c.isActive() && !c.isStuck() && !c.isFlooded() {
+		c.playRound(ids)
+		if c.hasRecovered() {
+			c.checkSpeed()
+			return c.isActive()
+		}
+		if c.endsEarly && c.rounds%recognitionRounds == 0 {
+			c.isCutShort = c.recognizesStall()
+		}
+	}
+
+	c.tick(nodeproto.ProbeMs, ids...) // The replies say where the goroutines wait.
+	if c.isActive() && c.mustProgress(c.connected) {
 		c.reportStall()
 	}
 	return false
+}
+
+// hasRecovered reports whether a leader was elected and, if the nodes replicate, each of them has applied a new command.
+func (c *livenessCheck) hasRecovered() bool {
+	if c.electedAt == 0 {
+		return false
+	}
+	return !c.search.result.Features.Replication || c.laggingNodes(c.connected, c.move.ID) == 0
 }
 
 // slowness returns the factor by which the nodes' timeouts stretch the durations of the check.
@@ -159,36 +211,51 @@ func (c *livenessCheck) recognizesStall() bool {
 	if !c.hasWaited(shrinkImpatience) {
 		return false
 	}
+
 	if len(c.knownStalls) > 0 {
-		c.tick(nodeproto.ProbeMs, c.connected.IDs()...)
+		c.tick(nodeproto.ProbeMs, c.connected.IDs()...) // The replies say where the goroutines wait.
 	}
-	e := c.explainStall()
-	isKnown := slices.ContainsFunc(c.knownStalls, func(p *problem) bool { return p.stall.cause == e.cause })
-	if isKnown && e.cause != "" {
+	current := c.explainStall()
+	isKnown := slices.ContainsFunc(c.knownStalls, func(p *problem) bool { return p.stall.cause == current.cause })
+	if isKnown && current.cause != "" {
 		return true
 	}
-	seemsHopeless := isKnown || e.isFutile
+
+	// Weaker evidence needs a longer wait.
+	seemsHopeless := isKnown || current.isFutile
 	return seemsHopeless && c.hasWaited(repeatImpatience)
 }
 
 // hasWaited reports whether the cluster has made no progress for the usual wait divided by impatience.
 func (c *livenessCheck) hasWaited(impatience int) bool {
-	s, divisor := c.search, int64(impatience)
-	idle, patience, rounds := c.now-c.progressAt, max(stuckMs*s.slowness(), 4*s.opts.CommitLimit.Milliseconds())/divisor, stuckRounds
-	if len(c.milestones) == 0 { // The messages may have no views, so allow for a leader that repairs one entry per heartbeat.
-		rounds += 3 * c.earlierCommands
-	}
-	silence := patience
-	if s.canTick && s.opts.Course != MIT {
-		silence = max(patience, silenceMs/divisor)
-	}
+	const commitLimitsPerWait = 4
+	const roundsPerCommand = 3
+
+	s := c.search
+	divisor := int64(impatience)
+	usualWaitMs := max(stuckMs*s.slowness(), commitLimitsPerWait*s.opts.CommitLimit.Milliseconds())
+	waitMs := usualWaitMs / divisor
+
+	// A cluster that has taken many steps in vain gets half of the time.
+	minIdleMs := waitMs
 	if int64(len(c.steps)-c.progressStep) >= stuckSteps/divisor {
-		patience /= 2
+		minIdleMs /= 2
 	}
-	if idle < patience {
+	if c.now-c.progressAt < minIdleMs {
 		return false
 	}
-	return c.busyRounds >= rounds || c.now-c.sentAt >= silence
+
+	// The nodes must also have either tried often enough, or stopped trying.
+	minBusyRounds := stuckRounds
+	if len(c.milestones) == 0 {
+		// The messages may have no views, so allow for a leader that repairs one entry per heartbeat.
+		minBusyRounds += roundsPerCommand * c.earlierCommands
+	}
+	minSilentMs := waitMs
+	if s.canTick && s.opts.Course != MIT {
+		minSilentMs = max(waitMs, silenceMs/divisor)
+	}
+	return c.busyRounds >= minBusyRounds || c.now-c.sentAt >= minSilentMs
 }
 
 func (c *livenessCheck) isFlooded() bool {
@@ -200,55 +267,102 @@ func (c *livenessCheck) isLivelocked() bool { return c.loopedSteps > maxDeliveri
 
 // playRound advances the clocks of the nodes in the given order, and lets a client propose a command.
 func (c *livenessCheck) playRound(ids []raft.NodeID) {
-	ms := roundMs * c.search.slowness()
-	if c.move.Amount == fineOrder {
-		ms = min(max(c.now/50, 2*nodeproto.ProbeMs), ms*2/5)
-	}
-	if c.search.canTick { // The jitter keeps timers from always expiring at the same point of a round.
-		ms = min(max(ms, (c.now-c.sentAt)/16), silenceMs)
-		ms -= c.rng.Int64N(ms/4 + 1)
-	}
+	ms := c.pickRoundMs()
 	c.now += ms
 	c.rounds++
-	before, used := c.lastID, map[pattern]bool{}
+
+	lastOldID := c.lastID
+	used := map[pattern]bool{} // used lets deliverAll throttle a loop of messages during this round.
 	for i, id := range ids {
-		if c.search.canTick {
+		// Nodes without clocks take turns to start an election.
+		hasTurn := c.rounds%len(ids) == i
+		switch {
+		case c.search.canTick:
 			c.tick(ms, id)
-		} else if c.isLeader(id) {
-			c.fireTimer(id)
-		} else if c.currentLeader(c.connected) == raft.None && c.rounds%len(ids) == i { // The nodes take turns to start an election.
+		case c.isLeader(id), hasTurn && c.currentLeader(c.connected) == raft.None:
 			c.fireTimer(id)
 		}
 		c.deliverAll(used)
 	}
-	if c.lastID > before {
+	if c.lastID > lastOldID {
 		c.sentAt = c.now
 		c.busyRounds++
 	}
-	c.performOnAll(doDrop, func(m message) bool { return !c.connected.Has(m.ref.From) || !c.connected.Has(m.to) })
-	leader, isDue := c.currentLeader(c.connected), c.now-c.proposedAt >= retryMs*c.search.slowness()
-	if leader != raft.None {
-		c.electedAt = cmp.Or(c.electedAt, c.now)
-	} else if i := slices.IndexFunc(ids, c.isLeader); i >= 0 && isDue {
-		leader = ids[i] // It may lead a majority, although another node has a later term.
+	c.performOnAll(doDrop, func(m message) bool { return !c.canDeliver(m) })
+
+	if c.electedAt == 0 && c.currentLeader(c.connected) != raft.None {
+		c.electedAt = c.now
 	}
-	if leader == raft.None {
-		return
+	if leader := c.nextProposalTarget(ids); leader != raft.None {
+		c.proposeTo(leader)
+		c.deliverAll(used)
 	}
-	hasProposedInTerm := c.proposedAt > 0 && c.term(leader) == c.proposedTerm
-	if hasProposedInTerm && !isDue {
-		return
+}
+
+// canDeliver reports whether both the sender and the receiver of m are connected.
+func (c *livenessCheck) canDeliver(m message) bool {
+	return c.connected.Has(m.ref.From) && c.connected.Has(m.to)
+}
+
+// pickRoundMs returns the duration of the next round, which is partly random if the nodes have clocks.
+func (c *livenessCheck) pickRoundMs() int64 {
+	ms := roundMs * c.search.slowness()
+	if c.move.Amount == fineOrder {
+		// Fine rounds take 2% of the time so far. They stay longer than a probe, and within 40% of a usual round.
+		const shortestMs = 2 * nodeproto.ProbeMs
+		longestMs := ms * 2 / 5
+		ms = min(max(c.now/50, shortestMs), longestMs)
 	}
+	if !c.search.canTick {
+		return ms
+	}
+
+	// The rounds grow while the nodes are silent, so that even a long timeout takes few of them.
+	const silenceDivisor = 16
+	sinceLastMessageMs := c.now - c.sentAt
+	ms = min(max(ms, sinceLastMessageMs/silenceDivisor), silenceMs)
+
+	// The jitter keeps timers from always expiring at the same point of a round.
+	maxJitterMs := ms / 4
+	return ms - c.rng.Int64N(maxJitterMs+1)
+}
+
+// nextProposalTarget returns the node among ids to which the client proposes a command now, or None. The client proposes
+// once to each new leader, and again whenever a retry is due.
+func (c *livenessCheck) nextProposalTarget(ids []raft.NodeID) raft.NodeID {
+	isRetryDue := c.now-c.proposedAt >= retryMs*c.search.slowness()
+
+	if leader := c.currentLeader(c.connected); leader != raft.None {
+		hasProposedInTerm := c.proposedAt > 0 && c.term(leader) == c.proposedTerm
+		if hasProposedInTerm && !isRetryDue {
+			return raft.None
+		}
+		return leader
+	}
+
+	// A node may lead a majority, although another node has a later term.
+	if i := slices.IndexFunc(ids, c.isLeader); i >= 0 && isRetryDue {
+		return ids[i]
+	}
+	return raft.None
+}
+
+// proposeTo gives leader a command, and records its index if it is the first of the check or of the leader's term.
+func (c *livenessCheck) proposeTo(leader raft.NodeID) {
 	if c.term(leader) != c.proposedTerm {
+		c.proposedTerm = c.term(leader)
 		c.termIndex = 0
 	}
-	c.proposedAt, c.proposedTerm = c.now, c.term(leader)
-	accepted := c.oracle.ProposalCount()
-	c.perform(Move{Do: doPropose, Node: leader}) // The leader may reject the command, for example during a transfer.
-	if c.oracle.ProposalCount() > accepted && c.replies[leader].Accepted != nil {
-		c.firstIndex, c.termIndex = cmp.Or(c.firstIndex, c.oracle.LastAccepted), cmp.Or(c.termIndex, c.oracle.LastAccepted)
+	c.proposedAt = c.now
+
+	// The leader may reject the command, for example during a transfer.
+	countBefore := c.oracle.ProposalCount()
+	c.perform(Move{Do: doPropose, Node: leader})
+	isAccepted := c.oracle.ProposalCount() > countBefore && c.replies[leader].Accepted != nil
+	if isAccepted {
+		c.firstIndex = cmp.Or(c.firstIndex, c.oracle.LastAccepted)
+		c.termIndex = cmp.Or(c.termIndex, c.oracle.LastAccepted)
 	}
-	c.deliverAll(used)
 }
 
 // deliverAll delivers the messages between connected nodes in a random order, including those that the nodes send as
@@ -257,36 +371,68 @@ func (c *livenessCheck) playRound(ids []raft.NodeID) {
 func (c *livenessCheck) deliverAll(used map[pattern]bool) {
 	for c.isActive() && !c.isFlooded() {
 		if len(c.steps) > 0 {
-			c.noteProgress(&c.steps[len(c.steps)-1])
+			c.noteProgress(c.lastStep())
 		}
-		var ready []int
-		for i, m := range c.inFlight {
-			isThrottled := c.depths[m.ref.Origin] >= loopDepth && c.isLivelocked() && used[c.patternOf(m, c.term(m.to))]
-			if c.connected.Has(m.ref.From) && c.connected.Has(m.to) && !isThrottled {
-				ready = append(ready, i)
-			}
-		}
+		ready := c.readyMessages(used)
 		if len(ready) == 0 {
 			return
 		}
-		i := ready[c.rng.IntN(len(ready))]
-		if link := c.inFlight[i].link(); c.move.Amount != unorderedOrder {
-			i = ready[slices.IndexFunc(ready, func(j int) bool { return c.inFlight[j].link() == link })]
-		}
-		if m := c.inFlight[i]; c.depths[m.ref.Origin] >= loopDepth {
-			p := c.patternOf(m, c.term(m.to))
-			for _, j := range ready { // The newest copy goes first, because a node may ignore a message that is late.
-				if c.isLivelocked() && c.patternOf(c.inFlight[j], c.term(m.to)) == p {
-					i = j
-				}
+
+		i := c.pickMessage(ready)
+		if picked := c.inFlight[i]; c.isInLoop(picked) {
+			if c.isLivelocked() {
+				i = c.newestCopy(i, ready) // A node may ignore a message that is late.
 			}
-			used[p] = true
+			used[c.patternOf(picked, c.term(picked.to))] = true
 			c.loopedSteps++
 		}
-		m := c.inFlight[i]
+
+		// The delivery extends the chain of messages that led to the sending step.
+		origin := c.inFlight[i].ref.Origin
 		c.performOnMessage(doDeliver, i)
-		c.depths[len(c.steps)] = c.depths[m.ref.Origin] + 1
+		c.depths[len(c.steps)] = c.depths[origin] + 1
 	}
+}
+
+// isInLoop reports whether m follows a long chain of messages that has made no progress.
+func (c *livenessCheck) isInLoop(m message) bool { return c.depths[m.ref.Origin] >= loopDepth }
+
+// readyMessages returns the positions in c.inFlight of the messages that can be delivered now. In a livelock, it omits
+// the messages of the loop whose patterns are in used.
+func (c *livenessCheck) readyMessages(used map[pattern]bool) (ready []int) {
+	for i, m := range c.inFlight {
+		isThrottled := c.isInLoop(m) && c.isLivelocked() && used[c.patternOf(m, c.term(m.to))]
+		if c.canDeliver(m) && !isThrottled {
+			ready = append(ready, i)
+		}
+	}
+	return ready
+}
+
+// pickMessage returns a random element of ready, which holds positions in c.inFlight. Unless the check reorders
+// messages, the result is the oldest ready message on its link.
+func (c *livenessCheck) pickMessage(ready []int) int {
+	picked := ready[c.rng.IntN(len(ready))]
+	if c.move.Amount == unorderedOrder {
+		return picked
+	}
+
+	link := c.inFlight[picked].link()
+	oldest := slices.IndexFunc(ready, func(i int) bool { return c.inFlight[i].link() == link })
+	return ready[oldest]
+}
+
+// newestCopy returns the last of the ready messages that has the same pattern as original. The arguments and the result
+// are positions in c.inFlight.
+func (c *livenessCheck) newestCopy(original int, ready []int) int {
+	receiverTerm := c.term(c.inFlight[original].to)
+	want := c.patternOf(c.inFlight[original], receiverTerm)
+	for _, i := range slices.Backward(ready) {
+		if c.patternOf(c.inFlight[i], receiverTerm) == want {
+			return i
+		}
+	}
+	return original
 }
 
 func (m message) link() [2]raft.NodeID { return [2]raft.NodeID{m.ref.From, m.to} }
@@ -294,43 +440,65 @@ func (m message) link() [2]raft.NodeID { return [2]raft.NodeID{m.ref.From, m.to}
 // noteProgress restarts the wait for a stall if s reached a new milestone. It may use the view of a message, because
 // that can only delay a verdict.
 func (c *livenessCheck) noteProgress(s *step) {
-	bound := uint64(2*c.earlierCommands + 10) // The bound allows for no-ops, and holds even if the leader reports wrong indexes.
-	reach := func(m milestone) {
-		if !c.milestones[m] && m.index < min(cmp.Or(c.firstIndex, bound), bound) {
-			c.milestones[m] = true
-			c.progressAt, c.progressStep, c.busyRounds, c.loopedSteps = c.now, s.ID, 0, 0
-			clear(c.depths)
-		}
-	}
 	if prev := s.received().PrevLogIndex; prev != nil && s.ID >= c.move.ID {
-		reach(milestone{s.node, *prev, false})
+		c.reachMilestone(s, milestone{node: s.node, index: *prev})
 	}
 	if s.after != nil && len(s.after.Applied) > 0 {
-		reach(milestone{s.node, c.oracle.Nodes[s.node].Applied, true})
+		c.reachMilestone(s, milestone{node: s.node, index: c.oracle.Nodes[s.node].Applied, isApplied: true})
 	}
+}
+
+// reachMilestone records the step s as the last progress if m is new, and its index precedes the check's first command.
+func (c *livenessCheck) reachMilestone(s *step, m milestone) {
+	// This bound allows for no-ops, and holds even if the leader reports wrong indexes.
+	bound := uint64(2*c.earlierCommands + 10)
+	if c.firstIndex > 0 {
+		bound = min(bound, c.firstIndex)
+	}
+	if c.milestones[m] || m.index >= bound {
+		return
+	}
+
+	c.milestones[m] = true
+	c.progressAt = c.now
+	c.progressStep = s.ID
+	c.busyRounds = 0
+	c.loopedSteps = 0
+	clear(c.depths)
 }
 
 // recurs reports whether the liveness problem p, which ends the schedule, also occurs in all the other orders of clocks and
 // deliveries. It also varies the nodes' seed. It keeps the original seed if that seed selects delays, or if a new seed would
 // change the steps before the liveness check.
 func (s *search) recurs(schedule Schedule, p *problem) bool {
-	moves, last := schedule.Moves[:len(schedule.Moves)-1], schedule.Moves[len(schedule.Moves)-1]
-	prepare := func(seed uint64) *run { return s.rerun(Schedule{schedule.Nodes, seed, moves}, false) }
-	base := prepare(schedule.Seed)
+	last := len(schedule.Moves) - 1
+	playUntilCheck := func(seed uint64) *run {
+		return s.rerun(Schedule{Nodes: schedule.Nodes, Seed: seed, Moves: schedule.Moves[:last]}, exactMessages)
+	}
+	base := playUntilCheck(schedule.Seed)
 	if base == nil {
 		return false
 	}
-	for last.Amount = fineOrder; last.Amount <= lastOrder; last.Amount++ {
+
+	hasDelays := schedule.Seed&external.DelaysSeedBit != 0
+	isAsSevere := func(q problem) bool { return q.isLiveness() && rank(q.severity) >= rank(p.severity) }
+	for order := int64(fineOrder); order <= lastOrder; order++ {
 		r := base.clone()
-		if last.Amount != fineOrder && schedule.Seed&external.DelaysSeedBit == 0 {
-			if other := prepare(schedule.Seed ^ uint64(last.Amount)); other != nil && other.isActive() && isSameSituation(base, other) {
-				r = other
+		if order != fineOrder && !hasDelays {
+			reseeded := playUntilCheck(schedule.Seed ^ uint64(order))
+			if reseeded != nil && reseeded.isActive() && isSameSituation(base, reseeded) {
+				r = reseeded
 			}
 		}
+
+		check := schedule.Moves[last]
+		check.Amount = order
 		r.endsEarly = true
-		r.heal(last)
+		r.heal(check)
 		s.recordFailure(r.err)
-		if !r.oracle.ended && !slices.ContainsFunc(r.oracle.problems, func(q problem) bool { return q.isLiveness() && rank(q.severity) >= rank(p.severity) }) {
+
+		hasFailed := r.oracle.ended || slices.ContainsFunc(r.oracle.problems, isAsSevere)
+		if !hasFailed {
 			return false
 		}
 	}
@@ -350,21 +518,39 @@ func isSameSituation(a, b *run) bool {
 // checkSpeed compares the times of the first election and of the commit with the limits, if there are any.
 func (c *livenessCheck) checkSpeed() {
 	s := c.search
-	if !s.isCalibrated && c.move.ID == 1 {
+	isFirstElection := !s.isCalibrated && c.move.ID == 1
+	if isFirstElection { // Its duration scales the waits of later checks.
 		s.firstElectionMs = cmp.Or(s.firstElectionMs, c.electedAt)
 	}
-	electionLimit, commitLimit, source := s.opts.CommitLimit.Milliseconds(), s.opts.CommitLimit.Milliseconds(), "the limit is"
-	if commitLimit == 0 && s.opts.Course == MIT {
-		electionLimit, commitLimit, source = courseElectionLimitMs, courseCommitLimitMs, "the course's tests allow"
+
+	electionLimitMs, commitLimitMs, source := s.timeLimits()
+	if !s.canTick || commitLimitMs == 0 {
+		return
 	}
-	switch p := (problem{kind: SlowProgress, severity: Warning, step: len(c.steps), livenessMove: c.move}); {
-	case !s.canTick || commitLimit == 0 || c.isReconfigured: // A removed node can delay an election (§6).
-	case c.electedAt > electionLimit:
-		c.oracle.add(p, "Electing a leader took %g s, and %s %g s.", float64(c.electedAt)/1000, source, float64(electionLimit)/1000)
-	case c.now > commitLimit:
+	if c.isReconfigured {
+		return // A removed node can delay an election (§6).
+	}
+
+	seconds := func(ms int64) float64 { return float64(ms) / 1000 }
+	p := problem{kind: SlowProgress, severity: Warning, step: len(c.steps), livenessMove: c.move}
+	switch {
+	case c.electedAt > electionLimitMs:
+		c.oracle.add(p, "Electing a leader took %g s, and %s %g s.",
+			seconds(c.electedAt), source, seconds(electionLimitMs))
+	case c.now > commitLimitMs:
 		p.stall = c.explainSlowRepair()
-		c.oracle.add(p, "Applying a command on every node took %g s, and %s %g s.", float64(c.now)/1000, source, float64(commitLimit)/1000)
+		c.oracle.add(p, "Applying a command on every node took %g s, and %s %g s.",
+			seconds(c.now), source, seconds(commitLimitMs))
 	}
+}
+
+// timeLimits returns the limits for an election and a commit, or 0 for none. source introduces a limit in a warning.
+func (s *search) timeLimits() (electionMs, commitMs int64, source string) {
+	limitMs := s.opts.CommitLimit.Milliseconds()
+	if limitMs == 0 && s.opts.Course == MIT {
+		return courseElectionLimitMs, courseCommitLimitMs, "the course's tests allow"
+	}
+	return limitMs, limitMs, "the limit is"
 }
 
 // currentLeader returns the leader among the nodes if none of its members has a later term, or None.
@@ -373,7 +559,8 @@ func (r *run) currentLeader(nodes raft.NodeSet) (leader raft.NodeID) {
 	nodes = r.members(nodes)
 	for id := nodes.Next(raft.None); id != raft.None; id = nodes.Next(id) {
 		if r.term(id) > term {
-			leader, term = raft.None, r.term(id)
+			term = r.term(id)
+			leader = raft.None // Any leader so far is from an earlier term.
 		}
 		if r.term(id) == term && r.isLeader(id) {
 			leader = id

@@ -19,7 +19,9 @@ func (s *search) calibrateMembership(r *run) {
 	if !s.impl.Can(nodeproto.CanReconfigure) {
 		return
 	}
-	if s.canReconfigure = configurationOf(r.replies[n1]).Voters == r.all; !s.canReconfigure {
+
+	s.canReconfigure = configurationOf(r.replies[n1]).Voters == r.all
+	if !s.canReconfigure {
 		s.skip(membership, "Membership changes", "the nodes do not report their voters in state.configuration")
 	}
 }
@@ -41,10 +43,16 @@ func (r *run) mayReconfigure(leader raft.NodeID, command string) bool {
 
 // trackMembers records the nodes that the membership change s has started.
 func (r *run) trackMembers(s *step) {
-	for _, id := range (raft.NodesAddedBy(s.Command) &^ r.all).IDs() {
-		r.all, r.up, r.replies[id] = r.all.With(id), r.up.With(id), r.cluster.Observe(id).Reply
-		r.observed[id], r.booted[id] = r.replies[id], r.replies[id]
-		r.oracle.observeStart(r.cluster.Observe(id))
+	added := raft.NodesAddedBy(s.Command) &^ r.all
+	for _, id := range added.IDs() {
+		r.all = r.all.With(id)
+		r.up = r.up.With(id)
+
+		node := r.cluster.Observe(id)
+		r.replies[id] = node.Reply
+		r.observed[id] = node.Reply
+		r.booted[id] = node.Reply
+		r.oracle.observeStart(node)
 	}
 	r.isReconfigured = true
 }
@@ -55,10 +63,14 @@ func (r *run) members(nodes raft.NodeSet) raft.NodeSet {
 	if !r.isReconfigured {
 		return nodes
 	}
-	members, term := nodes, uint64(0)
+
+	members := nodes
+	var latestTerm uint64
 	for _, id := range nodes.IDs() {
-		if r.isLeader(id) && r.term(id) > term {
-			members, term = nodes&configurationOf(r.replies[id]).Members().With(id), r.term(id)
+		if r.isLeader(id) && r.term(id) > latestTerm {
+			latestTerm = r.term(id)
+			configured := configurationOf(r.replies[id]).Members()
+			members = nodes & configured.With(id) // A leader counts even while it removes itself.
 		}
 	}
 	return members &^ r.awaitingSnapshot()
@@ -67,7 +79,8 @@ func (r *run) members(nodes raft.NodeSet) raft.NodeSet {
 // awaitingSnapshot returns the new nodes that may need a snapshot from before they joined. Some libraries refuse
 // such a snapshot and rely on the service to take a newer one, which the liveness check does not do.
 func (r *run) awaitingSnapshot() (nodes raft.NodeSet) {
-	for _, id := range (r.all &^ raft.FirstNodes(r.cluster.Config().Nodes)).IDs() {
+	joined := r.all &^ raft.FirstNodes(r.cluster.Config().Nodes)
+	for _, id := range joined.IDs() {
 		if r.oracle.SnapshotCount() > 0 && r.oracle.Nodes[id].Applied == 0 {
 			nodes = nodes.With(id)
 		}
@@ -80,20 +93,26 @@ func (r *run) awaitingSnapshot() (nodes raft.NodeSet) {
 // of their configurations. Other nodes do not count, because they may have the best log and yet never campaign.
 func (r *run) mustProgress(connected raft.NodeSet) bool {
 	leader := r.currentLeader(connected)
-	if !r.search.canTick && leader != raft.None &&
-		slices.ContainsFunc(r.steps, func(s step) bool { return s.Do == doTransfer && s.node == leader && termOf(s.before) == r.term(leader) }) {
-		return false // The leader may need a clock to abandon the transfer.
+	isLeadersTransfer := func(s step) bool {
+		return s.Do == doTransfer && s.node == leader && termOf(s.before) == r.term(leader)
 	}
-	var voters raft.NodeSet
-	for _, id := range (connected &^ r.awaitingSnapshot()).IDs() {
-		if configurationOf(r.replies[id]).AllVoters().Has(id) {
-			voters = voters.With(id)
-		}
+	if !r.search.canTick && leader != raft.None && slices.ContainsFunc(r.steps, isLeadersTransfer) {
+		return false // The leader may need a clock to abandon the transfer.
 	}
 	if !r.isReconfigured {
 		return true
 	}
-	return voters != 0 && !slices.ContainsFunc(voters.IDs(), func(id raft.NodeID) bool { return !configurationOf(r.replies[id]).IsQuorum(voters) })
+
+	available := connected &^ r.awaitingSnapshot()
+	var voters raft.NodeSet
+	for _, id := range available.IDs() {
+		if configurationOf(r.replies[id]).AllVoters().Has(id) {
+			voters = voters.With(id)
+		}
+	}
+
+	lacksQuorum := func(id raft.NodeID) bool { return !configurationOf(r.replies[id]).IsQuorum(voters) }
+	return voters != 0 && !slices.ContainsFunc(voters.IDs(), lacksQuorum)
 }
 
 // checkTransfer looks for a TimeoutNow that starts a needless or hopeless election (diss. §3.10). That is only a
@@ -101,14 +120,26 @@ func (r *run) mustProgress(connected raft.NodeSet) bool {
 func (r *run) checkTransfer(s *step) {
 	isStaleTimeoutNow := s.Do == doDeliver && s.Message.Type == "TimeoutNow" && s.message.term < termOf(s.before)
 	if isStaleTimeoutNow && termOf(s.after) > termOf(s.before) {
-		r.oracle.add(warning(DisruptiveTransfer, s), "%s started an election because of a TimeoutNow from an earlier term.", s.node)
+		r.oracle.add(warning(DisruptiveTransfer, s),
+			"%s started an election because of a TimeoutNow from an earlier term.", s.node)
+	}
+
+	if !isLeader(s.after) {
+		return
 	}
 	for i := range s.after.Messages {
-		if m := &s.after.Messages[i]; view(m).Type == "TimeoutNow" && isLeader(s.after) && r.all.Has(raft.NodeID(m.To)) {
-			target := r.replies[m.To]
-			if log := target.State.Log; log != nil && endOf(log) < r.oracle.Nodes[s.node].Applied && termOf(target) <= termOf(s.after) {
-				r.oracle.add(warning(DisruptiveTransfer, s), "%s sent TimeoutNow to %s, which lacks committed entries.", s.node, raft.NodeID(m.To))
-			}
+		m := &s.after.Messages[i]
+		target := raft.NodeID(m.To)
+		if view(m).Type != "TimeoutNow" || !r.all.Has(target) {
+			continue
+		}
+
+		reply := r.replies[target]
+		lacksCommitted := reply.State.Log != nil && endOf(reply.State.Log) < r.oracle.Nodes[s.node].Applied
+		wouldObey := termOf(reply) <= termOf(s.after)
+		if lacksCommitted && wouldObey {
+			r.oracle.add(warning(DisruptiveTransfer, s), "%s sent TimeoutNow to %s, which lacks committed entries.",
+				s.node, target)
 		}
 	}
 }

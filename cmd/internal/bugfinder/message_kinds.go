@@ -30,9 +30,12 @@ func (m message) mayBe(kind messageKind) bool {
 	if v.Type == "" {
 		return true
 	}
+
 	mayAccept := v.OK == nil || *v.OK
+	mayReject := v.OK == nil || !*v.OK
 	// TinyKV and etcd answer a heartbeat without looking at the log.
 	isAboutLog := v.Type == "AppendEntriesReply" && !strings.HasPrefix(m.Name, "MsgHeartbeat")
+
 	switch kind {
 	case grantedVote:
 		return v.Type == "RequestVoteReply" && mayAccept
@@ -41,7 +44,7 @@ func (m message) mayBe(kind messageKind) bool {
 	case acknowledgment:
 		return isAboutLog && mayAccept
 	case rejection:
-		return isAboutLog && !valueOf(v.OK)
+		return isAboutLog && mayReject
 	case snapshotReply: // etcd and TinyKV acknowledge a snapshot as they do entries.
 		return v.Type == "InstallSnapshotReply" || m.mayBe(acknowledgment)
 	default:
@@ -54,7 +57,8 @@ func (r *run) hasSent(from, to raft.NodeID, kind messageKind) bool {
 	if kind == entriesRequest && r.search.hidesEntries {
 		kind = appendRequest
 	}
-	return slices.ContainsFunc(r.inFlight, func(m message) bool { return onLink(from, to, false)(m) && m.mayBe(kind) })
+	isOnLink := onLink(from, to, unheldMessages)
+	return slices.ContainsFunc(r.inFlight, func(m message) bool { return isOnLink(m) && m.mayBe(kind) })
 }
 
 // awaitRequest makes a leader send a follower a request of the given kind, unless one is in flight. Some leaders

@@ -11,15 +11,16 @@ import (
 
 // problem is a violation or a warning in one run.
 type problem struct {
-	kind         Kind
-	severity     Severity
-	title        string
-	step         int // step is the number of the step that showed the problem.
-	related      int // related is the number of the earlier step that it contradicts, or 0.
-	fault        *nodeproto.Fault
-	readID       string    // readID identifies a stale read.
-	underLease   bool      // underLease is true if a deposed leader served that read under its lease.
-	livenessMove Move      // livenessMove is the doHeal move that failed, if any. Its ID is the number of its first step.
+	kind       Kind
+	severity   Severity
+	title      string
+	step       int // step is the number of the step that showed the problem.
+	related    int // related is the number of the earlier step that it contradicts, or 0.
+	fault      *nodeproto.Fault
+	readID     string // readID identifies a stale read.
+	underLease bool   // underLease is true if a deposed leader served that read under its lease.
+	// livenessMove is the doHeal move that failed, if any. Its ID is the number of its first step.
+	livenessMove Move
 	stall        *stall    // stall, if not nil, explains that failure.
 	suspicion    diagnosis // suspicion is the mistake that a SuspectedMistake or a NeedlessDelay shows.
 }
@@ -68,14 +69,23 @@ func warning(kind Kind, s *step) problem {
 func (o *oracle) observe(s *step) {
 	outcome := o.Observe(monitor.Step{ID: s.ID, Node: s.node, Request: s.request, Reply: s.after})
 	s.votes = outcome.Votes
+
 	for _, seen := range outcome.Problems {
-		p := problem{kind: Kind(seen.Kind), severity: Violation, step: s.ID, related: seen.Related.Step,
-			fault: s.after.Fault, readID: seen.ReadID, underLease: seen.UnderLease}
+		p := problem{
+			kind:       Kind(seen.Kind),
+			severity:   Violation,
+			step:       s.ID,
+			related:    seen.Related.Step,
+			fault:      s.after.Fault,
+			readID:     seen.ReadID,
+			underLease: seen.UnderLease,
+		}
 		if seen.IsWarning {
 			p.severity = Warning
 		}
 		o.add(p, "%s", seen.Text)
 	}
+
 	if s.after.Fault != nil {
 		o.ended = true // A removed node may shut down, but the run cannot continue without it.
 	}

@@ -73,28 +73,49 @@ func (s *search) skipRule(part Part, name, reason string) {
 	s.result.NotChecked = append(s.result.NotChecked, Omission{Part: part, What: name, Reason: reason, IsRule: true})
 }
 
-var capabilityOfPart = map[Part]nodeproto.Capability{reads: nodeproto.CanRead, membership: nodeproto.CanReconfigure, transfers: nodeproto.CanTransfer}
+var capabilityOfPart = map[Part]nodeproto.Capability{
+	reads:      nodeproto.CanRead,
+	membership: nodeproto.CanReconfigure,
+	transfers:  nodeproto.CanTransfer,
+}
 
 // skipMissingParts lists a required part as not checked if no schedule reached the situation that it tests, unless the part is
 // already listed. It does the same for TinyKV's optional parts. A part therefore never counts as checked by default.
 func (s *search) skipMissingParts() {
-	probed := map[Course][]Part{TinyKV: {membership, transfers}}[s.opts.Course] // The host declares these only if an attempt works.
-	for _, p := range slices.Concat(s.opts.Required, probed) {
-		if slices.Contains(probed, p) && !s.impl.Can(capabilityOfPart[p]) {
-			s.skip(p, "The schedules for "+p.String(), "the simplest attempt did not work, so it may not be implemented")
-		}
-		capability := capabilityOfPart[p]
-		isUndeclared := capability != "" && !s.impl.Can(capability)
-		// A reason that applies to all parts, such as an interruption, would suggest that a complete check could cover an undeclared one.
-		explains := func(o Omission) bool { return o.Affects(p) && (o.Part != AllParts || !isUndeclared) }
-		if slices.ContainsFunc(s.evidence, func(e *evidence) bool { return e.isReached && e.needs.mostAdvanced() == p }) ||
-			slices.ContainsFunc(s.result.NotChecked, explains) {
-			continue
-		}
-		reason := "none could be played"
-		if isUndeclared {
-			reason = fmt.Sprintf("the nodes do not declare the capability %q", capability)
-		}
-		s.skip(p, "The schedules for "+p.String(), reason)
+	// The host for TinyKV declares these parts only if an attempt works.
+	var attempted []Part
+	if s.opts.Course == TinyKV {
+		attempted = []Part{membership, transfers}
 	}
+
+	for _, p := range slices.Concat(s.opts.Required, attempted) {
+		what := "The schedules for " + p.String()
+		switch {
+		case slices.Contains(attempted, p) && s.isUndeclared(p):
+			s.skip(p, what, "the simplest attempt did not work, so it may not be implemented")
+		case s.isReachedOrListed(p):
+			// The result already accounts for the part.
+		case s.isUndeclared(p):
+			s.skip(p, what, fmt.Sprintf("the nodes do not declare the capability %q", capabilityOfPart[p]))
+		default:
+			s.skip(p, what, "none could be played")
+		}
+	}
+}
+
+// isUndeclared reports whether p needs a capability that the nodes do not declare.
+func (s *search) isUndeclared(p Part) bool {
+	capability := capabilityOfPart[p]
+	return capability != "" && !s.impl.Can(capability)
+}
+
+// isReachedOrListed reports whether a schedule for p has reached its situation, or the result says why p was not checked.
+func (s *search) isReachedOrListed(p Part) bool {
+	reaches := func(e *evidence) bool { return e.isReached && e.needs.mostAdvanced() == p }
+	explains := func(o Omission) bool {
+		// A reason that applies to all parts, such as an interruption, would suggest that a complete check could cover an undeclared one.
+		isMisleading := o.Part == AllParts && s.isUndeclared(p)
+		return o.Affects(p) && !isMisleading
+	}
+	return slices.ContainsFunc(s.evidence, reaches) || slices.ContainsFunc(s.result.NotChecked, explains)
 }

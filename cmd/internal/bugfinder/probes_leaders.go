@@ -28,12 +28,17 @@ func (p probe) attackLeader(r *run) (isReached bool) {
 	if !r.isLeader(leader) {
 		return false
 	}
-	r.performOnAll(doDrop, func(m message) bool { return raft.SetOf(m.ref.From, m.to) != raft.SetOf(leader, follower) })
+
+	pair := raft.SetOf(leader, follower)
+	involvesOthers := func(m message) bool { return raft.SetOf(m.ref.From, m.to) != pair }
+	r.performOnAll(doDrop, involvesOthers)
 	p.delayReplies(r)
+
 	for _, interlude := range interludes {
 		attacked := r.clone()
-		if interlude(p, attacked) && p.attackBelief(attacked) {
-			isReached = true
+		if isWorthAttacking := interlude(p, attacked); isWorthAttacking {
+			acceptedCommands := p.attackBelief(attacked)
+			isReached = isReached || acceptedCommands
 		}
 		p.collect(attacked)
 	}
@@ -44,12 +49,14 @@ func (p probe) attackLeader(r *run) (isReached bool) {
 // It also holds a second repetition, which the follower answers only when the replies arrive.
 func (p probe) delayReplies(r *run) {
 	leader, follower := p.sender, p.receiver
-	isRequest, isReply := onLink(leader, follower, false), onLink(follower, leader, false)
+	isRequest := onLink(leader, follower, unheldMessages)
+	isReply := onLink(follower, leader, unheldMessages)
 	repeatRequest := func() {
 		for round := 0; round < probeRounds && !slices.ContainsFunc(r.inFlight, isRequest); round++ {
 			r.fireTimer(leader)
 		}
 	}
+
 	r.holdSentDuring(func() {
 		r.deliver(leader, follower)
 		repeatRequest()
@@ -103,14 +110,19 @@ func (p probe) fallBehindFollower(r *run) bool {
 // replaceEntries makes the leader send the follower new entries, lose them to a rival, and win a later term with a shorter log. Among
 // five nodes, the follower acknowledges the entries, and isLate delays that reply. Among three, it must not receive them in time,
 // because they would be committed.
+// It always returns true, which tells [probe.attackLeader] to continue.
 func (p probe) replaceEntries(r *run, isLate bool) bool {
-	leader, follower, rival := p.sender, p.receiver, p.others[len(p.others)-1]
+	const doomedCommands = 4
+	leader, follower := p.sender, p.receiver
+	rival := p.others[len(p.others)-1]
 	voters := p.others[:len(p.others)-1]
+
+	// The leader sends new entries to the follower only.
 	r.replicate(leader, r.all.Without(leader).IDs()...)
-	r.propose(leader, 4)
+	r.propose(leader, doomedCommands)
 	r.sendAgain(leader, follower)
 	switch {
-	case len(voters) == 0:
+	case len(voters) == 0: // Among three nodes, the follower is the only voter.
 		r.hold(leader, follower, entriesRequest)
 		voters = []raft.NodeID{follower}
 	case isLate:
@@ -118,6 +130,8 @@ func (p probe) replaceEntries(r *run, isLate bool) bool {
 	default:
 		r.sendEntries(leader, follower)
 	}
+
+	// The rival overwrites those entries on the leader, which then wins again.
 	r.elect(rival, voters...)
 	r.propose(rival, 1)
 	r.sendEntries(rival, leader)
@@ -128,23 +142,47 @@ func (p probe) replaceEntries(r *run, isLate bool) bool {
 // attackBelief gives the leader new commands that are one acknowledgment short of a majority, and delivers the delayed messages.
 // It reports whether the leader accepted the commands.
 func (p probe) attackBelief(r *run) bool {
-	leader, follower := p.sender, p.receiver
+	leader := p.sender
 	if !r.isLeader(leader) {
 		return false
 	}
 	p.result.Schedules++
+
 	// Some leaders count the replicas of an entry only when a reply succeeds, so another node's reply follows the attack.
+	// Among three nodes, that reply must predate the commands, or it would give them a real majority.
+	allies := p.allies()
 	witness := p.others[len(p.others)-1]
-	if len(p.allies()) == 0 {
+	if len(allies) == 0 {
 		r.sendEntries(leader, witness)
 		r.sendAgain(leader, witness)
 		r.holdSentDuring(func() { r.deliver(leader, witness) })
 	}
-	accepted := r.oracle.ProposalCount()
-	if r.propose(leader, 2); r.oracle.ProposalCount() == accepted {
+
+	isAccepted := r.tryPropose(leader, 2)
+	if !isAccepted {
 		return false
 	}
-	firstIndex := r.oracle.LastAccepted - 1
+	firstNewIndex := r.oracle.LastAccepted - 1
+
+	p.deliverDelayed(r)
+	r.release(witness, leader)
+	if len(allies) > 0 {
+		r.sendEntries(leader, allies...)
+	}
+
+	// A leader that has applied a new command has miscounted, and a takeover then loses that command.
+	r.letApply(leader)
+	if r.oracle.Nodes[leader].Applied >= firstNewIndex {
+		p.takeOverWithoutSender(r)
+	}
+	p.checkNextIndex(r)
+	return true
+}
+
+// deliverDelayed attacks the leader with the follower's held replies, and with its answers to the held requests. It drops
+// the leader's new requests, so that the follower does not receive the new commands.
+func (p probe) deliverDelayed(r *run) {
+	leader, follower := p.sender, p.receiver
 	r.dropBetween(leader, follower)
 	r.markAttack(func() {
 		r.release(follower, leader)
@@ -152,15 +190,6 @@ func (p probe) attackBelief(r *run) bool {
 		r.release(leader, follower)
 		r.deliver(follower, leader)
 	})
-	r.release(witness, leader)
-	if len(p.allies()) > 0 {
-		r.sendEntries(leader, p.allies()...)
-	}
-	if r.letApply(leader); r.oracle.Nodes[leader].Applied >= firstIndex {
-		p.takeOverWithoutSender(r)
-	}
-	p.checkNextIndex(r)
-	return true
 }
 
 // checkNextIndex lets the leader repair the follower's log. A wrong nextIndex shows as a panic, a wrong command or a stall. The
@@ -169,10 +198,14 @@ func (p probe) checkNextIndex(r *run) {
 	if len(p.stalls) > 0 || !r.isLeader(p.sender) {
 		return
 	}
-	hasCaughtUp := func() bool { return r.oracle.Nodes[p.receiver].Applied >= r.oracle.LastAccepted }
-	for round, limit := 0, len(r.steps)+maxDeliveries; round < 2*probeRounds && len(r.steps) < limit; round++ {
-		r.sendEntries(p.sender, append(slices.Clone(p.allies()), p.receiver)...)
-		if r.letApply(p.receiver); hasCaughtUp() {
+
+	const maxRounds = 2 * probeRounds
+	maxSteps := len(r.steps) + maxDeliveries
+	followers := append(slices.Clone(p.allies()), p.receiver)
+	for round := 0; round < maxRounds && len(r.steps) < maxSteps; round++ {
+		r.sendEntries(p.sender, followers...)
+		r.letApply(p.receiver)
+		if r.hasAppliedLastCommand(p.receiver) {
 			return
 		}
 	}

@@ -27,35 +27,52 @@ type compaction struct{ leaderHasSnapshot, thirdHasApplied bool }
 // attackVote lets a rival campaign for the same term before the voter answers, and then asks the attacked voter again.
 // It reports whether the rival would have received the vote by asking first.
 func (p probe) attackVote(r *run) bool {
-	candidate, voter, rival := p.sender, p.receiver, p.others[0]
-	term := r.inFlight[len(r.inFlight)-1].term
+	candidate, voter := p.sender, p.receiver
+	rival := p.others[0]
+	term := r.inFlight[len(r.inFlight)-1].term // returnTo has left a copy of the candidate's request last in flight.
+
+	// The rival campaigns until it reaches the candidate's term. A leader has to lose its role first.
 	if r.isLeader(rival) {
 		r.reboot(rival)
 	}
 	for round := 0; round < probeRounds && r.term(rival) < term; round++ {
-		before := r.term(rival)
-		r.deliverUntil(r.fireTimerAmong(rival, voter), maxDeliveries, func() bool { return r.term(rival) > before })
+		oldTerm := r.term(rival)
+		newMessages := r.fireTimerAmong(rival, voter)
+		r.deliverUntil(newMessages, maxDeliveries, func() bool { return r.term(rival) > oldTerm })
 	}
-	if !r.clone().askForVote(rival, voter, term) {
+
+	// The attack shows nothing if the voter would refuse the rival anyway.
+	isEligible := r.clone().askForVote(rival, voter, term)
+	if !isEligible {
 		return false
 	}
+
 	r.deliver(candidate, voter)
 	r.deliver(voter, candidate)
-	involvesVoter := func(m message) bool { return m.term == term && (m.to == voter || m.ref.From == voter) }
-	p.attackReceiver(r, func(r *run) {
-		// A node may refuse all requests for a while after it starts or hears from a leader (diss. §4.2.3).
-		for wait := 0; wait < probeWaits && r.term(voter) == term; wait++ {
-			asked := r.clone()
-			if asked.askForVote(rival, voter, term) {
-				asked.deliverUntil(involvesVoter, maxDeliveries, nil)
-			}
-			if p.collect(asked); !p.isSticky {
-				return
-			}
-			r.tick(leaseTickMs, voter)
-		}
-	})
+	p.attackReceiver(r, func(attacked *run) { p.askForSecondVote(attacked, rival, term) })
 	return true
+}
+
+// askForSecondVote lets rival ask the receiver, which has already voted in term, and complete its election if it gets the
+// vote. It does so in copies of r, and collects their findings.
+func (p probe) askForSecondVote(r *run, rival raft.NodeID, term uint64) {
+	voter := p.receiver
+	involvesVoter := func(m message) bool { return m.term == term && (m.to == voter || m.ref.From == voter) }
+
+	for wait := 0; wait < probeWaits && r.term(voter) == term; wait++ {
+		asked := r.clone()
+		mayBeGranted := asked.askForVote(rival, voter, term)
+		if mayBeGranted {
+			asked.deliverUntil(involvesVoter, maxDeliveries, nil)
+		}
+		p.collect(asked)
+
+		// A sticky node may refuse all requests for a while after it starts or hears from a leader (diss. §4.2.3).
+		if !p.isSticky {
+			return
+		}
+		r.tick(leaseTickMs, voter)
+	}
 }
 
 // askForVote delivers the candidate's requests for a term to the voter, even if they are held. It reports whether the voter granted
@@ -66,9 +83,11 @@ func (r *run) askForVote(candidate, voter raft.NodeID, term uint64) bool {
 		mayAskForVote := m.ref.Type == "RequestVote" || m.ref.Type == ""
 		return m.link() == [2]raft.NodeID{candidate, voter} && m.term == term && mayAskForVote
 	})
+
 	return slices.ContainsFunc(r.steps[first:], func(s step) bool {
-		ok, answered := s.answer()
-		return ok || s.Do == doDeliver && !answered
+		granted, answered := s.answer()
+		mayAnswerLater := s.Do == doDeliver && !answered
+		return granted || mayAnswerLater
 	})
 }
 
@@ -80,23 +99,32 @@ func (p probe) attackEntries(r *run) bool {
 		return false
 	}
 	p.attackAcknowledgment(r.clone())
+
+	// In a copy of the run, the follower compacts and its answer is lost, so the next request overlaps its snapshot.
 	lost := r.clone()
 	lost.dropSentDuring(func() { lost.deliver(leader, follower) })
-	if lost.letApply(follower); lost.compact(follower) { // The leader's next request overlaps the follower's snapshot.
+	lost.letApply(follower)
+	if hasCompacted := lost.compact(follower); hasCompacted {
 		p.attackCommit(lost)
 	}
 	p.collect(lost)
-	r.holdSentDuring(func() { // The leader may send a snapshot of what the follower is about to store, on any of its timers.
-		if !r.compact(leader) {
-			return
-		}
-		isSnapshot := func(m message) bool { return m.to == follower && m.ref.Type == "InstallSnapshot" && !m.held }
-		for round := 0; round < probeRounds && !slices.ContainsFunc(r.inFlight, isSnapshot); round++ {
-			r.fireTimer(leader)
-		}
-	})
+
+	// In the run itself, the leader compacts, and its snapshot of what the follower is about to store is delayed.
+	r.holdSentDuring(func() { r.compactAndSend(leader, follower) })
 	r.exchange(leader, follower)
 	return p.attackCommit(r)
+}
+
+// compactAndSend makes a leader take a snapshot if it can, and then gives it a few timers to send that snapshot to follower.
+func (r *run) compactAndSend(leader, follower raft.NodeID) {
+	if hasCompacted := r.compact(leader); !hasCompacted {
+		return
+	}
+
+	isSnapshot := func(m message) bool { return m.to == follower && m.ref.Type == "InstallSnapshot" && !m.held }
+	for round := 0; round < probeRounds && !slices.ContainsFunc(r.inFlight, isSnapshot); round++ {
+		r.fireTimer(leader)
+	}
 }
 
 // attackAcknowledgment restarts the follower if its answer commits entries. It adds no command, because saving that command would
@@ -106,7 +134,10 @@ func (p probe) attackAcknowledgment(r *run) {
 	applied := r.oracle.Nodes[leader].Applied
 	r.deliver(leader, follower)
 	r.deliver(follower, leader)
-	if r.letApply(leader); r.oracle.Nodes[leader].Applied > applied && p.result.Features.Persistence {
+	r.letApply(leader)
+
+	hasCommitted := r.oracle.Nodes[leader].Applied > applied
+	if hasCommitted && p.result.Features.Persistence {
 		p.result.Schedules++
 		r.markAttack(func() { r.reboot(follower) })
 		p.takeOverWithoutSender(r)
@@ -121,16 +152,24 @@ func (r *run) compact(id raft.NodeID) bool {
 	return len(r.steps) > steps
 }
 
+// tryPropose proposes count commands, and reports whether the leader accepted any of them.
+func (r *run) tryPropose(leader raft.NodeID, count int) bool {
+	before := r.oracle.ProposalCount()
+	r.propose(leader, count)
+	return r.oracle.ProposalCount() != before
+}
+
 // commitQuietly commits a new command with one follower, and stops before the follower learns of the commit. It reports whether
 // the leader applied the command.
 func (r *run) commitQuietly(leader, follower raft.NodeID) bool {
-	accepted := r.oracle.ProposalCount()
-	if r.propose(leader, 1); r.oracle.ProposalCount() == accepted {
+	isAccepted := r.tryPropose(leader, 1)
+	if !isAccepted {
 		return false
 	}
-	isCommitted := func() bool { return r.oracle.Nodes[leader].Applied >= r.oracle.LastAccepted }
+
+	isCommitted := func() bool { return r.hasAppliedLastCommand(leader) }
 	for round := 0; round < probeRounds && !isCommitted() && r.isLeader(leader); round++ {
-		if round > 0 {
+		if round > 0 { // The leader may have sent the command without waiting for a heartbeat.
 			r.fireTimer(leader)
 		}
 		r.deliverUntil(between(leader, follower), maxDeliveries/probeRounds, isCommitted)
@@ -142,23 +181,24 @@ func (r *run) commitQuietly(leader, follower raft.NodeID) bool {
 // attackCommit commits a command that only the leader and the follower store, and then lets the attacked follower and the third node
 // elect a leader. It reports whether the command was committed.
 func (p probe) attackCommit(r *run) bool {
-	leader, follower, third := p.sender, p.receiver, p.others[0]
-	if !r.commitQuietly(leader, follower) {
+	leader, follower := p.sender, p.receiver
+	third := p.others[0]
+	isCommitted := r.commitQuietly(leader, follower)
+	if !isCommitted {
 		return false
 	}
+
 	index := r.oracle.LastAccepted
-	exploit := func(r *run) {
-		r.letApply(follower)
-		sent := r.fireTimerAmong(follower, third)
-		showsCommand := func(m message) bool { return sent(m) && valueOf(view(m.Message).LastLogIndex) >= index }
-		if !slices.ContainsFunc(r.inFlight, showsCommand) { // The follower's request for votes shows whether it still has the command.
-			p.takeOverWithoutSender(r)
-		}
-	}
+	exploit := func(attacked *run) { p.takeOverIfLost(attacked, index) }
 	p.attackReceiver(r, exploit)
-	c := compaction{leaderHasSnapshot: r.oracle.Nodes[leader].Snapshot > 0, thirdHasApplied: r.oracle.Nodes[third].Applied > 0}
-	if p.result.Features.Snapshots && !p.compactions[c] {
-		p.compactions[c] = true
+
+	// Repeat the attack after a compaction, but only once for each state of the other nodes.
+	state := compaction{
+		leaderHasSnapshot: r.oracle.Nodes[leader].Snapshot > 0,
+		thirdHasApplied:   r.oracle.Nodes[third].Applied > 0,
+	}
+	if p.result.Features.Snapshots && !p.compactions[state] {
+		p.compactions[state] = true
 		r.replicate(leader, follower)
 		r.compact(follower) // From here on, the follower has the command only in its snapshot.
 		p.attackReceiver(r, exploit)
@@ -168,13 +208,30 @@ func (p probe) attackCommit(r *run) bool {
 	return true
 }
 
+// takeOverIfLost makes the follower campaign, and tries to overwrite the committed entry at index unless the follower's
+// request for votes shows that its log still reaches that far.
+func (p probe) takeOverIfLost(r *run, index uint64) {
+	follower := p.receiver
+	r.letApply(follower)
+	isNew := r.fireTimerAmong(follower, p.others[0])
+
+	showsEntry := func(m message) bool { return isNew(m) && valueOf(view(m.Message).LastLogIndex) >= index }
+	if !slices.ContainsFunc(r.inFlight, showsEntry) {
+		p.takeOverWithoutSender(r)
+	}
+}
+
 // takeOverWithoutSender lets the last of the other nodes, and then the receiver, try to overwrite the log in copies of r. Only
 // the smallest majority that includes both takes part, which leaves out the sender.
 func (p probe) takeOverWithoutSender(r *run) {
-	voters := raft.SetOf(p.others[len(p.others)/2:]...).With(p.receiver)
-	for _, id := range []raft.NodeID{p.others[len(p.others)-1], p.receiver} {
+	laterHalf := p.others[len(p.others)/2:]
+	majority := raft.SetOf(laterHalf...).With(p.receiver)
+	lastOther := p.others[len(p.others)-1]
+
+	for _, candidate := range []raft.NodeID{lastOther, p.receiver} {
 		ending := r.clone()
-		if ending.electAndCommit(1, id, voters.Without(id).IDs()...); !p.collect(ending) {
+		ending.electAndCommit(1, candidate, majority.Without(candidate).IDs()...)
+		if isClean := p.collect(ending); !isClean {
 			return
 		}
 	}
@@ -183,7 +240,6 @@ func (p probe) takeOverWithoutSender(r *run) {
 // attackReceiver calls exploit for copies of r in which the receiver has restarted, has received one of the messages in flight, or has
 // received that message between two restarts. The second restart shows what the node saved for the message.
 func (p probe) attackReceiver(r *run, exploit func(*run)) {
-	id, node := p.receiver, r.oracle.Nodes[p.receiver]
 	try := func(moves func(*run)) {
 		p.result.Schedules++
 		attacked := r.clone()
@@ -191,22 +247,39 @@ func (p probe) attackReceiver(r *run, exploit func(*run)) {
 		exploit(attacked)
 		p.collect(attacked)
 	}
+
 	canRestart := p.result.Features.Persistence
 	if canRestart {
-		try(func(r *run) { r.reboot(id) })
+		try(func(attacked *run) { attacked.reboot(p.receiver) })
 	}
+
 	for _, late := range r.inFlight {
-		if late.to != id {
+		if late.to != p.receiver {
 			continue
 		}
-		deliver := func(r *run) { r.performOnAll(doDeliver, func(m message) bool { return m.id == late.id }) }
-		a := attack{delivery: classifyDelivery(late, nodeSummary{term: r.term(id), applied: node.Applied, snapshot: node.Snapshot}), kind: p.kind}
-		if p.attacks[a] {
+
+		// The whole phase tries each class of attack only once.
+		class := p.classifyAttack(r, late)
+		if p.attacks[class] {
 			continue
 		}
-		p.attacks[a] = true
-		if try(deliver); canRestart {
-			try(func(r *run) { r.reboot(id); deliver(r); r.reboot(id) })
+		p.attacks[class] = true
+
+		isLate := func(m message) bool { return m.id == late.id }
+		try(func(attacked *run) { attacked.performOnAll(doDeliver, isLate) })
+		if canRestart {
+			try(func(attacked *run) {
+				attacked.reboot(p.receiver)
+				attacked.performOnAll(doDeliver, isLate)
+				attacked.reboot(p.receiver)
+			})
 		}
 	}
+}
+
+// classifyAttack returns the class of an attack that delivers late to the receiver in r.
+func (p probe) classifyAttack(r *run, late message) attack {
+	node := &r.oracle.Nodes[p.receiver]
+	receiver := nodeSummary{term: r.term(p.receiver), applied: node.Applied, snapshot: node.Snapshot}
+	return attack{delivery: classifyDelivery(late, receiver), kind: p.kind}
 }

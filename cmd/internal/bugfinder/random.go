@@ -61,7 +61,10 @@ var extensionMoves = []randomMove{
 	{4, true, func(r *run, rng *rand.Rand, id raft.NodeID) {
 		next := raft.NodeID(min(r.all.Len()+1, maxRandomNodes)).String()
 		voters := raft.Configuration{Voters: raft.SetOf(r.pickPeers(rng, id, 2)...).With(r.pickNode(rng))}
-		commands := []string{"leave " + id.String(), "leave " + id.String(), "join " + id.String(), "join " + next, "learner " + next, "members " + voters.String()}
+		commands := []string{
+			"leave " + id.String(), "leave " + id.String(), "join " + id.String(),
+			"join " + next, "learner " + next, "members " + voters.String(),
+		}
 		r.reconfigure(r.pickLeader(rng), commands[rng.IntN(len(commands))])
 	}},
 }
@@ -72,24 +75,42 @@ const maxRandomNodes = 6
 // playRandomly extends the run by about the given number of steps. Each call draws its own weights,
 // as in swarm testing.
 func (r *run) playRandomly(rng *rand.Rand, steps int) {
-	var choices []int
-	moves := randomMoves
-	if s := r.search; s.canRead || s.canTransfer || s.canReconfigure {
-		moves = slices.Concat(moves, extensionMoves)
-	}
-	for i, m := range moves {
-		if !m.optional || rng.IntN(2) == 0 {
-			choices = append(choices, slices.Repeat([]int{i}, m.weight<<rng.IntN(3))...)
-		}
-	}
-	r.keepDelayed = rng.IntN(3) > 0
-	for end, attempts := len(r.steps)+steps, 0; len(r.steps) < end && attempts < 4*steps && r.isActive(); attempts++ {
-		moves[choices[rng.IntN(len(choices))]].play(r, rng, r.pickNode(rng))
-		for range len(r.inFlight) - maxInFlight {
+	choices := r.search.drawWeightedMoves(rng)
+	r.keepDelayed = rng.IntN(3) > 0 // Two thirds of the runs leave old messages in flight.
+
+	// An impossible move takes no step, so the attempts need a limit of their own.
+	end := len(r.steps) + steps
+	maxAttempts := 4 * steps
+	for attempt := 0; attempt < maxAttempts && len(r.steps) < end && r.isActive(); attempt++ {
+		move := choices[rng.IntN(len(choices))]
+		move.play(r, rng, r.pickNode(rng))
+
+		excess := len(r.inFlight) - maxInFlight
+		for range excess {
 			r.performOnAny(doDrop, rng)
 		}
 	}
 	r.keepDelayed = false
+}
+
+// drawWeightedMoves returns a list in which each applicable move occurs as often as its weight for one schedule. That is
+// its base weight times 1, 2 or 4. Each optional move is left out in half of the calls.
+func (s *search) drawWeightedMoves(rng *rand.Rand) (choices []randomMove) {
+	moves := randomMoves
+	if s.canRead || s.canTransfer || s.canReconfigure {
+		moves = slices.Concat(moves, extensionMoves)
+	}
+
+	for _, move := range moves {
+		if move.optional && rng.IntN(2) != 0 {
+			continue
+		}
+		weight := move.weight << rng.IntN(3)
+		for range weight {
+			choices = append(choices, move)
+		}
+	}
+	return choices
 }
 
 // pickSnapshotIntervals makes most nodes take frequent snapshots, each at its own interval.

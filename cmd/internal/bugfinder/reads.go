@@ -25,25 +25,41 @@ func (r *run) repeatRead(id raft.NodeID, nth int) {
 }
 
 // readAction returns the action for a doRead or doRepeatRead move, if the move is possible.
-func (r *run) readAction(m Move) (a sim.Action, ok bool) {
+func (r *run) readAction(m Move) (sim.Action, bool) {
 	takesReads := r.isLeader(m.Node) || r.search.canForward
-	if !r.search.canRead || !takesReads || r.oracle.Acknowledged.Index == 0 {
-		return a, false
+	lastWrite := r.oracle.Acknowledged
+	if !r.search.canRead || !takesReads || lastWrite.Index == 0 {
+		return sim.Action{}, false
 	}
-	if m.Do == doRead {
-		return sim.Action{Do: sim.Request, Node: m.Node, Command: "get " + strings.Fields(r.oracle.Acknowledged.Text)[1]}, true
+	if m.Do == doRepeatRead {
+		return r.repeatedReadAction(m.Node, m.Amount)
 	}
-	var requests uint32
+
+	key := strings.Fields(lastWrite.Text)[1] // A write has the form "set KEY VALUE".
+	return sim.Action{Do: sim.Request, Node: m.Node, Command: "get " + key}, true
+}
+
+// repeatedReadAction returns the action that sends the run's nth read, counting from 1, to the node id. It returns false
+// if there is no such read.
+func (r *run) repeatedReadAction(id raft.NodeID, nth int64) (sim.Action, bool) {
+	var requestNumber uint32 // The simulator numbers all client requests, not only the reads.
+	var readNumber int64
 	for i := range r.steps {
-		if s := &r.steps[i]; s.action.Do == sim.Request {
-			if requests++; s.Do == doRead {
-				if m.Amount--; m.Amount == 0 {
-					return sim.Action{Do: sim.Retry, Node: m.Node, Request: requests, Command: s.action.Command}, true
-				}
-			}
+		s := &r.steps[i]
+		if s.action.Do != sim.Request {
+			continue
+		}
+		requestNumber++
+		if s.Do != doRead {
+			continue
+		}
+
+		readNumber++
+		if readNumber == nth {
+			return sim.Action{Do: sim.Retry, Node: id, Request: requestNumber, Command: s.action.Command}, true
 		}
 	}
-	return a, false
+	return sim.Action{}, false
 }
 
 // calibrateReads learns whether a leader holds a lease (diss. §6.4.1). Such a leader serves reads without asking its
@@ -53,64 +69,106 @@ func (s *search) calibrateReads() {
 		return
 	}
 	r := s.start(3, s.opts.Seed)
-	if r == nil || !r.checkLiveness(raft.None) {
+	if r == nil {
 		return
 	}
+	if isLive := r.checkLiveness(raft.None); !isLive {
+		return
+	}
+
 	leader := r.currentLeader(r.all)
-	r.commit(1, leader, r.all.Without(leader).IDs()...)
-	readsAtOnce := func() bool {
-		r.read(leader)
-		last := &r.steps[len(r.steps)-1]
-		return last.Do == doRead && last.after != nil && len(last.after.Reads) > 0
-	}
+	followers := r.all.Without(leader).IDs()
+	r.commit(1, leader, followers...)
 	r.read(leader) // The first read can be the one that obtains the lease.
-	if r.replicate(leader, r.all.Without(leader).IDs()...); !readsAtOnce() {
+	r.replicate(leader, followers...)
+
+	r.read(leader)
+	if !r.lastStep().servesReadAtOnce() {
 		return
 	}
-	for range maxLeaseSeconds {
-		r.tick(1000, leader)
-		for i := 0; i < 10 && !s.canTick && r.isLeader(leader); i++ {
-			r.fireTimer(leader)
-		}
-	}
-	if s.hasLease = !readsAtOnce(); s.hasLease {
+
+	r.outwaitLease(leader)
+	r.read(leader)
+	s.hasLease = !r.lastStep().servesReadAtOnce()
+	if s.hasLease {
 		s.skip(NoPart, "The length of a leader's lease", "the check does not keep the nodes' clocks in step")
+	}
+}
+
+// servesReadAtOnce reports whether the node both receives and allows a read in s.
+func (s *step) servesReadAtOnce() bool {
+	return s.Do == doRead && s.after != nil && len(s.after.Reads) > 0
+}
+
+// outwaitLease lets maxLeaseSeconds pass for a leader that hears from no follower. If the leader has no clock, heartbeats
+// stand in for time.
+func (r *run) outwaitLease(leader raft.NodeID) {
+	const secondMs = 1000
+	const heartbeatsPerSecond = 10
+
+	if r.search.canTick {
+		for range maxLeaseSeconds {
+			r.tick(secondMs, leader)
+		}
+		return
+	}
+	for i := 0; i < maxLeaseSeconds*heartbeatsPerSecond && r.isLeader(leader); i++ {
+		r.fireTimer(leader)
 	}
 }
 
 // findReadMistake explains the stale read p by the step that allowed it, if the read itself went wrong.
 func findReadMistake(steps []step, p *problem) diagnosis {
-	began := 1 + slices.IndexFunc(steps, func(s step) bool {
+	beginsRead := func(s step) bool {
 		return s.request != nil && s.request.Op == nodeproto.Read && s.request.ReadID == p.readID
-	})
-	s, write := &steps[p.step-1], &steps[p.related-1]
-	h := &history{steps: steps}
-	if s.Do == doDeliver && !isLeader(s.before) && h.sender(s).ID > began {
-		s = h.sender(s) // A follower only passes on the leader's answer.
 	}
-	if s.node == raft.None {
+	beginID := 1 + slices.IndexFunc(steps, beginsRead) // Step IDs count from 1.
+
+	h := &history{steps: steps}
+	allowed := &steps[p.step-1]
+	if allowed.Do == doDeliver && !isLeader(allowed.before) && h.sender(allowed).ID > beginID {
+		allowed = h.sender(allowed) // A follower only passes on the leader's answer.
+	}
+	if allowed.node == raft.None {
 		return diagnosis{}
 	}
-	written := write.after.Applied[len(write.after.Applied)-1].Index
+
+	startsTransfer := func(s step) bool { return s.Do == doTransfer && s.node == allowed.node }
+	if p.underLease && slices.ContainsFunc(steps, startsTransfer) {
+		return blame(allowed, raft.RuleLeaseEndsWithTransfer,
+			"relied on its lease after it had started a leadership transfer.")
+	}
+	return h.blameStaleRead(allowed, &steps[p.related-1], beginID)
+}
+
+// blameStaleRead explains why s allowed a read that misses the command that the step write completed (diss. §6.4). beginID is
+// the ID of the step in which the read began. The result is the zero value if the read followed the rules.
+func (h *history) blameStaleRead(s, write *step, beginID int) diagnosis {
 	isDeposed := termOf(s.after) < termOf(write.after)
-	deliversOldMessage := s.Do == doDeliver && h.sender(s).ID < began
-	switch {
-	case p.underLease && slices.ContainsFunc(steps, func(t step) bool { return t.Do == doTransfer && t.node == s.node }):
-		return blame(s, raft.RuleLeaseEndsWithTransfer, "relied on its lease after it had started a leadership transfer.")
-	case deliversOldMessage && (isDeposed || !isLeader(s.before)):
-		return blameCause(s, FreshConfirmation, "confirmed the read with a message that %s had sent before the read began.", s.Message.From)
-	case !isLeader(s.after):
-	case isDeposed:
-		return blame(s, raft.RuleConfirmsReads, "allowed the read in term %d, although %s had completed a command in term %d.",
+	deliversOldMessage := s.Do == doDeliver && h.sender(s).ID < beginID
+	if deliversOldMessage && (isDeposed || !isLeader(s.before)) {
+		return blameCause(s, FreshConfirmation,
+			"confirmed the read with a message that %s had sent before the read began.", s.Message.From)
+	}
+
+	if !isLeader(s.after) {
+		return diagnosis{}
+	}
+	if isDeposed {
+		return blame(s, raft.RuleConfirmsReads,
+			"allowed the read in term %d, although %s had completed a command in term %d.",
 			termOf(s.after), write.node, termOf(write.after))
-	case entryTerm(s.after, written) == entryTerm(write.after, written):
-		// A read that waits for the first commit of a term must also take its index at that time.
-		for _, t := range steps[began-1 : s.ID] {
-			wasLeaderOfTerm := t.node == s.node && isLeader(t.before) && termOf(t.before) == termOf(s.after)
-			if wasLeaderOfTerm && lacksCommitInTerm(t.before) {
-				return blame(s, raft.RuleReadsAfterTermCommit, "allowed a read that had arrived before it committed an entry of its own term, at an outdated index.")
-			}
-		}
+	}
+
+	// A read that waits for the first commit of a term must also take its index at that time.
+	written := write.after.Applied[len(write.after.Applied)-1].Index
+	hasWrittenEntry := entryTerm(s.after, written) == entryTerm(write.after, written)
+	precedesFirstCommit := func(e step) bool {
+		return e.node == s.node && leadsTerm(e.before, termOf(s.after)) && lacksCommitInTerm(e.before)
+	}
+	if hasWrittenEntry && slices.ContainsFunc(h.steps[beginID-1:s.ID], precedesFirstCommit) {
+		return blame(s, raft.RuleReadsAfterTermCommit,
+			"allowed a read that had arrived before it committed an entry of its own term, at an outdated index.")
 	}
 	return diagnosis{}
 }

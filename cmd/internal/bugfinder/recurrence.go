@@ -31,7 +31,7 @@ func (saved Saved) parsePanic() (panicSignature, bool) {
 	if match == nil {
 		return panicSignature{}, false
 	}
-	return panicSignature{match[1], match[2], match[3]}, true
+	return panicSignature{function: match[1], message: match[2], statement: match[3]}, true
 }
 
 // isSameAs reports whether now, a finding from any run, has the saved cause in the saved function.
@@ -68,14 +68,17 @@ func (s *search) recursInOwnSchedule(saved Saved, f *Finding) bool {
 	if saved.isSameAs(now) || saved.panicsLike(now) {
 		return true
 	}
+
 	if saved.FaultyMove != now.FaultyMove {
 		return false
 	}
 	if saved.isInOtherFunction(now) && s.hasFunction(f.Handler(), saved.Function) {
 		return false // The saved function was not renamed.
 	}
+
 	before, wasPanic := saved.parsePanic()
-	if after, isPanic := now.parsePanic(); wasPanic && isPanic {
+	after, isPanic := now.parsePanic()
+	if wasPanic && isPanic {
 		return before.message == after.message && before.statement == after.statement
 	}
 	return saved.signature() == now.signature()
@@ -103,28 +106,39 @@ func (old *Retried) isRepresentedBy(now Saved) bool {
 // A saved bug does not count as fixed if one of the other findings may show it.
 func (s *search) assignSavedIDs() {
 	s.retractFixed()
-	findings, retried := s.result.Findings, s.result.Retried
-	ids := make([]string, len(findings))
-	for _, shows := range []func(*Retried, Saved) bool{(*Retried).isSameAs, (*Retried).isRepresentedBy} {
-		for i := range retried {
-			old := &retried[i]
-			j := slices.IndexFunc(findings, func(f Finding) bool { return shows(old, f.Saved) })
-			switch {
-			case j < 0 || slices.Contains(ids, old.ID):
-			case ids[j] == "":
-				ids[j] = old.ID
-			case old.isSameAs(findings[j].Saved):
-				old.IsObsolete = true
-			}
-		}
-	}
-	for j := range findings {
-		f := &findings[j]
-		if ids[j] == "" {
+
+	// An exact match takes precedence over a finding that only stands for the saved bug.
+	savedIDs := make([]string, len(s.result.Findings))
+	s.matchSaved(savedIDs, (*Retried).isSameAs)
+	s.matchSaved(savedIDs, (*Retried).isRepresentedBy)
+
+	for i, id := range savedIDs {
+		f := &s.result.Findings[i]
+		if id == "" {
 			s.doubtFixes(f)
-			ids[j] = s.chooseUnusedID(f.ID)
+			id = s.chooseUnusedID(f.ID)
 		}
-		f.ID, f.Saved.ID = ids[j], ids[j]
+		f.ID = id
+		f.Saved.ID = id
+	}
+}
+
+// matchSaved pairs each saved bug that has no finding yet with the first finding that shows it. savedIDs holds the ID of the
+// bug that each finding is paired with, or "" for none.
+func (s *search) matchSaved(savedIDs []string, shows func(*Retried, Saved) bool) {
+	findings := s.result.Findings
+	for i := range s.result.Retried {
+		old := &s.result.Retried[i]
+		match := slices.IndexFunc(findings, func(f Finding) bool { return shows(old, f.Saved) })
+		if match < 0 || slices.Contains(savedIDs, old.ID) {
+			continue
+		}
+
+		if savedIDs[match] == "" {
+			savedIDs[match] = old.ID
+		} else if old.isSameAs(findings[match].Saved) {
+			old.IsObsolete = true // Another saved finding has the same bug.
+		}
 	}
 }
 
@@ -142,7 +156,8 @@ func (s *search) doubtFixes(f *Finding) {
 // chooseUnusedID returns signature, with a number appended if a saved finding has that ID.
 func (s *search) chooseUnusedID(signature string) string {
 	id := signature
-	for n := 2; slices.ContainsFunc(s.opts.Saved, func(saved Saved) bool { return saved.ID == id }); n++ {
+	hasID := func(saved Saved) bool { return saved.ID == id }
+	for n := 2; slices.ContainsFunc(s.opts.Saved, hasID); n++ {
 		id = fmt.Sprintf("%s-%d", signature, n)
 	}
 	return id

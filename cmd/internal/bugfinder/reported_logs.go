@@ -17,7 +17,7 @@ func (s *search) inspectLogs(r *run) {
 		return
 	}
 	if p := r.findLogConflict(); p != nil {
-		s.logSuspect = &suspect{r, p}
+		s.logSuspect = &suspect{run: r, problem: p}
 	}
 }
 
@@ -36,25 +36,30 @@ func (s *search) reportLogConflict() {
 // reported logs, or nil. The nodes' replies are cached, so that takes no requests.
 func (r *run) findLogConflict() *problem {
 	if r.booted[n1].State.Log == nil {
-		return nil
+		return nil // The nodes do not report their logs.
 	}
+
 	recorded, err := sim.NewRun(r.cluster.Config())
 	if err != nil {
 		return nil // The run itself reports a host that fails.
 	}
 	for _, s := range r.steps[:min(len(r.steps), longRunSteps)] {
-		if recorded.Apply(s.action.Normalize()) != nil {
+		if err := recorded.Apply(s.action.Normalize()); err != nil {
 			break
 		}
 	}
-	stepOf := func(event int) int {
-		return 1 + slices.IndexFunc(r.steps, func(s step) bool { return s.event >= event })
-	}
+
 	for _, v := range invariant.CheckJournal(recorded.Journal()).Violations() {
-		if v.Symptom == "" && v.Invariant != invariant.Linearizability {
-			title := fmt.Sprintf("The logs that the nodes report contradict %s, because %s.", v.Invariant, v.Invariant.ViolationClause())
-			return &problem{kind: ConflictingLogs, severity: Warning, title: title, step: stepOf(v.Event)}
+		// The oracle covers the violations that are externally visible.
+		isVisible := v.Symptom != "" || v.Invariant == invariant.Linearizability
+		if isVisible {
+			continue
 		}
+
+		stepID := 1 + slices.IndexFunc(r.steps, func(s step) bool { return s.event >= v.Event })
+		title := fmt.Sprintf("The logs that the nodes report contradict %s, because %s.",
+			v.Invariant, v.Invariant.ViolationClause())
+		return &problem{kind: ConflictingLogs, severity: Warning, title: title, step: stepID}
 	}
 	return nil
 }

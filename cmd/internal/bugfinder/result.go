@@ -14,14 +14,16 @@ type Result struct {
 	Findings []Finding // Findings lists each bug once, violations before warnings.
 	Retried  []Retried // Retried has one element for each of [Options.Saved] that was retried.
 
-	Features   Features
-	Passed     []string   // Passed lists the rules whose schedules and probes ran and that no finding may break, such as "Elects a leader".
+	Features Features
+	// Passed lists the rules whose schedules and probes ran and that no finding may break, such as "Elects a leader".
+	Passed     []string
 	NotChecked []Omission // NotChecked lists what was skipped and why.
 	// HostFailures describes the requests to which a node gave no valid reply, and Nondeterminism
 	// describes the cases in which it answered the same inputs differently. Neither is a Raft bug.
 	HostFailures   []string
 	Nondeterminism []string
-	Abandoned      bool // Abandoned is true if host failures or nondeterminism stopped the search or kept it from checking a rule.
+	// Abandoned is true if host failures or nondeterminism stopped the search or kept it from checking a rule.
+	Abandoned bool
 	// Unchecked holds the main parts that could not be checked at all, although they do not seem to be missing from the implementation.
 	Unchecked Part
 
@@ -71,15 +73,24 @@ const (
 
 // These are the other kinds of finding.
 const (
-	IgnoredTerm        Kind = "ignoredTerm"        // A node acted on a message from a later term without adopting that term.
-	ConflictingLogs    Kind = "conflictingLogs"    // The logs that the nodes report contradict an invariant.
-	WrongLastTerm      Kind = "wrongLastTerm"      // A candidate's log ends in an earlier term than its snapshot.
-	DisruptiveTransfer Kind = "disruptiveTransfer" // A TimeoutNow starts a needless or hopeless election.
-	NoLeader           Kind = "noLeader"           // A connected majority elects no leader.
-	NoCommit           Kind = "noCommit"           // A connected majority does not apply a new command.
-	SlowProgress       Kind = "slowProgress"       // An election or a commit exceeds its time limit.
-	NeedlessDelay      Kind = "needlessDelay"      // A node delays a caller, a command or an election for no reason. It is always a warning.
-	SuspectedMistake   Kind = "suspectedMistake"   // A step seems to break a rule, judging by state that may be inferred. It is always a warning.
+	// IgnoredTerm means that a node acted on a message from a later term without adopting that term.
+	IgnoredTerm Kind = "ignoredTerm"
+	// ConflictingLogs means that the logs that the nodes report contradict an invariant.
+	ConflictingLogs Kind = "conflictingLogs"
+	// WrongLastTerm means that a candidate's log ends in an earlier term than its snapshot.
+	WrongLastTerm Kind = "wrongLastTerm"
+	// DisruptiveTransfer means that a TimeoutNow starts a needless or hopeless election.
+	DisruptiveTransfer Kind = "disruptiveTransfer"
+	// NoLeader means that a connected majority elects no leader.
+	NoLeader Kind = "noLeader"
+	// NoCommit means that a connected majority does not apply a new command.
+	NoCommit Kind = "noCommit"
+	// SlowProgress means that an election or a commit exceeds its time limit.
+	SlowProgress Kind = "slowProgress"
+	// NeedlessDelay means that a node delays a caller, a command or an election for no reason. It is always a warning.
+	NeedlessDelay Kind = "needlessDelay"
+	// SuspectedMistake means that a step seems to break a rule, judging by state that may be inferred. It is always a warning.
+	SuspectedMistake Kind = "suspectedMistake"
 )
 
 // Cause identifies the likely mistake behind a finding. If a rule in [raft.RuleList] forbids the
@@ -89,41 +100,72 @@ type Cause string
 
 // These are the causes that have no rule in [raft.RuleList].
 const (
-	RechecksState     Cause = "rechecksState"     // A goroutine acted on a term or role that had changed since it last held the lock.
-	UpdatesAtomically Cause = "updatesAtomically" // Other code ran while a goroutine had left its work unfinished outside the lock.
-	SnapshotIndexing  Cause = "snapshotIndexing"  // An index that a snapshot covers was used as a position in the log.
-	AppliesInOrder    Cause = "appliesInOrder"    // Commands and snapshots reached the state machine out of order.
-	SerializesApplies Cause = "serializesApplies" // A goroutine was overtaken while it held a command or snapshot for the state machine.
+	// RechecksState means that a goroutine acted on a term or role that had changed since it last held the lock.
+	RechecksState Cause = "rechecksState"
+	// UpdatesAtomically means that other code ran while a goroutine had left its work unfinished outside the lock.
+	UpdatesAtomically Cause = "updatesAtomically"
+	// SnapshotIndexing means that an index that a snapshot covers was used as a position in the log.
+	SnapshotIndexing Cause = "snapshotIndexing"
+	// AppliesInOrder means that commands and snapshots reached the state machine out of order.
+	AppliesInOrder Cause = "appliesInOrder"
+	// SerializesApplies means that a goroutine was overtaken while it held a command or snapshot for the state machine.
+	SerializesApplies Cause = "serializesApplies"
 
-	LogBacktracking  Cause = "logBacktracking"  // A leader does not find the point at which a follower's log matches its own, or not in time.
-	SendsSnapshot    Cause = "sendsSnapshot"    // A leader does not send its snapshot to a follower that needs it.
-	AppliesCommitted Cause = "appliesCommitted" // A node does not commit or apply an entry that a majority stores.
-	BlocksWithLock   Cause = "blocksWithLock"   // A goroutine is blocked while it holds a lock.
-	ReturnsAtOnce    Cause = "returnsAtOnce"    // A method that the service calls waits instead of returning.
-	SendsAtOnce      Cause = "sendsAtOnce"      // A leader keeps a new command until its next heartbeat.
-	LongTimeout      Cause = "longTimeout"      // A timer is set to minutes or more.
-	AbortsTransfer   Cause = "abortsTransfer"   // A leader waits forever for a leadership transfer to complete.
+	// LogBacktracking means that a leader does not find the point at which a follower's log matches its own, or not in time.
+	LogBacktracking Cause = "logBacktracking"
+	// SendsSnapshot means that a leader does not send its snapshot to a follower that needs it.
+	SendsSnapshot Cause = "sendsSnapshot"
+	// AppliesCommitted means that a node does not commit or apply an entry that a majority stores.
+	AppliesCommitted Cause = "appliesCommitted"
+	// BlocksWithLock means that a goroutine is blocked while it holds a lock.
+	BlocksWithLock Cause = "blocksWithLock"
+	// ReturnsAtOnce means that a method that the service calls waits instead of returning.
+	ReturnsAtOnce Cause = "returnsAtOnce"
+	// SendsAtOnce means that a leader keeps a new command until its next heartbeat.
+	SendsAtOnce Cause = "sendsAtOnce"
+	// LongTimeout means that a timer is set to minutes or more.
+	LongTimeout Cause = "longTimeout"
+	// AbortsTransfer means that a leader waits forever for a leadership transfer to complete.
+	AbortsTransfer Cause = "abortsTransfer"
 
-	AcceptsMatchingLog    Cause = "acceptsMatchingLog"    // A follower rejects a request although it has the entry at prevLogIndex.
-	ConflictHint          Cause = "conflictHint"          // The hint in a rejection does not let the leader back up.
-	InstallsSnapshot      Cause = "installsSnapshot"      // A follower does not install a snapshot that it needs.
-	AdvancesAfterSnapshot Cause = "advancesAfterSnapshot" // A leader keeps sending a snapshot that the follower has.
-	RepliesWithTerm       Cause = "repliesWithTerm"       // A reply is ignored because it does not carry its sender's term.
-	GrantsVote            Cause = "grantsVote"            // A node rejects a candidate for which it must vote.
-	CountsGrantedVotes    Cause = "countsGrantedVotes"    // A candidate with the votes of a majority does not become leader.
+	// AcceptsMatchingLog means that a follower rejects a request although it has the entry at prevLogIndex.
+	AcceptsMatchingLog Cause = "acceptsMatchingLog"
+	// ConflictHint means that the hint in a rejection does not let the leader back up.
+	ConflictHint Cause = "conflictHint"
+	// InstallsSnapshot means that a follower does not install a snapshot that it needs.
+	InstallsSnapshot Cause = "installsSnapshot"
+	// AdvancesAfterSnapshot means that a leader keeps sending a snapshot that the follower has.
+	AdvancesAfterSnapshot Cause = "advancesAfterSnapshot"
+	// RepliesWithTerm means that a reply is ignored because it does not carry its sender's term.
+	RepliesWithTerm Cause = "repliesWithTerm"
+	// GrantsVote means that a node rejects a candidate for which it must vote.
+	GrantsVote Cause = "grantsVote"
+	// CountsGrantedVotes means that a candidate with the votes of a majority does not become leader.
+	CountsGrantedVotes Cause = "countsGrantedVotes"
 
-	FreshConfirmation    Cause = "freshConfirmation"    // A read was confirmed by a message that is older than the read.
-	ConfigurationFromLog Cause = "configurationFromLog" // A node's configuration did not follow its log and snapshot.
+	// FreshConfirmation means that a read was confirmed by a message that is older than the read.
+	FreshConfirmation Cause = "freshConfirmation"
+	// ConfigurationFromLog means that a node's configuration did not follow its log and snapshot.
+	ConfigurationFromLog Cause = "configurationFromLog"
 
-	TermOnlyIncreases    Cause = "termOnlyIncreases"    // A running node lowered its term.
-	IgnoresStaleReplies  Cause = "ignoresStaleReplies"  // A leader acted on the reply to a request from an earlier term.
-	NextIndexInLog       Cause = "nextIndexInLog"       // A leader moved a nextIndex outside its log.
-	ResetsMatchIndex     Cause = "resetsMatchIndex"     // A new leader started with a matchIndex that no follower had confirmed.
-	OnlyLeaderReplicates Cause = "onlyLeaderReplicates" // A node sent AppendEntries for a term that it did not lead.
-	SendsOwnLog          Cause = "sendsOwnLog"          // A request disagreed with the log of the leader that sent it.
-	StoresAtIndex        Cause = "storesAtIndex"        // A follower stored an entry at another index than the leader.
-	ReturnsNewIndex      Cause = "returnsNewIndex"      // A leader accepted two commands at one index in one term.
-	PersistsSnapshot     Cause = "persistsSnapshot"     // A node lost its snapshot, or the snapshot's place in the log.
+	// TermOnlyIncreases means that a running node lowered its term.
+	TermOnlyIncreases Cause = "termOnlyIncreases"
+	// IgnoresStaleReplies means that a leader acted on the reply to a request from an earlier term.
+	IgnoresStaleReplies Cause = "ignoresStaleReplies"
+	// NextIndexInLog means that a leader moved a nextIndex outside its log.
+	NextIndexInLog Cause = "nextIndexInLog"
+	// ResetsMatchIndex means that a new leader started with a matchIndex that no follower had confirmed.
+	ResetsMatchIndex Cause = "resetsMatchIndex"
+	// OnlyLeaderReplicates means that a node sent AppendEntries for a term that it did not lead.
+	OnlyLeaderReplicates Cause = "onlyLeaderReplicates"
+	// SendsOwnLog means that a request disagreed with the log of the leader that sent it.
+	SendsOwnLog Cause = "sendsOwnLog"
+	// StoresAtIndex means that a follower stored an entry at another index than the leader.
+	StoresAtIndex Cause = "storesAtIndex"
+	// ReturnsNewIndex means that a leader accepted two commands at one index in one term.
+	ReturnsNewIndex Cause = "returnsNewIndex"
+	// PersistsSnapshot means that a node lost its snapshot, or the snapshot's place in the log.
+	PersistsSnapshot Cause = "persistsSnapshot"
 )
 
 // Finding is one bug, with a short run that shows it.
@@ -164,8 +206,9 @@ type Finding struct {
 	Replays       int   // Replays is the number of times that the finding was reproduced on fresh nodes.
 	Saved         Saved // Saved is the form in which a later check can retry the finding.
 
-	site       string   // site identifies the statement that panicked, if any.
-	releasedAt string   // releasedAt is the position at which the paused goroutine of a race left its critical section, if that is to blame.
+	site string // site identifies the statement that panicked, if any.
+	// releasedAt is the position at which the paused goroutine of a race left its critical section, if that is to blame.
+	releasedAt string
 	isRace     bool     // isRace is true if the run needs a paused goroutine.
 	otherRules []string // otherRules names the rules that any step of the run breaks or seems to break.
 	// asLateMessage is the mistake that a race shows if its message arrives late and no goroutine is paused. It is zero if there is none.
@@ -175,10 +218,11 @@ type Finding struct {
 
 // FinalState describes a node at the end of a stall.
 type FinalState struct {
-	Node    raft.NodeID
-	Reply   *nodeproto.Reply // Reply is the node's last reply, which says where its goroutines wait if its host can tell.
-	Applied uint64           // Applied is the index that the node's state machine has reached.
-	Debug   []string         // Debug holds the last lines that the node printed.
+	Node raft.NodeID
+	// Reply is the node's last reply, which says where its goroutines wait if its host can tell.
+	Reply   *nodeproto.Reply
+	Applied uint64   // Applied is the index that the node's state machine has reached.
+	Debug   []string // Debug holds the last lines that the node printed.
 }
 
 // Step is one numbered step of a finding.
@@ -228,6 +272,7 @@ type Retried struct {
 	FoundAgain   bool // FoundAgain is true if the schedule passed, but another run showed the problem.
 	// Doubt is a clause that says why a finding that did not recur may not be fixed. It is empty if the
 	// finding is fixed or still failing.
-	Doubt      string
-	IsObsolete bool // IsObsolete is true if the schedule no longer leads to the faulty step, or if another saved finding has the same bug.
+	Doubt string
+	// IsObsolete is true if the schedule no longer leads to the faulty step, or if another saved finding has the same bug.
+	IsObsolete bool
 }

@@ -1,7 +1,6 @@
 package bugfinder
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -13,29 +12,42 @@ func (s *search) retrySaved() {
 	var runs []*run
 	for i, saved := range s.opts.Saved {
 		s.reportCount(Retrying, i, len(s.opts.Saved))
-		schedule := saved.Schedule
-		if schedule.Nodes < 1 || schedule.Nodes > raft.MaxNodes || s.mustStop() {
-			continue
-		}
-		r := s.start(schedule.Nodes, schedule.Seed)
-		if r == nil {
-			continue
-		}
-		impossible := r.replay(schedule.Moves, true)
-		runs = append(runs, r)
-		if retried := r.judgeSaved(saved, impossible); !r.isInterrupted() {
-			s.result.Retried = append(s.result.Retried, retried)
-			s.report(Progress{Phase: Retrying, Retried: &retried})
+		if r := s.retryOne(saved); r != nil {
+			runs = append(runs, r)
 		}
 	}
 	s.retractFixed() // Calibration may have found a saved bug.
+
 	for _, r := range runs {
 		s.collectFindings(r)
 		s.inspect(r)
 	}
-	if n := len(s.opts.Saved); n > 0 {
-		s.reportCount(Retrying, n, n)
+
+	if total := len(s.opts.Saved); total > 0 {
+		s.reportCount(Retrying, total, total)
 	}
+}
+
+// retryOne replays a saved finding, and reports its outcome unless the check is canceled. It returns the run, or nil if
+// the schedule could not be started.
+func (s *search) retryOne(saved Saved) *run {
+	schedule := saved.Schedule
+	hasValidSize := 1 <= schedule.Nodes && schedule.Nodes <= raft.MaxNodes
+	if !hasValidSize || s.mustStop() {
+		return nil
+	}
+	r := s.start(schedule.Nodes, schedule.Seed)
+	if r == nil {
+		return nil
+	}
+
+	impossible := r.replay(schedule.Moves, similarMessages)
+	retried := r.judgeSaved(saved, impossible)
+	if !r.isInterrupted() {
+		s.result.Retried = append(s.result.Retried, retried)
+		s.report(Progress{Phase: Retrying, Retried: &retried})
+	}
+	return r
 }
 
 // retractFixed reports each saved finding that its schedule did not show, but that the search has since found again.
@@ -58,58 +70,88 @@ func (s *search) revise(old *Retried, outcome Retried) {
 // does not detect only if saved is of their kind.
 func (r *run) describeReplay(saved Saved) (findings []*Finding) {
 	for _, p := range slices.Clone(r.oracle.problems) {
-		if !p.isLiveness() || r.search.recurs(r.schedule(&p), &p) {
+		// A failed liveness check counts only if it also fails in other orders of clocks and deliveries.
+		isConfirmed := !p.isLiveness() || r.search.recurs(r.schedule(&p), &p)
+		if isConfirmed {
 			findings = append(findings, r.describeProblem(&p))
 		}
 	}
+
 	if saved.Kind == ConflictingLogs {
 		if p := r.findLogConflict(); p != nil {
 			findings = append(findings, r.describeProblem(p))
 		}
 	}
-	if saved.Kind != SuspectedMistake {
-		return findings
+	if saved.Kind == SuspectedMistake {
+		findings = append(findings, r.describeSuspicions(saved)...)
 	}
+	return findings
+}
+
+// describeSuspicions returns a finding for each lasting suspicion in r that has the saved cause or a related one.
+func (r *run) describeSuspicions(saved Saved) (findings []*Finding) {
 	for _, d := range r.suspicions() {
 		p := r.suspectedProblem(d.cause)
-		if p != nil && saved.isAbout(string(d.cause)) && r.search.outlastsWaiting(r.schedule(p), d.cause) {
+		if p == nil || !saved.isAbout(string(d.cause)) {
+			continue
+		}
+		if r.search.outlastsWaiting(r.schedule(p), d.cause) {
 			findings = append(findings, r.describeProblem(p))
 		}
 	}
 	return findings
 }
 
-// judgeSaved returns the outcome of r, which has replayed saved. impossible is the result of [run.replay].
+// judgeSaved returns the outcome of r, which has replayed saved. impossible is the ID of the first move that could not be
+// replayed, or 0.
 func (r *run) judgeSaved(saved Saved, impossible int) Retried {
 	retried := Retried{Saved: saved}
 	findings := r.describeReplay(saved)
-	if i := slices.IndexFunc(findings, func(f *Finding) bool { return r.search.recursInOwnSchedule(saved, f) }); i >= 0 {
-		// The search must recognize the bug in the code as it is now.
-		retried.StillFailing, retried.Signature, retried.Function = true, findings[i].Saved.Signature, findings[i].Saved.Function
-		return retried
-	}
-	var missing Part
-	for _, m := range saved.Schedule.Moves {
-		needs := partOfMove[m.Do]
-		needsOnlyLeader := m.Do == doHeal && saved.Kind != NoCommit
-		if needs == 0 || needsOnlyLeader {
-			needs = elections
-		}
-		if needs&r.search.implementedParts() == 0 {
-			missing = cmp.Or(missing, needs)
+	for _, f := range findings {
+		if r.search.recursInOwnSchedule(saved, f) {
+			retried.StillFailing = true
+			// The search must recognize the bug in the code as it is now.
+			retried.Signature = f.Saved.Signature
+			retried.Function = f.Saved.Function
+			return retried
 		}
 	}
+
+	// The bug did not recur, so it counts as fixed unless there is a reason for doubt.
+	mayBeSameBug := func(f *Finding) bool { return saved.mayBeSameAs(f.Saved) }
+	isViolation := func(f *Finding) bool { return f.Severity == Violation }
+	missing := r.search.firstMissingPart(saved)
+	// A fix is expected to change the steps after the faulty one.
+	divergesEarly := impossible > 0 && (saved.FaultyMove == 0 || impossible <= saved.FaultyMove)
+
 	switch {
 	case r.err != nil:
 		retried.Doubt = hostFailed
-	case slices.ContainsFunc(findings, func(f *Finding) bool { return saved.mayBeSameAs(f.Saved) }):
+	case slices.ContainsFunc(findings, mayBeSameBug):
 		retried.Doubt = "its schedule fails, but possibly for another reason"
-	case slices.ContainsFunc(findings, func(f *Finding) bool { return f.Severity == Violation }):
+	case slices.ContainsFunc(findings, isViolation):
 		retried.Doubt = "its schedule now ends in another finding"
-	case missing != 0:
+	case missing != NoPart:
 		retried.Doubt = fmt.Sprintf("its schedule needs %s, which could not be checked", missing.mostAdvanced())
-	case impossible > 0 && impossible <= cmp.Or(saved.FaultyMove, impossible): // A fix is expected to change the later steps.
-		retried.Doubt, retried.IsObsolete = "the nodes no longer follow its schedule", true
+	case divergesEarly:
+		retried.Doubt = "the nodes no longer follow its schedule"
+		retried.IsObsolete = true
 	}
 	return retried
+}
+
+// firstMissingPart returns the first part that a move of saved needs and that is not implemented, or NoPart.
+func (s *search) firstMissingPart(saved Saved) Part {
+	implemented := s.implementedParts()
+	for _, m := range saved.Schedule.Moves {
+		needs := partOfMove[m.Do]
+		needsOnlyLeader := m.Do == doHeal && saved.Kind != NoCommit
+		if needs == NoPart || needsOnlyLeader {
+			needs = elections
+		}
+		if needs&implemented == 0 {
+			return needs
+		}
+	}
+	return NoPart
 }

@@ -35,26 +35,37 @@ type shrinker struct {
 func (s *search) shrink(r *run, p *problem) (shrunk, fallback Schedule) {
 	k := &shrinker{search: s, run: r, problem: p, best: r.schedule(p), start: s.result.Steps, improved: s.result.Steps}
 	k.initial = len(k.best.Moves)
-	if k.fixLeader(); p.stall != nil && p.kind != SlowProgress {
+
+	k.fixLeader()
+	if p.isStall() {
 		k.replaceTicks() // Unlike ticks, timers lead to the same situation with other seeds.
 	}
 	fallback = k.best
+
 	// A run that is barely too slow cannot be shortened, and each attempt would be expensive. A delay is needless only in the
 	// situation that its schedule has prepared.
 	if p.kind != SlowProgress && p.kind != NeedlessDelay {
-		for size := k.initial + 1; len(k.best.Moves) < size; {
-			size = len(k.best.Moves)
-			k.removeGroups()
-			k.removeChunks()
-			k.removeSingles()
-		}
+		k.removeMoves()
 	}
 	k.report(1)
 	return k.best, fallback
 }
 
+// removeMoves repeats all ways to remove moves for as long as they shorten the schedule. It does nothing if the schedule
+// has grown beyond its initial size.
+func (k *shrinker) removeMoves() {
+	previousSize := k.initial + 1
+	for len(k.best.Moves) < previousSize {
+		previousSize = len(k.best.Moves)
+		k.removeGroups()
+		k.removeChunks()
+		k.removeSingles()
+	}
+}
+
 func (k *shrinker) report(fraction float64) {
-	k.search.report(Progress{Phase: Shrinking, Fraction: fraction, Detail: fmt.Sprintf("%d steps reduced to %d", k.initial, len(k.best.Moves))})
+	detail := fmt.Sprintf("%d steps reduced to %d", k.initial, len(k.best.Moves))
+	k.search.report(Progress{Phase: Shrinking, Fraction: fraction, Detail: detail})
 }
 
 // spent returns the number of simulator actions that shrinking has taken.
@@ -71,22 +82,31 @@ func (k *shrinker) hasBudget() bool {
 }
 
 // try replays the moves, and keeps them if they show the problem in fewer steps.
+// It reports whether it kept them. substitute is as in [run.replay].
 func (k *shrinker) try(moves []Move, substitute bool) bool {
 	if !k.hasBudget() || slices.Equal(moves, k.best.Moves) {
 		return false
 	}
+
 	k.report(float64(k.spent()) / shrinkSteps)
 	r, p := k.play(moves, substitute)
 	if p == nil {
 		return false
 	}
 	shorter := r.schedule(p)
-	if len(shorter.Moves)+countMoves(shorter.Moves, doTick) >= len(k.best.Moves)+countMoves(k.best.Moves, doTick) {
+	if weighMoves(shorter.Moves) >= weighMoves(k.best.Moves) {
 		return false
 	}
-	k.run, k.problem, k.best, k.improved = r, p, shorter, k.search.result.Steps
+
+	k.run = r
+	k.problem = p
+	k.best = shorter
+	k.improved = k.search.result.Steps
 	return true
 }
+
+// weighMoves returns the size that shrinking minimizes. A tick counts twice, so replacing it with a timer is an improvement.
+func weighMoves(moves []Move) int { return len(moves) + countMoves(moves, doTick) }
 
 // play replays the moves, and returns the problem if it recurs.
 func (k *shrinker) play(moves []Move, substitute bool) (*run, *problem) {
@@ -94,9 +114,11 @@ func (k *shrinker) play(moves []Move, substitute bool) (*run, *problem) {
 	if r == nil {
 		return nil, nil
 	}
+
 	r.impatience = shrinkImpatience
 	r.replay(moves, substitute)
 	k.search.recordFailure(r.err)
+
 	p := r.find(k.problem)
 	// The shortened liveness check can mistake a slow recovery for a stall, so the explanation must stay the same.
 	if p != nil && p.stall.departsFrom(k.problem.stall) {
@@ -122,14 +144,17 @@ func (k *shrinker) fixLeader() {
 	if k.problem.stall == nil || k.problem.stall.election == 0 {
 		return
 	}
-	var moves []Move
-	for _, s := range k.run.steps[:k.problem.stall.election] {
-		moves = append(moves, s.Move)
-	}
+
+	moves := movesOf(k.run.steps[:k.problem.stall.election])
 	heal := k.problem.livenessMove
 	heal.ID = len(moves) + 1
-	if r, p := k.play(append(moves, heal), false); p != nil {
-		k.run, k.problem, k.best = r, p, r.schedule(p)
+	moves = append(moves, heal)
+
+	r, p := k.play(moves, exactMessages)
+	if p != nil {
+		k.run = r
+		k.problem = p
+		k.best = r.schedule(p)
 	}
 }
 
@@ -143,7 +168,7 @@ func countMoves(moves []Move, do string) (n int) {
 }
 
 func (k *shrinker) tryWithout(remove func(Move) bool) {
-	k.try(slices.DeleteFunc(slices.Clone(k.best.Moves), remove), false)
+	k.try(slices.DeleteFunc(slices.Clone(k.best.Moves), remove), exactMessages)
 }
 
 // removeGroups tries the large simplifications that usually succeed.
@@ -152,7 +177,9 @@ func (k *shrinker) removeGroups() {
 	k.checkLivenessEarlier()
 	k.removeIdle()
 	k.replaceTicks()
-	k.removeIdle()
+	k.removeIdle() // The timers that have replaced ticks can be idle too.
+
+	// Try to do without each kind of move, and then without each node.
 	for _, do := range []string{doDrop, doDuplicate, doSnapshot, doCrash, doRead, doReconfigure, doTransfer, doTick} {
 		k.tryWithout(func(m Move) bool { return m.Do == do })
 	}
@@ -167,13 +194,16 @@ func (k *shrinker) removeUnrelated() {
 	if k.problem.isLiveness() {
 		return
 	}
+
 	steps := k.run.stepsBefore(k.problem)
 	needed := map[int]bool{k.problem.step: true, k.problem.related: true}
 	var nodes raft.NodeSet // nodes holds the nodes that take a later step that is needed.
 	for _, s := range slices.Backward(steps) {
 		precedesNeededStep := s.node != raft.None && nodes.Has(s.node)
 		if needed[s.ID] || precedesNeededStep {
-			needed[s.ID], needed[s.Message.Origin], nodes = true, true, nodes.With(s.node)
+			needed[s.ID] = true
+			needed[s.Message.Origin] = true // A delivery needs the step that sent its message.
+			nodes = nodes.With(s.node)
 		}
 	}
 	k.tryWithout(func(m Move) bool { return !needed[m.ID] })
@@ -185,7 +215,8 @@ func (k *shrinker) removeIdle() {
 	needed := map[int]bool{k.problem.step: true, k.problem.livenessMove.ID: true}
 	for _, s := range slices.Backward(k.run.stepsBefore(k.problem)) {
 		if needed[s.ID] || !s.isIdle() {
-			needed[s.ID], needed[s.Message.Origin] = true, true
+			needed[s.ID] = true
+			needed[s.Message.Origin] = true // A delivery needs the step that sent its message.
 		}
 	}
 	k.tryWithout(func(m Move) bool { return !needed[m.ID] })
@@ -209,7 +240,7 @@ func (s *step) isIdle() bool {
 // usually stays stuck. It tries short runs first, since they cost the least.
 func (k *shrinker) checkLivenessEarlier() {
 	for n := 8; k.problem.isLiveness() && n < len(k.best.Moves)/2; n *= 2 {
-		k.try(k.without(n, len(k.best.Moves)-1), false)
+		k.try(k.without(n, len(k.best.Moves)-1), exactMessages)
 	}
 }
 
@@ -219,16 +250,19 @@ func (k *shrinker) replaceTicks() {
 	var moves []Move
 	for _, m := range k.best.Moves {
 		if m.Do == doTick {
-			switch reply := k.run.steps[m.ID-1].after; {
-			case len(reply.Messages) > 0:
-				m.Do, m.Amount = doTimer, 0
-			case len(reply.Applied) == 0 && reply.Fault == nil:
+			reply := k.run.steps[m.ID-1].after
+			firedTimer := len(reply.Messages) > 0
+			hasOtherEffect := len(reply.Applied) > 0 || reply.Fault != nil
+			if firedTimer {
+				m.Do = doTimer
+				m.Amount = 0
+			} else if !hasOtherEffect {
 				continue
 			}
 		}
 		moves = append(moves, m)
 	}
-	k.try(moves, true)
+	k.try(moves, similarMessages)
 }
 
 // without returns the shortest failing sequence so far, without the moves from start up to end.
@@ -241,7 +275,7 @@ func (k *shrinker) without(start, end int) []Move {
 func (k *shrinker) removeChunks() {
 	for size := len(k.best.Moves) / 2; size > 1; size /= 2 {
 		for end := len(k.best.Moves) - 1; end > 0; end = min(end-size, len(k.best.Moves)-1) {
-			k.try(k.without(max(0, end-size), end), true)
+			k.try(k.without(max(0, end-size), end), similarMessages)
 		}
 	}
 }
@@ -249,10 +283,15 @@ func (k *shrinker) removeChunks() {
 // removeSingles removes one move at a time, first with the deliveries that depend on it, and then with
 // those deliveries redirected to other messages.
 func (k *shrinker) removeSingles() {
-	for i := len(k.best.Moves) - 2; i >= 0; i = min(i-1, len(k.best.Moves)-2) {
+	// The last move shows the problem, so it stays. One success can remove several moves, so the bound is recomputed.
+	lastRemovable := func() int { return len(k.best.Moves) - 2 }
+	for i := lastRemovable(); i >= 0; i = min(i-1, lastRemovable()) {
 		id := k.best.Moves[i].ID
-		if !k.try(k.without(i, i+1), false) && slices.ContainsFunc(k.best.Moves, func(m Move) bool { return m.Message.Origin == id }) {
-			k.try(k.without(i, i+1), true)
+		isRemoved := k.try(k.without(i, i+1), exactMessages)
+
+		usesItsMessage := func(m Move) bool { return m.Message.Origin == id }
+		if !isRemoved && slices.ContainsFunc(k.best.Moves, usesItsMessage) {
+			k.try(k.without(i, i+1), similarMessages)
 		}
 	}
 }

@@ -21,20 +21,26 @@ func (c *livenessCheck) blameCycle(h *history, e *stall) diagnosis {
 	for _, id := range e.repeating {
 		s := &h.steps[id-1]
 		v := s.received()
+		isCurrentSnapshot := v.Type == "InstallSnapshot" && v.LastLogIndex != nil && s.message.term == termOf(s.before)
 		switch {
 		case c.pilesUp(s):
-			return blameCause(s, BlocksWithLock, "did not answer this request, and its goroutines pile up behind a lock that is not released.")
+			return blameCause(s, BlocksWithLock,
+				"did not answer this request, and its goroutines pile up behind a lock that is not released.")
 		case s.isMismatch():
 			rejections = append(rejections, s)
-		case v.Type == "InstallSnapshot" && v.LastLogIndex != nil && s.message.term == termOf(s.before):
+		case isCurrentSnapshot:
 			snapshots = append(snapshots, s)
 		}
 	}
+
+	// A follower that does not install a snapshot also keeps rejecting the entries after it, so this comes first.
 	for _, s := range snapshots {
 		if last := *s.received().LastLogIndex; c.oracle.Nodes[s.node].Applied < last {
-			return blameCause(s, InstallsSnapshot, "kept receiving the snapshot through index %d, but never passed it to its state machine.", last)
+			return blameCause(s, InstallsSnapshot,
+				"kept receiving the snapshot through index %d, but never passed it to its state machine.", last)
 		}
 	}
+
 	if len(rejections) > 0 {
 		return c.blameRejections(h, e, rejections)
 	}
@@ -87,23 +93,29 @@ func (h *history) replyTo(s *step) *step {
 
 // undecided describes a rejection that repeats for a reason that the run does not show. The diagnosis has no step.
 func undecided(s *step, cause Cause, reason string) diagnosis {
-	return diagnosis{cause: cause, text: fmt.Sprintf("%s kept rejecting prevLogIndex %d from %s. Raftplay cannot tell which node is at fault, because %s.",
-		s.node, s.prevLogIndex(), s.Message.From, reason)}
+	text := fmt.Sprintf(
+		"%s kept rejecting prevLogIndex %d from %s. Raftplay cannot tell which node is at fault, because %s.",
+		s.node, s.prevLogIndex(), s.Message.From, reason)
+	return diagnosis{cause: cause, text: text}
 }
 
 // blameRejections explains why the log backtracking does not get past the rejections, which repeat.
 func (c *livenessCheck) blameRejections(h *history, e *stall, rejections []*step) diagnosis {
 	slices.SortStableFunc(rejections, func(a, b *step) int { return cmp.Compare(a.prevLogIndex(), b.prevLogIndex()) })
 	for _, s := range rejections {
-		if d := c.checkRejection(h, e, s); d.step > 0 {
+		if d := c.checkRejection(h, e, s); d.blamesStep() {
 			return d
 		}
 	}
+
 	// The leader has backed up from every rejection except the lowest one.
-	i := slices.IndexFunc(rejections, func(s *step) bool { return s.prevLogIndex() >= c.oracle.Nodes[s.node].Snapshot })
+	isOutsideSnapshot := func(s *step) bool { return s.prevLogIndex() >= c.oracle.Nodes[s.node].Snapshot }
+	i := slices.IndexFunc(rejections, isOutsideSnapshot)
 	if i < 0 {
-		return undecided(rejections[0], SnapshotIndexing, "the follower's snapshot covers that index, and the leader does not follow its hint to a later one")
+		return undecided(rejections[0], SnapshotIndexing,
+			"the follower's snapshot covers that index, and the leader does not follow its hint to a later one")
 	}
+
 	s := rejections[i]
 	if !h.lacksPrevEntry(s) {
 		return undecided(s, LogBacktracking, "it cannot see whether the follower has that entry")
@@ -112,34 +124,57 @@ func (c *livenessCheck) blameRejections(h *history, e *stall, rejections []*step
 }
 
 // checkRejection returns the mistake behind the rejection in s if the follower has, or should have, the entry that it rejects.
+// It sets e.hasLostEntry if the follower has applied or acknowledged that entry.
 func (c *livenessCheck) checkRejection(h *history, e *stall, s *step) diagnosis {
-	prev, follower := s.prevLogIndex(), &c.oracle.Nodes[s.node]
+	prev := s.prevLogIndex()
+	follower := &c.oracle.Nodes[s.node]
 	if prev < follower.Snapshot {
-		if slices.ContainsFunc(h.hintIn(s).indexes, func(index uint64) bool { return index > prev+1 }) {
+		pointsAhead := func(index uint64) bool { return index > prev+1 }
+		if slices.ContainsFunc(h.hintIn(s).indexes, pointsAhead) {
 			return diagnosis{} // A follower may direct the leader to the end of its snapshot.
 		}
-		return blameCause(s, SnapshotIndexing, "rejected prevLogIndex %d, which its snapshot through index %d covers, and %s kept sending that index.",
+		return blameCause(s, SnapshotIndexing,
+			"rejected prevLogIndex %d, which its snapshot through index %d covers, and %s kept sending that index.",
 			prev, follower.Snapshot, s.Message.From)
 	}
-	sender, sent := h.sender(s), s.received().PrevLogTerm
-	term, _ := h.termAt(sender.after, prev)
-	if prev <= follower.Applied {
-		term = cmp.Or(c.oracle.Proposal(c.oracle.Applied(prev).Command).Term, term)
+
+	if d := c.checkSentPrevLogTerm(h, s); d.blamesStep() {
+		return d
 	}
-	if term > 0 && sent != nil && *sent != term {
-		return blameCause(sender, SendsOwnLog, "sent prevLogTerm %d, although its entry at index %d has term %d.", *sent, prev, term)
-	}
-	own, _ := h.termAt(s.before, prev)
+
+	ownTerm, _ := h.termAt(s.before, prev) // This is 0 if the entry is missing or hidden.
 	switch {
 	case prev == 0:
 		return blameCause(s, AcceptsMatchingLog, "kept rejecting prevLogIndex 0, which matches every log.")
 	case prev <= follower.Applied:
 		e.hasLostEntry = true
 		return blameCause(s, AcceptsMatchingLog, "rejected prevLogIndex %d, although it had applied that entry.", prev)
-	case own > 0 && own == valueOf(sent):
-		return blameCause(s, AcceptsMatchingLog, "kept rejecting prevLogIndex %d, although its entry at that index has the requested term, %d.", prev, own)
+	case ownTerm > 0 && ownTerm == valueOf(s.received().PrevLogTerm):
+		return blameCause(s, AcceptsMatchingLog,
+			"kept rejecting prevLogIndex %d, although its entry at that index has the requested term, %d.",
+			prev, ownTerm)
 	}
 	return h.checkEarlierAck(e, s)
+}
+
+// checkSentPrevLogTerm blames the leader if the request that s delivers misstates the term of its entry at prevLogIndex.
+func (c *livenessCheck) checkSentPrevLogTerm(h *history, s *step) diagnosis {
+	prev := s.prevLogIndex()
+	sender := h.sender(s)
+
+	// The oracle knows the term of an applied command even if the leader's log is hidden. A term of 0 is unknown.
+	term, _ := h.termAt(sender.after, prev)
+	if prev <= c.oracle.Nodes[s.node].Applied {
+		command := c.oracle.Applied(prev).Command
+		term = cmp.Or(c.oracle.Proposal(command).Term, term)
+	}
+
+	sent := s.received().PrevLogTerm
+	if term == 0 || sent == nil || *sent == term {
+		return diagnosis{}
+	}
+	return blameCause(sender, SendsOwnLog, "sent prevLogTerm %d, although its entry at index %d has term %d.",
+		*sent, prev, term)
 }
 
 // checkEarlierAck returns the mistake of a follower that rejects an entry in s after it has acknowledged that entry in the same term.
@@ -153,11 +188,17 @@ func (h *history) checkEarlierAck(e *stall, s *step) diagnosis {
 	if ack == nil {
 		return diagnosis{}
 	}
-	if term, isKnown := h.termAt(ack.after, prev); isKnown && term != ack.received().Entries[prev-ack.prevLogIndex()-1].Term {
-		return blameCause(ack, StoresAtIndex, "acknowledged the entry at index %d without storing it there, and then kept rejecting that index.", prev)
+
+	sentEntry := ack.received().Entries[prev-ack.prevLogIndex()-1]
+	storedTerm, isKnown := h.termAt(ack.after, prev)
+	if isKnown && storedTerm != sentEntry.Term {
+		return blameCause(ack, StoresAtIndex,
+			"acknowledged the entry at index %d without storing it there, and then kept rejecting that index.", prev)
 	}
+
 	e.hasLostEntry = true
-	return blameCause(s, AcceptsMatchingLog, "kept rejecting prevLogIndex %d, although it had acknowledged that entry.", prev)
+	return blameCause(s, AcceptsMatchingLog, "kept rejecting prevLogIndex %d, although it had acknowledged that entry.",
+		prev)
 }
 
 // readableLog returns the log in reply, or nil if it is hidden or its indexes may be misread.
@@ -183,116 +224,167 @@ func (h *history) termAt(reply *nodeproto.Reply, index uint64) (term uint64, isK
 // lacksPrevEntry reports whether the follower in s is known to lack the entry that precedes the request. If its log is hidden,
 // that is known only if none of its inputs could have given it the entry.
 func (h *history) lacksPrevEntry(s *step) bool {
-	prev, term := s.prevLogIndex(), s.received().PrevLogTerm
+	prev := s.prevLogIndex()
+	term := s.received().PrevLogTerm
 	if term == nil {
 		return false
 	}
 	if own, isKnown := h.termAt(s.before, prev); isKnown {
 		return own != *term
 	}
-	return h.latest(s, func(e *step) bool {
-		if isLeader(e.after) && termOf(e.after) == *term {
-			return true
-		}
-		v := e.received()
-		if ok, answered := e.answer(); !e.isRequest() || answered && !ok {
-			return false
-		}
-		switch v.Type {
-		case "AppendEntries":
-			mayReachPrev := v.PrevLogIndex == nil || *v.PrevLogIndex+uint64(len(v.Entries)) >= prev
-			hasTerm := slices.ContainsFunc(v.Entries, func(entry nodeproto.Entry) bool { return entry.Term == *term })
-			return e.misread.entries || mayReachPrev && hasTerm
-		case "InstallSnapshot":
-			return v.LastLogIndex == nil || *v.LastLogIndex >= prev
-		}
-		return v.Type == ""
-	}) == nil
+
+	possibleSource := h.latest(s, func(e *step) bool { return e.mayAddEntry(prev, *term) })
+	return possibleSource == nil
+}
+
+// mayAddEntry reports whether s could have given its node an entry of term at index. It returns true if the view of a
+// request leaves that open.
+func (s *step) mayAddEntry(index, term uint64) bool {
+	if leadsTerm(s.after, term) {
+		return true // The node may have created the entry.
+	}
+	ok, answered := s.answer()
+	isRejected := answered && !ok
+	if !s.isRequest() || isRejected {
+		return false
+	}
+
+	switch v := s.received(); v.Type {
+	case "AppendEntries":
+		mayReachIndex := v.PrevLogIndex == nil || endOfRequest(v) >= index
+		hasTerm := slices.ContainsFunc(v.Entries, func(entry nodeproto.Entry) bool { return entry.Term == term })
+		return s.misread.entries || (mayReachIndex && hasTerm)
+	case "InstallSnapshot":
+		return v.LastLogIndex == nil || *v.LastLogIndex >= index
+	default:
+		return v.Type == "" // A request of an unknown type may carry anything.
+	}
 }
 
 // backtracking is what a leader did between receiving a rejection and repeating the rejected request.
 type backtracking struct {
-	hasBackedUp bool  // hasBackedUp is true if it lowered nextIndex, or sent an earlier prevLogIndex or its snapshot.
-	relapse     *step // relapse is the step in which it raised nextIndex again or repeated the request, or nil if it did neither in its term.
-	last        *step // last is the last of its steps that was examined.
+	hasBackedUp bool // hasBackedUp is true if it lowered nextIndex, or sent an earlier prevLogIndex or its snapshot.
+	// relapse is the step in which it raised nextIndex again or repeated the request, or nil if it did neither in its term.
+	relapse *step
+	last    *step // last is the last of its steps that was examined.
 }
 
 // followBacktracking returns how the leader backs up after a rejection. The follower sends the rejection in the step s,
 // and the leader receives it in the step reply.
 func (h *history) followBacktracking(s, reply *step) (b backtracking) {
-	prev, hasLowered := s.prevLogIndex(), false
+	rejected := s.prevLogIndex()
+	hasLoweredNextIndex := false
 	for i := reply.ID - 1; i < len(h.steps) && b.relapse == nil; i++ {
-		e := &h.steps[i]
-		if e.node != reply.node {
+		current := &h.steps[i]
+		if current.node != reply.node {
 			continue
 		}
-		if !isLeader(e.after) || termOf(e.after) != s.message.term {
+		if !leadsTerm(current.after, s.message.term) {
 			break
 		}
-		b.last = e
-		progress, isVisible := progressOf(e.after, s.node)
-		if isVisible && progress.NextIndex+h.shift <= prev {
-			hasLowered, b.hasBackedUp = true, true
-		} else if isVisible && hasLowered {
-			b.relapse = e
-		}
-		for _, m := range e.after.Messages {
-			switch v := view(&m); {
-			case raft.NodeID(m.To) != s.node:
-			case v.PrevLogIndex != nil && *v.PrevLogIndex >= prev:
-				b.relapse = e
-			case v.PrevLogIndex != nil || v.Type == "InstallSnapshot":
+		b.last = current
+
+		// Both the leader's nextIndex, if it is visible, and its requests show whether it backs up.
+		if progress, isVisible := progressOf(current.after, s.node); isVisible {
+			if progress.NextIndex+h.shift <= rejected {
+				hasLoweredNextIndex = true
 				b.hasBackedUp = true
+			} else if hasLoweredNextIndex {
+				b.relapse = current
 			}
 		}
+		b.noteRequests(current, s.node, rejected)
 	}
 	return b
 }
 
+// noteRequests updates b with the requests that the leader sends to follower in s. rejected is the prevLogIndex that the
+// follower has rejected.
+func (b *backtracking) noteRequests(s *step, follower raft.NodeID, rejected uint64) {
+	for _, m := range s.after.Messages {
+		if raft.NodeID(m.To) != follower {
+			continue
+		}
+
+		v := view(&m)
+		if v.PrevLogIndex != nil && *v.PrevLogIndex >= rejected {
+			b.relapse = s
+		} else if v.PrevLogIndex != nil || v.Type == "InstallSnapshot" {
+			b.hasBackedUp = true
+		}
+	}
+}
+
 // blameBacktracking explains why the leader does not get past the rejection in s, whose verdict is right.
 func (c *livenessCheck) blameBacktracking(h *history, s *step) diagnosis {
-	prev, reply := s.prevLogIndex(), h.replyTo(s)
-	if reply == nil || !isLeader(reply.after) || termOf(reply.after) != s.message.term {
+	reply := h.replyTo(s)
+	if reply == nil || !leadsTerm(reply.after, s.message.term) {
 		return undecided(s, LogBacktracking, "the leader's term ends before it can back up")
 	}
-	b, snapshot := h.followBacktracking(s, reply), c.oracle.Nodes[reply.node].Snapshot
+
+	// A faulty reply, or an earlier wrong matchIndex, can keep correct code from backing up.
+	b := h.followBacktracking(s, reply)
 	if !b.hasBackedUp {
 		if d := cmp.Or(checkReplyTerm(s, reply), h.checkHint(s), h.checkMatchIndex(s, reply)); d.cause != "" {
 			return d
 		}
 	}
+
+	snapshot := c.oracle.Nodes[reply.node].Snapshot
 	progress, isVisible := progressOf(b.last.after, s.node)
 	isNextCompacted := isVisible && progress.NextIndex+h.shift <= snapshot
-	needsSnapshot := prev <= snapshot || isNextCompacted
-	switch {
-	case needsSnapshot && h.withholdsSnapshot(reply, b.last):
-		return blameCause(reply, SendsSnapshot, "never sent its snapshot through index %d after this rejection, although %s needs the entries in it.",
+	needsSnapshot := s.prevLogIndex() <= snapshot || isNextCompacted
+	if needsSnapshot && h.withholdsSnapshot(reply, b.last) {
+		return blameCause(reply, SendsSnapshot,
+			"never sent its snapshot through index %d after this rejection, although %s needs the entries in it.",
 			snapshot, s.node)
-	case b.relapse == nil:
+	}
+
+	return b.blameRelapse(s, reply)
+}
+
+// blameRelapse explains why the leader repeats the request that the follower has rejected in s. The leader receives the
+// rejection in the step reply.
+func (b *backtracking) blameRelapse(s, reply *step) diagnosis {
+	if b.relapse == nil {
 		return undecided(s, LogBacktracking, "the leader's term ends before it retries")
-	case !b.hasBackedUp:
-		return blameCause(reply, LogBacktracking, "did not back up after %s correctly rejected prevLogIndex %d, and sent that index or a later one again.",
+	}
+
+	prev := s.prevLogIndex()
+	if !b.hasBackedUp {
+		return blameCause(reply, LogBacktracking,
+			"did not back up after %s correctly rejected prevLogIndex %d, and sent that index or a later one again.",
 			s.node, prev)
-	case b.relapse != reply && b.relapse.received().Type == "AppendEntriesReply" && !b.relapse.isAckFrom(s.node):
+	}
+
+	// Another rejection may have misled the leader.
+	handlesOtherReply := b.relapse != reply && b.relapse.received().Type == "AppendEntriesReply"
+	if handlesOtherReply && !b.relapse.isAckFrom(s.node) {
 		return undecided(s, LogBacktracking, "the leader backs up, but returns to that index after another rejection")
 	}
-	return blameCause(b.relapse, LogBacktracking, "had backed up after %s correctly rejected prevLogIndex %d, but returned to that index or a later one.",
+	return blameCause(b.relapse, LogBacktracking,
+		"had backed up after %s correctly rejected prevLogIndex %d, but returned to that index or a later one.",
 		s.node, prev)
 }
 
 // withholdsSnapshot reports whether the leader sends requests between its steps reply and last, but no snapshot to the sender of reply.
 func (h *history) withholdsSnapshot(reply, last *step) bool {
+	leader, follower := reply.node, reply.Message.From
 	hasSentRequest := false
-	for _, e := range h.steps[reply.ID-1 : last.ID] {
-		if e.node != reply.node {
+	for _, s := range h.steps[reply.ID-1 : last.ID] {
+		if s.node != leader {
 			continue
 		}
-		for _, m := range e.after.Messages {
-			mayBeSnapshot := view(&m).Type == "InstallSnapshot" || view(&m).Type == "" && !m.Reply
-			if mayBeSnapshot && raft.NodeID(m.To) == reply.Message.From {
+
+		for _, m := range s.after.Messages {
+			isUnknownRequest := view(&m).Type == "" && !m.Reply
+			mayBeSnapshot := view(&m).Type == "InstallSnapshot" || isUnknownRequest
+			if mayBeSnapshot && raft.NodeID(m.To) == follower {
 				return false
 			}
-			hasSentRequest = hasSentRequest || !m.Reply
+			if !m.Reply {
+				hasSentRequest = true
+			}
 		}
 	}
 	return hasSentRequest
@@ -305,11 +397,16 @@ func checkReplyTerm(s, reply *step) diagnosis {
 	if term == nil || *term == termOf(s.after) {
 		return diagnosis{}
 	}
+
 	if *term == 0 {
-		return diagnosis{cause: RepliesWithTerm, text: fmt.Sprintf(
-			"%s kept ignoring replies from %s that carry no term. Raftplay cannot tell which node is at fault.", reply.node, s.node)}
+		text := fmt.Sprintf(
+			"%s kept ignoring replies from %s that carry no term. Raftplay cannot tell which node is at fault.",
+			reply.node, s.node)
+		return diagnosis{cause: RepliesWithTerm, text: text}
 	}
-	return blameCause(s, RepliesWithTerm, "replied with term %d although it was in term %d, and %s did not act on the reply.", *term, termOf(s.after), reply.node)
+	return blameCause(s, RepliesWithTerm,
+		"replied with term %d although it was in term %d, and %s did not act on the reply.",
+		*term, termOf(s.after), reply.node)
 }
 
 // checkMatchIndex looks for the step that made the leader count the entry that s rejects, because a leader need not back up below matchIndex.
@@ -337,17 +434,23 @@ type hint struct {
 	term     uint64 // term is the term of the conflicting entry, or 0.
 }
 
-// hintIn returns the hint in the rejection that s sends.
+// hintIn returns the hint in the rejection that s sends. It guesses the meaning of each field from its name.
 func (h *history) hintIn(s *step) (found hint) {
 	for _, m := range s.after.Messages {
 		for _, field := range hintField.FindAllStringSubmatch(m.Detail, -1) {
-			switch n, err := strconv.ParseUint(field[2], 10, 63); {
-			case err != nil || n == 0 || echoName.MatchString(field[1]):
-			case hintIndexName.MatchString(field[1]):
-				found.indexes = append(found.indexes, n+h.shift)
-				found.isTarget = found.isTarget || targetName.MatchString(field[1])
-			case hintTermName.MatchString(field[1]):
-				found.term = n
+			name := field[1]
+			value, err := strconv.ParseUint(field[2], 10, 63)
+			// A field that is named like prevLogIndex or a commit index is not a hint.
+			if err != nil || value == 0 || echoName.MatchString(name) {
+				continue
+			}
+
+			switch {
+			case hintIndexName.MatchString(name):
+				found.indexes = append(found.indexes, value+h.shift)
+				found.isTarget = found.isTarget || targetName.MatchString(name)
+			case hintTermName.MatchString(name):
+				found.term = value
 			}
 		}
 	}
@@ -356,19 +459,34 @@ func (h *history) hintIn(s *step) (found hint) {
 
 // checkHint returns a diagnosis if the hint in the rejection of s gives the leader no way to back up, whatever its convention.
 func (h *history) checkHint(s *step) diagnosis {
-	prev, offered := s.prevLogIndex(), h.hintIn(s)
-	if own, _ := h.termAt(s.before, prev); own > 0 && own != offered.term && offered.term >= valueOf(s.received().PrevLogTerm) {
-		return blameCause(s, ConflictHint, "reported a conflict with term %d, although its entry at index %d has term %d.", offered.term, prev, own)
+	prev := s.prevLogIndex()
+	offered := h.hintIn(s)
+
+	// A wrong term keeps the leader from backing up only if it is not earlier than the request's.
+	ownTerm, _ := h.termAt(s.before, prev)
+	namesWrongTerm := ownTerm > 0 && ownTerm != offered.term
+	if namesWrongTerm && offered.term >= valueOf(s.received().PrevLogTerm) {
+		return blameCause(s, ConflictHint,
+			"reported a conflict with term %d, although its entry at index %d has term %d.",
+			offered.term, prev, ownTerm)
 	}
-	if len(offered.indexes) == 0 || slices.Min(offered.indexes) <= prev {
+
+	if len(offered.indexes) == 0 {
 		return diagnosis{}
 	}
-	index, log := slices.Min(offered.indexes), h.readableLog(s.before)
+	index := slices.Min(offered.indexes)
+	if index <= prev {
+		return diagnosis{} // The hint can lead back.
+	}
+
+	log := h.readableLog(s.before)
 	mayBeEndOfLog := log == nil || index == endOf(log) || index == endOf(log)+1
 	if mayBeEndOfLog && !offered.isTarget {
-		return undecided(s, LogBacktracking, "the hint may only give the length of the follower's log, in which case the leader must back up by itself")
+		return undecided(s, LogBacktracking,
+			"the hint may only give the length of the follower's log, in which case the leader must back up by itself")
 	}
-	return blameCause(s, ConflictHint, "rejected prevLogIndex %d, but its hint, index %d, does not lead back to an earlier entry.", prev, index)
+	return blameCause(s, ConflictHint,
+		"rejected prevLogIndex %d, but its hint, index %d, does not lead back to an earlier entry.", prev, index)
 }
 
 // checkRejectionOfSnapshot looks for a wrong rejection that made the leader return to the snapshot in s after the follower had
@@ -378,7 +496,13 @@ func (c *livenessCheck) checkRejectionOfSnapshot(h *history, e *stall, s *step) 
 	rejection := h.latest(s, func(r *step) bool {
 		return r.isMismatch() && r.prevLogIndex() == last && r.message.term == s.message.term
 	})
-	if rejection == nil || max(h.appliedBefore(rejection), valueOf(h.readableLog(rejection.before)).Snapshot.Index) != last {
+	if rejection == nil {
+		return diagnosis{}
+	}
+
+	ownSnapshot := valueOf(h.readableLog(rejection.before)).Snapshot.Index
+	reached := max(h.appliedBefore(rejection), ownSnapshot)
+	if reached != last {
 		return diagnosis{}
 	}
 	return c.checkRejection(h, e, rejection)
@@ -386,28 +510,47 @@ func (c *livenessCheck) checkRejectionOfSnapshot(h *history, e *stall, s *step) 
 
 // blameRepeatedSnapshot explains why the leader keeps sending the snapshot in s, which the follower has applied.
 func (h *history) blameRepeatedSnapshot(s *step) diagnosis {
-	last, reply := *s.received().LastLogIndex, h.replyTo(s)
-	if reply == nil || reply.received().OK != nil && !*reply.received().OK {
-		return diagnosis{cause: AdvancesAfterSnapshot, text: fmt.Sprintf("%s kept sending the snapshot through index %d, which %s had applied but did not "+
-			"acknowledge. Raftplay cannot tell which node is at fault.", s.Message.From, last, s.node)}
+	last := *s.received().LastLogIndex
+	reply := h.replyTo(s)
+	if reply == nil || isRejection(reply.received()) {
+		text := fmt.Sprintf("%s kept sending the snapshot through index %d, which %s had applied but did not "+
+			"acknowledge. Raftplay cannot tell which node is at fault.", s.Message.From, last, s.node)
+		return diagnosis{cause: AdvancesAfterSnapshot, text: text}
 	}
-	hasAdvanced := func(e *step) bool {
-		progress, _ := progressOf(e.after, s.node)
-		return progress.NextIndex+h.shift > last
+
+	if relapse := h.findReturnToSnapshot(reply, s.node, last); relapse != nil {
+		return blameCause(relapse, AdvancesAfterSnapshot,
+			"returned to the snapshot through index %d, although %s had acknowledged it.", last, s.node)
 	}
-	if hasAdvanced(reply) {
-		for i := reply.ID; i < len(h.steps); i++ {
-			e := &h.steps[i]
-			if e.node != reply.node || !e.wasLeaderOfTerm() {
-				continue
-			}
-			if !hasAdvanced(e) || e.sendsRequestTo(s.node) {
-				return blameCause(e, AdvancesAfterSnapshot, "returned to the snapshot through index %d, although %s had acknowledged it.", last, s.node)
-			}
+
+	// The leader is at fault for ignoring the reply, unless that reply has the wrong term.
+	ignoredReply := blameCause(reply, AdvancesAfterSnapshot,
+		"kept sending the snapshot through index %d, although %s had reached that index.", last, s.node)
+	return cmp.Or(checkReplyTerm(s, reply), ignoredReply)
+}
+
+// findReturnToSnapshot returns the leader's first step after reply that lowers the follower's nextIndex into the snapshot
+// through index, or sends the follower another request. It returns nil if there is none, or if the step reply did not leave
+// nextIndex beyond the snapshot.
+func (h *history) findReturnToSnapshot(reply *step, follower raft.NodeID, index uint64) *step {
+	isPastSnapshot := func(s *step) bool {
+		progress, _ := progressOf(s.after, follower)
+		return progress.NextIndex+h.shift > index
+	}
+	if !isPastSnapshot(reply) {
+		return nil
+	}
+
+	for i := reply.ID; i < len(h.steps); i++ {
+		s := &h.steps[i]
+		if s.node != reply.node || !s.wasLeaderOfTerm() {
+			continue
+		}
+		if !isPastSnapshot(s) || s.sendsRequestTo(follower) {
+			return s
 		}
 	}
-	return cmp.Or(checkReplyTerm(s, reply),
-		blameCause(reply, AdvancesAfterSnapshot, "kept sending the snapshot through index %d, although %s had reached that index.", last, s.node))
+	return nil
 }
 
 // candidacy identifies one election.
@@ -419,10 +562,12 @@ type candidacy struct {
 // blameElections explains why no node has won any of the elections since the step with the number since. One failed election
 // shows nothing, so a mistake must recur in minRepeats terms.
 func (h *history) blameElections(since int) diagnosis {
-	if slices.ContainsFunc(h.steps[since:], func(s step) bool { return s.after != nil && isLeader(s.after) }) {
+	if showsLeader(h.steps[since:]) {
 		return diagnosis{}
 	}
-	votes, terms := map[candidacy]raft.NodeSet{}, map[Cause]map[uint64]bool{}
+
+	votes := map[candidacy]raft.NodeSet{} // checkUncountedVote fills this in.
+	terms := map[Cause]map[uint64]bool{}  // terms holds the terms in which each mistake has occurred.
 	for s := range h.inputs {
 		if s.ID <= since {
 			continue
@@ -431,10 +576,12 @@ func (h *history) blameElections(since int) diagnosis {
 		if d.cause == "" {
 			continue
 		}
+
 		if terms[d.cause] == nil {
 			terms[d.cause] = map[uint64]bool{}
 		}
-		if terms[d.cause][termOf(s.after)] = true; len(terms[d.cause]) >= minRepeats {
+		terms[d.cause][termOf(s.after)] = true
+		if len(terms[d.cause]) >= minRepeats {
 			return d
 		}
 	}
@@ -444,22 +591,31 @@ func (h *history) blameElections(since int) diagnosis {
 // checkDeniedVote blames s if the node rejects the first candidate of a new term, although the candidate's log is up-to-date.
 func (h *history) checkDeniedVote(s *step) diagnosis {
 	v := s.received()
-	if granted, answered := s.answer(); v.Type != "RequestVote" || granted || !answered {
+	granted, answered := s.answer()
+	isDenied := v.Type == "RequestVote" && answered && !granted
+	if !isDenied {
 		return diagnosis{}
 	}
-	log := h.readableLog(s.before)
+
+	// A node that enters the term with this request cannot have voted in it.
 	entersTerm := valueOf(v.Term) > termOf(s.before) && *v.Term == termOf(s.after)
+	log := h.readableLog(s.before)
 	if !entersTerm || log == nil {
 		return diagnosis{}
 	}
 	if log.Snapshot.Index > 0 && len(log.Entries) == 0 {
 		return diagnosis{} // The host may not know the term of the snapshot.
 	}
-	isBehind := cmp.Or(cmp.Compare(valueOf(v.LastLogTerm), fullLog(log.Entries).lastTerm()), cmp.Compare(valueOf(v.LastLogIndex), endOf(log))) < 0
+
+	// The last terms decide which log is more up-to-date, and the lengths break a tie (§5.4.1).
+	theirTerm, ownTerm := valueOf(v.LastLogTerm), fullLog(log.Entries).lastTerm()
+	isShorter := valueOf(v.LastLogIndex) < endOf(log)
+	isBehind := theirTerm < ownTerm || (theirTerm == ownTerm && isShorter)
 	if isBehind {
 		return diagnosis{}
 	}
-	return blameCause(s, GrantsVote, "rejected %s, although it had not voted in term %d and the candidate's log was at least as up-to-date as its own.",
+	return blameCause(s, GrantsVote,
+		"rejected %s, although it had not voted in term %d and the candidate's log was at least as up-to-date as its own.",
 		s.Message.From, *v.Term)
 }
 
@@ -469,16 +625,26 @@ func (h *history) checkUncountedVote(s *step, votes map[candidacy]raft.NodeSet) 
 	if v := s.received(); v.Type != "RequestVoteReply" || !valueOf(v.OK) {
 		return diagnosis{}
 	}
-	grant, term := h.sender(s), termOf(s.before)
+	grant := h.sender(s)
+	term := termOf(s.before)
 	if h.termOfExchange(s) != term || !slices.Contains(grant.votes, s.node) {
 		return diagnosis{}
 	}
-	key := candidacy{s.node, term}
+
+	key := candidacy{candidate: s.node, term: term}
 	before := votes[key].With(s.node)
-	votes[key] = before.With(grant.node)
-	if 2*before.Len() > h.nodes.Len() || 2*votes[key].Len() <= h.nodes.Len() {
+	after := before.With(grant.node)
+	votes[key] = after
+
+	majority := h.nodes.Len()/2 + 1
+	completesMajority := before.Len() < majority && after.Len() >= majority
+	if !completesMajority {
 		return diagnosis{}
 	}
-	return cmp.Or(checkReplyTerm(grant, s),
-		blameCause(s, CountsGrantedVotes, "had %d of %d votes in term %d, including its own, but did not become leader.", votes[key].Len(), h.nodes.Len(), term))
+
+	// The candidate is at fault for ignoring the vote, unless that vote has the wrong term.
+	ignoredVote := blameCause(s, CountsGrantedVotes,
+		"had %d of %d votes in term %d, including its own, but did not become leader.",
+		after.Len(), h.nodes.Len(), term)
+	return cmp.Or(checkReplyTerm(grant, s), ignoredVote)
 }

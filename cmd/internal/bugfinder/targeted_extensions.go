@@ -89,7 +89,8 @@ var extensionSchedules = []targetedSchedule{
 		r.replicate(n1, n3)
 		r.commit(2, n1, n2)
 	}},
-	{keepsMembers, 3, membership | snapshots, func(r *run) { // A snapshot is taken during a change, and a new node needs it.
+	{keepsMembers, 3, membership | snapshots, func(r *run) {
+		// A snapshot is taken during a change, and a new node needs it.
 		r.electAndCommit(1, n1, n2, n3)
 		r.expect(r.reconfigure(n1, "join N-4"), "N-1 rejected a change")
 		r.snapshot(n1)
@@ -105,12 +106,14 @@ var extensionSchedules = []targetedSchedule{
 		r.exchange(n2, n1, n3)
 		r.expect(r.isLeader(n2), "N-2 did not take over")
 	}},
-	{handsOver, 3, transfers, func(r *run) { // The target lags behind and is unreachable, so the leader must give up before it sends TimeoutNow.
+	{handsOver, 3, transfers, func(r *run) {
+		// The target lags behind and is unreachable, so the leader must give up before it sends TimeoutNow.
 		r.electAndCommit(1, n1, n3)
 		r.transfer(n1, n2)
 		r.checkLiveness(n2)
 	}},
-	{handsOver, 3, transfers, func(r *run) { // The old leader votes for the new one, and times out before its first heartbeat.
+	{handsOver, 3, transfers, func(r *run) {
+		// The old leader votes for the new one, and times out before its first heartbeat.
 		r.electAndCommit(1, n1, n2, n3)
 		r.transfer(n1, n2)
 		r.deliver(n1, n2)
@@ -157,9 +160,9 @@ var extensionSchedules = []targetedSchedule{
 	{lateTransfers, 3, transfers, func(r *run) { // Copies of TimeoutNow reach a candidate and a leader.
 		r.electAndCommit(1, n1, n2, n3)
 		r.transfer(n1, n2)
-		r.performOnAll(doDuplicate, onLink(n1, n2, false))
-		r.performOnAll(doDuplicate, onLink(n1, n2, false))
-		r.deliverUntil(onLink(n1, n2, false), 2, nil)
+		r.performOnAll(doDuplicate, onLink(n1, n2, unheldMessages))
+		r.performOnAll(doDuplicate, onLink(n1, n2, unheldMessages))
+		r.deliverUntil(onLink(n1, n2, unheldMessages), 2, nil)
 		r.exchange(n2, n3)
 		r.deliver(n1, n2)
 	}},
@@ -221,13 +224,17 @@ func (r *run) transfer(leader, target raft.NodeID) {
 // a change takes effect only when it is applied.
 func changeTwice(r *run, first, second string, isHelped bool, followers ...raft.NodeID) {
 	r.electAndCommit(1, n1, r.all.Without(n1).IDs()...)
-	r.expect(r.reconfigure(n1, first), "N-1 rejected a change")
-	if r.reconfigure(n1, second); isHelped {
+	isAccepted := r.reconfigure(n1, first)
+	r.expect(isAccepted, "N-1 rejected a change")
+	r.reconfigure(n1, second) // A correct leader may reject this one.
+
+	if isHelped {
 		r.fireTimer(n1)
 		r.deliver(n1, n3)
 		r.deliver(n3, n1)
 		r.replicate(n1, followers...)
 	}
+
 	r.propose(n1, 2)
 	r.replicate(n1, followers...)
 }
@@ -245,15 +252,20 @@ func removeTwo(r *run, other raft.NodeID) {
 // then takes the confirmation for both reads (etcd-io/raft PR 397).
 func confirmLate(r *run, first raft.NodeID, repeat func()) {
 	r.electAndCommit(1, n1, n2, n3)
-	if r.read(first); first != n1 {
-		r.performOnAll(doDuplicate, onLink(first, n1, false))
-		r.deliverUntil(onLink(first, n1, false), 1, nil)
+	r.read(first)
+	if first != n1 { // A follower forwards the read, and a copy of that message is held for repeat.
+		r.performOnAll(doDuplicate, onLink(first, n1, unheldMessages))
+		r.deliverUntil(onLink(first, n1, unheldMessages), 1, nil)
 		r.hold(first, n1, readMessage)
 	}
+
+	// N-2 confirms the read, while the confirmation of N-3 is delayed.
 	r.fireTimer(n1)
 	r.deliver(n1, n3)
 	r.hold(n3, n1, appendReply)
 	r.exchange(n1, n2)
+
+	// N-1 does not hear of the new leader's command, so its next read would be stale.
 	r.electAndCommit(1, n2, n3)
 	r.read(n1)
 	repeat()
