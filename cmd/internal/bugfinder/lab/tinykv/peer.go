@@ -43,22 +43,34 @@ type envelope struct {
 	Epoch   uint64 // Epoch is the sender's [machine.Epoch].
 }
 
+// boot creates the solution's RawNode from the disk, and adds the stored state machine to the reply.
 func (p *peer) boot() (err error) {
 	host.ResetPackages()
-	if p.Applied < origin && len(p.Voters) > 0 {
-		p.Applied, p.hardState = origin, pb.HardState{Term: origin, Commit: origin}
-		_ = p.ApplySnapshot(pb.Snapshot{Metadata: &pb.SnapshotMetadata{Index: origin, Term: origin, ConfState: p.confState()}})
+	isNewFounder := p.Applied < origin && len(p.Voters) > 0
+	if isNewFounder {
+		p.bootstrap()
 	}
-	config := raft.Config{ID: uint64(p.id), ElectionTick: electionTicks, HeartbeatTick: heartbeatTicks, Storage: p.storage, Applied: p.Applied}
-	retry := config
-	p.bootApplied, p.reply.Applied = p.Applied, p.replay(0)
+	p.bootApplied = p.Applied
+	p.reply.Applied = p.replay(0)
+
+	config := raft.Config{
+		ID:            uint64(p.id),
+		ElectionTick:  electionTicks,
+		HeartbeatTick: heartbeatTicks,
+		Storage:       p.storage,
+		Applied:       p.Applied,
+	}
+	retryConfig := config // The solution can modify config.
 	p.raw, err = raft.NewRawNode(&config)
+
 	// Until part 2B, a solution may read the voters only from the private field that the course's tests set.
 	ignoresStoredVoters := p.hasRaft() && len(p.raw.Raft.Prs) == 0 && len(p.Voters) > 0
-	if peers := field[[]uint64](&retry, "peers"); err == nil && ignoresStoredVoters && peers != nil {
+	peers := field[[]uint64](&retryConfig, "peers")
+	if err == nil && ignoresStoredVoters && peers != nil {
 		*peers = p.confState().Nodes
-		p.raw, err = raft.NewRawNode(&retry)
+		p.raw, err = raft.NewRawNode(&retryConfig)
 	}
+
 	if err != nil {
 		return fmt.Errorf("NewRawNode returns an error: %w", err)
 	}
@@ -78,7 +90,8 @@ func (p *peer) isRunning() bool {
 
 func (p *peer) isLeader() bool { return p.isRunning() && p.raw.Raft.State == raft.StateLeader }
 
-// handle ignores the errors of RawNode's methods, which the server only logs.
+// handle passes request to the solution, and then processes its Readies. It ignores the errors of RawNode's
+// methods, which the server only logs.
 func (p *peer) handle(request *nodeproto.Request) error {
 	switch request.Op {
 	case nodeproto.Start, nodeproto.Restart:
@@ -93,14 +106,12 @@ func (p *peer) handle(request *nodeproto.Request) error {
 		p.runner.Watch((*raft.RawNode).Step, int(e.Message.MsgType))
 		p.receive(request.From, e)
 	case nodeproto.ElectionTimeout, nodeproto.HeartbeatTimeout:
-		// The server has no other way to fire a timer than to let time pass.
-		for i := 0; i < maxTimeoutTicks && len(p.reply.Messages) == 0 && p.isLeader() == (request.Op == nodeproto.HeartbeatTimeout); i++ {
-			p.wait(tickMs - p.clockMs)
-		}
+		p.waitForTimeout(request.Op)
 	case nodeproto.Tick:
 		p.wait(request.Ms)
 	case nodeproto.Propose:
-		p.propose(nodeproto.Entry{Command: request.Command}, func() error { return p.raw.Propose([]byte(request.Command)) })
+		submit := func() error { return p.raw.Propose([]byte(request.Command)) }
+		p.propose(nodeproto.Entry{Command: request.Command}, submit)
 	case nodeproto.Reconfigure:
 		p.reconfigure(request.Configuration)
 	case nodeproto.Transfer:
@@ -108,16 +119,38 @@ func (p *peer) handle(request *nodeproto.Request) error {
 			p.raw.TransferLeader(uint64(request.To))
 		}
 	case nodeproto.TakeSnapshot:
-		if s := request.Snapshot; s != nil && p.canCompactThrough(s.Index) {
-			p.Base, p.Recent = nodeproto.Snapshot{Index: origin + s.Index, Data: s.Data}, entriesAfter(p.Recent, origin+s.Index)
-			// The server compacts between Ready and Advance, and always keeps the last applied entry.
-			p.handleReady(p.raw.Ready(), p.Base.Index-1)
-		}
+		p.takeSnapshot(request.Snapshot)
 	default:
 		return fmt.Errorf("TinyKV does not support %q", request.Op)
 	}
+
 	p.handleReadies()
 	return nil
+}
+
+// waitForTimeout ticks until the solution sends a message or its role has no timer of the given kind. The server
+// has no other way to fire a timer than to let time pass.
+func (p *peer) waitForTimeout(timeout nodeproto.Op) {
+	isLeaderTimer := timeout == nodeproto.HeartbeatTimeout
+	for range maxTimeoutTicks {
+		if len(p.reply.Messages) > 0 || p.isLeader() != isLeaderTimer {
+			return
+		}
+		p.wait(tickMs - p.clockMs)
+	}
+}
+
+// takeSnapshot stores the simulator's snapshot, whose index is relative to [origin], and compacts the log.
+func (p *peer) takeSnapshot(snapshot *nodeproto.Snapshot) {
+	if snapshot == nil || !p.canCompactThrough(snapshot.Index) {
+		return
+	}
+	index := origin + snapshot.Index
+	p.Base = nodeproto.Snapshot{Index: index, Data: snapshot.Data}
+	p.Recent = entriesAfter(p.Recent, index)
+
+	// The server compacts between Ready and Advance, and always keeps the last applied entry.
+	p.handleReady(p.raw.Ready(), index-1)
 }
 
 // canCompactThrough reports whether p is running and has applied, but not yet compacted, the entry at the relative index.
@@ -125,32 +158,40 @@ func (p *peer) canCompactThrough(index uint64) bool {
 	return p.isRunning() && relative(p.Base.Index) < index && index <= relative(p.Applied)
 }
 
-// receive drops the messages that the server would: those from former members, and snapshots that
-// do not list the receiver.
+// receive passes a message to the solution. It drops the messages that the server would: those from former
+// members, and snapshots that do not list the receiver.
 func (p *peer) receive(from int, e envelope) {
-	var sent machine
-	if s := e.Message.Snapshot; s != nil && json.Unmarshal(s.Data, &sent) == nil && !slices.Contains(sent.Voters, p.id) {
+	if snapshot := e.Message.Snapshot; snapshot != nil {
+		var sent machine
+		err := json.Unmarshal(snapshot.Data, &sent)
+		if err == nil && !slices.Contains(sent.Voters, p.id) {
+			return
+		}
+	}
+	isFromFormerMember := e.Epoch < p.Epoch && !slices.Contains(p.Voters, from)
+	if isFromFormerMember {
 		return
 	}
-	if e.Epoch < p.Epoch && !slices.Contains(p.Voters, from) {
-		return
-	}
+
 	// The course's server also requires the heartbeat's Commit to be 0. A solution that sends another value must change that.
 	isInitial := e.Message.MsgType == pb.MessageType_MsgRequestVote || e.Message.MsgType == pb.MessageType_MsgHeartbeat
 	if (isInitial || p.isRunning()) && !slices.Contains(p.senders, from) {
-		p.senders = append(p.senders, from)
+		p.senders = append(p.senders, from) // A new member starts running when it has its first sender.
 	}
 	if p.isRunning() {
 		_ = p.raw.Step(e.Message)
 	}
 }
 
+// wait lets ms milliseconds pass, and ticks the solution every tickMs. The remainder carries over to the next call.
 func (p *peer) wait(ms int64) {
 	p.reply.ElapsedMs += ms
-	for p.clockMs += ms; p.clockMs >= tickMs; p.clockMs -= tickMs {
+	p.clockMs += ms
+	for ; p.clockMs >= tickMs; p.clockMs -= tickMs {
 		if p.isRunning() {
 			// The jitter serves solutions that use the clock as a source of randomness.
-			host.Sleep(tickMs*time.Millisecond + time.Duration(host.Rand.Int63n(int64(time.Millisecond))))
+			jitter := time.Duration(host.Rand.Int63n(int64(time.Millisecond)))
+			host.Sleep(tickMs*time.Millisecond + jitter)
 			p.raw.Tick()
 			p.handleReadies()
 		}
@@ -163,12 +204,15 @@ func (p *peer) propose(entry nodeproto.Entry, submit func() error) {
 	if !p.isLeader() {
 		return
 	}
-	before := p.raw.Raft.RaftLog.LastIndex()
+	previousLastIndex := p.raw.Raft.RaftLog.LastIndex()
 	_ = submit()
 	p.handleReadies()
-	for _, added := range p.logEntries() {
-		if e := describeEntry(&added); added.Index > before && e.Command == entry.Command && (e.Configuration == nil) == (entry.Configuration == nil) {
-			p.reply.Accepted = &nodeproto.Position{Index: relative(added.Index), Term: relative(added.Term)}
+
+	for _, logged := range p.logEntries() {
+		described := describeEntry(&logged)
+		isSameKind := (described.Configuration == nil) == (entry.Configuration == nil)
+		if logged.Index > previousLastIndex && isSameKind && described.Command == entry.Command {
+			p.reply.Accepted = &nodeproto.Position{Index: relative(logged.Index), Term: relative(logged.Term)}
 		}
 	}
 }
@@ -181,33 +225,41 @@ func (p *peer) reconfigure(target *nodeproto.Configuration) {
 	if target == nil || len(target.Learners) > 0 || slices.ContainsFunc(p.logEntries(), isPending) {
 		return
 	}
-	changed := slices.DeleteFunc(slices.Concat(p.Voters, target.Voters), func(id int) bool {
-		return slices.Contains(p.Voters, id) && slices.Contains(target.Voters, id)
-	})
-	if len(changed) != 1 || slices.Contains(p.Removed, changed[0]) {
+
+	staysVoter := func(id int) bool { return slices.Contains(p.Voters, id) && slices.Contains(target.Voters, id) }
+	changed := slices.DeleteFunc(slices.Concat(p.Voters, target.Voters), staysVoter)
+	if len(changed) != 1 {
 		return
 	}
-	if changed[0] == p.id && len(p.Voters) <= 2 {
+	id := changed[0]
+	reusesRemovedID := slices.Contains(p.Removed, id)
+	removesLeaderOfTwo := id == p.id && len(p.Voters) <= 2
+	if reusesRemovedID || removesLeaderOfTwo {
 		return
 	}
-	change := pb.ConfChange{ChangeType: pb.ConfChangeType_AddNode, NodeId: uint64(changed[0]), Context: encode(target)}
-	if slices.Contains(p.Voters, changed[0]) {
+
+	change := pb.ConfChange{ChangeType: pb.ConfChangeType_AddNode, NodeId: uint64(id), Context: encode(target)}
+	if slices.Contains(p.Voters, id) {
 		change.ChangeType = pb.ConfChangeType_RemoveNode
 	}
 	p.propose(nodeproto.Entry{Configuration: target}, func() error { return p.raw.ProposeConfChange(change) })
 }
 
-// handleReadies stops at a Ready that brings nothing new. The server takes only one Ready for each batch
-// of inputs, so it tolerates a HasReady that stays true.
+// handleReadies processes the solution's Readies, and stops at one that brings nothing new. The server takes only
+// one Ready for each batch of inputs, so it tolerates a HasReady that stays true.
 func (p *peer) handleReadies() {
 	var previous raft.Ready
+	// idle counts the Readies since the first one, or since the last one that applied something.
 	for idle := 0; p.isRunning() && p.raw.HasReady(); idle++ {
-		applied, ready := p.Applied, p.raw.Ready()
-		if p.handleReady(ready, 0); p.Applied > applied {
+		appliedBefore := p.Applied
+		ready := p.raw.Ready()
+		p.handleReady(ready, 0)
+		if p.Applied > appliedBefore {
 			idle = 0
 		}
+
 		isRepeated := idle > 0 && len(ready.Messages) == 0 && reflect.DeepEqual(ready, previous)
-		switch previous = ready; {
+		switch {
 		case isRepeated && len(ready.Entries) > 0 && p.describeLog() == nil:
 			message := "Ready keeps returning the same entries, and the indexes in the log are not consecutive:"
 			for _, e := range p.logEntries() {
@@ -217,69 +269,106 @@ func (p *peer) handleReadies() {
 		case isRepeated:
 			return
 		case idle > maxReadies:
-			host.Fail(nodeproto.BusyLoop, fmt.Sprintf("after %d calls of Advance, HasReady is true and Ready still has messages or changes", maxReadies))
+			host.Fail(nodeproto.BusyLoop, fmt.Sprintf(
+				"after %d calls of Advance, HasReady is true and Ready still has messages or changes", maxReadies))
 		}
+		previous = ready
 	}
 }
 
 // handleReady persists, sends and applies the contents of one Ready, and nothing else. It also
 // discards the log through the index compactTo.
 func (p *peer) handleReady(ready raft.Ready, compactTo uint64) {
-	if !raft.IsEmptySnap(&ready.Snapshot) {
-		p.reply.Applied = append(p.reply.Applied, p.install(ready.Snapshot)...)
-	}
-	if !raft.IsEmptyHardState(ready.HardState) {
-		p.hardState = ready.HardState
-	}
-	if last, _ := p.LastIndex(); len(ready.Entries) > 0 && ready.Entries[0].Index > last+1 {
-		host.Fail(nodeproto.Exit, fmt.Sprintf("%s %d; Ready.Entries starts at index %d, and a snapshot in a Ready replaces all stored entries",
-			nodeproto.StorageGap, relative(last), relative(ready.Entries[0].Index)))
-	}
-	_ = p.Append(ready.Entries) // Append reports failures by panicking.
-	var local []envelope
-	for _, m := range ready.Messages {
-		// Encoding copies the entries, which point into the log.
-		switch to, payload := int(m.To), encode(envelope{m, p.Epoch}); {
-		case to == p.id:
-			local = append(local, envelope{})
-			_ = json.Unmarshal(payload, &local[len(local)-1])
-		case slices.Contains(p.Voters, to) || slices.Contains(p.senders, to):
-			p.reply.Messages = append(p.reply.Messages, describeMessage(&m, string(payload)))
-		}
-	}
+	p.persist(&ready)
+	toSelf := p.send(ready.Messages)
+
+	// A peer stops running as soon as it applies its own removal.
 	for i := 0; i < len(ready.CommittedEntries) && p.isRunning(); i++ {
 		p.apply(&ready.CommittedEntries[i])
 	}
 	if !p.isRunning() {
 		return
 	}
+
 	// A new member learns the voters only from a snapshot. It gets one only if the leader lacks index 1, even if origin is 0.
-	p.compact(max(compactTo, min(p.Epoch, 1)))
+	hasChangedMembership := p.Epoch > 0
+	if hasChangedMembership {
+		compactTo = max(compactTo, 1)
+	}
+	p.compact(compactTo)
 	p.raw.Advance(ready)
-	for _, e := range local {
+
+	for _, e := range toSelf {
 		p.receive(p.id, e)
 	}
 }
 
+// persist stores the snapshot, the hard state and the entries of ready. It ends the request with a fault if the
+// entries would leave a gap in the stored log.
+func (p *peer) persist(ready *raft.Ready) {
+	if !raft.IsEmptySnap(&ready.Snapshot) {
+		p.reply.Applied = append(p.reply.Applied, p.install(ready.Snapshot)...)
+	}
+	if !raft.IsEmptyHardState(ready.HardState) {
+		p.hardState = ready.HardState
+	}
+
+	last, _ := p.LastIndex()
+	if len(ready.Entries) > 0 && ready.Entries[0].Index > last+1 {
+		host.Fail(nodeproto.Exit, fmt.Sprintf(
+			"%s %d; Ready.Entries starts at index %d, and a snapshot in a Ready replaces all stored entries",
+			nodeproto.StorageGap, relative(last), relative(ready.Entries[0].Index)))
+	}
+	_ = p.Append(ready.Entries) // Append reports failures by panicking.
+}
+
+// send adds the messages for other known nodes to the reply, and drops those for unknown nodes. It returns
+// copies of the messages that are addressed to p itself.
+func (p *peer) send(messages []pb.Message) (toSelf []envelope) {
+	for _, m := range messages {
+		// Encoding copies the entries, which point into the log.
+		payload := encode(envelope{Message: m, Epoch: p.Epoch})
+		to := int(m.To)
+		switch {
+		case to == p.id:
+			var copied envelope
+			_ = json.Unmarshal(payload, &copied)
+			toSelf = append(toSelf, copied)
+		case slices.Contains(p.Voters, to) || slices.Contains(p.senders, to):
+			p.reply.Messages = append(p.reply.Messages, describeMessage(&m, string(payload)))
+		}
+	}
+	return toSelf
+}
+
+// apply adds a committed entry to the reply and applies it to the state machine, including any membership change.
 func (p *peer) apply(entry *pb.Entry) {
 	// A server can skip the entries that it applied before a restart, and the placeholder for a snapshot.
-	isPlaceholder := entry.Index <= p.Applied && len(entry.Data) == 0
+	isRepeated := entry.Index <= p.Applied
+	isPlaceholder := isRepeated && len(entry.Data) == 0
 	if entry.Index <= p.bootApplied || isPlaceholder {
 		return
 	}
+
+	// Any other repeated entry is reported to the bug finder, but does not change the state machine.
 	applied := nodeproto.Applied{Index: entry.Index, Command: describeEntry(entry).Command}
 	p.reply.Applied = append(p.reply.Applied, applied)
-	if entry.Index <= p.Applied {
+	if isRepeated {
 		return
 	}
-	p.Applied, p.Recent = entry.Index, append(p.Recent, applied)
-	if change, target := decodeChange(entry); target != nil {
-		p.Voters, p.Epoch = target.Voters, entry.Index
-		if change.ChangeType == pb.ConfChangeType_RemoveNode {
-			p.Removed = append(p.Removed, int(change.NodeId))
-		}
-		if p.isRunning() {
-			p.raw.ApplyConfChange(change)
-		}
+	p.Applied = entry.Index
+	p.Recent = append(p.Recent, applied)
+
+	change, target := decodeChange(entry)
+	if target == nil {
+		return
+	}
+	p.Voters = target.Voters
+	p.Epoch = entry.Index
+	if change.ChangeType == pb.ConfChangeType_RemoveNode {
+		p.Removed = append(p.Removed, int(change.NodeId))
+	}
+	if p.isRunning() { // The change may have removed p itself.
+		p.raw.ApplyConfChange(change)
 	}
 }

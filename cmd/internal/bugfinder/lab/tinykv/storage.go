@@ -12,7 +12,10 @@ import (
 	"tinykv/raft"
 )
 
-// origin is the index and the term at which a founding member starts. It is 5, as in the server, or 0 if the solution cannot start there yet.
+// serverOrigin is the index and the term at which the course's server starts a founding member.
+const serverOrigin = 5
+
+// origin is the index and the term at which a founding member starts. It is serverOrigin, or 0 if the solution cannot start there yet.
 var origin uint64
 
 // relative converts an index or a term of the solution to one of the protocol, which counts from origin.
@@ -45,6 +48,14 @@ func newStorage(id int, voters []int) *storage {
 	return s
 }
 
+// bootstrap moves the empty disk of a founding member to the index and the term [origin].
+func (s *storage) bootstrap() {
+	s.Applied = origin
+	s.hardState = pb.HardState{Term: origin, Commit: origin}
+	metadata := &pb.SnapshotMetadata{Index: origin, Term: origin, ConfState: s.confState()}
+	_ = s.ApplySnapshot(pb.Snapshot{Metadata: metadata})
+}
+
 func (s *storage) confState() *pb.ConfState {
 	state := &pb.ConfState{}
 	for _, id := range s.Voters {
@@ -73,10 +84,12 @@ func (s *storage) Term(index uint64) (uint64, error) {
 	return s.MemoryStorage.Term(index)
 }
 
-// checkRange returns the server's errors, in some cases of which MemoryStorage panics.
+// checkRange returns the server's error if the log lacks the indexes [low, high). MemoryStorage panics in some of
+// these cases.
 func (s *storage) checkRange(low, high uint64) error {
 	first, _ := s.FirstIndex()
-	switch last, _ := s.LastIndex(); {
+	last, _ := s.LastIndex()
+	switch {
 	case low <= high && low < first:
 		return raft.ErrCompacted
 	case low <= high && high <= last+1:
@@ -93,21 +106,28 @@ func (s *storage) Snapshot() (pb.Snapshot, error) {
 		return pb.Snapshot{}, raft.ErrSnapshotTemporarilyUnavailable
 	}
 	term, _ := s.Term(s.Applied)
-	return pb.Snapshot{Data: encode(s.machine), Metadata: &pb.SnapshotMetadata{Index: s.Applied, Term: term, ConfState: s.confState()}}, nil
+	metadata := &pb.SnapshotMetadata{Index: s.Applied, Term: term, ConfState: s.confState()}
+	return pb.Snapshot{Data: encode(s.machine), Metadata: metadata}, nil
 }
 
 // install replaces the log and the state machine, and returns what that adds to the simulator's state machine.
 func (s *storage) install(snapshot pb.Snapshot) []nodeproto.Applied {
-	applied, index := s.Applied, snapshot.Metadata.Index
-	s.MemoryStorage, s.machine = raft.NewMemoryStorage(), machine{}
-	_ = s.ApplySnapshot(pb.Snapshot{Metadata: &pb.SnapshotMetadata{Index: index, Term: snapshot.Metadata.Term, ConfState: &pb.ConfState{}}})
-	if json.Unmarshal(snapshot.Data, &s.machine) != nil || s.Applied != index || index < applied {
+	appliedBefore := s.Applied
+	index := snapshot.Metadata.Index
+
+	s.MemoryStorage = raft.NewMemoryStorage()
+	s.machine = machine{}
+	metadata := &pb.SnapshotMetadata{Index: index, Term: snapshot.Metadata.Term, ConfState: &pb.ConfState{}}
+	_ = s.ApplySnapshot(pb.Snapshot{Metadata: metadata})
+
+	err := json.Unmarshal(snapshot.Data, &s.machine) // This also sets s.Applied and s.Base.
+	if err != nil || s.Applied != index || index < appliedBefore {
 		// The solution has altered the snapshot or gone back in time, which the finder must see.
 		data := s.Base.Data
 		s.Applied = index
 		return []nodeproto.Applied{{Index: index, Snapshot: &data}}
 	}
-	return s.replay(applied)
+	return s.replay(appliedBefore)
 }
 
 // replay returns the snapshot and entries that bring a state machine from the index applied to m.Applied.

@@ -20,19 +20,26 @@ import (
 
 // field returns a private field of the struct at pointer, which the student may have exported, or nil if it has another name or type.
 func field[T any](pointer any, name string) *T {
-	if v := reflect.ValueOf(pointer).Elem(); v.IsValid() {
-		if f := v.FieldByNameFunc(func(s string) bool { return strings.EqualFold(s, name) }); f.IsValid() && f.Type() == reflect.TypeFor[T]() {
-			return (*T)(f.Addr().UnsafePointer())
-		}
+	v := reflect.ValueOf(pointer).Elem()
+	if !v.IsValid() {
+		return nil
 	}
-	return nil
+	f := v.FieldByNameFunc(func(s string) bool { return strings.EqualFold(s, name) })
+	if !f.IsValid() || f.Type() != reflect.TypeFor[T]() {
+		return nil
+	}
+	return (*T)(f.Addr().UnsafePointer())
 }
 
 func pointerTo[T any](value T) *T { return &value }
 
 func position(n uint64) *uint64 { return pointerTo(relative(n)) }
 
-var roles = map[raft.StateType]string{raft.StateFollower: "follower", raft.StateCandidate: "candidate", raft.StateLeader: "leader"}
+var roles = map[raft.StateType]string{
+	raft.StateFollower:  "follower",
+	raft.StateCandidate: "candidate",
+	raft.StateLeader:    "leader",
+}
 
 // describeState completes the reply. It reads the state from memory, because the solution may fail
 // to persist it, and calls none of the solution's methods, because they may panic.
@@ -42,40 +49,83 @@ func (p *peer) describeState() {
 	for i, applied := range p.reply.Applied {
 		p.reply.Applied[i].Index = relative(applied.Index)
 	}
-	if !p.hasRaft() {
-		return
+
+	if p.hasRaft() {
+		p.reply.State = p.readState()
+		p.reply.Variables = append(p.reply.Variables, listVariables(p.raw.Raft)...)
 	}
-	r, s := p.raw.Raft, &p.reply.State
-	*s = nodeproto.State{Role: roles[r.State], Term: position(r.Term), VotedFor: pointerTo(int(r.Vote)), Leader: pointerTo(int(r.Lead)),
-		Log: p.describeLog(), Configuration: &nodeproto.Configuration{Voters: p.Voters}}
+}
+
+// readState returns the solution's Raft state, with indexes and terms that are relative to [origin].
+func (p *peer) readState() nodeproto.State {
+	r := p.raw.Raft
+	state := nodeproto.State{
+		Role:          roles[r.State],
+		Term:          position(r.Term),
+		VotedFor:      pointerTo(int(r.Vote)),
+		Leader:        pointerTo(int(r.Lead)),
+		Log:           p.describeLog(),
+		Configuration: &nodeproto.Configuration{Voters: p.Voters},
+		Progress:      p.describeProgress(),
+	}
+
 	isStoppedLeader := r.State == raft.StateLeader && !p.isRunning()
-	if s.Role == "" || isStoppedLeader {
-		s.Role, s.Leader = "notLeader", nil
+	if state.Role == "" || isStoppedLeader {
+		state.Role = "notLeader"
+		state.Leader = nil
 	}
 	if committed := field[uint64](r.RaftLog, "committed"); committed != nil && *committed <= maxIndex {
-		s.CommitIndex = position(*committed)
+		state.CommitIndex = position(*committed)
 	}
+	return state
+}
+
+// describeProgress returns a leader's progress for each other voter, unless an index has underflowed.
+func (p *peer) describeProgress() (followers []nodeproto.Progress) {
+	if !p.isLeader() {
+		return nil
+	}
+	for _, id := range slices.Sorted(maps.Keys(p.raw.Raft.Prs)) {
+		progress := p.raw.Raft.Prs[id]
+		isOtherVoter := int(id) != p.id && slices.Contains(p.Voters, int(id))
+		isValid := progress != nil && max(progress.Next, progress.Match) <= maxIndex
+		if isOtherVoter && isValid {
+			followers = append(followers, nodeproto.Progress{
+				ID:         int(id),
+				NextIndex:  relative(progress.Next),
+				MatchIndex: relative(progress.Match),
+			})
+		}
+	}
+	return followers
+}
+
+// listVariables returns the fields of r as a report shows them.
+func listVariables(r *raft.Raft) (variables []nodeproto.Variable) {
+	role := roles[r.State]
 	for _, v := range host.Variables("r.", r) {
-		if role := roles[r.State]; v.Name == "r.State" && role != "" {
+		if v.Name == "r.State" && role != "" {
+			// Show the name of the constant, such as StateLeader.
 			v.Value = "State" + strings.ToUpper(role[:1]) + role[1:]
 		}
-		if v.Name != "r.Prs" { // Its fields follow one by one, so that a report can mark the one that changed.
-			p.reply.Variables = append(p.reply.Variables, v)
+		if v.Name != "r.Prs" {
+			variables = append(variables, v)
 		}
 	}
+
+	// The fields of r.Prs are listed one by one, so that a report can mark the one that changed.
 	for _, id := range slices.Sorted(maps.Keys(r.Prs)) {
-		progress := r.Prs[id]
-		p.reply.Variables = append(p.reply.Variables, host.Variables(fmt.Sprintf("r.Prs[%d].", id), progress)...)
-		isOwnFollower := p.isLeader() && int(id) != p.id && slices.Contains(p.Voters, int(id))
-		if isOwnFollower && progress != nil && max(progress.Next, progress.Match) <= maxIndex {
-			s.Progress = append(s.Progress, nodeproto.Progress{ID: int(id), NextIndex: relative(progress.Next), MatchIndex: relative(progress.Match)})
+		prefix := fmt.Sprintf("r.Prs[%d].", id)
+		variables = append(variables, host.Variables(prefix, r.Prs[id])...)
+	}
+
+	for i, v := range variables {
+		n, err := strconv.ParseUint(v.Value, 10, 31) // This fails above maxIndex.
+		if err == nil && positionPattern.MatchString(v.Name) {
+			variables[i].Value = formatPosition(n)
 		}
 	}
-	for i, v := range p.reply.Variables {
-		if n, err := strconv.ParseUint(v.Value, 10, 31); err == nil && positionPattern.MatchString(v.Name) {
-			p.reply.Variables[i].Value = formatPosition(n)
-		}
-	}
+	return variables
 }
 
 // formatPosition shows an index or a term as a sum such as "5+2", which gives both the value in the solution (7) and the number in the report (2).
@@ -97,24 +147,35 @@ const maxIndex = 1<<31 - 1
 func (p *peer) logEntries() []pb.Entry {
 	first, _ := p.FirstIndex()
 	last, _ := p.LastIndex()
-	entries, _ := p.Entries(first, last+1)
-	if memory := field[[]pb.Entry](p.raw.Raft.RaftLog, "entries"); memory != nil {
-		if i := slices.IndexFunc(*memory, func(e pb.Entry) bool { return e.Index >= first }); i >= 0 {
-			return append(entries[:min((*memory)[i].Index-first, uint64(len(entries)))], (*memory)[i:]...)
-		}
+	stored, _ := p.Entries(first, last+1)
+
+	memory := field[[]pb.Entry](p.raw.Raft.RaftLog, "entries")
+	if memory == nil {
+		return stored
 	}
-	return entries
+	start := slices.IndexFunc(*memory, func(e pb.Entry) bool { return e.Index >= first })
+	if start < 0 {
+		return stored
+	}
+
+	inMemory := (*memory)[start:]
+	onlyStoredCount := min(inMemory[0].Index-first, uint64(len(stored)))
+	return append(stored[:onlyStoredCount], inMemory...)
 }
 
-// describeLog returns nil if the indexes of the entries are not consecutive.
+// describeLog returns the solution's log, or nil after a fault or if the indexes of the entries are not consecutive.
 func (p *peer) describeLog() *nodeproto.Log {
 	if p.reply.Fault != nil { // A fault can leave the storage locked.
 		return nil
 	}
+
 	first, _ := p.FirstIndex()
 	term, _ := p.Term(first - 1)
 	entries := p.logEntries()
-	log := &nodeproto.Log{Snapshot: nodeproto.Position{Index: relative(first - 1), Term: relative(term)}, Entries: []nodeproto.Entry{}}
+	log := &nodeproto.Log{
+		Snapshot: nodeproto.Position{Index: relative(first - 1), Term: relative(term)},
+		Entries:  []nodeproto.Entry{},
+	}
 	for i := range entries {
 		if entries[i].Index != first+uint64(i) {
 			return nil
@@ -133,47 +194,78 @@ func describeEntry(entry *pb.Entry) nodeproto.Entry {
 
 // decodeChange returns the change in entry and the resulting configuration, which is nil for other entries.
 func decodeChange(entry *pb.Entry) (change pb.ConfChange, target *nodeproto.Configuration) {
-	if entry.EntryType != pb.EntryType_EntryConfChange || change.Unmarshal(entry.Data) != nil || json.Unmarshal(change.Context, &target) != nil {
+	if entry.EntryType != pb.EntryType_EntryConfChange {
+		return change, nil
+	}
+	if err := change.Unmarshal(entry.Data); err != nil {
+		return change, nil
+	}
+	// peer.reconfigure stores the resulting configuration in the change's context.
+	if err := json.Unmarshal(change.Context, &target); err != nil {
 		return change, nil
 	}
 	return change, target
 }
 
-// describeMessage describes a heartbeat as AppendEntries without a previous index. The view's term is
-// the one in the message, which a solution may have left unset.
+// describeMessage converts m, which is encoded in payload, to a message of the node protocol.
 func describeMessage(m *pb.Message, payload string) nodeproto.Message {
-	name, v, detail := m.MsgType.String(), &nodeproto.View{}, ""
+	name := m.MsgType.String()
+	message := nodeproto.Message{
+		To:      int(m.To),
+		Payload: payload,
+		Name:    name,
+		Reply:   strings.Contains(name, "Resp"),
+		View:    viewMessage(m),
+	}
+	if m.MsgType == pb.MessageType_MsgAppendResponse && m.Reject {
+		// Solutions differ in what the hint means, so it is not part of the view.
+		message.Detail = fmt.Sprintf("Index=%s LogTerm=%s", formatPosition(m.Index), formatPosition(m.LogTerm))
+	}
+	return message
+}
+
+// viewMessage translates m into the paper's terms. A heartbeat becomes AppendEntries without a previous index.
+// The view's term is the one in the message, which a solution may have left unset.
+func viewMessage(m *pb.Message) *nodeproto.View {
+	v := &nodeproto.View{}
 	if m.Term != 0 {
 		v.Term = position(m.Term)
 	}
+
 	switch m.MsgType {
 	case pb.MessageType_MsgRequestVote:
-		v.Type, v.LastLogIndex, v.LastLogTerm = "RequestVote", position(m.Index), position(m.LogTerm)
+		v.Type = "RequestVote"
+		v.LastLogIndex, v.LastLogTerm = position(m.Index), position(m.LogTerm)
 	case pb.MessageType_MsgRequestVoteResponse:
-		v.Type, v.OK = "RequestVoteReply", pointerTo(!m.Reject)
+		v.Type = "RequestVoteReply"
+		v.OK = pointerTo(!m.Reject)
 	case pb.MessageType_MsgAppend:
-		v.Type, v.PrevLogIndex, v.PrevLogTerm, v.LeaderCommit = "AppendEntries", position(m.Index), position(m.LogTerm), position(m.Commit)
+		v.Type = "AppendEntries"
+		v.PrevLogIndex, v.PrevLogTerm = position(m.Index), position(m.LogTerm)
+		v.LeaderCommit = position(m.Commit)
 		for _, entry := range m.Entries {
 			if entry != nil {
 				v.Entries = append(v.Entries, describeEntry(entry))
 			}
 		}
 	case pb.MessageType_MsgAppendResponse:
-		if v.Type, v.OK = "AppendEntriesReply", pointerTo(!m.Reject); !m.Reject {
+		v.Type = "AppendEntriesReply"
+		v.OK = pointerTo(!m.Reject)
+		if !m.Reject {
 			v.MatchIndex = position(m.Index)
-		} else { // Solutions differ in what the hint means.
-			detail = fmt.Sprintf("Index=%s LogTerm=%s", formatPosition(m.Index), formatPosition(m.LogTerm))
 		}
 	case pb.MessageType_MsgHeartbeat:
-		v.Type, v.LeaderCommit = "AppendEntries", position(m.Commit)
+		v.Type = "AppendEntries"
+		v.LeaderCommit = position(m.Commit)
 	case pb.MessageType_MsgHeartbeatResponse:
 		v.Type = "AppendEntriesReply"
 	case pb.MessageType_MsgSnapshot:
-		if v.Type = "InstallSnapshot"; m.Snapshot != nil && m.Snapshot.Metadata != nil {
+		v.Type = "InstallSnapshot"
+		if m.Snapshot != nil && m.Snapshot.Metadata != nil {
 			v.LastLogIndex, v.LastLogTerm = position(m.Snapshot.Metadata.Index), position(m.Snapshot.Metadata.Term)
 		}
 	case pb.MessageType_MsgTimeoutNow:
 		v.Type = "TimeoutNow"
 	}
-	return nodeproto.Message{To: int(m.To), Payload: payload, Name: name, Reply: strings.Contains(name, "Resp"), View: v, Detail: detail}
+	return v
 }
