@@ -53,33 +53,39 @@ done`
 
 // startGroup starts cmd in a session of its own, which also keeps it away from the terminal.
 func startGroup(cmd *exec.Cmd) (*group, error) {
+	// Descendants inherit the marker, which identifies them even if they leave the session.
 	marker := "RAFTPLAY_GROUP_" + rand.Text() + "=1"
 	cmd.Env = append(cmd.Environ(), marker)
+
+	// The watchdog kills the group when its input closes, which happens however Raftplay ends.
 	watchdog := exec.Command("/bin/sh", "-c", watchdogScript, "watchdog", marker)
 	watchdog.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // Ctrl-C must not end the watchdog.
 	input, err := watchdog.StdinPipe()
-	if err == nil {
-		err = startProcess(watchdog)
-	}
 	if err != nil {
+		return nil, err
+	}
+	if err := startProcess(watchdog); err != nil {
 		return nil, err
 	}
 	stopWatchdog := func() {
 		watchdog.Process.Kill()
 		waitForProcess(watchdog)
 	}
+
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	if err := startProcess(cmd); err != nil {
 		stopWatchdog()
 		return nil, err
 	}
 	pid := cmd.Process.Pid
-	fmt.Fprintln(input, pid)
-	return &group{pid: pid, kill: sync.OnceFunc(func() {
+	fmt.Fprintln(input, pid) // Tell the watchdog the session's ID, which is that of its leader.
+
+	kill := sync.OnceFunc(func() {
 		killSession(pid)
 		killMarked(marker)
 		stopWatchdog()
-	})}, nil
+	})
+	return &group{pid: pid, kill: kill}, nil
 }
 
 // killSession kills the process group of a session's leader. If /proc lists the processes, it also
@@ -99,13 +105,17 @@ func killSession(session int) {
 // search until it finds no new process, because a process can fork before it is killed.
 func killMarked(marker string) {
 	killed := map[int]bool{}
-	for previous := -1; len(killed) > previous; {
-		previous = len(killed)
+	for {
+		killedBefore := len(killed)
 		for pid := range listProcesses() {
-			if environment, _ := os.ReadFile(fmt.Sprintf("/proc/%d/environ", pid)); bytes.Contains(environment, []byte(marker)) {
+			environment, _ := os.ReadFile(fmt.Sprintf("/proc/%d/environ", pid))
+			if bytes.Contains(environment, []byte(marker)) {
 				syscall.Kill(pid, syscall.SIGKILL)
 				killed[pid] = true
 			}
+		}
+		if len(killed) == killedBefore {
+			return
 		}
 	}
 }
@@ -129,9 +139,11 @@ func readAvailable(pipe *os.File, p []byte) (int, error) {
 		return 0, err
 	}
 	var n int
-	if closed := conn.Control(func(fd uintptr) { n, err = syscall.Read(int(fd), p) }); closed != nil {
-		return 0, closed
+	controlErr := conn.Control(func(fd uintptr) { n, err = syscall.Read(int(fd), p) })
+	if controlErr != nil {
+		return 0, controlErr
 	}
+
 	switch {
 	case n > 0:
 		return n, nil

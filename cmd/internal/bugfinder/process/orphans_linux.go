@@ -35,8 +35,10 @@ func startProcess(cmd *exec.Cmd) error {
 	if len(reaper.started) == 0 && !reaper.isDisabled {
 		reaper.inherited = listChildren(os.Getpid())
 		unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
-		unix.Prctl(unix.PR_SET_DUMPABLE, 0, 0, 0, 0) // An unprivileged child cannot write to Raftplay's output or memory through /proc.
+		// An unprivileged child cannot write to Raftplay's output or memory through /proc.
+		unix.Prctl(unix.PR_SET_DUMPABLE, 0, 0, 0, 0)
 	}
+
 	err := cmd.Start()
 	if err == nil {
 		reaper.started = append(reaper.started, cmd.Process.Pid)
@@ -47,25 +49,40 @@ func startProcess(cmd *exec.Cmd) error {
 // waitForProcess waits for cmd, and reaps the orphans that have exited. After the last process, it kills the others.
 func waitForProcess(cmd *exec.Cmd) error {
 	err := cmd.Wait()
+
 	reaper.Lock()
 	defer reaper.Unlock()
 	reaper.started = slices.DeleteFunc(reaper.started, func(pid int) bool { return pid == cmd.Process.Pid })
-	own, _ := unix.Getsid(0)                    // No descendant of a group can join this session.
-	for killed := !reaper.isDisabled; killed; { // Killing an orphan makes orphans of its children.
-		killed = false
-		for _, pid := range listChildren(os.Getpid()) {
-			if session, _ := unix.Getsid(pid); session == own || slices.Contains(reaper.started, pid) || slices.Contains(reaper.inherited, pid) {
-				continue
-			}
-			options := unix.WNOHANG
-			if len(reaper.started) == 0 && unix.Kill(pid, unix.SIGKILL) == nil {
-				options, killed = 0, true
-			}
-			unix.Wait4(pid, nil, options, nil)
+	if !reaper.isDisabled {
+		for reapOrphans() {
+			// Killing an orphan makes orphans of its children, so look again.
 		}
 	}
 	if len(reaper.started) == 0 {
 		unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 0, 0, 0, 0)
 	}
 	return err
+}
+
+// reapOrphans reaps the adopted children that have exited. If no started process remains, it kills and reaps the
+// others too. It reports whether it killed any. The caller must hold reaper's lock.
+func reapOrphans() (killedAny bool) {
+	ownSession, _ := unix.Getsid(0) // No descendant of a group can join this session.
+	for _, pid := range listChildren(os.Getpid()) {
+		session, _ := unix.Getsid(pid)
+		isKnownChild := slices.Contains(reaper.started, pid) || slices.Contains(reaper.inherited, pid)
+		if session == ownSession || isKnownChild {
+			continue
+		}
+
+		waitOptions := unix.WNOHANG
+		if len(reaper.started) == 0 {
+			if err := unix.Kill(pid, unix.SIGKILL); err == nil {
+				waitOptions = 0 // Block until the orphan has exited.
+				killedAny = true
+			}
+		}
+		unix.Wait4(pid, nil, waitOptions, nil)
+	}
+	return killedAny
 }

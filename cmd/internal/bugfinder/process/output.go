@@ -15,13 +15,16 @@ import (
 )
 
 // decodeReply parses one line of standard output and makes its text safe to display.
+// If strict is true, it rejects fields that the protocol does not define.
 func decodeReply(line []byte, strict bool) (*nodeproto.Reply, *Error) {
 	if !bytes.HasPrefix(bytes.TrimSpace(line), []byte("{")) {
 		return nil, invalidOutput(line, "the line is not a JSON object; print debug output to standard error")
 	}
+
 	reply := new(nodeproto.Reply)
 	err := json.Unmarshal(line, reply)
 	if err == nil && strict {
+		// Only a Decoder can reject unknown fields, but unlike Unmarshal, it ignores text after the object.
 		decoder := json.NewDecoder(bytes.NewReader(line))
 		decoder.DisallowUnknownFields()
 		err = decoder.Decode(new(nodeproto.Reply))
@@ -29,6 +32,7 @@ func decodeReply(line []byte, strict bool) (*nodeproto.Reply, *Error) {
 	if err != nil {
 		return nil, invalidOutput(line, describeJSONError(err))
 	}
+
 	if len(reply.Messages) > maxMessages {
 		return nil, failuref(ErrFlood, "a reply has %d messages, and the limit is %d", len(reply.Messages), maxMessages)
 	}
@@ -38,21 +42,30 @@ func decodeReply(line []byte, strict bool) (*nodeproto.Reply, *Error) {
 
 // invalidOutput returns the failure for invalid output, with the beginning of the output as a debug line.
 func invalidOutput(output []byte, detail string) *Error {
-	return &Error{Kind: ErrGarbage, Detail: cleanText(detail, 300), Debug: []string{"standard output: " + cleanText(string(output), 300)}}
+	const maxBytes = 300
+	quoted := "standard output: " + cleanText(string(output), maxBytes)
+	return &Error{Kind: ErrGarbage, Detail: cleanText(detail, maxBytes), Debug: []string{quoted}}
 }
 
 // describeJSONError explains a decoding error without naming Go types.
 func describeJSONError(err error) string {
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-		return fmt.Sprintf("invalid JSON at byte %d: %v; write each reply as one object on one line", syntax.Offset, syntax)
+		return fmt.Sprintf("invalid JSON at byte %d: %v; write each reply as one object on one line",
+			syntax.Offset, syntax)
 	}
 	mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err)
 	if !ok {
 		return strings.TrimPrefix(err.Error(), "json: ")
 	}
+
 	expected := map[reflect.Kind]string{
-		reflect.Bool: "true or false", reflect.String: "a string", reflect.Slice: "an array", reflect.Struct: "an object",
-		reflect.Int: "an integer", reflect.Int64: "an integer", reflect.Uint64: "an integer that is 0 or more",
+		reflect.Bool:   "true or false",
+		reflect.String: "a string",
+		reflect.Slice:  "an array",
+		reflect.Struct: "an object",
+		reflect.Int:    "an integer",
+		reflect.Int64:  "an integer",
+		reflect.Uint64: "an integer that is 0 or more",
 	}[mismatch.Type.Kind()]
 	return fmt.Sprintf("%s must be %s, but it is a JSON %s", mismatch.Field, expected, mismatch.Value)
 }
@@ -68,13 +81,18 @@ func cleanReply(reply *nodeproto.Reply) {
 			message.View.Type = cleanText(message.View.Type, maxShortNameBytes)
 		}
 	}
+
 	reply.Debug = limitDebug(reply.Debug)
 	cleanLines(reply.Debug)
 	reply.Handler = cleanText(reply.Handler, maxTextBytes)
 	reply.Variables = reply.Variables[:min(len(reply.Variables), maxVariables)]
 	for i, v := range reply.Variables {
-		reply.Variables[i] = nodeproto.Variable{Name: cleanText(v.Name, maxTextBytes), Value: cleanText(v.Value, maxTextBytes)}
+		reply.Variables[i] = nodeproto.Variable{
+			Name:  cleanText(v.Name, maxTextBytes),
+			Value: cleanText(v.Value, maxTextBytes),
+		}
 	}
+
 	if fault := reply.Fault; fault != nil {
 		fault.Kind = nodeproto.FaultKind(cleanText(string(fault.Kind), maxShortNameBytes))
 		fault.Message = cleanText(fault.Message, maxTextBytes)
@@ -102,6 +120,7 @@ func cleanText(text string, maxBytes int) string {
 	if strings.Contains(text, "\x1b") {
 		text = terminalEscape.ReplaceAllString(text, "")
 	}
+
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r == '\n':
@@ -151,11 +170,14 @@ func (d *debugBuffer) takeLines() []string {
 	if d.totalBytes == 0 {
 		return nil
 	}
+
 	lines := strings.Split(strings.TrimSuffix(string(d.tail), "\n"), "\n")
 	if d.totalBytes > len(d.tail) {
 		lines = append([]string{omittedNotice}, lines...)
 	}
-	d.tail, d.totalBytes = d.tail[:0], 0
+	d.tail = d.tail[:0]
+	d.totalBytes = 0
+
 	lines = limitDebug(lines)
 	cleanLines(lines)
 	return lines

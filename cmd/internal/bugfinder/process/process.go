@@ -102,7 +102,9 @@ func Run(ctx context.Context, cmd *exec.Cmd) error {
 		return err
 	}
 	defer group.kill()
-	defer context.AfterFunc(ctx, group.kill)()
+
+	stopWatching := context.AfterFunc(ctx, group.kill)
+	defer stopWatching()
 	return waitForProcess(cmd)
 }
 
@@ -113,18 +115,23 @@ type node struct {
 	err     error  // err is the error that the current child failed with.
 }
 
+// Handle passes request to the process and returns its reply. After a failure, it returns the same error until a
+// Start request replaces the process.
 func (n *node) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 	if n.child == nil {
 		return nil, os.ErrClosed
 	}
+
 	if request.Op == nodeproto.Start && (n.err != nil || n.child.needsReplacement()) {
 		n.child.close()
 		child, err := startChild(n.command)
-		if n.err = err; err != nil {
+		n.err = err
+		if err != nil {
 			return nil, err
 		}
 		n.child = child
 	}
+
 	if n.err != nil {
 		return nil, n.err
 	}

@@ -29,14 +29,17 @@ func addUsage(total *usage, pid int) {
 	if err != nil {
 		return
 	}
+
 	const clockTick = 10 * time.Millisecond // Linux reports times in this unit on every architecture that Go supports.
 	total.cpuTime += time.Duration(int(stat.UTime+stat.STime)+stat.CUTime+stat.CSTime) * clockTick
 	total.memoryBytes += int64(stat.RSS) * int64(os.Getpagesize())
+
 	for _, child := range listChildren(pid) {
 		addUsage(total, child)
 	}
 }
 
+// listChildren returns the IDs of the children of a process, which /proc lists separately for each of its threads.
 func listChildren(pid int) (pids []int) {
 	files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/children", pid))
 	for _, file := range files {

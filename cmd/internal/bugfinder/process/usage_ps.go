@@ -21,7 +21,8 @@ func (g *group) usage() usage {
 		var pgid int
 		var kibibytes int64
 		var minutes, seconds float64
-		if n, _ := fmt.Sscanf(strings.TrimSpace(line), "%d %d %f:%f", &pgid, &kibibytes, &minutes, &seconds); n == 4 && pgid == g.pid {
+		_, err := fmt.Sscanf(strings.TrimSpace(line), "%d %d %f:%f", &pgid, &kibibytes, &minutes, &seconds)
+		if err == nil && pgid == g.pid {
 			total.memoryBytes += kibibytes << 10
 			total.cpuTime += time.Duration((60*minutes + seconds) * float64(time.Second))
 		}
