@@ -34,13 +34,16 @@ type storedHistory struct {
 // A missing or corrupted history is empty, because the search can find the bugs again. OpenHistory
 // returns an error if the history has an unsupported version, so that the file is not overwritten.
 func OpenHistory(dir, key string) (*History, error) {
-	h := &History{file: filepath.Join(dir, fmt.Sprintf("%.12x.json", sha256.Sum256([]byte(key))))}
+	name := fmt.Sprintf("%.12x.json", sha256.Sum256([]byte(key)))
+	h := &History{file: filepath.Join(dir, name)}
+
 	data, _ := os.ReadFile(h.file) // Decode rejects the empty content of a file that cannot be read.
 	var stored storedHistory
 	err := record.Decode(data, historyVersion, &stored)
 	if bytes.HasPrefix(data, []byte("[")) { // A bare list of findings has no version, but it is not corrupted.
 		err = record.ErrUnsupportedVersion
 	}
+
 	if errors.Is(err, record.ErrUnsupportedVersion) {
 		return nil, fmt.Errorf("%s cannot be used because %w: delete that file to save findings again", h.file, err)
 	}
@@ -58,19 +61,29 @@ func (h *History) Update(result *bugfinder.Result) error {
 		open = append(open, f.Saved)
 	}
 	for _, old := range h.Saved {
-		isObsolete := slices.ContainsFunc(result.Retried, func(r bugfinder.Retried) bool { return r.ID == old.ID && r.IsObsolete })
-		if !isFixed(old.ID, result) && !isObsolete && !slices.ContainsFunc(open, func(s bugfinder.Saved) bool { return s.ID == old.ID }) {
+		isObsolete := slices.ContainsFunc(result.Retried, func(r bugfinder.Retried) bool {
+			return r.ID == old.ID && r.IsObsolete
+		})
+		isListed := slices.ContainsFunc(open, func(s bugfinder.Saved) bool { return s.ID == old.ID })
+		if !isFixed(old.ID, result) && !isObsolete && !isListed {
 			open = append(open, old)
 		}
 	}
+
 	h.Saved = open
-	if len(open) == 0 {
+	return h.write()
+}
+
+// write stores h.Saved in the history's file, or deletes the file if there are no findings.
+func (h *History) write() error {
+	if len(h.Saved) == 0 {
 		if err := os.Remove(h.file); !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 		return nil
 	}
-	data, err := json.Marshal(storedHistory{historyVersion, open})
+
+	data, err := json.Marshal(storedHistory{Version: historyVersion, Findings: h.Saved})
 	if err != nil {
 		return err
 	}

@@ -16,19 +16,14 @@ import (
 func (r *Report) WriteJUnit(w io.Writer, site Site) error {
 	suite := junit.Testsuite{Name: "raftplay check", Time: fmt.Sprintf("%.3f", r.Seconds)}
 	for _, f := range r.Findings {
-		test := junit.Testcase{Name: f.ID, Classname: string(f.Severity)}
-		if f.Severity == bugfinder.Violation {
-			test.Failure = &junit.Result{Message: strings.TrimSpace(f.Title + " " + f.Consequence), Type: string(f.Kind), Data: f.text(site, true)}
-		} else {
-			test.SystemErr = &junit.Output{Data: f.text(site, true)}
-		}
-		suite.AddTestcase(test)
+		suite.AddTestcase(f.testcase(site))
 	}
 	for _, name := range r.Passed {
 		suite.AddTestcase(junit.Testcase{Name: name, Classname: "checks"})
 	}
 	for _, name := range r.NotChecked {
-		suite.AddTestcase(junit.Testcase{Name: name, Classname: "checks", Skipped: &junit.Result{Message: "not checked"}})
+		skipped := &junit.Result{Message: "not checked"}
+		suite.AddTestcase(junit.Testcase{Name: name, Classname: "checks", Skipped: skipped})
 	}
 	for _, required := range r.Required {
 		test := junit.Testcase{Name: "Checks " + required.Part, Classname: "required"}
@@ -37,13 +32,29 @@ func (r *Report) WriteJUnit(w io.Writer, site Site) error {
 		}
 		suite.AddTestcase(test)
 	}
+
 	problems := strings.TrimSpace(r.SafetyAlert + "\n" + strings.Join(r.Problems, "\n"))
 	if r.Outcome == Incomplete {
-		suite.AddTestcase(junit.Testcase{Name: "Completes the check", Classname: "checks", Error: &junit.Result{Message: "The check is incomplete.", Data: problems}})
+		incomplete := &junit.Result{Message: "The check is incomplete.", Data: problems}
+		suite.AddTestcase(junit.Testcase{Name: "Completes the check", Classname: "checks", Error: incomplete})
 	} else if problems != "" {
 		suite.SystemErr = &junit.Output{Data: problems}
 	}
+
 	var suites junit.Testsuites
 	suites.AddSuite(suite)
 	return suites.WriteXML(w)
+}
+
+// testcase returns f as a JUnit test, which fails only if f is a violation. Links to lessons lead to site.
+func (f *Finding) testcase(site Site) junit.Testcase {
+	test := junit.Testcase{Name: f.ID, Classname: string(f.Severity)}
+	verboseText := f.text(site, true)
+	if f.Severity == bugfinder.Violation {
+		message := strings.TrimSpace(f.Title + " " + f.Consequence)
+		test.Failure = &junit.Result{Message: message, Type: string(f.Kind), Data: verboseText}
+	} else {
+		test.SystemErr = &junit.Output{Data: verboseText}
+	}
+	return test
 }

@@ -20,20 +20,37 @@ const maxSent = 4
 func describeMessages(steps []bugfinder.Step) (lines []string) {
 	s := &steps[len(steps)-1]
 	if s.Received != nil && s.Request != nil && s.Request.Op == nodeproto.Receive {
-		origin := ""
-		for i, earlier := range steps {
-			for j := 0; earlier.After != nil && j < len(earlier.After.Messages); j++ {
-				if &earlier.After.Messages[j] == s.Received {
-					origin = fmt.Sprintf(" (sent in step %d)", i+1)
-				}
+		sender := formatNodes(s.Request.From)
+		if number := findSendingStep(steps, s.Received); number > 0 {
+			sender += fmt.Sprintf(" (sent in step %d)", number)
+		}
+		lines = append(lines, fmt.Sprintf("From %s: %s", sender, formatMessage(s.Received)))
+	}
+	lines = append(lines, describeSent(s.After.Messages)...)
+	return cleanLines(lines)
+}
+
+// findSendingStep returns the 1-based number of the step into whose reply m points, or 0 if there is none.
+func findSendingStep(steps []bugfinder.Step, m *nodeproto.Message) int {
+	for i, step := range slices.Backward(steps) {
+		if step.After == nil {
+			continue
+		}
+		for j := range step.After.Messages {
+			if &step.After.Messages[j] == m {
+				return i + 1
 			}
 		}
-		lines = append(lines, fmt.Sprintf("From %s%s: %s", formatNodes(s.Request.From), origin, formatMessage(s.Received)))
 	}
-	var sent []string
+	return 0
+}
+
+// describeSent returns a line for each of the first maxSent different messages, which names all of its receivers.
+func describeSent(messages []nodeproto.Message) (lines []string) {
+	var sent []string // The keys of receivers, in the order of sending.
 	receivers := map[string][]int{}
-	for i := range s.After.Messages {
-		m := &s.After.Messages[i]
+	for i := range messages {
+		m := &messages[i]
 		text := formatMessage(m)
 		if receivers[text] == nil {
 			sent = append(sent, text)
@@ -42,14 +59,16 @@ func describeMessages(steps []bugfinder.Step) (lines []string) {
 			receivers[text] = append(receivers[text], m.To)
 		}
 	}
+
 	for _, text := range sent[:min(len(sent), maxSent)] {
 		slices.Sort(receivers[text])
-		lines = append(lines, fmt.Sprintf("To %s: %s", strings.ReplaceAll(formatNodes(receivers[text]...), " ", ", "), text))
+		names := strings.ReplaceAll(formatNodes(receivers[text]...), " ", ", ")
+		lines = append(lines, fmt.Sprintf("To %s: %s", names, text))
 	}
 	if len(sent) > maxSent {
 		lines = append(lines, fmt.Sprintf("Omitted: %s", english.Plural(len(sent)-maxSent, "more message", "")))
 	}
-	return cleanLines(lines)
+	return lines
 }
 
 // formatMessage returns the type of m and its known fields under their names in the paper, as in "RequestVoteReply
@@ -62,18 +81,23 @@ func formatMessage(m *nodeproto.Message) string {
 			text += fmt.Sprintf(" %s=%d", name, *value)
 		}
 	}
-	last, ok := "lastLog", "success"
+
+	// A view uses the same fields for values that the paper names differently in each message type.
+	lastPrefix := "lastLog"
 	if v.Type == "InstallSnapshot" {
-		last = "lastIncluded"
-	} else if strings.Contains(v.Type, "Vote") {
-		ok = "voteGranted"
+		lastPrefix = "lastIncluded"
 	}
+	okName := "success"
+	if strings.Contains(v.Type, "Vote") {
+		okName = "voteGranted"
+	}
+
 	add("term", v.Term)
 	if v.OK != nil {
-		text += fmt.Sprintf(" %s=%t", ok, *v.OK)
+		text += fmt.Sprintf(" %s=%t", okName, *v.OK)
 	}
-	add(last+"Index", v.LastLogIndex)
-	add(last+"Term", v.LastLogTerm)
+	add(lastPrefix+"Index", v.LastLogIndex)
+	add(lastPrefix+"Term", v.LastLogTerm)
 	add("prevLogIndex", v.PrevLogIndex)
 	add("prevLogTerm", v.PrevLogTerm)
 	if v.PrevLogIndex != nil {

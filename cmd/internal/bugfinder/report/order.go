@@ -16,16 +16,29 @@ func groupFindings(findings []bugfinder.Finding) (groups [][]*bugfinder.Finding)
 		sorted = append(sorted, &findings[i])
 	}
 	slices.SortStableFunc(sorted, func(a, b *bugfinder.Finding) int {
-		return cmp.Or(priority(a)-priority(b), min(len(a.BeyondCourse), 1)-min(len(b.BeyondCourse), 1))
+		return cmp.Or(priority(a)-priority(b), compareBools(len(a.BeyondCourse) > 0, len(b.BeyondCourse) > 0))
 	})
+
 	for _, f := range sorted {
-		if i := slices.IndexFunc(groups, func(group []*bugfinder.Finding) bool { return group[0].SharesCause(f) }); i >= 0 {
+		i := slices.IndexFunc(groups, func(group []*bugfinder.Finding) bool { return group[0].SharesCause(f) })
+		if i >= 0 {
 			groups[i] = append(groups[i], f)
 		} else {
 			groups = append(groups, []*bugfinder.Finding{f})
 		}
 	}
 	return groups
+}
+
+// compareBools is a comparison function that sorts false before true.
+func compareBools(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case b:
+		return -1
+	}
+	return 1
 }
 
 // priority is lower for a finding that should be fixed sooner. A finding that points at no code waits, because it is
@@ -36,7 +49,7 @@ func priority(f *bugfinder.Finding) int {
 		rank++
 	}
 	if f.Severity != bugfinder.Violation {
-		rank += 2
+		rank += 2 // Every warning follows every violation.
 	}
 	return rank
 }

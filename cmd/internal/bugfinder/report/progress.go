@@ -52,41 +52,56 @@ func (pp *ProgressPrinter) Start() {
 	pp.phaseStart = pp.start
 }
 
-// Update shows p.
+// Update prints the finding, the retried schedule or the finished phase that p reports. For other progress, it
+// redraws the bar, at most once per redrawInterval.
 func (pp *ProgressPrinter) Update(p bugfinder.Progress) {
 	pp.mu.Lock()
 	defer pp.mu.Unlock()
+
 	now := time.Now()
+	// Shrinking and replaying a finding only interrupt another phase, so they get no line of their own.
 	isInterruption := p.Phase == bugfinder.Shrinking || p.Phase == bugfinder.Replaying
 	switch {
 	case p.Finding != nil:
 		pp.announce(p.Finding, now.Sub(pp.start))
 	case p.Retried != nil:
-		outcome := "Fixed"
-		if p.Retried.FoundAgain {
-			outcome = Headings.FoundAgain
-		} else if p.Retried.StillFailing {
-			outcome = "Still fails"
-		} else if p.Retried.Doubt != "" {
-			outcome = "Inconclusive, because " + p.Retried.Doubt
-		}
 		if p.Retried.StillFailing {
 			pp.failing = append(pp.failing, p.Retried.Saved)
 		}
-		pp.printOutcome(outcome, p.Retried.Title)
+		pp.printOutcome(describeRetry(p.Retried), p.Retried.Title)
 	case p.Fraction >= 1 && !isInterruption:
 		pp.eraseLine()
 		fmt.Fprintln(pp.out, formatProgress(p, now.Sub(pp.phaseStart), pp.columns()))
 		pp.phaseStart = now
 	case now.Sub(pp.lastDraw) >= redrawInterval:
 		pp.lastDraw = now
-		if columns := pp.columns(); columns > 0 {
-			line := formatProgress(p, now.Sub(pp.phaseStart), columns)
-			pp.eraseLine()
-			fmt.Fprint(pp.out, line)
-			pp.drawn = utf8.RuneCountInString(line)
-		}
+		pp.drawBar(p, now.Sub(pp.phaseStart))
 	}
+}
+
+// describeRetry returns the label for the outcome of a saved finding's schedule.
+func describeRetry(retried *bugfinder.Retried) string {
+	switch {
+	case retried.FoundAgain:
+		return Headings.FoundAgain
+	case retried.StillFailing:
+		return "Still fails"
+	case retried.Doubt != "":
+		return "Inconclusive, because " + retried.Doubt
+	}
+	return "Fixed"
+}
+
+// drawBar replaces the unfinished line with the one for p, if the output is a terminal. The caller must hold pp.mu.
+func (pp *ProgressPrinter) drawBar(p bugfinder.Progress, elapsed time.Duration) {
+	columns := pp.columns()
+	if columns <= 0 {
+		return
+	}
+	line := formatProgress(p, elapsed, columns)
+	pp.eraseLine()
+	fmt.Fprint(pp.out, line)
+	pp.drawn = utf8.RuneCountInString(line)
 }
 
 // announce prints the title of f, unless another symptom of the same mistake was already printed under that title,
@@ -142,10 +157,19 @@ func formatProgress(p bugfinder.Progress, elapsed time.Duration, columns int) st
 	if columns == 0 {
 		return fmt.Sprintf(format, p.Phase, "", detailWidth, detail, elapsed.Seconds())
 	}
-	room, bar := columns-1-fixedWidth, ""
-	if width := min(maxBarWidth, room-detailWidth-len("[]  ")); width >= minBarWidth {
-		bar = fmt.Sprintf("[%-*s]  ", width, strings.Repeat("=", int(min(max(p.Fraction, 0), 1)*float64(width))))
+
+	// On a narrow terminal, the bar shrinks and disappears before the detail is shortened.
+	maxLength := columns - 1
+	room := maxLength - fixedWidth
+	barWidth := min(maxBarWidth, room-detailWidth-len("[]  "))
+	bar := ""
+	if barWidth >= minBarWidth {
+		fraction := min(max(p.Fraction, 0), 1)
+		filled := strings.Repeat("=", int(fraction*float64(barWidth)))
+		bar = fmt.Sprintf("[%-*s]  ", barWidth, filled)
 	}
-	width := min(max(room, 1), detailWidth)
-	return truncate(fmt.Sprintf(format, p.Phase, bar, width, truncate(detail, width), elapsed.Seconds()), max(1, columns-1))
+
+	detailRoom := min(max(room, 1), detailWidth)
+	line := fmt.Sprintf(format, p.Phase, bar, detailRoom, truncate(detail, detailRoom), elapsed.Seconds())
+	return truncate(line, max(1, maxLength))
 }

@@ -163,19 +163,26 @@ var causes = map[bugfinder.Cause]explanation{
 // apply, and the lesson for that rule or nil.
 func explainRule(f *bugfinder.Finding) (summary string, rule Rule, lesson *Lesson) {
 	e := symptoms[f.Kind]
-	if invariant, err := invariant.ByName(f.Invariant); err == nil {
-		e.summary = fmt.Sprintf("This violates %s (%s): %s", invariant, invariant.Section(), invariant.Statement())
+	if violated, err := invariant.ByName(f.Invariant); err == nil {
+		e.summary = fmt.Sprintf("This violates %s (%s): %s", violated, violated.Section(), violated.Statement())
 	}
+
+	// The rule for a known cause is more specific than the one for the symptom.
 	if cause, ok := causes[f.Cause]; ok {
-		e.rule, e.lesson = cause.rule, cause.lesson
-	} else if r, err := raft.RuleByName(string(f.Cause)); err == nil {
-		e.rule, e.lesson = Rule{r.Section, r.Description}, cmp.Or(r.Lesson, e.lesson)
+		e.rule = cause.rule
+		e.lesson = cause.lesson
+	} else if raftRule, err := raft.RuleByName(string(f.Cause)); err == nil {
+		e.rule = Rule{Source: raftRule.Section, Text: raftRule.Description}
+		e.lesson = cmp.Or(raftRule.Lesson, e.lesson)
 	}
-	if string(f.Cause) == raft.RuleKeepsVoteOnStepDown.String() { // In other implementations, a follower can break this rule too.
-		e.rule.Text = "A node keeps its vote until its term changes, even if it hears from a leader or becomes a follower."
+	if string(f.Cause) == raft.RuleKeepsVoteOnStepDown.String() {
+		// In other implementations, a follower can break this rule too.
+		e.rule.Text = "A node keeps its vote until its term changes, " +
+			"even if it hears from a leader or becomes a follower."
 	}
-	if s, err := lang.Load(e.lesson); err == nil {
-		lesson = &Lesson{e.lesson, s.Title}
+
+	if scenario, err := lang.Load(e.lesson); err == nil {
+		lesson = &Lesson{Name: e.lesson, Title: scenario.Title}
 	}
 	return e.summary, e.rule, lesson
 }

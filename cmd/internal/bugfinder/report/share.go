@@ -29,10 +29,6 @@ var punctuationPattern = regexp.MustCompile(`[[:punct:]]`)
 // recognizes it by its tag. It uses only sentences that Raftplay wrote, and never the
 // implementation's variables, source positions, faults or debug output.
 func sharedScenario(f *Finding, steps []bugfinder.Step, nodes int) string {
-	var paragraphs []string
-	add := func(text string) {
-		paragraphs = append(paragraphs, punctuationPattern.ReplaceAllString(text, `\$0`))
-	}
 	finding := lang.Finding{Warning: f.Severity == bugfinder.Warning, Steps: []lang.FindingStep{}}
 	for _, step := range steps {
 		text := cleanLine(strings.TrimSuffix(step.Text, step.Private))
@@ -41,7 +37,30 @@ func sharedScenario(f *Finding, steps []bugfinder.Step, nodes int) string {
 		}
 		finding.Steps = append(finding.Steps, lang.FindingStep{Event: max(step.Event, 1), Text: shortenLine(text)})
 	}
-	if len(f.Title) > sim.MaxTitle {
+	if f.Cause != nil && !f.Cause.Unknown {
+		finding.Cause = f.Cause.Step
+	}
+
+	// JSON is valid YAML, and strings and numbers always encode.
+	text, _ := json.Marshal(map[string]any{
+		"title":       shortenTitle(strings.TrimSuffix(f.Title, ".")),
+		"description": sharedDescription(f),
+		"nodes":       nodes,
+		"tags":        []string{"finding"},
+		"finding":     finding,
+		"steps":       []any{},
+	})
+	return string(text)
+}
+
+// sharedDescription explains f in paragraphs of Markdown, with all punctuation escaped.
+func sharedDescription(f *Finding) string {
+	var paragraphs []string
+	add := func(text string) {
+		paragraphs = append(paragraphs, punctuationPattern.ReplaceAllString(text, `\$0`))
+	}
+
+	if len(f.Title) > sim.MaxTitle { // The scenario's title cannot hold all of it.
 		add(f.Title)
 	}
 	if f.Consequence != "" {
@@ -49,17 +68,13 @@ func sharedScenario(f *Finding, steps []bugfinder.Step, nodes int) string {
 	}
 	add(f.Summary)
 	if c := f.Cause; c != nil && !c.Unknown {
-		finding.Cause = c.Step
 		add(fmt.Sprintf("%s (step %d): %s", c.Label, c.Step, c.Text))
 	}
 	add(fmt.Sprintf("The rule (%s): %s", f.Rule.Source, f.Rule.Text))
 	if f.BeyondCourse != "" {
 		add(f.BeyondCourse)
 	}
-	// JSON is valid YAML, and strings and numbers always encode.
-	text, _ := json.Marshal(map[string]any{"title": shortenTitle(strings.TrimSuffix(f.Title, ".")), "description": strings.Join(paragraphs, "\n\n"),
-		"nodes": nodes, "tags": []string{"finding"}, "finding": finding, "steps": []any{}})
-	return string(text)
+	return strings.Join(paragraphs, "\n\n")
 }
 
 // shortenTitle is like [shortenLine], but keeps the parenthesis that says how certain the cause is.

@@ -21,8 +21,15 @@ type Variable struct {
 	// an unchanged value is not repeated.
 	Short   [2]string `json:"short"`
 	Changed bool      `json:"changed,omitempty"`
-	Minor   bool      `json:"minor,omitempty"` // Minor is true if the variable did not change and has no bearing on the step.
+	// Minor is true if the variable did not change and has no bearing on the step.
+	Minor bool `json:"minor,omitempty"`
 }
+
+// These are the indexes of [Variable.Short].
+const (
+	beforeColumn = iota
+	afterColumn
+)
 
 const (
 	unknown        = "?" // unknown is shown in place of a value that a node did not report.
@@ -61,12 +68,13 @@ func topicOf(name string) string {
 
 // topicsReadIn returns the parts of the state, besides the role and the term, on which Figure 2 bases the outcome of s.
 func topicsReadIn(s *bugfinder.Step) []string {
-	kind := ""
+	kind := "" // The type of the received message, or else the operation.
 	if s.Received != nil && s.Received.View != nil {
 		kind = s.Received.View.Type
 	} else if s.Request != nil {
 		kind = string(s.Request.Op)
 	}
+
 	switch kind {
 	case "RequestVote", "PreVote", string(nodeproto.ElectionTimeout):
 		return []string{"vote", "log"}
@@ -77,6 +85,8 @@ func topicsReadIn(s *bugfinder.Step) []string {
 	case "AppendEntriesReply", "InstallSnapshotReply", string(nodeproto.HeartbeatTimeout), string(nodeproto.Propose):
 		return []string{"log", "commit", "progress"}
 	}
+
+	// For any other input, all of the state that the node's role has may matter.
 	if s.Before != nil && s.Before.State.Role == "leader" {
 		return []string{"vote", "log", "commit", "progress"}
 	}
@@ -91,6 +101,7 @@ func relevantTopics(s *bugfinder.Step, steps []bugfinder.Step) []string {
 	occurs := func(op nodeproto.Op) bool {
 		return slices.ContainsFunc(steps, func(other bugfinder.Step) bool { return hasOp(&other, op) })
 	}
+
 	relevant := append(topicsReadIn(s), "role", "term")
 	if occurs(nodeproto.Reconfigure) {
 		relevant = append(relevant, "configuration")
@@ -103,53 +114,79 @@ func relevantTopics(s *bugfinder.Step, steps []bugfinder.Step) []string {
 
 // explainStates sets the variables, the messages and the note of each step of f.
 func explainStates(f *Finding, found *bugfinder.Finding) {
-	var written [raft.MaxNodes + 1]map[string]int // written holds the last step that changed each variable of a node.
-	var latest [raft.MaxNodes + 1]*nodeproto.Reply
+	var lastChanged [raft.MaxNodes + 1]map[string]int // For each node, the last step that changed each variable.
+	var lastReply [raft.MaxNodes + 1]*nodeproto.Reply
 	for i := range found.Steps {
-		s, step := &found.Steps[i], &f.Steps[i]
+		s := &found.Steps[i]
 		if s.After == nil || hasOp(s, nodeproto.Crash) {
 			continue
 		}
-		isCause, relevant := found.FaultyStep == i+1, relevantTopics(s, found.Steps)
-		if written[s.Node] == nil || s.Before != latest[s.Node] { // The report of a stall omits steps, which may have changed anything.
-			written[s.Node] = map[string]int{}
+		number := i + 1
+
+		// The report of a stall omits steps, which may have changed anything.
+		followsOmittedStep := s.Before != lastReply[s.Node]
+		if lastChanged[s.Node] == nil || followsOmittedStep {
+			lastChanged[s.Node] = map[string]int{}
 		}
-		latest[s.Node] = s.After
-		step.State, step.Messages = compareStates(s.Before, s.After), describeMessages(found.Steps[:i+1])
-		for j := range step.State {
-			v := &step.State[j]
-			if v.Changed {
-				written[s.Node][v.Name] = i + 1
-				continue
-			}
-			isNamedInCause := isCause && strings.Contains(found.CauseText, v.Name)
-			v.Minor = !isNamedInCause && !slices.Contains(relevant, topicOf(v.Name))
-			if since := written[s.Node][v.Name]; since > 0 && v.After != unknown {
-				v.Short[1] = fmt.Sprintf("same since step %d", since)
-			}
-		}
-		changedFirst := map[bool]int{true: 0, false: 1}
-		slices.SortStableFunc(step.State, func(a, b Variable) int { return changedFirst[a.Changed] - changedFirst[b.Changed] })
-		step.Note = explainTable(s, step.State, isCause)
-		if slices.ContainsFunc(step.State, func(v Variable) bool { return strings.HasPrefix(v.After, "5+") }) {
-			step.Note = strings.TrimSpace(step.Note + " TinyKV starts at index 5 and term 5. This report counts from there, so 2 in the report is 5+2 in your code.")
+		lastReply[s.Node] = s.After
+
+		step := &f.Steps[i]
+		step.State = explainVariables(found, number, lastChanged[s.Node])
+		step.Messages = describeMessages(found.Steps[:number])
+		step.Note = explainTable(s, step.State, found.FaultyStep == number)
+		if slices.ContainsFunc(step.State, isTinyKVPosition) {
+			step.Note = strings.TrimSpace(step.Note + " " + tinyKVNote)
 		}
 	}
 }
 
-// explainTable says how to read a table of variables that does not speak for itself, or returns "".
+const tinyKVNote = "TinyKV starts at index 5 and term 5. " +
+	"This report counts from there, so 2 in the report is 5+2 in your code."
+
+// isTinyKVPosition reports whether v is an index or a term in the notation that tinyKVNote explains.
+func isTinyKVPosition(v Variable) bool { return strings.HasPrefix(v.After, "5+") }
+
+// explainVariables returns the variables of the step with the given 1-based number, starting with those that
+// changed. It reads and updates lastChanged, which holds the last step that changed each of the node's variables.
+func explainVariables(found *bugfinder.Finding, number int, lastChanged map[string]int) []Variable {
+	step := &found.Steps[number-1]
+	relevant := relevantTopics(step, found.Steps)
+	state := compareStates(step.Before, step.After)
+	for i := range state {
+		v := &state[i]
+		if v.Changed {
+			lastChanged[v.Name] = number
+			continue
+		}
+
+		isNamedInCause := found.FaultyStep == number && strings.Contains(found.CauseText, v.Name)
+		v.Minor = !isNamedInCause && !slices.Contains(relevant, topicOf(v.Name))
+		if since := lastChanged[v.Name]; since > 0 && v.After != unknown {
+			v.Short[afterColumn] = fmt.Sprintf("same since step %d", since)
+		}
+	}
+
+	slices.SortStableFunc(state, func(a, b Variable) int { return compareBools(b.Changed, a.Changed) })
+	return state
+}
+
+// explainTable says how to read a table of variables that does not speak for itself, or returns "". isCause is
+// true if s is the step that most likely went wrong.
 func explainTable(s *bugfinder.Step, state []Variable, isCause bool) string {
+	hasChange := slices.ContainsFunc(state, func(v Variable) bool { return v.Changed })
 	switch {
 	case len(state) == 0:
 		return ""
 	case hasOp(s, nodeproto.Restart):
 		return "Before is the state at the crash, and After is the state that the node recovered."
-	case slices.ContainsFunc(state, func(v Variable) bool { return v.Changed }):
+	case hasChange:
 		return ""
 	case s.After.Fault != nil:
-		return fmt.Sprintf("%s had these values when it began the step in which it failed. If one is wrong, look at the step that set it.", s.Node)
+		return fmt.Sprintf("%s had these values when it began the step in which it failed. "+
+			"If one is wrong, look at the step that set it.", s.Node)
 	case isCause:
-		return fmt.Sprintf("No visible variable changed, so look at what %s did with these values, or for an update that it left out.", s.Node)
+		return fmt.Sprintf("No visible variable changed, so look at what %s did with these values, "+
+			"or for an update that it left out.", s.Node)
 	}
 	return "No visible variable changed in this step."
 }
@@ -162,15 +199,19 @@ func compareStates(before, after *nodeproto.Reply) (state []Variable) {
 	for _, v := range listVariables(after) {
 		i := slices.IndexFunc(state, func(old Variable) bool { return old.Name == v.Name })
 		if i < 0 {
-			i, state = len(state), append(state, Variable{Name: v.Name, Before: unknown})
+			i = len(state)
+			state = append(state, Variable{Name: v.Name, Before: unknown})
 		}
 		state[i].After = v.Value
 	}
+
 	for i := range state {
 		v := &state[i]
-		v.Changed, v.Short = v.Before != v.After && v.After != unknown, [2]string{abbreviate(v.Before, v.After), abbreviate(v.After, v.Before)}
+		v.Changed = v.Before != v.After && v.After != unknown
+		v.Short[beforeColumn] = abbreviate(v.Before, v.After)
+		v.Short[afterColumn] = abbreviate(v.After, v.Before)
 		if v.Before == v.After {
-			v.Short[1] = "same"
+			v.Short[afterColumn] = "same"
 		}
 	}
 	return state
@@ -190,6 +231,7 @@ func listVariables(reply *nodeproto.Reply) (variables []nodeproto.Variable) {
 			variables = append(variables, nodeproto.Variable{Name: name, Value: cleanLine(fmt.Sprint(value))})
 		}
 	}
+
 	s := reply.State
 	if s.Role != "" {
 		add("role", s.Role)
@@ -210,17 +252,22 @@ func listVariables(reply *nodeproto.Reply) (variables []nodeproto.Variable) {
 		add(fmt.Sprintf("nextIndex[N-%d]", p.ID), p.NextIndex)
 		add(fmt.Sprintf("matchIndex[N-%d]", p.ID), p.MatchIndex)
 	}
-	if c := s.Configuration; c != nil {
-		text := formatNodes(c.Voters...)
-		if len(c.OldVoters) > 0 {
-			text += ", old: " + formatNodes(c.OldVoters...)
-		}
-		if len(c.Learners) > 0 {
-			text += ", learners: " + formatNodes(c.Learners...)
-		}
-		add("configuration", text)
+	if s.Configuration != nil {
+		add("configuration", formatConfiguration(s.Configuration))
 	}
 	return variables
+}
+
+// formatConfiguration lists the members of c, as in "N-1 N-2, old: N-1, learners: N-3".
+func formatConfiguration(c *nodeproto.Configuration) string {
+	text := formatNodes(c.Voters...)
+	if len(c.OldVoters) > 0 {
+		text += ", old: " + formatNodes(c.OldVoters...)
+	}
+	if len(c.Learners) > 0 {
+		text += ", learners: " + formatNodes(c.Learners...)
+	}
+	return text
 }
 
 // formatNodes lists node IDs, as in "N-1 N-3". The ID 0 stands for no node.
@@ -241,9 +288,11 @@ func formatEntries(previous nodeproto.Position, entries []nodeproto.Entry, isLog
 	if isLog && previous.Index > 0 {
 		parts = append(parts, fmt.Sprintf("snapshot to %d (term %d)", previous.Index, previous.Term))
 	}
+
 	first := previous.Index + 1
 	for i, e := range entries {
-		if i+1 < len(entries) && entries[i+1].Term == e.Term {
+		termContinues := i+1 < len(entries) && entries[i+1].Term == e.Term
+		if termContinues {
 			continue
 		}
 		last := previous.Index + uint64(i) + 1
@@ -264,43 +313,63 @@ var elementPattern = regexp.MustCompile(`(\{[^{}]*\}|\(\d+ more\)|(snapshot to )
 // abbreviate shortens value to about maxValueLength characters. It keeps the first element that differs from other, the
 // last element, and as many neighbors of the former as fit.
 func abbreviate(value, other string) string {
-	if len([]rune(value)) <= maxValueLength {
+	fits := func(text string) bool { return len([]rune(text)) <= maxValueLength }
+	if fits(value) {
 		return value
 	}
-	split := func(text string) (open string, elements []string, end string) {
-		if inner, isList := strings.CutPrefix(text, "["); isList && strings.HasSuffix(inner, "]") {
-			open, text, end = "[", inner[:len(inner)-1], "]"
-		}
-		return open, elementPattern.FindAllString(text, -1), end
+	opening, elements, closing := splitList(value)
+	if len(elements) == 0 {
+		return opening + closing
 	}
-	open, elements, end := split(value)
-	_, others, _ := split(other)
-	last, first := len(elements)-1, 0
-	for first < min(last, len(others)) && strings.TrimRight(elements[first], ", ") == strings.TrimRight(others[first], ", ") {
-		first++
-	}
-	join := func(from, to int) string {
-		text := strings.Join(elements[from:to+1], "")
-		if from > 0 {
-			text = "… " + text
-		}
-		if to+1 < last {
-			text += "… "
-		}
-		if to < last {
-			text += elements[last]
-		}
-		return open + text + end
-	}
-	if last < 0 {
-		return open + end
-	}
-	from, to := first, first
-	for from > 0 && len([]rune(join(from-1, to))) <= maxValueLength {
+	_, otherElements, _ := splitList(other)
+	excerpt := func(from, to int) string { return opening + joinExcerpt(elements, from, to) + closing }
+
+	// Widen the excerpt from the difference, first to the left and then to the right.
+	from := firstDifference(elements, otherElements)
+	to := from
+	for from > 0 && fits(excerpt(from-1, to)) {
 		from--
 	}
-	for to < last && len([]rune(join(from, to+1))) <= maxValueLength {
+	for to+1 < len(elements) && fits(excerpt(from, to+1)) {
 		to++
 	}
-	return truncate(join(from, to), 2*maxValueLength)
+
+	// The two elements that are always kept can have any length.
+	return truncate(excerpt(from, to), 2*maxValueLength)
+}
+
+// splitList splits text into its brackets, if it has them, and its elements, which keep their trailing separators.
+func splitList(text string) (opening string, elements []string, closing string) {
+	if strings.HasPrefix(text, "[") && strings.HasSuffix(text, "]") {
+		return "[", elementPattern.FindAllString(text[1:len(text)-1], -1), "]"
+	}
+	return "", elementPattern.FindAllString(text, -1), ""
+}
+
+// firstDifference returns the index of the first of the elements that others lacks or differs in, ignoring
+// trailing separators. If there is none, it returns the last index. The elements must not be empty.
+func firstDifference(elements, others []string) int {
+	limit := min(len(elements)-1, len(others))
+	for i := range limit {
+		if strings.TrimRight(elements[i], ", ") != strings.TrimRight(others[i], ", ") {
+			return i
+		}
+	}
+	return limit
+}
+
+// joinExcerpt joins the elements in the inclusive range [from, to] and the last element, with an ellipsis for each gap.
+func joinExcerpt(elements []string, from, to int) string {
+	last := len(elements) - 1
+	text := strings.Join(elements[from:to+1], "")
+	if from > 0 {
+		text = "… " + text
+	}
+	if to+1 < last {
+		text += "… "
+	}
+	if to < last {
+		text += elements[last]
+	}
+	return text
 }
