@@ -29,10 +29,11 @@ type Style struct {
 type View struct {
 	link.Heading
 
-	Run          *sim.Run `json:"-"`
-	DefaultTitle string   `json:"defaultTitle,omitempty"` // the title of an image that is not a slide, if the heading has none
-	Section      int      `json:"section,omitempty"`      // section to draw, starting at 1; 0 draws the whole run
-	At           *int     `json:"at,omitempty"`           // last event to draw; nil is the end of the section or run
+	Run *sim.Run `json:"-"`
+	// the title of an image that is not a slide, if the heading has none
+	DefaultTitle string `json:"defaultTitle,omitempty"`
+	Section      int    `json:"section,omitempty"` // section to draw, starting at 1; 0 draws the whole run
+	At           *int   `json:"at,omitempty"`      // last event to draw; nil is the end of the section or run
 	// Only selects the "cluster", the "logs" or the "diagram" for a 16:9 slide. A slide cannot show a comparison.
 	Only string `json:"only,omitempty"`
 	// Page is the value of [link.Run.View]. If it is set and the image is not a summary, the diagram
@@ -73,6 +74,7 @@ func SVG(v View, style Style) (svg []byte, omittedTo int, err error) {
 			request.ComparedEvents = append(request.ComparedEvents, journal.Event(n).AppendJSON(nil))
 		}
 	}
+
 	var result struct {
 		SVG       string
 		OmittedTo int
@@ -84,18 +86,20 @@ func SVG(v View, style Style) (svg []byte, omittedTo int, err error) {
 // addAnswer adds the stall notice, and the explanations or the checklist that the view's open panel shows, which a
 // page would request from its server. Like the page, it ignores a view or a question that is invalid.
 func (r *drawRequest) addAnswer() {
+	checker := invariant.CheckJournal(r.Run.Journal())
+	r.Branches[0].Hint = checklist.Suggest(r.Run, checker)
+
 	var page struct {
 		Invariant string
 		WhyNot    *checklist.Question
 	}
-	checker := invariant.CheckJournal(r.Run.Journal())
-	r.Branches[0].Hint = checklist.Suggest(r.Run, checker)
-	if json.Unmarshal([]byte(r.Page), &page) != nil {
+	if err := json.Unmarshal([]byte(r.Page), &page); err != nil {
 		return
 	}
 	if page.Invariant != "" {
 		r.Explanations = violation.Explain(violation.RunOf(r.Run), checker.Violations(), nil)
 	}
+
 	if page.WhyNot == nil || r.At == nil {
 		return
 	}
@@ -110,28 +114,44 @@ func (v View) describeBranches() []api.BranchInfo {
 	if c == nil {
 		return []api.BranchInfo{describeBranch(v.Run)}
 	}
+
 	branches := []api.BranchInfo{describeBranch(v.Run), describeBranch(v.Compared)}
 	older, newer := &branches[0], &branches[1]
 	olderRun, newerRun := v.Run, v.Compared
-	if c.IsOlder {
+	if c.IsOlder { // v.Compared was created before v.Run.
 		olderRun, newerRun = newerRun, olderRun
 		older, newer = newer, older
 	}
+
 	older.Name = c.OlderName
-	newer.ID, newer.Parent, newer.Name = older.ID+1, older.ID, c.NewerName
-	newer.Shifts, newer.StopReason = c.Shifts, c.StopReason()
-	newer.Skipped, newer.Redirects = c.Skipped, c.RedirectsIn(newerRun)
-	if c.ContinuesOlder() {
-		newer.Continuation = player.ContinueOriginal(olderRun, newerRun, invariant.CheckJournal(olderRun.Journal()), func() {})
-	}
+	newer.Name = c.NewerName
+	newer.ID = older.ID + 1
+	newer.Parent = older.ID
+	newer.Shifts = c.Shifts
+	newer.StopReason = c.StopReason()
+	newer.Skipped = c.Skipped
+	newer.Redirects = c.RedirectsIn(newerRun)
 	newer.WhatIf = c.IsWhatIf && v.Run.Config() == v.Compared.Config()
+
+	if c.ContinuesOlder() {
+		checker := invariant.CheckJournal(olderRun.Journal())
+		noYield := func() {}
+		newer.Continuation = player.ContinueOriginal(olderRun, newerRun, checker, noYield)
+	}
 	return branches
 }
 
 // describeBranch returns a run as the first branch of a session.
 func describeBranch(run *sim.Run) api.BranchInfo {
-	checker, settings := invariant.CheckJournal(run.Journal()), sim.SettingsOf(run.Config())
-	info := api.BranchInfo{ID: 1, Length: run.Journal().Len(), Config: &settings, Violations: api.ViolationsOf(checker), Warnings: api.WarningsOf(checker)}
+	checker := invariant.CheckJournal(run.Journal())
+	settings := sim.SettingsOf(run.Config())
+	info := api.BranchInfo{
+		ID:         1,
+		Length:     run.Journal().Len(),
+		Config:     &settings,
+		Violations: api.ViolationsOf(checker),
+		Warnings:   api.WarningsOf(checker),
+	}
 	if run.Config().Implementation == nil {
 		info.ChangedRules = sim.MinimalSettings(run.Config()).Rules
 	}

@@ -88,18 +88,12 @@ func (i *Interpreter) Close() error { return i.vm.Close() }
 
 // Invoke is like [Function.Invoke], but the script's journal has only the events through upTo.
 func (i *Interpreter) Invoke(upTo int, request, result any) error {
-	events := []byte{'['}
-	for ; i.sent < upTo; i.sent++ {
-		if len(events) > 1 {
-			events = append(events, ',')
-		}
-		events = i.journal.Event(i.sent + 1).AppendJSON(events)
-	}
-	events = append(events, ']')
+	events := i.takeUnsentEvents(upTo)
 	requestJSON, err := json.Marshal(request)
 	if err != nil {
 		return fmt.Errorf("encoding the request: %w", err)
 	}
+
 	returned, err := i.vm.Call("invoke", i.journal.Nodes(), string(events), string(requestJSON))
 	if err != nil {
 		return fmt.Errorf("the script failed or exceeded its limit of %s or %d MB: %w", maxTime, maxMemory>>20, err)
@@ -108,6 +102,8 @@ func (i *Interpreter) Invoke(upTo int, request, result any) error {
 	if !ok {
 		return errors.New("the script returned no result")
 	}
+
+	// Unmarshal decodes into the pointer that Result already holds.
 	reply := struct{ Result, Error any }{Result: result}
 	if err := json.Unmarshal([]byte(text), &reply); err != nil {
 		return fmt.Errorf("decoding the script's result: %w", err)
@@ -116,6 +112,18 @@ func (i *Interpreter) Invoke(upTo int, request, result any) error {
 		return fmt.Errorf("%v", reply.Error)
 	}
 	return nil
+}
+
+// takeUnsentEvents returns a JSON array of the events through upTo that the script lacks, and counts them as sent.
+func (i *Interpreter) takeUnsentEvents(upTo int) []byte {
+	events := []byte{'['}
+	for ; i.sent < upTo; i.sent++ {
+		if len(events) > 1 {
+			events = append(events, ',')
+		}
+		events = i.journal.Event(i.sent + 1).AppendJSON(events)
+	}
+	return append(events, ']')
 }
 
 // newVM returns an interpreter with the module loaded. Scripts can import the front end's files but
@@ -132,14 +140,17 @@ func (f Function) newVM() (*quickjs.VM, error) {
 	return vm, nil
 }
 
+// loadModule imports the function's module into vm from the embedded front end, and defines the global invoke function.
 func (f Function) loadModule(vm *quickjs.VM) error {
-	vm.SetModuleLoader(
-		func(_ *quickjs.VM, name string) (string, error) {
-			text, err := fs.ReadFile(static.Files, name)
-			return string(text), err
-		},
-		func(_ *quickjs.VM, base, name string) (string, error) { return path.Join(path.Dir(base), name), nil },
-	)
+	readModule := func(_ *quickjs.VM, name string) (string, error) {
+		text, err := fs.ReadFile(static.Files, name)
+		return string(text), err
+	}
+	resolveImport := func(_ *quickjs.VM, importer, name string) (string, error) {
+		return path.Join(path.Dir(importer), name), nil
+	}
+	vm.SetModuleLoader(readModule, resolveImport)
+
 	if _, err := vm.Eval(fmt.Sprintf(bootstrapScript, f.Module, f.Call), quickjs.EvalGlobal); err != nil {
 		return err
 	}
