@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
+	"github.com/prometheus/client_golang/prometheus"
 
 	"raftplay/raft/engine"
 	"raftplay/scenarios/watch"
@@ -34,6 +35,7 @@ type serverParts struct {
 	implementation engine.Implementation // The default implementation of a new cluster, or nil.
 	pseudonyms     fairshare.Pseudonyms
 	metrics        metrics.Recorder
+	gatherer       prometheus.Gatherer // The source of the recorded metrics.
 	log            *slog.Logger
 }
 
@@ -44,21 +46,43 @@ func (o *serveOptions) newBackend(parts serverParts, isLocalOnly bool) (backend.
 	if err != nil {
 		return nil, err
 	}
-	template := handoutTemplate(o.assets(), o.staticDir != "")
+	reloadAssets := o.staticDir != ""
+	template := handoutTemplate(o.assets(), reloadAssets)
+
 	if isLocalOnly {
-		hub := session.NewHub(session.Options{Limits: o.limits, Metrics: parts.metrics, Log: parts.log, Store: parts.store, Pseudonyms: parts.pseudonyms})
+		hub := session.NewHub(session.Options{
+			Limits:     o.limits,
+			Metrics:    parts.metrics,
+			Log:        parts.log,
+			Store:      parts.store,
+			Pseudonyms: parts.pseudonyms,
+		})
 		return runapi.New(runapi.Options{
-			Hub: hub, Library: parts.library, Links: links, Implementation: parts.implementation, Handout: template, Log: parts.log,
+			Hub:            hub,
+			Library:        parts.library,
+			Links:          links,
+			Implementation: parts.implementation,
+			Handout:        template,
+			Log:            parts.log,
 		}), nil
 	}
+
 	settings := wire.Settings{Limits: o.limits, Pseudonyms: parts.pseudonyms}
 	if parts.implementation != nil {
 		settings.Implementation = parts.implementation.Name()
 	}
-	_, _ = memlimit.Set(memlimit.WithRatio(frontMemoryRatio)) // It fails on systems without cgroups, which need no limit.
+	// Leave most of a container's memory to the workers. This fails on systems without cgroups, which need no limit.
+	_, _ = memlimit.Set(memlimit.WithRatio(frontMemoryRatio))
 	return dispatch.New(dispatch.Options{
-		Settings: settings, Launch: pool.LaunchSelf, MemoryBytes: o.workerBytes(),
-		Store: parts.store, Links: links, Local: parts.local, Handout: template, Metrics: parts.metrics, Log: parts.log,
+		Settings:    settings,
+		Launch:      pool.LaunchSelf,
+		MemoryBytes: o.workerBytes(),
+		Store:       parts.store,
+		Links:       links,
+		Local:       parts.local,
+		Handout:     template,
+		Metrics:     parts.metrics,
+		Log:         parts.log,
 	}), nil
 }
 

@@ -32,7 +32,8 @@ func baseURLFlag(name string, base *string, usage string) cli.Flag {
 
 // publicURLFlag returns the --public-url flag, which stores its value in base.
 func publicURLFlag(base *string) cli.Flag {
-	return baseURLFlag("public-url", base, "point shared links to the Raftplay site or server at `URL`, such as https://example.edu/raft/")
+	return baseURLFlag("public-url", base,
+		"point shared links to the Raftplay site or server at `URL`, such as https://example.edu/raft/")
 }
 
 // normalizeBaseURL validates the address of a Raftplay site or server. It returns the address as a
@@ -49,6 +50,7 @@ func normalizeBaseURL(text string) (string, error) {
 	case path.Ext(u.Path) == ".html":
 		return "", errors.New("remove " + path.Base(u.Path) + ", because the URL must name the site's directory")
 	}
+
 	defaultPort := map[string]string{"http": ":80", "https": ":443"}[u.Scheme]
 	u.Host = strings.TrimSuffix(strings.ToLower(u.Host), defaultPort)
 	return strings.TrimRight(u.String(), "/") + "/", nil

@@ -20,7 +20,9 @@ import (
 // serveReport serves initialReport on the loopback interface until ctx is done, and opens it in a
 // browser. It returns the latest report, which differs from initialReport if the user has re-run
 // the check.
-func (o *checkOptions) serveReport(ctx context.Context, initialReport *report.Report, stdout, stderr io.Writer) (*report.Report, error) {
+func (o *checkOptions) serveReport(
+	ctx context.Context, initialReport *report.Report, stdout, stderr io.Writer,
+) (*report.Report, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	c := &checker{status: checkStatus{Report: initialReport}}
 	c.check = func() (*report.Report, error) {
@@ -30,6 +32,7 @@ func (o *checkOptions) serveReport(ctx context.Context, initialReport *report.Re
 	if o.playground.current.Load() != nil {
 		engine.Register(&o.playground)
 	}
+
 	fmt.Fprintln(stdout)
 	err := serve(ctx, serveOptions{
 		addr:        chooseReportAddress(),
@@ -38,6 +41,8 @@ func (o *checkOptions) serveReport(ctx context.Context, initialReport *report.Re
 		publicURL:   o.publicURL,
 		limits:      api.DefaultLimits(),
 	}, stdout, stderr)
+
+	// End any re-run that is in progress, so that the status can be read without its lock.
 	cancel()
 	c.running.Wait()
 	return c.status.Report, err
@@ -88,7 +93,8 @@ type checkStatus struct {
 	Report   *report.Report `json:"report"`
 	Running  bool           `json:"running"`
 	Progress string         `json:"progress,omitempty"`
-	Error    string         `json:"error,omitempty"` // The reason why the latest check could not run. Report is then from an earlier check.
+	// The reason why the latest check could not run. Report is then from an earlier check.
+	Error string `json:"error,omitempty"`
 	// Retried holds, by the ID of a finding, the outcome of its saved schedule in the running check. It is "fixed", "stillFailing",
 	// "inconclusive", or "foundAgain" if the schedule passed but the search has since found the bug.
 	Retried map[string]string `json:"retried,omitempty"`
@@ -103,6 +109,7 @@ type checker struct {
 	status checkStatus
 }
 
+// Status returns a copy of the current [checkStatus].
 func (c *checker) Status() any {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -111,25 +118,29 @@ func (c *checker) Status() any {
 	return status
 }
 
+// Rerun starts a check in the background, unless one is running. The previous report stays until a check succeeds.
 func (c *checker) Rerun() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.status.Running {
 		return
 	}
+
 	c.status = checkStatus{Report: c.status.Report, Running: true}
 	c.running.Go(func() {
 		r, err := c.check()
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		if err != nil {
-			c.status = checkStatus{Report: c.status.Report, Error: "The check could not run, so the report below is out of date.\n" + err.Error()}
+			problem := "The check could not run, so the report below is out of date.\n" + err.Error()
+			c.status = checkStatus{Report: c.status.Report, Error: problem}
 		} else {
 			c.status = checkStatus{Report: r}
 		}
 	})
 }
 
+// setRetried records the outcome of a saved finding in the status of the running check.
 func (c *checker) setRetried(retried bugfinder.Retried) {
 	outcome := "fixed"
 	switch {
@@ -140,6 +151,7 @@ func (c *checker) setRetried(retried bugfinder.Retried) {
 	case retried.Doubt != "":
 		outcome = "inconclusive"
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.status.Retried == nil {

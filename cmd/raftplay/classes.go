@@ -21,9 +21,11 @@ func newClassesCommand() *cli.Command {
 		Description: `The action "list" lists the classes of a running server, starting with the largest. ` +
 			`"delete CODE..." permanently deletes classes together with their grades. ` +
 			"Connected members are told that their class has been deleted.\n\n" +
-			`If a teacher link is lost or stolen, "new-link CODE" prints a new one. The old link stops working at once, ` +
+			`If a teacher link is lost or stolen, "new-link CODE" prints a new one. ` +
+			`The old link stops working at once, ` +
 			"and students keep their access and grades.\n\n" +
-			`"list-short" lists the 1,000 largest short links, and "delete-short LINK..." permanently deletes short links. ` +
+			`"list-short" lists the 1,000 largest short links, ` +
+			`and "delete-short LINK..." permanently deletes short links. ` +
 			"LINK is a short link or the ID at its end.\n\n" +
 			operatorHelp,
 		Metadata: exampleMetadata(
@@ -38,12 +40,15 @@ func newClassesCommand() *cli.Command {
 	}
 }
 
+// runClasses performs the action that the first argument names on a running server.
 func runClasses(ctx context.Context, cmd *cli.Command) error {
 	client, err := newOperatorClient(cmd)
 	if err != nil {
 		return err
 	}
-	switch action, args := cmd.Args().First(), cmd.Args().Tail(); {
+
+	action, args := cmd.Args().First(), cmd.Args().Tail()
+	switch {
 	case action == "list" && len(args) == 0:
 		return client.listClasses(ctx, cmd.Writer)
 	case action == "new-link" && len(args) == 1:
@@ -55,9 +60,11 @@ func runClasses(ctx context.Context, cmd *cli.Command) error {
 	case action == "delete-short" && len(args) > 0:
 		return client.deleteLinks(ctx, cmd.Writer, args)
 	}
-	return usageErrorf(cmd, `expected "list", "new-link CODE", "delete CODE...", "list-short" or "delete-short LINK..."`)
+	return usageErrorf(cmd,
+		`expected "list", "new-link CODE", "delete CODE...", "list-short" or "delete-short LINK..."`)
 }
 
+// listClasses writes a table of the server's classes to w.
 func (c operatorClient) listClasses(ctx context.Context, w io.Writer) error {
 	body, err := c.send(ctx, http.MethodGet, "classes")
 	if err != nil {
@@ -67,6 +74,8 @@ func (c operatorClient) listClasses(ctx context.Context, w io.Writer) error {
 	if err := json.Unmarshal(body, &summaries); err != nil {
 		return fmt.Errorf("%s did not return a list of classes: %w", c.baseURL, err)
 	}
+
+	const secondsPerDay = 24 * 60 * 60
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "CODE\tSTUDENTS\tSIZE\tDAYS UNUSED\tTITLE")
 	for _, s := range summaries {
@@ -74,7 +83,9 @@ func (c operatorClient) listClasses(ctx context.Context, w io.Writer) error {
 		if s.Error != "" {
 			title = "(" + s.Error + ")"
 		}
-		fmt.Fprintf(table, "%s\t%d\t%d KB\t%d\t%s\n", s.Class, s.Students, (s.Bytes+1023)>>10, s.IdleSeconds/(24*60*60), title)
+		kilobytes := (s.Bytes + 1023) >> 10 // Round up.
+		fmt.Fprintf(table, "%s\t%d\t%d KB\t%d\t%s\n",
+			s.Class, s.Students, kilobytes, s.IdleSeconds/secondsPerDay, title)
 	}
 	return table.Flush()
 }
@@ -94,15 +105,18 @@ func (c operatorClient) replaceTeacherLink(ctx context.Context, w io.Writer, typ
 	if err != nil {
 		return err
 	}
+
 	body, err := c.send(ctx, http.MethodPost, "classes/"+code+"/teacher-link")
 	if err != nil {
 		return fmt.Errorf("cannot replace the teacher link of %s: %w", code, err)
 	}
 	var response struct{ Link string }
-	if json.Unmarshal(body, &response) != nil || response.Link == "" {
+	if err := json.Unmarshal(body, &response); err != nil || response.Link == "" {
 		return fmt.Errorf("%s did not return a teacher link", c.baseURL)
 	}
-	fmt.Fprintf(w, "The old teacher link of class %s no longer works. Give this link only to the teacher:\n\n    %s\n\n", code, response.Link)
+
+	fmt.Fprintf(w, "The old teacher link of class %s no longer works. "+
+		"Give this link only to the teacher:\n\n    %s\n\n", code, response.Link)
 	fmt.Fprintln(w, "If Raftplay is at another address, open that address, choose Teach, and paste the link there.")
 	return nil
 }

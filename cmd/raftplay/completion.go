@@ -27,21 +27,14 @@ func configureCompletionCommand(cmd *cli.Command) {
 	var shells []string
 	for _, shell := range cmd.Commands {
 		shells = append(shells, shell.Name)
-		printScript := shell.Action
-		shell.Hidden = true
-		shell.ArgValidator = rejectArguments
-		shell.Action = func(ctx context.Context, shell *cli.Command) error {
-			if err := printScript(ctx, shell); err != nil {
-				return err
-			}
-			_, err := io.WriteString(shell.Writer, "\n"+completionScriptSuffixes[shell.Name])
-			return err
-		}
+		configureShellCommand(shell)
 	}
+
 	cmd.Hidden = false
 	cmd.Usage = "Print a shell completion script"
 	cmd.ArgsUsage = strings.Join(shells, "|")
-	cmd.Description = "Prints a script that makes your shell complete commands, flags, formats, rules and scenario names."
+	cmd.Description = "Prints a script that makes your shell complete commands, flags, formats, " +
+		"rules and scenario names."
 	cmd.Metadata = exampleMetadata(
 		"# Add this line to ~/.bashrc. For zsh, add it to ~/.zshrc after compinit.",
 		"source <(raftplay completion bash)",
@@ -52,6 +45,22 @@ func configureCompletionCommand(cmd *cli.Command) {
 		return fmt.Errorf("expected one of these shells: %s", strings.Join(shells, ", "))
 	}
 	configureCommand(cmd)
+}
+
+// configureShellCommand hides the completion subcommand for one shell, and makes it print that shell's entry in
+// completionScriptSuffixes after the library's script.
+func configureShellCommand(shell *cli.Command) {
+	shell.Hidden = true
+	shell.ArgValidator = rejectArguments
+
+	printScript := shell.Action
+	shell.Action = func(ctx context.Context, cmd *cli.Command) error {
+		if err := printScript(ctx, cmd); err != nil {
+			return err
+		}
+		_, err := io.WriteString(cmd.Writer, "\n"+completionScriptSuffixes[cmd.Name])
+		return err
+	}
 }
 
 // completeCommands prints each command name with its summary.
@@ -77,6 +86,7 @@ func newCompleter(arguments []string, flagValues map[string][]string) cli.ShellC
 			}
 			candidates = flagValues[name]
 		}
+
 		for _, candidate := range candidates {
 			fmt.Fprintln(cmd.Writer, candidate)
 		}

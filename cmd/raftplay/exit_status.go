@@ -70,8 +70,11 @@ var exitStatusMeanings = map[string]map[int]string{
 		exitFailure: "a check failed",
 		exitUsage:   "invalid usage, or the program cannot be started",
 	},
-	"experiment": {exitOK: "every run was played, even if some exceeded the time limit", exitIncomplete: "the experiment was interrupted"},
-	"health":     {exitOK: "the server is healthy", exitFailure: "the server is unhealthy or unreachable"},
+	"experiment": {
+		exitOK:         "every run was played, even if some exceeded the time limit",
+		exitIncomplete: "the experiment was interrupted",
+	},
+	"health": {exitOK: "the server is healthy", exitFailure: "the server is unhealthy or unreachable"},
 }
 
 // exitStatusHelp lists the exit statuses of cmd, one per line, for the help, the man page and docs/cli.md.

@@ -25,15 +25,21 @@ var experimentFormats = []string{textFormat, "csv"}
 func newExperimentCommand() *cli.Command {
 	var names []string
 	var output outputOptions
-	description := "Plays the seeds 1 to --runs for each value of one setting, on all cores, and prints the distribution of the measured time " +
+	description := "Plays the seeds 1 to --runs for each value of one setting, on all cores, " +
+		"and prints the distribution of the measured time " +
 		"and one link to the same experiment in the browser, where you can open the worst runs. " +
-		"It warns about timing that cannot work. Times are simulated, so the same settings always give the same results. " +
+		"It warns about timing that cannot work. " +
+		"Times are simulated, so the same settings always give the same results. " +
 		"The csv format has one row for each run instead, and its warnings go to standard error. " +
-		"Ctrl+C stops early and prints the results so far. LINK is the share link of an experiment, and flags override its settings. NAME is one of these:"
+		"Ctrl+C stops early and prints the results so far. " +
+		"LINK is the share link of an experiment, and flags override its settings. NAME is one of these:"
 	for _, e := range experiment.List {
 		names = append(names, e.Name)
-		description += fmt.Sprintf("\n\n%s compares the comma-separated values of --%s. %s", e.Name, e.Settings[0].Name, e.Description)
+		description += fmt.Sprintf("\n\n%s compares the comma-separated values of --%s. %s",
+			e.Name, e.Settings[0].Name, e.Description)
 	}
+
+	flags := slices.Concat(settingFlags(), output.flags(experimentFormats), []cli.Flag{publicURLFlag(new(string))})
 	return &cli.Command{
 		Name:        "experiment",
 		Usage:       "Measure failover time, commit latency or availability",
@@ -44,7 +50,7 @@ func newExperimentCommand() *cli.Command {
 			"raftplay experiment latency --delay 20 -o latency.csv",
 			"raftplay experiment availability --receiver leader --runs 50",
 		),
-		Flags:         slices.Concat(settingFlags(), output.flags(experimentFormats), []cli.Flag{publicURLFlag(new(string))}),
+		Flags:         flags,
 		ShellComplete: newCompleter(names, map[string][]string{"format": experimentFormats}),
 		Action:        func(ctx context.Context, cmd *cli.Command) error { return runExperiment(ctx, cmd, output) },
 	}
@@ -55,7 +61,9 @@ func settingFlags() (flags []cli.Flag) {
 	for _, e := range experiment.List {
 		for _, s := range e.Settings {
 			if findFlag(flags, s.Name) == nil {
-				flags = append(flags, &cli.StringFlag{Name: s.Name, Usage: s.Usage + "; allowed: " + s.Allowed(), DefaultText: describeDefaults(s.Name)})
+				usage := s.Usage + "; allowed: " + s.Allowed()
+				defaults := describeDefaults(s.Name)
+				flags = append(flags, &cli.StringFlag{Name: s.Name, Usage: usage, DefaultText: defaults})
 			}
 		}
 	}
@@ -63,46 +71,72 @@ func settingFlags() (flags []cli.Flag) {
 }
 
 // describeDefaults returns the defaults of the named setting, and names their experiments unless all experiments have the same default.
-func describeDefaults(name string) (text string) {
-	previous, count := "", 0
+// An example is "3 for failover and latency; 5 for availability".
+func describeDefaults(name string) string {
+	var text, lastDefault string
+	sharing := 0 // The number of consecutive experiments that have lastDefault.
 	for _, e := range experiment.List {
-		for _, s := range e.Settings {
-			if s.Name == name && s.Default == previous {
-				text, count = text+" and "+e.Name, count+1
-			} else if s.Name == name {
-				text, previous, count = text+"; "+s.Default+" for "+e.Name, s.Default, 1
+		for _, setting := range e.Settings {
+			if setting.Name != name {
+				continue
+			}
+			if setting.Default == lastDefault {
+				text += " and " + e.Name
+				sharing++
+			} else {
+				text += "; " + setting.Default + " for " + e.Name
+				lastDefault = setting.Default
+				sharing = 1
 			}
 		}
 	}
-	if count == len(experiment.List) {
-		return previous
+
+	if sharing == len(experiment.List) {
+		return lastDefault
 	}
 	return strings.TrimPrefix(text, "; ")
 }
 
 // parsePlan combines the command's argument and flags. It also returns the share link of the experiment.
-func parsePlan(cmd *cli.Command) (_ *experiment.Plan, shareLink string, _ error) {
-	name, site, settings := cmd.Args().First(), "", map[string]string{}
+func parsePlan(cmd *cli.Command) (plan *experiment.Plan, shareLink string, err error) {
 	if cmd.NArg() != 1 {
 		return nil, "", fmt.Errorf("expected one experiment or link, got %d arguments", cmd.NArg())
-	} else if base, route, isLink := strings.Cut(name, "#/experiment/"); isLink {
-		path, query, _ := strings.Cut(route, "?")
-		values, err := url.ParseQuery(query)
-		if site, name = base, path; err != nil {
-			return nil, "", fmt.Errorf("the link is damaged: %w", err)
-		}
-		for key := range values {
-			settings[key] = values.Get(key)
-		}
 	}
+	site, name, settings, err := parseExperimentArgument(cmd.Args().First())
+	if err != nil {
+		return nil, "", err
+	}
+
+	// Flags override the settings and the site of a link.
 	for _, flag := range settingFlags() {
 		if key := flag.Names()[0]; cmd.IsSet(key) {
 			settings[key] = cmd.String(key)
 		}
 	}
-	plan, err := experiment.NewPlan(name, settings)
 	site = cmp.Or(cmd.Value("public-url").(string), site, "http://"+defaultAddress+"/")
+
+	plan, err = experiment.NewPlan(name, settings)
 	return plan, formatExperimentLink(site, name, settings), err
+}
+
+// parseExperimentArgument splits the link to an experiment into its parts. Any other argument is the name of an
+// experiment, with an empty site and empty settings.
+func parseExperimentArgument(arg string) (site, name string, settings map[string]string, err error) {
+	settings = map[string]string{}
+	site, route, isLink := strings.Cut(arg, "#/experiment/")
+	if !isLink {
+		return "", arg, settings, nil
+	}
+
+	name, query, _ := strings.Cut(route, "?")
+	values, err := url.ParseQuery(query)
+	if err != nil {
+		return "", "", nil, fmt.Errorf("the link is damaged: %w", err)
+	}
+	for key := range values {
+		settings[key] = values.Get(key)
+	}
+	return site, name, settings, nil
 }
 
 // formatExperimentLink returns the URL of the page on site that runs the named experiment with the given settings.
@@ -114,6 +148,8 @@ func formatExperimentLink(site, name string, settings map[string]string) string 
 	return strings.TrimSuffix(site+"#/experiment/"+name+"?"+query.Encode(), "?")
 }
 
+// runExperiment plays the experiment that cmd names and writes its results. After Ctrl+C, it writes the results
+// so far, and the exit status is exitIncomplete.
 func runExperiment(ctx context.Context, cmd *cli.Command, output outputOptions) error {
 	if err := output.chooseFormat(experimentFormats); err != nil {
 		return err
@@ -122,6 +158,7 @@ func runExperiment(ctx context.Context, cmd *cli.Command, output outputOptions) 
 	if err != nil {
 		return usageErrorf(cmd, "%v", err)
 	}
+
 	ctx, stop := watchInterrupts(ctx)
 	defer stop()
 	progress := io.Discard
@@ -132,16 +169,22 @@ func runExperiment(ctx context.Context, cmd *cli.Command, output outputOptions) 
 	if err != nil {
 		return err
 	}
-	warnings, status := formatTimingWarnings(plan), exitOK
-	if played, total := len(slices.Concat(results...)), plan.Runs*len(results); played < total {
+
+	warnings := formatTimingWarnings(plan)
+	status := exitOK
+	played := len(slices.Concat(results...))
+	total := plan.Runs * len(results)
+	if played < total {
 		warnings += fmt.Sprintf("\nInterrupted: the results cover only %d of %d runs.\n", played, total)
 		status = exitIncomplete
 	}
+
 	if output.format == "csv" {
 		err = writeOutput(output.file, cmd.Writer, formatResultsAsCSV(plan, results))
 		fmt.Fprint(cmd.ErrWriter, warnings)
 	} else {
-		text := fmt.Appendf(nil, "%s%s\nTo open the worst runs, run this experiment in the browser:\n%s\n", formatDistribution(plan, results), warnings, shareLink)
+		text := fmt.Appendf(nil, "%s%s\nTo open the worst runs, run this experiment in the browser:\n%s\n",
+			formatDistribution(plan, results), warnings, shareLink)
 		err = writeOutput(output.file, cmd.Writer, text)
 	}
 	return cmp.Or(err, exitWith(status))
@@ -161,6 +204,7 @@ func formatTimingWarnings(plan *experiment.Plan) string {
 		}
 		labels[warning] = append(labels[warning], strconv.Quote(value.Label))
 	}
+
 	var text strings.Builder
 	for _, warning := range warnings {
 		fmt.Fprintf(&text, "\nWarning for %s: %s\n", english.WordSeries(labels[warning], "and"), warning)
@@ -171,45 +215,75 @@ func formatTimingWarnings(plan *experiment.Plan) string {
 // measureAll plays the plan's runs on the given number of goroutines, and returns the results by value and
 // seed. It redraws a line on progress. The runs start in order and none is abandoned, so if ctx ends, the
 // results hold the lowest seeds and do not favor short runs. The error is that of the first failed run.
-func measureAll(ctx context.Context, plan *experiment.Plan, workers int, progress io.Writer) ([][]experiment.Result, error) {
-	values, total := len(plan.Values), len(plan.Values)*plan.Runs
-	batches, errs := make([][]experiment.Result, total), make([]error, total)
+func measureAll(
+	ctx context.Context, plan *experiment.Plan, workers int, progress io.Writer,
+) ([][]experiment.Result, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
+	// A job is one run. The jobs cover every value for seed 1, then for seed 2, and so on. Each job writes only
+	// its own elements of batches and errs.
+	valueCount := len(plan.Values)
+	total := valueCount * plan.Runs
+	batches := make([][]experiment.Result, total)
+	errs := make([]error, total)
+
 	jobs := make(chan int, 4*workers)
 	var wg sync.WaitGroup
 	for range workers {
 		wg.Go(func() {
-			for i := range jobs {
-				if batches[i], errs[i] = plan.Play(i%values, 1+i/values, 1, nil); errs[i] != nil {
+			for job := range jobs {
+				value := job % valueCount
+				seed := 1 + job/valueCount
+				batches[job], errs[job] = plan.Play(value, seed, 1, nil)
+				if errs[job] != nil {
 					cancel()
 				}
 			}
 		})
 	}
-	const progressFormat = "Run %d of %d"
-	for i := 0; i < total && ctx.Err() == nil; i++ {
-		if i%(total/100+1) == 0 {
-			fmt.Fprintf(progress, "\r"+progressFormat, i+1, total)
-		}
-		jobs <- i
-	}
-	close(jobs)
+	queueRuns(ctx, jobs, total, progress)
 	wg.Wait()
-	// Spaces erase the line, because some Windows consoles do not interpret escape sequences.
-	fmt.Fprintf(progress, "\r%*s\r", len(fmt.Sprintf(progressFormat, total, total)), "")
-	results := make([][]experiment.Result, values)
-	for i, batch := range batches {
-		results[i%values] = append(results[i%values], batch...)
+	eraseRunProgress(progress, total)
+
+	results := make([][]experiment.Result, valueCount)
+	for job, batch := range batches {
+		value := job % valueCount
+		results[value] = append(results[value], batch...)
 	}
 	return results, cmp.Or(errs...)
 }
 
+const runProgressFormat = "Run %d of %d"
+
+// queueRuns sends the numbers from 0 to total-1 to jobs until ctx is done, and then closes jobs. It redraws a line
+// on progress at most 100 times.
+func queueRuns(ctx context.Context, jobs chan<- int, total int, progress io.Writer) {
+	jobsPerRedraw := total/100 + 1
+	for job := 0; job < total && ctx.Err() == nil; job++ {
+		if job%jobsPerRedraw == 0 {
+			fmt.Fprintf(progress, "\r"+runProgressFormat, job+1, total)
+		}
+		jobs <- job
+	}
+	close(jobs)
+}
+
+// eraseRunProgress overwrites the line of [queueRuns] with spaces, because some Windows consoles do not interpret
+// escape sequences.
+func eraseRunProgress(progress io.Writer, total int) {
+	width := len(fmt.Sprintf(runProgressFormat, total, total))
+	fmt.Fprintf(progress, "\r%*s\r", width, "")
+}
+
 // formatDistribution returns a table with a row for each value, followed by notes on how to read it.
 func formatDistribution(plan *experiment.Plan, results [][]experiment.Result) string {
-	var text, notes strings.Builder
+	var text strings.Builder
 	fmt.Fprintf(&text, "%s (simulated time)\n\n", plan.Measure)
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+
+	// The last column counts the runs that reached the time limit or the event limit. The plan's heading for it
+	// covers only the former, and is empty if no run can reach that limit.
 	headings := append([]string{plan.Settings[0].Label, "Runs"}, plan.Headings()...)
 	unfinishedHeading := plan.Unfinished
 	if countRuns(slices.Concat(results...), experiment.Aborted) > 0 {
@@ -219,26 +293,37 @@ func formatDistribution(plan *experiment.Plan, results [][]experiment.Result) st
 		headings = append(headings, unfinishedHeading)
 	}
 	fmt.Fprintln(table, strings.Join(headings, "\t"))
+
 	for i, value := range plan.Values {
 		runs := results[i]
 		if len(runs) == 0 {
 			continue
 		}
-		aborted := countRuns(runs, experiment.Aborted)
 		cells := append([]string{value.Label, fmt.Sprint(len(runs))}, plan.Summarize(runs)...)
 		if unfinishedHeading != "" {
-			cells = append(cells, fmt.Sprint(aborted+countRuns(runs, experiment.Unfinished)))
+			unfinished := countRuns(runs, experiment.Aborted) + countRuns(runs, experiment.Unfinished)
+			cells = append(cells, fmt.Sprint(unfinished))
 		}
 		fmt.Fprintln(table, strings.Join(cells, "\t"))
-		if aborted > 0 {
-			fmt.Fprintf(&notes, "\n%d of %d runs for %q reached the event limit. The time of such a run is unknown.\n", aborted, len(runs), value.Label)
-		}
 	}
+
 	if plan.Definition != "" {
 		fmt.Fprintf(table, "\n%s\n", plan.Definition)
 	}
 	table.Flush()
-	return text.String() + notes.String()
+	return text.String() + describeAbortedRuns(plan, results)
+}
+
+// describeAbortedRuns returns a paragraph for each value that has runs that reached the event limit.
+func describeAbortedRuns(plan *experiment.Plan, results [][]experiment.Result) string {
+	var notes strings.Builder
+	for i, value := range plan.Values {
+		if aborted := countRuns(results[i], experiment.Aborted); aborted > 0 {
+			fmt.Fprintf(&notes, "\n%d of %d runs for %q reached the event limit. The time of such a run is unknown.\n",
+				aborted, len(results[i]), value.Label)
+		}
+	}
+	return notes.String()
 }
 
 // countRuns returns the number of runs that have the time t.
@@ -261,13 +346,17 @@ func formatResultsAsCSV(plan *experiment.Plan, results [][]experiment.Result) []
 		headings = append(headings, d.Name)
 	}
 	out := fmt.Appendln(nil, strings.Join(headings, ","))
+
 	for i, value := range plan.Values {
-		for k, r := range results[i] {
-			isFinished := r.Time != experiment.Unfinished && r.Time != experiment.Aborted
-			fields := make([]string, len(headings)) // The measurements of an unfinished run stay empty.
-			copy(fields, []string{value.Name, fmt.Sprint(k + 1), fmt.Sprint(isFinished)})
+		for j, run := range results[i] {
+			seed := j + 1
+			isFinished := run.Time != experiment.Unfinished && run.Time != experiment.Aborted
+			fields := []string{value.Name, fmt.Sprint(seed), fmt.Sprint(isFinished)}
 			if isFinished {
-				copy(fields[3:], formatMeasurements(plan, r))
+				fields = append(fields, formatMeasurements(plan, run)...)
+			} else {
+				emptyMeasurements := make([]string, len(headings)-len(fields))
+				fields = append(fields, emptyMeasurements...)
 			}
 			out = fmt.Appendln(out, strings.Join(fields, ","))
 		}

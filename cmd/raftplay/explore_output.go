@@ -23,8 +23,11 @@ var describedFormats = []string{"scenario", "markdown", "rst", "html", "json"}
 
 // writeAnswer appends the answer's trace, if any, to run, and writes the result in the selected format.
 // The scenario supplies the title and the text of the sections that run already has.
-func (o *exploreOptions) writeAnswer(cmd *cli.Command, answer exploreAnswer, run *sim.Run, scenario *lang.Scenario) error {
-	extended, rootCause := *scenario.WithSections(startedSections(run.Journal(), scenario)), ""
+func (o *exploreOptions) writeAnswer(
+	cmd *cli.Command, answer exploreAnswer, run *sim.Run, scenario *lang.Scenario,
+) error {
+	extended := *scenario.WithSections(startedSections(run.Journal(), scenario))
+	rootCause := ""
 	if answer.found != nil {
 		start := run.Journal().Len()
 		sections, err := applyCounterexample(run, *answer.found)
@@ -34,12 +37,15 @@ func (o *exploreOptions) writeAnswer(cmd *cli.Command, answer exploreAnswer, run
 		extended.Sections = append(extended.Sections, sections...)
 		rootCause = describeRootCause(run, *answer.found, start)
 	}
+
 	switch {
 	case o.output.format == textFormat:
-		return o.output.redirect(cmd.Writer, func(w io.Writer) error { return answer.writeText(w, run.Journal(), rootCause) })
+		return o.output.redirect(cmd.Writer, func(w io.Writer) error {
+			return answer.writeText(w, run.Journal(), rootCause)
+		})
 	case slices.Contains(describedFormats, o.output.format):
 		extended.Description = formatAsParagraphs(answer.summary + rootCause)
-	default:
+	default: // The format has no place for a description.
 		fmt.Fprint(cmd.ErrWriter, answer.summary, rootCause)
 		if answer.found == nil {
 			return nil // Without the verdict, the starting run would look like a trace.
@@ -50,12 +56,19 @@ func (o *exploreOptions) writeAnswer(cmd *cli.Command, answer exploreAnswer, run
 
 // writeText writes the summary. If there is a trace, the events of journal and the root cause follow.
 func (a exploreAnswer) writeText(w io.Writer, journal *trace.Journal, rootCause string) error {
-	if _, err := io.WriteString(w, a.summary); err != nil || a.found == nil {
+	if _, err := io.WriteString(w, a.summary); err != nil {
 		return err
 	}
+	if a.found == nil {
+		return nil
+	}
+
 	fmt.Fprintln(w)
-	if err := writeTranscript(w, journal, 0); err != nil || rootCause == "" {
+	if err := writeTranscript(w, journal, 0); err != nil {
 		return err
+	}
+	if rootCause == "" {
+		return nil
 	}
 	_, err := fmt.Fprint(w, "\n", rootCause)
 	return err
@@ -72,7 +85,7 @@ func formatAsParagraphs(text string) string {
 
 // applyCounterexample appends the steps of found to run. It returns one section for each phase of the
 // trace, whose text gives the reasons for the phase's steps.
-func applyCounterexample(run *sim.Run, found modelcheck.Counterexample) (sections []lang.Section, _ error) {
+func applyCounterexample(run *sim.Run, found modelcheck.Counterexample) ([]lang.Section, error) {
 	explained, err := modelcheck.Explain(run, found)
 	if err != nil {
 		return nil, err
@@ -82,15 +95,18 @@ func applyCounterexample(run *sim.Run, found modelcheck.Counterexample) (section
 			return nil, err
 		}
 	}
-	step := 0
+
+	var sections []lang.Section
+	earlierSteps := 0
 	for _, phase := range explained.Phases {
 		var text strings.Builder
-		for _, reason := range explained.Reasons[step : step+phase.Steps] {
-			if step++; reason != "" {
-				fmt.Fprintf(&text, "- Step %d. %s\n", step, reason)
+		for i, reason := range explained.Reasons[earlierSteps : earlierSteps+phase.Steps] {
+			if reason != "" {
+				fmt.Fprintf(&text, "- Step %d. %s\n", earlierSteps+i+1, reason)
 			}
 		}
 		sections = append(sections, lang.Section{Title: phase.Title, Text: text.String()})
+		earlierSteps += phase.Steps
 	}
 	return sections, nil
 }
@@ -99,14 +115,21 @@ func applyCounterexample(run *sim.Run, found modelcheck.Counterexample) (section
 // The trace begins after event start of run. It returns "" for other goals, or if the trace repeats an
 // earlier violation, because only the first one can be explained.
 func describeRootCause(run *sim.Run, found modelcheck.Counterexample, start int) string {
-	if found.Goal.Holds != nil || found.Goal.Transition != nil {
+	isInvariantGoal := found.Goal.Holds == nil && found.Goal.Transition == nil
+	if !isInvariantGoal {
 		return ""
 	}
+
 	violations := invariant.CheckJournal(run.Journal()).Violations()
 	i := slices.IndexFunc(violations, func(v invariant.Violation) bool { return v.Invariant == found.Goal.Invariant })
-	if i < 0 || found.Steps > 0 && violations[i].Event <= start {
+	if i < 0 {
 		return ""
 	}
+	repeatsEarlierViolation := found.Steps > 0 && violations[i].Event <= start
+	if repeatsEarlierViolation {
+		return ""
+	}
+
 	explanation := violation.Explain(violation.RunOf(run), violations[:i+1], nil)[i]
 	text := formatRootCause(explanation.Cause)
 	if why.IsEdited(run.Journal(), explanation.Event) {
@@ -119,7 +142,9 @@ func describeRootCause(run *sim.Run, found modelcheck.Counterexample, start int)
 // come from the scenario's titled sections, in order. Any further sections get only the title
 // recorded in the journal.
 func startedSections(journal *trace.Journal, scenario *lang.Scenario) (sections []lang.Section) {
-	titled := slices.DeleteFunc(slices.Clone(scenario.OwnSections()), func(s lang.Section) bool { return s.Title == "" })
+	isUntitled := func(s lang.Section) bool { return s.Title == "" }
+	titled := slices.DeleteFunc(slices.Clone(scenario.OwnSections()), isUntitled)
+
 	for e := range journal.Events(0) {
 		if e.Kind != trace.Section {
 			continue

@@ -28,7 +28,9 @@ func (o *exploreOptions) checkAllRules(cmd *cli.Command, query modelcheck.Option
 	if !cmd.IsSet("budget") && !cmd.IsSet("request") {
 		query.Budget = allRulesBudget
 	}
-	fmt.Fprintf(cmd.Writer, "%-26s %-24s %6s %10s %8s\n", "disabled rule", "violated invariant", "steps", "states", "seconds")
+
+	fmt.Fprintf(cmd.Writer, "%-26s %-24s %6s %10s %8s\n",
+		"disabled rule", "violated invariant", "steps", "states", "seconds")
 	for _, rule := range raft.RuleList {
 		if rule.Kind != raft.Safety {
 			continue
@@ -38,23 +40,34 @@ func (o *exploreOptions) checkAllRules(cmd *cli.Command, query modelcheck.Option
 		if err != nil {
 			return fmt.Errorf("with %s disabled: %w", rule.Name, err)
 		}
-		invariant, steps, states := "none", "-", result.exhaustive.States
-		if result.random != nil {
-			states += result.random.States
-		}
-		found := result.counterexample()
-		if found != nil {
-			if invariant, steps = found.Goal.Name, strconv.Itoa(found.Steps); result.random != nil {
-				steps = "≤ " + steps
-			}
-		}
-		fmt.Fprintf(cmd.Writer, "%-26s %-24s %6s %10d %8.1f\n", rule.Name, invariant, steps, states, time.Since(start).Seconds())
-		if found == nil {
-			fmt.Fprintf(cmd.Writer, "    %s\n", result)
-		}
-		fmt.Fprintf(cmd.Writer, "    Bounds: %s\n    Assumptions: %s\n", result.scope.Bounds, result.scope.Assumptions)
+		printRuleRow(cmd.Writer, rule.Name, result, time.Since(start))
 	}
 	return nil
+}
+
+// printRuleRow prints the row of the --all-rules table for one disabled rule, followed by the scope of its search.
+func printRuleRow(w io.Writer, rule string, result searchResult, elapsed time.Duration) {
+	states := result.exhaustive.States
+	if result.random != nil {
+		states += result.random.States
+	}
+
+	invariant := "none"
+	steps := "-"
+	found := result.counterexample()
+	if found != nil {
+		invariant = found.Goal.Name
+		steps = strconv.Itoa(found.Steps)
+		if result.random != nil {
+			steps = "≤ " + steps // Random search can miss a shorter trace.
+		}
+	}
+
+	fmt.Fprintf(w, "%-26s %-24s %6s %10d %8.1f\n", rule, invariant, steps, states, elapsed.Seconds())
+	if found == nil {
+		fmt.Fprintf(w, "    %s\n", result)
+	}
+	fmt.Fprintf(w, "    Bounds: %s\n    Assumptions: %s\n", result.scope.Bounds, result.scope.Assumptions)
 }
 
 // checkWithoutRule searches for an invariant violation with the given rule disabled. It first uses
@@ -70,6 +83,7 @@ func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query modelcheck.Optio
 	if err != nil || result.counterexample() != nil {
 		return result, err
 	}
+
 	bug, err := lang.Load(rule.Name)
 	if err != nil {
 		return result, err
@@ -77,12 +91,14 @@ func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query modelcheck.Optio
 	maxStates := query.Bounds.States
 	query.Budget, query.Bounds = modelcheck.BudgetForActions(bug.Actions())
 	query.Bounds.States = maxStates
+
 	// A smaller cluster has far fewer states and is enough for most rules. Its
 	// search may fail because the scenario names a missing node, so errors are ignored.
 	small := bug.Config
 	small.Nodes = min(small.Nodes, config.Nodes)
 	if small != bug.Config {
-		if result, err = exhaustiveOnly.searchNewCluster(small, query); err == nil && result.counterexample() != nil {
+		result, err = exhaustiveOnly.searchNewCluster(small, query)
+		if err == nil && result.counterexample() != nil {
 			return result, nil
 		}
 	}
@@ -90,7 +106,9 @@ func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query modelcheck.Optio
 }
 
 // searchNewCluster runs query on a new cluster with the given configuration.
-func (o *exploreOptions) searchNewCluster(config sim.Config, query modelcheck.Options) (result searchResult, err error) {
+func (o *exploreOptions) searchNewCluster(
+	config sim.Config, query modelcheck.Options,
+) (result searchResult, err error) {
 	if query.Start, err = sim.NewRun(config); err != nil {
 		return result, err
 	}

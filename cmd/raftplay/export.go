@@ -33,8 +33,9 @@ var errPNG = errors.New("the command line cannot write PNG images; use the svg f
 // exportOptions holds the flags of the export command.
 type exportOptions struct {
 	outputOptions
-	scenario  scenarioOptions
-	startAt   string // Where a link or an HTML page opens or an image ends: "start", "end", an event number, or "" for the default.
+	scenario scenarioOptions
+	// Where a link or an HTML page opens or an image ends: "start", "end", an event number, or "" for the default.
+	startAt   string
 	only      string // The part of an image that a slide shows.
 	section   int
 	style     render.Style
@@ -44,19 +45,30 @@ type exportOptions struct {
 
 func newExportCommand() *cli.Command {
 	var o exportOptions
+	completions := withScenarioCompletions(map[string][]string{
+		"format": exportFormats,
+		"theme":  {"light", "dark"},
+		"at":     {"start", "end"},
+		"only":   {"cluster", "logs", "diagram"},
+	})
 	return &cli.Command{
 		Name:      "export",
 		Usage:     "Save a run as a link, image, web page, document or data file",
 		ArgsUsage: "SCENARIO",
-		Description: "Runs a scenario and writes the run as a share link, image, web page, diagram, document, data file or scenario. " +
+		Description: "Runs a scenario and writes the run as a share link, image, web page, diagram, document, " +
+			"data file or scenario. " +
 			scenarioArgumentHelp + "\n\n" +
-			"The rst and markdown formats are one document, for Sphinx or GitHub. Each section has its text, the Raft features that it uses, " +
+			"The rst and markdown formats are one document, for Sphinx or GitHub. " +
+			"Each section has its text, the Raft features that it uses, " +
 			"a trace table and a sequence diagram, and verify --against reads its tables. " +
-			"The html format is a single file that replays the run in a browser, offline and with the lesson's questions. " +
+			"The html format is a single file that replays the run in a browser, " +
+			"offline and with the lesson's questions. " +
 			"Print it for a handout. " +
-			"Only the link and scenario formats can be loaded back into Raftplay; the json format is for other programs.\n\n" +
+			"Only the link and scenario formats can be loaded back into Raftplay; " +
+			"the json format is for other programs.\n\n" +
 			"The image of a run is its summary, with the title, the note, and any changed rule or setting. " +
-			"It is the ordinary diagram if the run is too long or too busy, or with --section, --all-heartbeats or --name-messages. " +
+			"It is the ordinary diagram if the run is too long or too busy, or with --section, " +
+			"--all-heartbeats or --name-messages. " +
 			"If a share link opens on a comparison, a what-if or an explanation, its image shows that. " +
 			"Images are SVG files. For a PNG file, open the run in the browser and choose Share, Export and Image.",
 		Metadata: exampleMetadata(
@@ -72,40 +84,47 @@ func newExportCommand() *cli.Command {
 			"# Turn a share link into a scenario file.",
 			"raftplay export 'https://raft.example.org/#/r/3…' -o my-run.yaml",
 		),
-		Flags: slices.Concat(o.flags(exportFormats), []cli.Flag{
-			sectionFlag(&o.section),
-			&cli.StringFlag{Name: "at", Destination: &o.startAt, DefaultText: "start for html, otherwise the event of a share link, or end",
-				Usage: "open a link or an HTML page, or end an image, at this `EVENT`: " + eventSyntax},
-			&cli.StringFlag{Name: "title", Destination: &o.heading.Title, DefaultText: "the title of the link or the scenario",
-				Usage: "give the run this `TITLE`"},
-			&cli.StringFlag{Name: "note", Destination: &o.heading.Note,
-				Usage: "show this `TEXT` below the title"},
-			publicURLFlag(&o.publicURL),
-			&cli.StringFlag{Name: "only", Destination: &o.only,
-				Usage: "draw only this `PART`, as a 16:9 image for a slide: cluster, logs or diagram"},
-			&cli.StringFlag{Name: "theme", Value: "light", Destination: &o.style.Theme,
-				Usage: "draw an image in this `THEME`: light or dark"},
-			&cli.IntFlag{Name: "width", Destination: &o.style.Width, DefaultText: "fit the nodes, or 1280 with --only",
-				Usage: "make an image `N` pixels wide, from 480 to 2400"},
-			&cli.BoolFlag{Name: "all-heartbeats", Destination: &o.style.AllHeartbeats,
-				Usage: "include heartbeats that change nothing, which images normally collapse"},
-			&cli.BoolFlag{Name: "name-messages", Destination: &o.style.NameMessages,
-				Usage: "name every message and number every event in an image"},
-		}, o.scenario.flags()),
-		ShellComplete: newCompleter(scenarios.List(), withScenarioCompletions(map[string][]string{
-			"format": exportFormats, "theme": {"light", "dark"}, "at": {"start", "end"}, "only": {"cluster", "logs", "diagram"},
-		})),
-		ArgValidator: requireOneScenario,
-		Action:       o.exportRun,
+		Flags:         slices.Concat(o.flags(exportFormats), o.presentationFlags(), o.scenario.flags()),
+		ShellComplete: newCompleter(scenarios.List(), completions),
+		ArgValidator:  requireOneScenario,
+		Action:        o.exportRun,
 	}
 }
 
+// presentationFlags returns the flags that select what an export shows and how it looks.
+func (o *exportOptions) presentationFlags() []cli.Flag {
+	return []cli.Flag{
+		sectionFlag(&o.section),
+		&cli.StringFlag{Name: "at", Destination: &o.startAt,
+			DefaultText: "start for html, otherwise the event of a share link, or end",
+			Usage:       "open a link or an HTML page, or end an image, at this `EVENT`: " + eventSyntax},
+		&cli.StringFlag{Name: "title", Destination: &o.heading.Title,
+			DefaultText: "the title of the link or the scenario",
+			Usage:       "give the run this `TITLE`"},
+		&cli.StringFlag{Name: "note", Destination: &o.heading.Note,
+			Usage: "show this `TEXT` below the title"},
+		publicURLFlag(&o.publicURL),
+		&cli.StringFlag{Name: "only", Destination: &o.only,
+			Usage: "draw only this `PART`, as a 16:9 image for a slide: cluster, logs or diagram"},
+		&cli.StringFlag{Name: "theme", Value: "light", Destination: &o.style.Theme,
+			Usage: "draw an image in this `THEME`: light or dark"},
+		&cli.IntFlag{Name: "width", Destination: &o.style.Width, DefaultText: "fit the nodes, or 1280 with --only",
+			Usage: "make an image `N` pixels wide, from 480 to 2400"},
+		&cli.BoolFlag{Name: "all-heartbeats", Destination: &o.style.AllHeartbeats,
+			Usage: "include heartbeats that change nothing, which images normally collapse"},
+		&cli.BoolFlag{Name: "name-messages", Destination: &o.style.NameMessages,
+			Usage: "name every message and number every event in an image"},
+	}
+}
+
+// exportRun plays the scenario that cmd names and saves its run. --title and --note override those of a share link.
 func (o *exportOptions) exportRun(ctx context.Context, cmd *cli.Command) error {
 	if err := o.validate(cmd); err != nil {
 		return err
 	}
 	return o.scenario.play(ctx, cmd, func(_, result runResult) error {
-		result.heading = link.Heading{Title: cmp.Or(o.heading.Title, result.heading.Title), Note: cmp.Or(o.heading.Note, result.heading.Note)}
+		result.heading.Title = cmp.Or(o.heading.Title, result.heading.Title)
+		result.heading.Note = cmp.Or(o.heading.Note, result.heading.Note)
 		return o.saveRun(result, cmd.Writer, cmd.ErrWriter)
 	})
 }
@@ -154,7 +173,7 @@ func (o *exportOptions) validate(cmd *cli.Command) error {
 	err := cmp.Or(rejectOverwritingInput(cmd, o.file), o.chooseFormat(exportFormats))
 	opensAtEvent := o.format == "html" || o.format == "link"
 	switch {
-	case o.format == "png":
+	case o.format == "png": // chooseFormat rejects it too, but errPNG says how to get such an image.
 		return errPNG
 	case err != nil:
 		return err
@@ -163,11 +182,13 @@ func (o *exportOptions) validate(cmd *cli.Command) error {
 	case opensAtEvent && o.section != 0:
 		return fmt.Errorf("--section does not apply to %s; use --at to choose where the page opens", o.format)
 	}
+
 	for _, flag := range formatFlags {
 		if cmd.IsSet(flag.name) && !slices.Contains(flag.formats, o.format) {
 			return fmt.Errorf("--%s applies only to %s, not %s", flag.name, strings.Join(flag.formats, ", "), o.format)
 		}
 	}
+
 	lacksDiagram := o.only == "cluster" || o.only == "logs"
 	if lacksDiagram && (o.style.AllHeartbeats || o.style.NameMessages) {
 		return fmt.Errorf("--all-heartbeats and --name-messages change the diagram, which --only %s leaves out", o.only)
@@ -185,13 +206,15 @@ func (o *exportOptions) saveRun(result runResult, stdout, stderr io.Writer) erro
 			})
 		})
 	}
+
 	data, err := o.encodeAllRuns(result, stderr)
 	if err != nil {
 		return err
 	}
 	if o.format == "mermaid" && len(data) > export.MaxMermaidBytes {
 		fmt.Fprintf(stderr,
-			"warning: the diagram has %d bytes, but Mermaid draws at most %d by default; export one section with --section, or raise Mermaid's maxTextSize\n",
+			"warning: the diagram has %d bytes, but Mermaid draws at most %d by default; "+
+				"export one section with --section, or raise Mermaid's maxTextSize\n",
 			len(data), export.MaxMermaidBytes)
 	}
 	return writeOutput(o.file, stdout, data)
@@ -241,10 +264,13 @@ func renderHandout(result runResult, startAt string) ([]byte, error) {
 		}
 		run.AddRun(played)
 	}
+
 	run.Heading = result.heading
-	if run.Cursor, err = parseEvent("at", cmp.Or(startAt, "start"), run.Events.Len()); err != nil {
+	run.Cursor, err = parseEvent("at", cmp.Or(startAt, "start"), run.Events.Len())
+	if err != nil {
 		return nil, err
 	}
+
 	writer, err := handout.New(static.Files)
 	if err != nil {
 		return nil, err
@@ -257,6 +283,7 @@ func renderHandout(result runResult, startAt string) ([]byte, error) {
 // replayPublicly returns the replay of a run without the private debug output of another implementation.
 func replayPublicly(result runResult) (replay.Replay, error) {
 	public := result.run
+	// A link holds a recording of another implementation, which leaves out that output.
 	if shared := link.FromRun(public, 0); shared.Recording != "" {
 		played, err := shared.Play(budget.DefaultLimits())
 		if err != nil {

@@ -22,9 +22,11 @@ func (o *exportOptions) drawSVG(result runResult, stderr io.Writer) ([]byte, err
 	if err := o.moveCursor(&view); err != nil {
 		return nil, err
 	}
+
 	svg, omittedTo, err := render.SVG(view, o.style)
 	if omittedTo > 0 {
-		fmt.Fprintf(stderr, "warning: the diagram is too long for one slide, so it starts at event %d; export the previous slide with --at %d\n",
+		fmt.Fprintf(stderr, "warning: the diagram is too long for one slide, so it starts at event %d; "+
+			"export the previous slide with --at %d\n",
 			omittedTo+1, omittedTo)
 	}
 	return svg, err
@@ -37,23 +39,32 @@ func (o *exportOptions) showLink(view *render.View, result runResult) error {
 	if shared == nil {
 		return nil
 	}
+
 	if o.startAt == "" && o.section == 0 {
 		journal := result.run.Journal()
-		cursor := min(max(shared.Cursor, journal.Nodes()), journal.Len())
-		view.At, view.Page = &cursor, shared.View
+		initialEvent := journal.Nodes() // The run begins with the events that start its nodes.
+		cursor := min(max(shared.Cursor, initialEvent), journal.Len())
+		view.At = &cursor
+		view.Page = shared.View
 	}
+
 	if shared.Comparison == nil {
 		return nil
 	}
 	if o.only != "" || o.section != 0 {
-		return errors.New("the link compares two runs, but --only and --section draw one; close the comparison and share the run again")
+		return errors.New("the link compares two runs, but --only and --section draw one; " +
+			"close the comparison and share the run again")
 	}
 	older, newer, err := shared.PlayComparison(budget.DefaultLimits())
-	view.Comparison, view.Compared = shared.Comparison, newer.Run
+	if err != nil {
+		return err
+	}
+	view.Comparison = shared.Comparison
+	view.Compared = newer.Run
 	if shared.Comparison.IsOlder {
 		view.Compared = older.Run
 	}
-	return err
+	return nil
 }
 
 // moveCursor applies --at to view. With --section, "end" is the end of that section.
@@ -63,9 +74,12 @@ func (o *exportOptions) moveCursor(view *render.View) error {
 	}
 	journal := view.Run.Journal()
 	at, err := parseEvent("at", o.startAt, journal.Len())
+	if err != nil {
+		return err
+	}
 	if at == 0 {
 		at = journal.Nodes() // The run begins with the events that start its nodes.
 	}
 	view.At = &at
-	return err
+	return nil
 }

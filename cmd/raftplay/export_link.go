@@ -19,19 +19,23 @@ func (o *exportOptions) encodeLink(result runResult) ([]byte, error) {
 		shared = link.FromRun(result.run, events)
 		attachScenario(&shared, result.scenario)
 	}
+
 	if o.startAt != "" {
 		cursor, err := parseEvent("at", o.startAt, events)
 		if err != nil {
 			return nil, err
 		}
-		shared.Cursor, shared.View = cursor, ""
+		shared.Cursor = cursor
+		shared.View = ""
 	}
 	shared.Heading = result.heading
+
 	payload, err := shared.Pack()
 	if err != nil {
 		return nil, err
 	}
-	return fmt.Appendf(nil, "%s#/r/%s\n", cmp.Or(o.publicURL, "http://"+defaultAddress+"/"), payload), nil
+	site := cmp.Or(o.publicURL, "http://"+defaultAddress+"/")
+	return fmt.Appendf(nil, "%s#/r/%s\n", site, payload), nil
 }
 
 // attachScenario makes r carry scenario as a server that watches its file would. A link holds only the

@@ -31,7 +31,9 @@ func explainFlagError(cmd *cli.Command, err error) error {
 	if match == nil {
 		return err
 	}
+	// The source is empty unless the value comes from an environment variable.
 	value, source, name := match[1], match[2], match[3]
+
 	flag := findFlag(cmd.Flags, name)
 	var expected string
 	switch flag.(type) {
@@ -48,6 +50,7 @@ func explainFlagError(cmd *cli.Command, err error) error {
 	default: // Other flags accept any text or write their own errors.
 		return err
 	}
+
 	if strings.HasSuffix(err.Error(), "value out of range") {
 		return fmt.Errorf("the value %s%s for --%s is out of range", value, source, name)
 	}

@@ -27,15 +27,23 @@ var gradeFormats = []string{textFormat, "csv", "gradescope"}
 // linkTimeLimit bounds the replay of one link. A solution takes milliseconds.
 const linkTimeLimit = 10 * time.Second
 
+// These constants limit the characters of untrusted text in one cell of the scores.
+const (
+	maxNameCellLength  = 100
+	maxErrorCellLength = 300
+)
+
 func newGradeCommand() *cli.Command {
 	var output outputOptions
 	return &cli.Command{
 		Name:      "grade",
 		Usage:     "Grade students' solutions to a challenge",
 		ArgsUsage: "CHALLENGE LINK...",
-		Description: "Replays the actions in each link against CHALLENGE, which is your own file or a library name, and ignores the link's goal, " +
+		Description: "Replays the actions in each link against CHALLENGE, which is your own file or a library name, " +
+			"and ignores the link's goal, " +
 			"rules and setup. A student earns one point for each star of their best link.\n\n" +
-			"LINK is a share link, a .csv or .tsv file of students and links, or - for such a table on standard input. " +
+			"LINK is a share link, a .csv or .tsv file of students and links, " +
+			"or - for such a table on standard input. " +
 			"Any other file counts as one student's submission. " +
 			"The gradescope format describes one submission, so it assigns all links to the same student.",
 		Metadata: exampleMetadata(
@@ -48,6 +56,8 @@ func newGradeCommand() *cli.Command {
 	}
 }
 
+// gradeHomework grades the links in the arguments of cmd against the challenge that is its first argument, and
+// writes the scores.
 func gradeHomework(cmd *cli.Command, output outputOptions) error {
 	name := cmd.Args().First()
 	if cmd.NArg() < 2 || len(findPayloads(name)) > 0 {
@@ -56,14 +66,10 @@ func gradeHomework(cmd *cli.Command, output outputOptions) error {
 	if err := cmp.Or(rejectOverwritingInput(cmd, output.file), output.chooseFormat(gradeFormats)); err != nil {
 		return err
 	}
-	own, err := loadAndPlay(name, cmd.Reader, nil)
-	switch {
-	case err != nil:
+
+	challenge, err := loadOwnChallenge(cmd, name)
+	if err != nil {
 		return err
-	case own.scenario.Challenge == nil:
-		return fmt.Errorf("%s has no challenge", name)
-	case own.reportFailures(cmd.ErrWriter) != nil && own.earlyEnd != "":
-		return fmt.Errorf("the setup of %s cannot be played", name)
 	}
 	var h homework
 	for i, arg := range cmd.Args().Tail() {
@@ -71,25 +77,48 @@ func gradeHomework(cmd *cli.Command, output outputOptions) error {
 			return err
 		}
 	}
+
 	if output.format == "gradescope" {
 		if len(h.students) > 1 {
-			fmt.Fprintln(cmd.ErrWriter, "warning: results.json is for one student, so the best of all links counts; use --format csv for a class")
+			fmt.Fprintln(cmd.ErrWriter, "warning: results.json is for one student, so the best of all links counts; "+
+				"use --format csv for a class")
 		}
-		return writeOutput(output.file, cmd.Writer, h.formatGradescope(own.scenario))
+		return writeOutput(output.file, cmd.Writer, h.formatGradescope(challenge))
 	}
-	return writeOutput(output.file, cmd.Writer, h.formatScores(own.scenario, output.format))
+	return writeOutput(output.file, cmd.Writer, h.formatScores(challenge, output.format))
+}
+
+// loadOwnChallenge plays the teacher's copy of a challenge and prints its failures. A failure prevents grading only
+// if it ends the setup early.
+func loadOwnChallenge(cmd *cli.Command, name string) (*lang.Scenario, error) {
+	own, err := loadAndPlay(name, cmd.Reader, nil)
+	if err != nil {
+		return nil, err
+	}
+	if own.scenario.Challenge == nil {
+		return nil, fmt.Errorf("%s has no challenge", name)
+	}
+
+	err = own.reportFailures(cmd.ErrWriter)
+	if err != nil && own.earlyEnd != "" {
+		return nil, fmt.Errorf("the setup of %s cannot be played", name)
+	}
+	return own.scenario, nil
 }
 
 // grade returns the grade of the student's best link. If no link can be graded, the explanation gives the reason.
 func (s *submitter) grade(scenario *lang.Scenario) player.Grade {
 	best := player.Grade{Explanation: cmp.Or(s.problem, "no link was submitted")}
 	for i, payload := range s.payloads {
-		limits, deadline := budget.DefaultLimits(), time.Now().Add(linkTimeLimit)
+		deadline := time.Now().Add(linkTimeLimit)
+		limits := budget.DefaultLimits()
 		limits.Continue = func() bool { return time.Now().Before(deadline) }
 		g, err := player.GradeLink(scenario, payload, limits)
 		if err != nil {
-			g.Explanation = cleanLine(err.Error(), 300)
+			g.Explanation = cleanLine(err.Error(), maxErrorCellLength)
 		}
+
+		// SolvedAt is 0 if a link does not solve the challenge. The solution with the fewest actions wins.
 		isBetter := g.SolvedAt > 0 && (best.SolvedAt == 0 || g.ActionCount < best.ActionCount)
 		if i == 0 || isBetter {
 			best = g
@@ -105,6 +134,7 @@ func (s *submitter) formatScore(scenario *lang.Scenario) []string {
 	if g.SolvedAt > 0 {
 		moves = strconv.Itoa(g.ActionCount)
 	}
+
 	var notes []string
 	if g.Stars == 0 {
 		notes = append(notes, g.Explanation)
@@ -125,6 +155,7 @@ func (h *homework) formatScores(scenario *lang.Scenario, format string) []byte {
 		padding := make([]string, len(h.columns)-len(s.name))
 		rows = append(rows, slices.Concat(s.name, padding, s.formatScore(scenario)))
 	}
+
 	var out bytes.Buffer // Writes to it cannot fail.
 	if format == textFormat {
 		w := tabwriter.NewWriter(&out, 0, 0, 2, ' ', 0)
@@ -134,6 +165,7 @@ func (h *homework) formatScores(scenario *lang.Scenario, format string) []byte {
 		_ = w.Flush()
 		return out.Bytes()
 	}
+
 	for _, row := range rows {
 		for i := range row {
 			row[i] = export.EscapeCell(row[i])
@@ -149,13 +181,20 @@ func (h *homework) formatScores(scenario *lang.Scenario, format string) []byte {
 func (h *homework) formatGradescope(scenario *lang.Scenario) []byte {
 	var all submitter
 	for _, s := range h.students {
-		all.payloads, all.problem = append(all.payloads, s.payloads...), cmp.Or(all.problem, s.problem)
+		all.payloads = append(all.payloads, s.payloads...)
+		all.problem = cmp.Or(all.problem, s.problem)
 	}
 	g := all.grade(scenario)
 	if len(all.payloads) > 1 {
 		g.Explanation += fmt.Sprintf(" (best of %d links)", len(all.payloads))
 	}
-	tests := []map[string]any{{"name": scenario.Title, "score": g.Stars, "max_score": len(scenario.Challenge.Stars), "output": g.Explanation}}
+
+	tests := []map[string]any{{
+		"name":      scenario.Title,
+		"score":     g.Stars,
+		"max_score": len(scenario.Challenge.Stars),
+		"output":    g.Explanation,
+	}}
 	results := map[string]any{"score": g.Stars, "tests": tests, "stdout_visibility": "hidden"}
 	text, _ := json.MarshalIndent(results, "", "  ") // Strings and integers always encode.
 	return append(text, '\n')

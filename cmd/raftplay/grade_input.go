@@ -57,12 +57,18 @@ func findPayloads(text string) (payloads []string) {
 // unwrapLinks removes the line breaks and spaces inside links. A payload's checksum tells where it ends.
 func unwrapLinks(text string) string {
 	return wrappedLinkPattern.ReplaceAllStringFunc(text, func(match string) string {
-		joined, rest := "", match
+		// The match can include words that follow the link, so join one word at a time until the payload is valid.
+		joined := ""
+		rest := match
 		for word := range strings.FieldsSeq(match) {
-			joined, rest = joined+word, rest[strings.Index(rest, word)+len(word):]
-			if _, err := link.Unpack(strings.Join(findPayloads(joined), "")); err == nil {
+			joined += word
+			_, rest, _ = strings.Cut(rest, word)
+
+			payload := strings.Join(findPayloads(joined), "")
+			if _, err := link.Unpack(payload); err == nil {
 				return joined + rest
-			} else if len(joined) > maxWrappedLength {
+			}
+			if len(joined) > maxWrappedLength {
 				break
 			}
 		}
@@ -77,71 +83,105 @@ func cleanLine(text string, limit int) string {
 
 // add records the links in cells as submitted by the named student.
 func (h *homework) add(name, cells []string) {
-	for i := range name {
-		if name[i] = cleanLine(name[i], 100); i == len(h.columns) {
-			h.columns = append(h.columns, "student")
-		}
-	}
-	i := slices.IndexFunc(h.students, func(s *submitter) bool { return slices.EqualFunc(s.name, name, strings.EqualFold) })
-	if i < 0 {
-		i, h.students = len(h.students), append(h.students, &submitter{name: name})
-	}
+	s := h.findOrAddStudent(name)
 	for _, cell := range cells {
-		s := h.students[i]
-		if s.payloads = append(s.payloads, findPayloads(cell)...); slices.ContainsFunc(strings.Fields(cell), shortLinkPattern.MatchString) {
-			s.problem = "a short link does not contain the run: open it in a browser, choose Share and copy the full link"
+		s.payloads = append(s.payloads, findPayloads(cell)...)
+
+		// The problem is shown only if the student has no payload at all.
+		if slices.ContainsFunc(strings.Fields(cell), shortLinkPattern.MatchString) {
+			s.problem = "a short link does not contain the run: open it in a browser, " +
+				"choose Share and copy the full link"
 		} else if strings.Contains(cell, "://") {
 			s.problem = `the address does not contain a run: solve the challenge and choose "Copy my solution"`
 		}
 	}
 }
 
+// findOrAddStudent returns the student whose name has the given cells, ignoring case. It cleans the cells in place,
+// and makes sure that h has a column for each one.
+func (h *homework) findOrAddStudent(name []string) *submitter {
+	for i := range name {
+		name[i] = cleanLine(name[i], maxNameCellLength)
+	}
+	for len(h.columns) < len(name) {
+		h.columns = append(h.columns, "student")
+	}
+
+	for _, s := range h.students {
+		if slices.EqualFunc(s.name, name, strings.EqualFold) {
+			return s
+		}
+	}
+	s := &submitter{name: name}
+	h.students = append(h.students, s)
+	return s
+}
+
 // addArgument reads the nth LINK argument. Only a CSV file that cannot be read is an error, because other arguments come from students.
 func (h *homework) addArgument(arg string, n int, stdin io.Reader) error {
-	data, err := os.ReadFile(arg)
-	// Only the extension identifies a table, because a student can write a file whose lines look like a table's rows.
-	isTable := slices.Contains([]string{".csv", ".tsv"}, strings.ToLower(filepath.Ext(arg)))
 	if arg == "-" {
-		data, err = io.ReadAll(stdin)
-		arg, isTable = "standard input", true
-	}
-	if err != nil && isTable {
-		return err
-	} else if err != nil {
-		h.add([]string{fmt.Sprint("link ", n)}, []string{unwrapLinks(arg)})
-		s := h.students[len(h.students)-1]
-		s.problem = cmp.Or(s.problem, quoteArgument(fmt.Sprintf("%.60s", arg))+" is not a link or a readable file")
+		data, err := io.ReadAll(stdin)
+		if err != nil {
+			return err
+		}
+		h.addTable("standard input", parseCSV(decodeSubmission(data)))
 		return nil
 	}
-	if data = yaml.DecodeText(data); !utf8.Valid(data) {
-		data, _ = charmap.Windows1252.NewDecoder().Bytes(data) // Excel's default encoding, in which every byte is valid.
-	}
-	text := unwrapLinks(sanitize.Clean(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(data))))
-	if isTable {
-		h.addTable(arg, parseCSV(text))
-	} else {
-		h.add([]string{arg}, []string{text})
+
+	// Only the extension identifies a table, because a student can write a file whose lines look like a table's rows.
+	extension := strings.ToLower(filepath.Ext(arg))
+	isTable := extension == ".csv" || extension == ".tsv"
+	data, err := os.ReadFile(arg)
+	switch {
+	case err != nil && isTable:
+		return err
+	case err != nil:
+		h.addLink(arg, n)
+	case isTable:
+		h.addTable(arg, parseCSV(decodeSubmission(data)))
+	default:
+		h.add([]string{arg}, []string{decodeSubmission(data)})
 	}
 	return nil
 }
 
+// addLink adds the nth LINK argument, which is not a readable file, as the submission of a student named "link n".
+func (h *homework) addLink(arg string, n int) {
+	h.add([]string{fmt.Sprint("link ", n)}, []string{unwrapLinks(arg)})
+	s := h.students[len(h.students)-1]
+	excerpt := quoteArgument(fmt.Sprintf("%.60s", arg))
+	s.problem = cmp.Or(s.problem, excerpt+" is not a link or a readable file")
+}
+
+// decodeSubmission returns the content of a file as sanitized UTF-8, with Unix line endings and unwrapped links.
+func decodeSubmission(data []byte) string {
+	data = yaml.DecodeText(data)
+	if !utf8.Valid(data) {
+		// Assume Excel's default encoding, in which every byte is valid.
+		data, _ = charmap.Windows1252.NewDecoder().Bytes(data)
+	}
+	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(data))
+	return unwrapLinks(sanitize.Clean(text))
+}
+
 // addTable adds the rows of a file. If no heading names the students, the cells before the link do, or else the cell after it.
 func (h *homework) addTable(file string, rows [][]string) {
-	linkColumn := findLinkColumn(rows)
-	var nameColumns []int
-	first := 0
-	if len(rows) > 0 {
-		var hasHeadings bool
-		if nameColumns, hasHeadings = h.readHeadings(rows[0], linkColumn); hasHeadings {
-			first = 1
-		}
+	if len(rows) == 0 {
+		return
 	}
-	for n := first; n < len(rows); n++ {
-		name := selectNameCells(rows[n], nameColumns, linkColumn)
-		if strings.TrimSpace(strings.Join(name, "")) != "" {
-			h.add(name, rows[n])
-		} else if strings.TrimSpace(strings.Join(rows[n], "")) != "" {
-			h.add([]string{fmt.Sprintf("row %d of %s", n+1, file)}, rows[n])
+	linkColumn := findLinkColumn(rows)
+	nameColumns, hasHeadings := h.readHeadings(rows[0], linkColumn)
+
+	hasText := func(cells []string) bool { return strings.TrimSpace(strings.Join(cells, "")) != "" }
+	for i, row := range rows {
+		if i == 0 && hasHeadings {
+			continue
+		}
+		name := selectNameCells(row, nameColumns, linkColumn)
+		if hasText(name) {
+			h.add(name, row)
+		} else if hasText(row) {
+			h.add([]string{fmt.Sprintf("row %d of %s", i+1, file)}, row)
 		}
 	}
 }
@@ -149,14 +189,16 @@ func (h *homework) addTable(file string, rows [][]string) {
 // findLinkColumn returns the 0-based column in which most rows have their first link. The rows vote, so
 // that one student's misplaced link does not change how the others are read.
 func findLinkColumn(rows [][]string) int {
-	column, counts := 1, map[int]int{}
+	column := 1 // If no row has a link, assume that it would follow the name.
+	counts := map[int]int{}
 	for _, row := range rows {
 		i := slices.IndexFunc(row, payloadPattern.MatchString)
 		if i < 0 {
 			continue
 		}
 		counts[i]++
-		if counts[i] > counts[column] || counts[i] == counts[column] && i > column {
+		winsTie := counts[i] == counts[column] && i > column
+		if counts[i] > counts[column] || winsTie {
 			column = i
 		}
 	}
@@ -166,23 +208,25 @@ func findLinkColumn(rows [][]string) int {
 // readHeadings reports whether row holds headings, and returns the columns that name the students. It
 // adds the headings of those columns to h.columns if that has too few.
 func (h *homework) readHeadings(row []string, linkColumn int) (nameColumns []int, hasHeadings bool) {
+	// A row with a link, or with nothing in the link's column, belongs to a student.
 	if slices.ContainsFunc(row, payloadPattern.MatchString) {
 		return nil, false
 	}
 	if len(row) <= linkColumn || row[linkColumn] == "" {
 		return nil, false
 	}
+
 	hasEmail := strings.Contains(strings.ToLower(strings.Join(row, " ")), "mail")
 	for i, heading := range row {
 		isRowNumber := i == 0 && hasEmail && strings.EqualFold(heading, "ID") // as in Microsoft Forms
 		switch {
-		case dataHeadingPattern.MatchString(heading):
+		case dataHeadingPattern.MatchString(heading): // This comes first, so that "File name" names no student.
 			hasHeadings = true
 		case i != linkColumn && !isRowNumber && nameHeadingPattern.MatchString(heading):
 			hasHeadings = true
 			nameColumns = append(nameColumns, i)
 			if len(nameColumns) > len(h.columns) {
-				h.columns = append(h.columns, cleanLine(heading, 100))
+				h.columns = append(h.columns, cleanLine(heading, maxNameCellLength))
 			}
 		}
 	}
@@ -199,6 +243,7 @@ func selectNameCells(row []string, nameColumns []int, linkColumn int) (name []st
 				name = append(name, cell)
 			}
 		case i == linkColumn || timePattern.MatchString(cell):
+			continue
 		case i < linkColumn || name == nil:
 			name = append(name, cell)
 		}
@@ -209,18 +254,30 @@ func selectNameCells(row []string, nameColumns []int, linkColumn int) (name []st
 // parseCSV splits text at the most common separator of its first row. A row with unbalanced quotes
 // ends with its line, so that it cannot swallow the rows after it.
 func parseCSV(text string) (rows [][]string) {
-	line := regexp.MustCompile(`.*[\t;,].*`).FindString(regexp.MustCompile(`"[^"]*"`).ReplaceAllString(text, ""))
-	separator := slices.MaxFunc([]string{"\t", ";", ","}, func(a, b string) int { return strings.Count(line, a) - strings.Count(line, b) })
-	for text = strings.TrimLeft(text, "\n"); text != ""; text = strings.TrimLeft(text, "\n") {
-		r := csv.NewReader(strings.NewReader(text))
-		r.Comma = rune(separator[0])
-		row, err := r.Read()
-		rest := text[r.InputOffset():]
+	separator := detectSeparator(text)
+	text = strings.TrimLeft(text, "\n")
+	for text != "" {
+		// Each row gets a new reader, because a reader that fails may have consumed the following rows.
+		reader := csv.NewReader(strings.NewReader(text))
+		reader.Comma = rune(separator[0])
+		row, err := reader.Read()
+		rest := text[reader.InputOffset():]
 		if err != nil {
+			var line string
 			line, rest, _ = strings.Cut(text, "\n")
 			row = strings.Split(strings.ReplaceAll(line, `"`, ""), separator)
 		}
-		rows, text = append(rows, row), rest
+
+		rows = append(rows, row)
+		text = strings.TrimLeft(rest, "\n")
 	}
 	return rows
+}
+
+// detectSeparator returns the most common separator in the first row of text that has one outside of quotes.
+func detectSeparator(text string) string {
+	unquoted := regexp.MustCompile(`"[^"]*"`).ReplaceAllString(text, "")
+	firstRow := regexp.MustCompile(`.*[\t;,].*`).FindString(unquoted)
+	byFrequency := func(a, b string) int { return strings.Count(firstRow, a) - strings.Count(firstRow, b) }
+	return slices.MaxFunc([]string{"\t", ";", ","}, byFrequency)
 }

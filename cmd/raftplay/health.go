@@ -18,24 +18,27 @@ func newHealthCommand() *cli.Command {
 		Usage:     "Check whether a server is healthy",
 		ArgsUsage: "[URL]",
 		Description: "Requests /healthz from the server at URL (default http://127.0.0.1:8080). " +
-			"It fails if the server does not respond, cannot reach its database or cannot write. Use it as the health check of a container.",
+			"It fails if the server does not respond, cannot reach its database or cannot write. " +
+			"Use it as the health check of a container.",
 		Metadata: exampleMetadata("raftplay health", "raftplay health http://127.0.0.1:9000"),
 		Action:   runHealthCheck,
 	}
 }
 
+// runHealthCheck checks the server at the given URL or the default address. The exit status is exitFailure if the
+// server is unhealthy.
 func runHealthCheck(_ context.Context, cmd *cli.Command) error {
-	baseURL := "http://" + defaultAddress
-	switch cmd.NArg() {
-	case 0:
-	case 1:
-		baseURL = cmd.Args().First()
-	default:
+	if cmd.NArg() > 1 {
 		return usageErrorf(cmd, "expected one URL, got %d arguments", cmd.NArg())
+	}
+	baseURL := "http://" + defaultAddress
+	if cmd.NArg() == 1 {
+		baseURL = cmd.Args().First()
 	}
 	if err := validateServerURL(baseURL); err != nil {
 		return err
 	}
+
 	if err := checkHealth(strings.TrimSuffix(baseURL, "/")); err != nil {
 		fmt.Fprintf(cmd.ErrWriter, "raftplay health: %v\n", err)
 		return exitWith(exitFailure)
@@ -63,6 +66,7 @@ func checkHealth(baseURL string) error {
 	if response.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s/healthz returned %s", baseURL, response.Status)
 	}
+
 	var health struct{ Status string }
 	if err := json.NewDecoder(response.Body).Decode(&health); err != nil {
 		return fmt.Errorf("%s/healthz did not return a status: %w", baseURL, err)

@@ -35,7 +35,8 @@ Exit status:
 
 // scenarioArgumentHelp is the paragraph of help text that explains a SCENARIO
 // argument.
-const scenarioArgumentHelp = `SCENARIO is a library name (see "raftplay list"), a YAML file, a share link, or - for standard input. ` +
+const scenarioArgumentHelp = `SCENARIO is a library name (see "raftplay list"), a YAML file, a share link, ` +
+	`or - for standard input. ` +
 	"A file NAME.yaml or NAME.yml in the current directory takes precedence over the library scenario NAME."
 
 // init makes the functions that the help templates call available to the CLI
@@ -54,14 +55,16 @@ func init() {
 
 func newHelpCommand() *cli.Command {
 	return &cli.Command{
-		Name:          "help",
-		Usage:         `Show the flags and examples of a command: "raftplay help run"`,
-		ArgsUsage:     "[COMMAND]",
-		Description:   `Lists the commands, or shows the flags and examples of one command. "raftplay COMMAND --help" does the same.`,
+		Name:      "help",
+		Usage:     `Show the flags and examples of a command: "raftplay help run"`,
+		ArgsUsage: "[COMMAND]",
+		Description: `Lists the commands, or shows the flags and examples of one command. ` +
+			`"raftplay COMMAND --help" does the same.`,
 		Metadata:      exampleMetadata("raftplay help explore"),
 		ShellComplete: completeCommands,
 		Action: func(ctx context.Context, cmd *cli.Command) error {
-			root, name := cmd.Root(), cmd.Args().First()
+			root := cmd.Root()
+			name := cmd.Args().First()
 			switch {
 			case cmd.NArg() != 1:
 				return cli.ShowRootCommandHelp(root)

@@ -16,7 +16,8 @@ func newListCommand() *cli.Command {
 	return &cli.Command{
 		Name:  "list",
 		Usage: "List the built-in scenarios",
-		Description: "Lists the name and title of every scenario in the built-in library. The units of the course come first, in teaching order, " +
+		Description: "Lists the name and title of every scenario in the built-in library. " +
+			"The units of the course come first, in teaching order, " +
 			"and the other scenarios follow by category. Other commands accept these names in place of a file.",
 		Metadata:     exampleMetadata("raftplay list", "raftplay list | grep -i snapshot"),
 		ArgValidator: rejectArguments,
@@ -24,6 +25,7 @@ func newListCommand() *cli.Command {
 	}
 }
 
+// listScenarios prints the name and title of each library scenario under the heading of its unit or category.
 func listScenarios(_ context.Context, cmd *cli.Command) error {
 	table := tabwriter.NewWriter(cmd.Writer, 0, 0, 2, ' ', 0)
 	previous := ""
@@ -57,13 +59,15 @@ func orderScenarios() (rows []listRow) {
 		heading := fmt.Sprintf("Unit %d, %s", i+1, unit.Title)
 		for _, item := range slices.Concat(unit.Items, unit.Covered, unit.Practice) {
 			if at := slices.Index(remaining, item.Name); at >= 0 { // The summary is a page, not a scenario.
-				rows = append(rows, listRow{heading, item.Name, item.Name + "\t" + item.Kind})
+				rows = append(rows, listRow{heading: heading, name: item.Name, label: item.Name + "\t" + item.Kind})
 				remaining = slices.Delete(remaining, at, at+1)
 			}
 		}
 	}
+
 	for _, name := range remaining {
-		rows = append(rows, listRow{"Outside the course, " + scenarios.CategoryOf(name), name, name})
+		heading := "Outside the course, " + scenarios.CategoryOf(name)
+		rows = append(rows, listRow{heading: heading, name: name, label: name})
 	}
 	return rows
 }

@@ -22,11 +22,13 @@ func listen(address string, log *slog.Logger) (net.Listener, error) {
 	case !errors.Is(err, syscall.EADDRINUSE) && !errors.Is(err, windowsAddressInUse):
 		return nil, err
 	}
+
 	owner := "another program"
 	if checkHealth("http://"+address) == nil {
 		owner = "another Raftplay server"
 	}
-	return nil, fmt.Errorf("%s is already listening on %s; stop it, or pass --addr 127.0.0.1:0 to use any free port", owner, address)
+	return nil, fmt.Errorf("%s is already listening on %s; stop it, or pass --addr 127.0.0.1:0 to use any free port",
+		owner, address)
 }
 
 // browserAddress returns the HOST:PORT at which a browser can reach a server that listens on address
@@ -37,6 +39,7 @@ func browserAddress(address string, hosts []string) string {
 	if !net.ParseIP(ip).IsUnspecified() {
 		return address
 	}
+
 	for _, host := range hosts {
 		name, hostPort, err := net.SplitHostPort(host)
 		if err != nil {
@@ -66,6 +69,7 @@ func (l *loggingListener) Accept() (net.Conn, error) {
 		l.log.Info("accepting connections again")
 		l.failing = false
 	case err == nil || l.failing || errors.Is(err, net.ErrClosed):
+		// Nothing has changed since the last call, or the server is shutting down.
 	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE):
 		l.log.Error("cannot accept connections: too many open files; raise the limit with ulimit -n", "cause", err)
 		l.failing = true

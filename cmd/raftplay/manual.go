@@ -51,10 +51,11 @@ type manBoolFlag struct{ *cli.BoolFlag }
 // which that field holds the whole description.
 func renderManPage(root *cli.Command) (string, error) {
 	page := &cli.Command{
-		Name:        root.Name,
-		Usage:       root.Usage,
-		UsageText:   "raftplay [COMMAND] [FLAGS] [ARGUMENTS]",
-		Description: "Without a command, raftplay runs serve. Flags take one dash or two, and can come before or after the arguments.",
+		Name:      root.Name,
+		Usage:     root.Usage,
+		UsageText: "raftplay [COMMAND] [FLAGS] [ARGUMENTS]",
+		Description: "Without a command, raftplay runs serve. " +
+			"Flags take one dash or two, and can come before or after the arguments.",
 	}
 	for _, cmd := range root.Commands {
 		flags := documentedFlags(cmd)
@@ -63,14 +64,16 @@ func renderManPage(root *cli.Command) (string, error) {
 				flags[i] = manBoolFlag{boolFlag}
 			}
 		}
-		page.Commands = append(page.Commands, &cli.Command{Name: cmd.Name, Usage: describeInMarkdown(cmd), Flags: flags})
+		described := &cli.Command{Name: cmd.Name, Usage: describeInMarkdown(cmd), Flags: flags}
+		page.Commands = append(page.Commands, described)
 	}
 	return docs.ToManWithSection(page, 1)
 }
 
 // referenceMarker separates the handwritten part of docs/cli.md from the
 // generated command reference that follows it.
-const referenceMarker = "<!-- The rest of this file is generated from cmd/raftplay by go generate. Do not edit it. -->\n"
+const referenceMarker = "<!-- The rest of this file is generated from cmd/raftplay by go generate. " +
+	"Do not edit it. -->\n"
 
 // updateReference replaces everything after referenceMarker in file with the
 // current command reference.
@@ -83,14 +86,16 @@ func updateReference(root *cli.Command, file string) error {
 	if !found {
 		return fmt.Errorf("%s lacks the line %q", file, referenceMarker)
 	}
+
 	var b strings.Builder
 	b.WriteString(handwritten + referenceMarker)
 	for _, cmd := range root.Commands {
 		fmt.Fprintf(&b, "\n### %s\n\n%s", cmd.Name, describeInMarkdown(cmd))
-		for i, flag := range documentedFlags(cmd) {
-			if i == 0 {
-				b.WriteString("\n| Flag | Description |\n|---|---|\n")
-			}
+		flags := documentedFlags(cmd)
+		if len(flags) > 0 {
+			b.WriteString("\n| Flag | Description |\n|---|---|\n")
+		}
+		for _, flag := range flags {
 			names, usage, _ := strings.Cut(flag.String(), "\t")
 			fmt.Fprintf(&b, "| `%s` | %s |\n", names, usage)
 		}

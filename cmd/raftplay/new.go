@@ -39,20 +39,35 @@ func newTemplateCommand() *cli.Command {
 	}
 }
 
+// createLesson writes the template of a lesson or a challenge to the new file that cmd names.
 func createLesson(_ context.Context, cmd *cli.Command) error {
-	file, template := cmd.Args().First(), lessonTemplate
 	if cmd.NArg() != 1 {
 		return usageErrorf(cmd, "expected one name or path, such as lessons/week-1")
 	}
+	file := cmd.Args().First()
 	if _, name := filepath.Split(file); !lessonNamePattern.MatchString(name) {
-		return usageErrorf(cmd, `invalid file name %q; use only letters, digits, "-" and "_", and do not start with "-"`, name)
+		return usageErrorf(cmd,
+			`invalid file name %q; use only letters, digits, "-" and "_", and do not start with "-"`, name)
 	}
 	if !hasYAMLExtension(file) {
 		file += ".yaml"
 	}
+
+	template := lessonTemplate
 	if cmd.Bool("challenge") {
 		template = challengeTemplate
 	}
+	if err := writeNewFile(file, template); err != nil {
+		return err
+	}
+
+	fmt.Fprintf(cmd.Writer, "Created %s.\n  Preview it:  raftplay --open %s\n  Check it:    raftplay verify %[2]s\n",
+		file, quoteForShell(runtime.GOOS, file))
+	return nil
+}
+
+// writeNewFile creates file, and any missing directories, with the given text. It never overwrites a file.
+func writeNewFile(file, text string) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		return err
 	}
@@ -63,10 +78,7 @@ func createLesson(_ context.Context, cmd *cli.Command) error {
 	if err != nil {
 		return err
 	}
-	_, err = f.WriteString(template)
-	if err := errors.Join(err, f.Close()); err != nil {
-		return err
-	}
-	fmt.Fprintf(cmd.Writer, "Created %s.\n  Preview it:  raftplay --open %s\n  Check it:    raftplay verify %[2]s\n", file, quoteForShell(runtime.GOOS, file))
-	return nil
+
+	_, err = f.WriteString(text)
+	return errors.Join(err, f.Close())
 }

@@ -25,7 +25,8 @@ const operatorTokenFile = "operator-token"
 
 // operatorHelp ends the description of a command that uses an [operatorClient].
 const operatorHelp = "Run this command on the server's machine or in its container. " +
-	"Either pass the server's data directory to --data, or set " + web.OperatorSecretVariable + " to the server's secret."
+	"Either pass the server's data directory to --data, " +
+	"or set " + web.OperatorSecretVariable + " to the server's secret."
 
 func readOperatorToken(dataDir string) (string, error) {
 	text, err := os.ReadFile(filepath.Join(dataDir, operatorTokenFile))
@@ -41,6 +42,7 @@ func ensureOperatorToken(dataDir string, log *slog.Logger) string {
 	if token, err := readOperatorToken(dataDir); err == nil && len(token) >= minSecretLength {
 		return token
 	}
+
 	token := rand.Text()
 	if err := os.WriteFile(filepath.Join(dataDir, operatorTokenFile), []byte(token+"\n"), 0o600); err != nil {
 		log.Error("cannot write the operator's token", "error", err)
@@ -54,7 +56,8 @@ func operatorFlags() []cli.Flag {
 	return []cli.Flag{
 		&cli.StringFlag{Name: "server", Value: "http://" + defaultAddress, Validator: validateServerURL,
 			Usage: "connect to the server at `URL`, which must not lead through a proxy"},
-		&cli.StringFlag{Name: "data", TakesFile: true, Usage: "authenticate with the token in the server's data directory `DIR`"},
+		&cli.StringFlag{Name: "data", TakesFile: true,
+			Usage: "authenticate with the token in the server's data directory `DIR`"},
 	}
 }
 
@@ -65,17 +68,22 @@ type operatorClient struct {
 	secret  string // the operator's secret or token
 }
 
+// newOperatorClient returns a client for --server. It authenticates with the token in --data if that flag is set,
+// and otherwise with the secret in the environment.
 func newOperatorClient(cmd *cli.Command) (operatorClient, error) {
-	baseURL, dataDir := strings.TrimSuffix(cmd.String("server"), "/"), cmd.String("data")
+	baseURL := strings.TrimSuffix(cmd.String("server"), "/")
+	dataDir := cmd.String("data")
 	if dataDir == "" {
 		secret := os.Getenv(web.OperatorSecretVariable)
-		return operatorClient{baseURL, secret}, validateOperatorSecret(secret)
+		return operatorClient{baseURL: baseURL, secret: secret}, validateOperatorSecret(secret)
 	}
+
 	token, err := readOperatorToken(dataDir)
 	if err != nil {
-		return operatorClient{}, fmt.Errorf("--data: %w; pass the server's data directory, and run this command as the server's user", err)
+		return operatorClient{}, fmt.Errorf("--data: %w; pass the server's data directory, "+
+			"and run this command as the server's user", err)
 	}
-	return operatorClient{baseURL, token}, nil
+	return operatorClient{baseURL: baseURL, secret: token}, nil
 }
 
 // send sends a request to one of the operator's routes and returns the body of the response.
@@ -87,6 +95,7 @@ func (c operatorClient) send(ctx context.Context, method, route string) ([]byte,
 	if c.secret != "" {
 		request.Header.Set("Authorization", "Bearer "+c.secret)
 	}
+
 	// Unlike the default transport, this one ignores HTTP_PROXY, so no proxy sees the secret.
 	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: 2 * time.Minute}
 	response, err := client.Do(request)
@@ -94,16 +103,25 @@ func (c operatorClient) send(ctx context.Context, method, route string) ([]byte,
 		return nil, fmt.Errorf("cannot reach the server; start it, or pass its address to --server: %w", err)
 	}
 	defer response.Body.Close()
+
 	body, err := io.ReadAll(response.Body)
 	if err != nil || response.StatusCode < http.StatusBadRequest {
 		return body, err
 	}
+	return nil, c.explainRejection(response, body)
+}
+
+// explainRejection returns the error for a response with an error status, using the message in body if there is one.
+func (c operatorClient) explainRejection(response *http.Response, body []byte) error {
 	var problem struct{ Error struct{ Message string } }
+	err := json.Unmarshal(body, &problem)
+	message := problem.Error.Message
 	switch {
-	case json.Unmarshal(body, &problem) != nil || problem.Error.Message == "":
-		return nil, fmt.Errorf("%s returned %s", c.baseURL, response.Status)
+	case err != nil || message == "":
+		return fmt.Errorf("%s returned %s", c.baseURL, response.Status)
 	case response.StatusCode == http.StatusForbidden && c.secret == "":
-		return nil, fmt.Errorf("%s (set %s, or pass the server's data directory to --data)", problem.Error.Message, web.OperatorSecretVariable)
+		return fmt.Errorf("%s (set %s, or pass the server's data directory to --data)",
+			message, web.OperatorSecretVariable)
 	}
-	return nil, errors.New(problem.Error.Message)
+	return errors.New(message)
 }

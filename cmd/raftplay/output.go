@@ -28,8 +28,9 @@ type outputOptions struct {
 // flags returns the flags of a command that can write the given formats.
 func (o *outputOptions) flags(formats []string) []cli.Flag {
 	return []cli.Flag{
-		&cli.StringFlag{Name: "format", Destination: &o.format, DefaultText: "from the extension of --output, or " + textFormat,
-			Usage: "write this `FORMAT`: " + strings.Join(formats, ", ")},
+		&cli.StringFlag{Name: "format", Destination: &o.format,
+			DefaultText: "from the extension of --output, or " + textFormat,
+			Usage:       "write this `FORMAT`: " + strings.Join(formats, ", ")},
 		outputFlag(&o.file),
 	}
 }
@@ -42,7 +43,8 @@ func outputFlag(file *string) cli.Flag {
 
 // sectionFlag returns the --section flag, which stores its value in section.
 func sectionFlag(section *int) cli.Flag {
-	return &cli.IntFlag{Name: "section", Destination: section, DefaultText: "all sections", Usage: "write only section `N`, counting from 1"}
+	return &cli.IntFlag{Name: "section", Destination: section,
+		DefaultText: "all sections", Usage: "write only section `N`, counting from 1"}
 }
 
 // chooseFormat fills in the default format, and returns an error unless the format is one of formats.
@@ -56,7 +58,8 @@ func (o *outputOptions) chooseFormat(formats []string) error {
 	case isStdout(o.file):
 		o.format = textFormat
 	default:
-		if o.format = formatForFile(o.file); !slices.Contains(formats, o.format) {
+		o.format = formatForFile(o.file)
+		if !slices.Contains(formats, o.format) {
 			return fmt.Errorf("cannot infer a format from the name %s; pass --format with one of %s", o.file, expected)
 		}
 	}
@@ -69,6 +72,7 @@ func (o *outputOptions) redirect(stdout io.Writer, write func(io.Writer) error) 
 	if isStdout(o.file) {
 		return write(stdout)
 	}
+
 	var result strings.Builder
 	err := write(&result)
 	if result.Len() == 0 {
@@ -83,7 +87,15 @@ func (o *outputOptions) redirect(stdout io.Writer, write func(io.Writer) error) 
 // formatsByExtension maps file name extensions to formats, in addition to [export.Extensions]. It includes
 // "png", so that the export command can explain how to get such an image.
 var formatsByExtension = map[string]string{
-	"txt": textFormat, "table": "table", "xml": "junit", "yaml": "scenario", "yml": "scenario", "svg": "svg", "png": "png", "html": "html", "htm": "html",
+	"txt":   textFormat,
+	"table": "table",
+	"xml":   "junit",
+	"yaml":  "scenario",
+	"yml":   "scenario",
+	"svg":   "svg",
+	"png":   "png",
+	"html":  "html",
+	"htm":   "html",
 }
 
 // formatForFile returns the format that the extension of file implies, or "" if the extension is unknown.

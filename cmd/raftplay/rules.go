@@ -21,10 +21,12 @@ func applyRulesFlag(config sim.Config, value string) (sim.Config, error) {
 		name, setting, _ := strings.Cut(strings.TrimSpace(item), "=")
 		enabled, err := strconv.ParseBool(setting)
 		if err != nil {
-			return config, fmt.Errorf("--rules: invalid item %q; expected NAME=true or NAME=false, such as preVote=true", item)
+			return config, fmt.Errorf("--rules: invalid item %q; "+
+				"expected NAME=true or NAME=false, such as preVote=true", item)
 		}
 		rules[name] = enabled
 	}
+
 	config, err := config.WithRules(rules)
 	if err != nil {
 		return config, fmt.Errorf("--rules: %w", err)
@@ -50,17 +52,22 @@ func replayWithConfig(original runResult, config sim.Config) (runResult, error) 
 		return runResult{}, err
 	}
 	result := runResult{run: replay.Run, scenario: original.scenario, heading: original.heading}
+
 	// The replay has only the original's actions, so it ends early if the original did.
-	if result.earlyEnd = cmp.Or(replay.StopReason, original.earlyEnd); result.earlyEnd != "" {
+	result.earlyEnd = cmp.Or(replay.StopReason, original.earlyEnd)
+	if result.earlyEnd != "" {
 		result.failures = []string{result.earlyEnd}
 	}
 	if replay.Skipped > 0 {
-		result.failures = append(result.failures,
-			fmt.Sprintf("The replay skipped each action that is not possible under these rules (%d of %d).", replay.Skipped, original.run.ActionCount()))
+		failure := fmt.Sprintf("The replay skipped each action that is not possible under these rules (%d of %d).",
+			replay.Skipped, original.run.ActionCount())
+		result.failures = append(result.failures, failure)
 	}
+
 	for _, r := range replay.Redirects {
-		result.warnings = append(result.warnings,
-			fmt.Sprintf("The fault at event %d hits %s instead of %s, because the replay has another leader.", r.Event, r.To, r.From))
+		warning := fmt.Sprintf("The fault at event %d hits %s instead of %s, because the replay has another leader.",
+			r.Event, r.To, r.From)
+		result.warnings = append(result.warnings, warning)
 	}
 	return result, nil
 }

@@ -41,8 +41,11 @@ func writeComparison(w io.Writer, original, replay *trace.Journal, name string) 
 func formatDivergence(a, b *comparedRun, columns int) (string, error) {
 	first := trace.FirstDifferenceIgnoringTitles(a.journal, b.journal)
 	if first == 0 {
-		return fmt.Sprintf("No differences: %s and %s produce the same %d events.\n", a.name, b.name, a.journal.Len()), nil
+		text := fmt.Sprintf("No differences: %s and %s produce the same %d events.\n", a.name, b.name, a.journal.Len())
+		return text, nil
 	}
+
+	// Start before the difference, so that there are common lines to show.
 	for _, run := range []*comparedRun{a, b} {
 		if err := run.describeFrom(max(1, first-eventsPerBatch)); err != nil {
 			return "", err
@@ -52,23 +55,37 @@ func formatDivergence(a, b *comparedRun, columns int) (string, error) {
 	for common < min(len(a.lines), len(b.lines)) && a.lines[common] == b.lines[common] {
 		common++
 	}
-	var out strings.Builder
-	fmt.Fprintf(&out, "The runs match up to event %d. Event %d is the first that differs.\n", first-1, first)
-	if common == max(len(a.lines), len(b.lines)) {
-		return out.String() + "The text format omits every difference. Use --format json to see all details of a run.\n", nil
+
+	heading := fmt.Sprintf("The runs match up to event %d. Event %d is the first that differs.\n", first-1, first)
+	hasSameLines := common == len(a.lines) && common == len(b.lines)
+	if hasSameLines {
+		const notice = "The text format omits every difference. Use --format json to see all details of a run.\n"
+		return heading + notice, nil
 	}
-	out.WriteString("\n" + a.formatLines(" ", a.lines[max(0, common-linesBefore):common], columns))
-	for _, run := range []*comparedRun{a, b} {
-		rest := run.lines[common:]
-		fmt.Fprintf(&out, "\n%s With %s:\n%s", run.sign, run.name, run.formatLines(run.sign, rest[:min(len(rest), linesAfter)], columns))
-		switch {
-		case len(rest) == 0:
-			fmt.Fprintf(&out, "%s Nothing else happens.\n", run.sign)
-		case len(rest) > linesAfter:
-			fmt.Fprintf(&out, "%s The run continues to event %d.\n", run.sign, run.journal.Len())
-		}
+
+	lastCommon := a.lines[max(0, common-linesBefore):common]
+	paragraphs := []string{
+		heading,
+		a.formatLines(" ", lastCommon, columns),
+		a.formatContinuation(common, columns),
+		b.formatContinuation(common, columns),
 	}
-	return out.String(), nil
+	return strings.Join(paragraphs, "\n"), nil
+}
+
+// formatContinuation returns a heading and at most linesAfter of the run's lines, starting at the index from.
+// It wraps them at the given number of columns, unless that is 0.
+func (r *comparedRun) formatContinuation(from, columns int) string {
+	rest := r.lines[from:]
+	shown := rest[:min(len(rest), linesAfter)]
+	text := fmt.Sprintf("%s With %s:\n%s", r.sign, r.name, r.formatLines(r.sign, shown, columns))
+	switch {
+	case len(rest) == 0:
+		text += fmt.Sprintf("%s Nothing else happens.\n", r.sign)
+	case len(rest) > linesAfter:
+		text += fmt.Sprintf("%s The run continues to event %d.\n", r.sign, r.journal.Len())
+	}
+	return text
 }
 
 // describeFrom sets r.lines to the lines for the events from the given one on. It omits violations,
@@ -88,7 +105,8 @@ func (r *comparedRun) describeFrom(event int) error {
 func (r *comparedRun) formatLines(sign string, lines []transcriptLine, columns int) string {
 	var out strings.Builder
 	for _, line := range lines {
-		for text := range strings.Lines(line.format(r.journal, max(0, columns-len(sign))) + "\n") {
+		wrapped := line.format(r.journal, max(0, columns-len(sign)))
+		for text := range strings.Lines(wrapped + "\n") {
 			out.WriteString(sign + text)
 		}
 	}
@@ -97,7 +115,9 @@ func (r *comparedRun) formatLines(sign string, lines []transcriptLine, columns i
 
 // formatViolations lists the invariants that the run violates, one per line.
 func (r *comparedRun) formatViolations() string {
-	checker, label := invariant.CheckJournal(r.journal), r.sign+" "+r.name
+	checker := invariant.CheckJournal(r.journal)
+	label := r.sign + " " + r.name
+
 	var b strings.Builder
 	if event := checker.UncheckedSince(); event > 0 {
 		fmt.Fprintf(&b, "%s: too many concurrent requests to check linearizability from event %d on\n", label, event)

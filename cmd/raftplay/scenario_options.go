@@ -27,11 +27,14 @@ type scenarioOptions struct {
 func (o *scenarioOptions) flags() []cli.Flag {
 	return append([]cli.Flag{
 		&cli.StringFlag{Name: "profile", Destination: &o.profile,
-			Usage: "replay the scenario's actions with the rules of this `PROFILE`: " + strings.Join(profileNames(), ", ")},
+			Usage: "replay the scenario's actions with the rules of this `PROFILE`: " +
+				strings.Join(profileNames(), ", ")},
 		&cli.StringFlag{Name: "rules", Destination: &o.rules,
-			Usage: "replay the scenario's actions with these `RULES` changed, such as voteComparesLogs=true,preVote=false"},
+			Usage: "replay the scenario's actions with these `RULES` changed, " +
+				"such as voteComparesLogs=true,preVote=false"},
 		&cli.IntFlag{Name: "run", Destination: &o.run, HideDefault: true,
-			Usage: "use only run `N` of a scenario whose sections start over; sections and events are numbered within their run"},
+			Usage: "use only run `N` of a scenario whose sections start over; " +
+				"sections and events are numbered within their run"},
 	}, o.implementation.flags()...)
 }
 
@@ -51,19 +54,25 @@ func profileNames() (names []string) {
 // play plays the scenario that is the first argument of cmd, and calls use with the run before and after
 // the changes of --profile and --rules. It reports the run's failures even if use fails, because a run
 // that ended early can lack the section or the event that the user asked for.
-func (o *scenarioOptions) play(ctx context.Context, cmd *cli.Command, use func(original, result runResult) error) error {
+func (o *scenarioOptions) play(
+	ctx context.Context, cmd *cli.Command, use func(original, result runResult) error,
+) error {
 	return o.playSilently(ctx, cmd, func(original, result runResult) error {
 		return cmp.Or(use(original, result), result.reportFailures(cmd.ErrWriter))
 	})
 }
 
-// playSilently is like play, but leaves the run's failures to use.
-func (o *scenarioOptions) playSilently(ctx context.Context, cmd *cli.Command, use func(original, result runResult) error) error {
+// playSilently plays the scenario that is the first argument of cmd, and calls use with the run before and after
+// the changes of --profile and --rules. Unlike [scenarioOptions.play], it does not report the run's failures.
+func (o *scenarioOptions) playSilently(
+	ctx context.Context, cmd *cli.Command, use func(original, result runResult) error,
+) error {
 	implementation, closeImplementation, err := o.implementation.open(ctx, cmd.ErrWriter)
 	if err != nil {
 		return err
 	}
 	defer closeImplementation()
+
 	original, err := loadAndPlay(cmd.Args().First(), cmd.Reader, implementation)
 	if err != nil {
 		return err
@@ -72,16 +81,18 @@ func (o *scenarioOptions) playSilently(ctx context.Context, cmd *cli.Command, us
 		return err
 	}
 	o.implementation.announce(cmd.ErrWriter, original.run.Config().Implementation)
+
 	result, err := o.replay(original)
 	if err != nil {
 		return err
 	}
-	result.laterRuns = nil
+	result.laterRuns = nil // If no rules change, result is a copy of original, including its later runs.
 	for _, later := range original.laterRuns {
-		if later, err = o.replay(later); err != nil {
+		replayed, err := o.replay(later)
+		if err != nil {
 			return err
 		}
-		result.laterRuns = append(result.laterRuns, later)
+		result.laterRuns = append(result.laterRuns, replayed)
 	}
 	return use(original, result)
 }
@@ -95,8 +106,10 @@ func (o *scenarioOptions) selectRun(result runResult) (runResult, error) {
 	case o.run < 0 || o.run > len(runs):
 		return runResult{}, fmt.Errorf("--run: there is no run %d: the last is run %d", o.run, len(runs))
 	}
+
 	selected := runs[o.run-1]
-	selected.laterRuns, selected.shadowingFile = nil, result.shadowingFile
+	selected.laterRuns = nil
+	selected.shadowingFile = result.shadowingFile // Only the first run records it.
 	return selected, nil
 }
 
@@ -105,11 +118,14 @@ var sequentialFormats = []string{textFormat, "table", "rst", "markdown", "puml"}
 
 // writeRuns calls write for each run of result, with its index. If a section is selected or the format can
 // hold only one run, it writes only the first run.
-func writeRuns(w, stderr io.Writer, result runResult, format string, section int, write func(int, runResult) error) error {
+func writeRuns(
+	w, stderr io.Writer, result runResult, format string, section int, write func(int, runResult) error,
+) error {
 	if section != 0 || !slices.Contains(sequentialFormats, format) {
 		result.warnAboutLaterRuns(stderr)
 		return write(0, result)
 	}
+
 	for i, run := range result.allRuns() {
 		if i > 0 {
 			fmt.Fprintln(w)
@@ -128,7 +144,8 @@ func writeRuns(w, stderr io.Writer, result runResult, format string, section int
 // warnAboutLaterRuns tells the user that a command uses only the first run, if there are others.
 func (r runResult) warnAboutLaterRuns(stderr io.Writer) {
 	if len(r.laterRuns) > 0 {
-		fmt.Fprintf(stderr, "warning: this is only the first of the scenario's %d runs; select another with --run\n", len(r.allRuns()))
+		fmt.Fprintf(stderr, "warning: this is only the first of the scenario's %d runs; select another with --run\n",
+			len(r.allRuns()))
 	}
 }
 
@@ -148,8 +165,10 @@ func (o *scenarioOptions) replay(original runResult) (runResult, error) {
 	if err != nil {
 		return runResult{}, err
 	}
+
 	scenario := *original.scenario
-	scenario.Profile = cmp.Or(o.profile, scenario.Profile) // A saved scenario then names the profile instead of its rules.
+	// A saved scenario then names the profile instead of its rules.
+	scenario.Profile = cmp.Or(o.profile, scenario.Profile)
 	original.scenario = &scenario
 	return replayWithConfig(original, config)
 }
@@ -158,11 +177,11 @@ func (o *scenarioOptions) replay(original runResult) (runResult, error) {
 func (o *scenarioOptions) changeRules(config sim.Config) (sim.Config, error) {
 	if o.profile != "" {
 		profile, err := raft.ProfileByName(o.profile)
-		if err == nil {
-			config.Rules = profile.Rules
-			err = config.Validate()
-		}
 		if err != nil {
+			return config, fmt.Errorf("--profile: %w", err)
+		}
+		config.Rules = profile.Rules
+		if err := config.Validate(); err != nil {
 			return config, fmt.Errorf("--profile: %w", err)
 		}
 	}

@@ -24,7 +24,8 @@ func expandPaths(cmd *cli.Command, args []string) []string {
 	for _, arg := range args {
 		switch {
 		case pending != nil:
-			expanded, pending = append(expanded, expandFlagValue(pending, arg)), nil
+			expanded = append(expanded, expandFlagValue(pending, arg))
+			pending = nil
 		case strings.HasPrefix(arg, "-"):
 			name, value, hasValue := strings.Cut(arg, "=")
 			flag := findFlag(cmd.Flags, strings.TrimLeft(name, "-"))
@@ -103,11 +104,15 @@ func splitCommand(goos, text string) ([]string, error) {
 	if goos != "windows" {
 		return shellquote.Split(text)
 	}
+
+	// A quotation mark that is part of no word has no partner.
 	if strings.Contains(windowsWordPattern.ReplaceAllString(text, ""), `"`) {
 		return nil, errors.New("unterminated double-quoted string")
 	}
+
 	var words []string
 	for _, match := range windowsWordPattern.FindAllStringSubmatchIndex(text, -1) {
+		// match[0:2] is the range of the whole word, and match[2:4] that of the text in single quotes, or -1.
 		if isSingleQuoted := match[2] >= 0; isSingleQuoted {
 			words = append(words, text[match[2]:match[3]])
 		} else {

@@ -12,6 +12,7 @@ import (
 	"raftplay/server/storage"
 )
 
+// listLinks writes a table of the server's largest short links to w.
 func (c operatorClient) listLinks(ctx context.Context, w io.Writer) error {
 	body, err := c.send(ctx, http.MethodGet, "links")
 	if err != nil {
@@ -21,9 +22,11 @@ func (c operatorClient) listLinks(ctx context.Context, w io.Writer) error {
 	if err := json.Unmarshal(body, &links); err != nil {
 		return fmt.Errorf("%s did not return a list of short links: %w", c.baseURL, err)
 	}
+
 	fmt.Fprintf(w, "%-16s  SIZE\n", "ID")
 	for _, link := range links {
-		fmt.Fprintf(w, "%-16s  %d KB\n", link.ID, (link.Bytes+1023)>>10)
+		kilobytes := (link.Bytes + 1023) >> 10 // Round up.
+		fmt.Fprintf(w, "%-16s  %d KB\n", link.ID, kilobytes)
 	}
 	return nil
 }

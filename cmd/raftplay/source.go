@@ -48,7 +48,8 @@ type runResult struct {
 	verdict       string         // The score and the challenge that gave it, if the share link holds an attempt.
 	missingFile   string         // A local scenario file that the link refers to but that was not found.
 	shadowingFile string         // The local file that was played instead of the library scenario of the same name.
-	earlyEnd      string         // The reason why the run ended before its last step or action, or "" if it ran to the end.
+	// The reason why the run ended before its last step or action, or "" if it ran to the end.
+	earlyEnd string
 
 	link    *link.Run    // The share link that was played, if any.
 	heading link.Heading // The title and the note that exports show.
@@ -78,15 +79,20 @@ func (r runResult) reportFailures(stderr io.Writer) error {
 		}
 		hasFailed = hasFailed || len(run.failures) > 0
 	}
+
 	if r.shadowingFile != "" {
-		fmt.Fprintf(stderr, "using %s in the current directory instead of the library scenario of that name\n", r.shadowingFile)
+		fmt.Fprintf(stderr, "using %s in the current directory instead of the library scenario of that name\n",
+			r.shadowingFile)
 	}
 	if r.missingFile != "" {
-		fmt.Fprintf(stderr, "the link refers to %s, which is not in the current directory, so the scenario's text and challenge are omitted\n", r.missingFile)
+		fmt.Fprintf(stderr, "the link refers to %s, which is not in the current directory, "+
+			"so the scenario's text and challenge are omitted\n", r.missingFile)
 	}
 	if r.verdict != "" {
-		fmt.Fprintf(stderr, "%s\nthe link specifies that challenge; to check homework against your own copy, run \"raftplay grade CHALLENGE LINK\"\n", r.verdict)
+		fmt.Fprintf(stderr, "%s\nthe link specifies that challenge; "+
+			"to check homework against your own copy, run \"raftplay grade CHALLENGE LINK\"\n", r.verdict)
 	}
+
 	if hasFailed {
 		return exitWith(exitFailure)
 	}
@@ -109,12 +115,9 @@ func loadSource(name string, stdin io.Reader) (scenarioSource, error) {
 	if match := scenarioURLPattern.FindStringSubmatch(name); match != nil {
 		name = match[1]
 	}
+
 	if name == "-" {
-		text, err := io.ReadAll(io.LimitReader(stdin, lang.MaxFileSize+1))
-		if payload, ok := linkPayload(strings.TrimSpace(string(yaml.DecodeText(text)))); ok {
-			return scenarioSource{isLink: true, payload: payload}, err
-		}
-		return scenarioSource{file: "standard input", text: text}, err
+		return loadStdinSource(stdin)
 	}
 	if isLibraryName(name) {
 		return loadLibrarySource(name)
@@ -123,13 +126,33 @@ func loadSource(name string, stdin io.Reader) (scenarioSource, error) {
 		return scenarioSource{isLink: true, payload: payload}, nil
 	}
 	if shortLinkPattern.MatchString(name) {
-		return scenarioSource{}, errors.New("a short link does not contain the run; open it in a browser and copy the full share link")
+		return scenarioSource{}, errors.New("a short link does not contain the run; " +
+			"open it in a browser and copy the full share link")
 	}
 	if sessionURLPattern.MatchString(name) {
-		return scenarioSource{}, errors.New("a session URL does not contain the run; open it in a browser, click Share and copy the full share link")
+		return scenarioSource{}, errors.New("a session URL does not contain the run; " +
+			"open it in a browser, click Share and copy the full share link")
 	}
+	return loadFileSource(name)
+}
+
+// loadStdinSource reads a share link or the text of a scenario from stdin.
+func loadStdinSource(stdin io.Reader) (scenarioSource, error) {
+	// The extra byte lets the parser reject an oversized scenario.
+	text, err := io.ReadAll(io.LimitReader(stdin, lang.MaxFileSize+1))
+	trimmed := strings.TrimSpace(string(yaml.DecodeText(text)))
+	if payload, isLink := linkPayload(trimmed); isLink {
+		return scenarioSource{isLink: true, payload: payload}, err
+	}
+	return scenarioSource{file: "standard input", text: text}, err
+}
+
+// loadFileSource reads the named scenario file and its trace table, if it has one. If the file cannot be read,
+// name can also be the payload of a share link.
+func loadFileSource(name string) (scenarioSource, error) {
 	text, err := readScenarioFile(name)
-	switch missing := errors.Is(err, os.ErrNotExist); {
+	missing := errors.Is(err, os.ErrNotExist)
+	switch {
 	case err != nil && link.IsPayload(name):
 		return scenarioSource{isLink: true, payload: name}, nil
 	case missing && filepath.Ext(name) != "": // Library names have no extension.
@@ -140,10 +163,12 @@ func loadSource(name string, stdin io.Reader) (scenarioSource, error) {
 	case err != nil:
 		return scenarioSource{}, err
 	}
-	if info, err := os.Stat(tablePath(name)); err == nil && !info.Mode().IsRegular() { // Opening a FIFO can block forever.
-		return scenarioSource{}, fmt.Errorf("%s is not a regular file", tablePath(name))
+
+	tableFile := tablePath(name)
+	if info, err := os.Stat(tableFile); err == nil && !info.Mode().IsRegular() { // Opening a FIFO can block forever.
+		return scenarioSource{}, fmt.Errorf("%s is not a regular file", tableFile)
 	}
-	table, err := os.ReadFile(tablePath(name))
+	table, err := os.ReadFile(tableFile)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return scenarioSource{}, err
 	}
@@ -154,7 +179,8 @@ func loadSource(name string, stdin io.Reader) (scenarioSource, error) {
 func loadLibrarySource(name string) (scenarioSource, error) {
 	text, err := scenarios.Source(name)
 	table, tableErr := scenarios.ExpectedTable(name)
-	return scenarioSource{file: name + ".yaml", text: text, table: table, hasTable: tableErr == nil, inLibrary: true}, err
+	hasTable := tableErr == nil
+	return scenarioSource{file: name + ".yaml", text: text, table: table, hasTable: hasTable, inLibrary: true}, err
 }
 
 // resolveShadowing returns NAME.yaml or NAME.yml if name is the name of a library scenario and the
@@ -203,26 +229,17 @@ func loadAndPlay(name string, stdin io.Reader, implementation engine.Implementat
 // executed. Such a step is recorded as a failure, not returned as an error.
 func (s scenarioSource) play() (runResult, error) {
 	if s.isLink {
-		result, err := playLink(s.payload)
-		if err != nil || s.implementation == nil || runsImplementation(result.run.Config(), s.implementation) {
-			return result, err
-		}
-		config, err := withImplementation(result.run.Config(), s.implementation)
-		if err != nil {
-			return runResult{}, err
-		}
-		if result, err = replayWithConfig(result, config); err == nil {
-			result.addCheckerFailures()
-		}
-		return result, err
+		return playLinkOn(s.payload, s.implementation)
 	}
 	scenario, err := lang.ParseFile(s.file, s.text)
 	if err != nil {
 		return runResult{}, err
 	}
+
 	var results []runResult
 	for _, run := range scenario.Runs() {
-		if run.Config, err = withImplementation(run.Config, s.implementation); err != nil {
+		run.Config, err = withImplementation(run.Config, s.implementation)
+		if err != nil {
 			return runResult{}, fmt.Errorf("%s: %w", s.file, err)
 		}
 		result, err := playRun(run)
@@ -231,23 +248,51 @@ func (s scenarioSource) play() (runResult, error) {
 		}
 		results = append(results, result)
 	}
-	results[0].laterRuns = results[1:]
-	return results[0], nil
+
+	first := results[0] // Every scenario has at least one run.
+	first.laterRuns = results[1:]
+	return first, nil
+}
+
+// playLinkOn plays a share link. Unless implementation is nil or the link's own, it then replays the link's actions
+// on implementation and returns that run instead.
+func playLinkOn(payload string, implementation engine.Implementation) (runResult, error) {
+	original, err := playLink(payload)
+	if err != nil {
+		return runResult{}, err
+	}
+	if implementation == nil || runsImplementation(original.run.Config(), implementation) {
+		return original, nil
+	}
+
+	config, err := withImplementation(original.run.Config(), implementation)
+	if err != nil {
+		return runResult{}, err
+	}
+	result, err := replayWithConfig(original, config)
+	if err != nil {
+		return runResult{}, err
+	}
+	result.addCheckerFailures()
+	return result, nil
 }
 
 // playRun plays and verifies one of the runs of a scenario.
+// A step that cannot be executed is a failure of the run, not an error.
 func playRun(scenario *lang.Scenario) (runResult, error) {
 	player, err := scenario.Play()
-	var stepErr lang.ErrorList
-	if err != nil && !errors.As(err, &stepErr) {
+	stepErr, isStepErr := errors.AsType[lang.ErrorList](err)
+	if err != nil && !isStepErr {
 		return runResult{}, err
 	}
+
 	result := runResult{run: player.Run(), scenario: scenario, failures: player.Failures(), failedAt: player.FailedAt()}
 	for _, w := range player.Warnings() {
 		w.Text = "warning: " + w.Text
 		result.warnings = append(result.warnings, w.Error())
 	}
 	result.addRootCauses()
+
 	if stepErr != nil {
 		result.earlyEnd = stepErr.Error() + "; the run ends before this step"
 		result.failures = append(result.failures, result.earlyEnd)
@@ -265,13 +310,7 @@ func playLink(payload string) (runResult, error) {
 	if err != nil {
 		return runResult{}, err
 	}
-	unchanged := linked
-	origin := fmt.Sprintf("the library's challenge %q", linked.Scenario)
-	if linked.Source != "" {
-		origin = "the link's own challenge, which anyone can write"
-	} else if name := linked.LocalScenario(); name != "" {
-		origin = fmt.Sprintf("%q in the current directory", name+".yaml")
-	}
+	unchanged := linked // attachLocalScenario modifies the link.
 	missingFile, err := attachLocalScenario(&linked)
 	if err != nil {
 		return runResult{}, err
@@ -280,6 +319,7 @@ func playLink(payload string) (runResult, error) {
 	if err != nil {
 		return runResult{}, err
 	}
+
 	played, err := linked.Play(budget.DefaultLimits())
 	if err != nil {
 		return runResult{}, err
@@ -287,21 +327,45 @@ func playLink(payload string) (runResult, error) {
 	if scenario == nil {
 		scenario = lang.Untitled(played.Run.Config())
 	}
-	result := runResult{run: played.Run, scenario: scenario.FindRun(played.Run), missingFile: missingFile, link: &unchanged, heading: linked.Heading}
-	if scenario.Challenge != nil {
-		if g, err := player.GradeLink(scenario, payload, budget.DefaultLimits()); err == nil && !g.StartDiffers && g.ActionCount > 0 {
-			result.verdict = fmt.Sprintf("judged by %s: %s", origin, g.Explanation)
-		}
+
+	result := runResult{
+		run:         played.Run,
+		scenario:    scenario.FindRun(played.Run),
+		missingFile: missingFile,
+		link:        &unchanged,
+		heading:     linked.Heading,
+		verdict:     judgeAttempt(&unchanged, payload, scenario),
 	}
 	if played.Divergence != nil {
 		result.failures = []string{played.Divergence.Text}
-		if played.Divergence.Action > 0 {
+		if played.Divergence.Action > 0 { // The replay stopped at that action.
 			result.earlyEnd = played.Divergence.Text
 		}
 	}
 	result.addCheckerFailures()
 	result.addRootCauses()
 	return result, nil
+}
+
+// judgeAttempt grades linked, which payload encodes, and says where the challenge in scenario comes from. It returns
+// "" unless the link is an attempt at that challenge, which has the same start and at least one move.
+func judgeAttempt(linked *link.Run, payload string, scenario *lang.Scenario) string {
+	if scenario.Challenge == nil {
+		return ""
+	}
+	grade, err := player.GradeLink(scenario, payload, budget.DefaultLimits())
+	isAttempt := err == nil && !grade.StartDiffers && grade.ActionCount > 0
+	if !isAttempt {
+		return ""
+	}
+
+	origin := fmt.Sprintf("the library's challenge %q", linked.Scenario)
+	if linked.Source != "" {
+		origin = "the link's own challenge, which anyone can write"
+	} else if name := linked.LocalScenario(); name != "" {
+		origin = fmt.Sprintf("%q in the current directory", name+".yaml")
+	}
+	return fmt.Sprintf("judged by %s: %s", origin, grade.Explanation)
 }
 
 // addCheckerFailures adds the unexpected violations and the first failure of a node's code to the failures of a run that no player has judged.
@@ -325,11 +389,13 @@ func attachLocalScenario(r *link.Run) (missingFile string, err error) {
 	if !isPlainName {
 		return "", nil
 	}
+
 	text, err := readScenarioFile(file)
 	if errors.Is(err, os.ErrNotExist) {
 		return file, nil
 	}
-	r.Scenario, r.Source = name, string(text)
+	r.Scenario = name
+	r.Source = string(text)
 	return "", err
 }
 
@@ -357,7 +423,8 @@ func hasYAMLExtension(file string) bool {
 // NAME.table. So that NAME.yaml and NAME.yml never share a table, the latter uses NAME.yml.table if
 // NAME.yaml or that table exists.
 func tablePath(file string) string {
-	if stem, found := strings.CutSuffix(file, ".yml"); found && !isRegularFile(stem+".yaml") && !isRegularFile(file+".table") {
+	stem, isYML := strings.CutSuffix(file, ".yml")
+	if isYML && !isRegularFile(stem+".yaml") && !isRegularFile(file+".table") {
 		return stem + ".table"
 	}
 	return strings.TrimSuffix(file, ".yaml") + ".table"

@@ -31,7 +31,8 @@ type transcriptLine struct {
 	isViolation bool
 }
 
-// describeEvents passes the lines for the events of journal from the given one on to emit, in batches.
+// describeEvents describes the events of journal, starting at the event from, and passes the lines to emit in
+// batches. The line for a violation follows the lines for its event.
 func describeEvents(journal *trace.Journal, from int, emit func([]transcriptLine) error) error {
 	var violations []transcriptLine
 	for _, v := range invariant.CheckJournal(journal).Violations() {
@@ -39,24 +40,24 @@ func describeEvents(journal *trace.Journal, from int, emit func([]transcriptLine
 			violations = append(violations, transcriptLine{Seq: v.Event, Text: v.String(), isViolation: true})
 		}
 	}
+
 	interpreter, err := extendTranscriptJS.Open(journal)
 	if err != nil {
 		return err
 	}
 	defer interpreter.Close()
+
 	for upTo := 0; upTo < journal.Len(); {
 		upTo = min(upTo+eventsPerBatch, journal.Len())
 		isComplete := upTo == journal.Len()
-		var described, lines []transcriptLine
-		if err := interpreter.Invoke(upTo, map[string]any{"from": from, "isComplete": isComplete}, &described); err != nil {
+		request := map[string]any{"from": from, "isComplete": isComplete}
+		var described []transcriptLine
+		if err := interpreter.Invoke(upTo, request, &described); err != nil {
 			return err
 		}
-		for _, line := range described {
-			for len(violations) > 0 && violations[0].Seq < line.Seq {
-				lines, violations = append(lines, violations[0]), violations[1:]
-			}
-			lines = append(lines, line)
-		}
+
+		var lines []transcriptLine
+		lines, violations = mergeViolations(described, violations)
 		if isComplete {
 			lines = append(lines, violations...)
 		}
@@ -65,6 +66,19 @@ func describeEvents(journal *trace.Journal, from int, emit func([]transcriptLine
 		}
 	}
 	return nil
+}
+
+// mergeViolations inserts each violation before the first line that describes a later event. It also returns the
+// violations for which there is no such line. Both lists must be in the order of their events.
+func mergeViolations(lines, violations []transcriptLine) (merged, remaining []transcriptLine) {
+	for _, line := range lines {
+		for len(violations) > 0 && violations[0].Seq < line.Seq {
+			merged = append(merged, violations[0])
+			violations = violations[1:]
+		}
+		merged = append(merged, line)
+	}
+	return merged, violations
 }
 
 // writeTranscript writes the text format of a run: its numbered events under the headings of their
@@ -76,9 +90,11 @@ func writeTranscript(w io.Writer, journal *trace.Journal, section int) error {
 			starts = append(starts, e.Seq)
 		}
 	}
-	if count := max(len(starts), 1); section < 0 || section > count {
+	count := max(len(starts), 1) // A run without headings counts as one section.
+	if section < 0 || section > count {
 		return fmt.Errorf("there is no section %d: the run has %d (use 0 for the whole run)", section, count)
 	}
+
 	from := 1
 	if section > 0 && len(starts) > 0 {
 		from = starts[section-1]
@@ -86,11 +102,22 @@ func writeTranscript(w io.Writer, journal *trace.Journal, section int) error {
 			journal = journal.Prefix(starts[section] - 1)
 		}
 	}
-	out, columns := bufio.NewWriter(w), terminalColumns(w)
-	current, separator := 0, ""
+	return writeSections(w, journal, starts, from)
+}
+
+// writeSections writes the events of journal, starting at the event from, with a heading wherever the section
+// changes. starts holds the first event of each section, in order.
+func writeSections(w io.Writer, journal *trace.Journal, starts []int, from int) error {
+	out := bufio.NewWriter(w)
+	columns := terminalColumns(w)
+	current := 0    // The section of the previous line, or 0 before the first section.
+	separator := "" // A blank line precedes a heading, except at the start of the output.
+
 	return describeEvents(journal, from, func(lines []transcriptLine) error {
 		for _, line := range lines {
-			if number, _ := slices.BinarySearch(starts, line.Seq); number != current {
+			// The number of a line's section is the number of sections that start before it.
+			number, _ := slices.BinarySearch(starts, line.Seq)
+			if number != current {
 				fmt.Fprintf(out, "%sSection %d: %s\n", separator, number, journal.Event(starts[number-1]).Text)
 				current = number
 			}
@@ -110,8 +137,10 @@ func (l transcriptLine) format(journal *trace.Journal, columns int) string {
 	}
 	prefix := fmt.Sprintf("%6s  ", label)
 	if end := journal.Event(journal.Len()).Time; end > 0 {
-		prefix += fmt.Sprintf("%*d ms  ", len(strconv.FormatInt(end, 10)), journal.Event(l.Seq).Time)
+		timeWidth := len(strconv.FormatInt(end, 10))
+		prefix += fmt.Sprintf("%*d ms  ", timeWidth, journal.Event(l.Seq).Time)
 	}
+
 	if columns == 0 {
 		return prefix + l.Text
 	}

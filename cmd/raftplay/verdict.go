@@ -66,6 +66,7 @@ func writeJUnit(w io.Writer, verdicts []verdict, elapsed time.Duration) error {
 		}
 		suite.AddTestcase(test)
 	}
+
 	var report junit.Testsuites
 	report.AddSuite(suite)
 	if err := report.WriteXML(w); err != nil {

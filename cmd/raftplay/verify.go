@@ -32,22 +32,30 @@ type verifyOptions struct {
 
 func newVerifyCommand() *cli.Command {
 	var o verifyOptions
+	completions := withScenarioCompletions(map[string][]string{"format": reportFormats})
 	return &cli.Command{
 		Name:      "verify",
 		Usage:     "Check that scenarios behave as they expect",
 		ArgsUsage: "[NAME|FILE|DIR|-]...",
-		Description: "Runs scenarios and checks their expectations. If NAME.table exists next to NAME.yaml, the trace must also match that table. " +
+		Description: "Runs scenarios and checks their expectations. " +
+			"If NAME.table exists next to NAME.yaml, the trace must also match that table. " +
 			"If both NAME.yaml and NAME.yml exist, the table of the latter is NAME.yml.table. " +
-			"Every question must be answerable at the point where it is asked, its stated outcomes must agree with its marked answer, " +
+			"Every question must be answerable at the point where it is asked, " +
+			"its stated outcomes must agree with its marked answer, " +
 			"and every challenge needs a solution that earns three stars. " +
-			"It warns about steps that have no effect, timing that cannot work and questions without outcomes. Warnings do not change the exit status.\n\n" +
+			"It warns about steps that have no effect, timing that cannot work and questions without outcomes. " +
+			"Warnings do not change the exit status.\n\n" +
 			"A DIR is searched recursively for .yaml and .yml files, skipping hidden files and directories. " +
-			"A DIR, or a file NAME.yaml or NAME.yml in the current directory, takes precedence over a library scenario of the same name. " +
+			"A DIR, or a file NAME.yaml or NAME.yml in the current directory, " +
+			"takes precedence over a library scenario of the same name. " +
 			"Without arguments, verify checks the whole library.\n\n" +
 			"With another implementation, verify checks the same expectations, " +
-			"but it skips the comparison with the library's stored trace tables, because those describe runs of Raftplay's own implementation.\n\n" +
-			"With --against, verify plays one scenario or share link as export does, so pass the argument and the --profile, --rules, --impl and --run flags " +
-			"with which the document was exported. Only the trace tables determine the exit status, and the run's own failures are warnings.",
+			"but it skips the comparison with the library's stored trace tables, " +
+			"because those describe runs of Raftplay's own implementation.\n\n" +
+			"With --against, verify plays one scenario or share link as export does, " +
+			"so pass the argument and the --profile, --rules, --impl and --run flags " +
+			"with which the document was exported. " +
+			"Only the trace tables determine the exit status, and the run's own failures are warnings.",
 		Metadata: exampleMetadata(
 			"raftplay verify first-election lesson.yaml",
 			"raftplay verify lessons --format junit -o report.xml",
@@ -63,9 +71,10 @@ func newVerifyCommand() *cli.Command {
 			&cli.BoolFlag{Name: "update", Destination: &o.update,
 				Usage: "write each file's trace table instead of comparing with it"},
 			&cli.StringFlag{Name: "against", TakesFile: true, Destination: &o.referenceFile,
-				Usage: "compare each run, row by row, with the trace tables in the reStructuredText or Markdown `FILE`, and show all differences"},
+				Usage: "compare each run, row by row, " +
+					"with the trace tables in the reStructuredText or Markdown `FILE`, and show all differences"},
 		}, o.output.flags(reportFormats), o.scenario.flags()),
-		ShellComplete: newCompleter(scenarios.List(), withScenarioCompletions(map[string][]string{"format": reportFormats})),
+		ShellComplete: newCompleter(scenarios.List(), completions),
 		Action:        o.verifyAll,
 	}
 }
@@ -78,7 +87,8 @@ func (o *verifyOptions) validate(argCount int) error {
 	}
 	switch {
 	case o.referenceFile == "" && o.scenario.describeChanges() != "":
-		return errors.New("--profile and --rules require --against, because a scenario's expectations describe its own rules")
+		return errors.New("--profile and --rules require --against, " +
+			"because a scenario's expectations describe its own rules")
 	case o.referenceFile != "" && o.output.format != textFormat:
 		return fmt.Errorf("--against cannot be combined with --format %s", o.output.format)
 	case o.referenceFile != "" && o.update:
@@ -89,6 +99,7 @@ func (o *verifyOptions) validate(argCount int) error {
 	return nil
 }
 
+// verifyAll verifies the scenarios that cmd names, or compares one with the document in --against.
 func (o *verifyOptions) verifyAll(ctx context.Context, cmd *cli.Command) error {
 	if err := cmp.Or(o.validate(cmd.NArg()), rejectOverwritingInput(cmd, o.output.file)); err != nil {
 		return err
@@ -96,6 +107,7 @@ func (o *verifyOptions) verifyAll(ctx context.Context, cmd *cli.Command) error {
 	if o.referenceFile != "" {
 		return o.verifyAgainstDocument(ctx, cmd)
 	}
+
 	implementation, closeImplementation, err := o.scenario.implementation.open(ctx, cmd.ErrWriter)
 	if err != nil {
 		return err
@@ -106,28 +118,38 @@ func (o *verifyOptions) verifyAll(ctx context.Context, cmd *cli.Command) error {
 }
 
 // verifyArguments verifies the scenarios that the arguments of cmd name, and writes the verdicts to w.
-func (o *verifyOptions) verifyArguments(w io.Writer, cmd *cli.Command, implementation engine.Implementation) (err error) {
+// Without arguments, it verifies the whole library. The worst verdict determines the exit status.
+func (o *verifyOptions) verifyArguments(
+	w io.Writer, cmd *cli.Command, implementation engine.Implementation,
+) (err error) {
 	targets := expandDirectories(cmd.Args().Slice())
 	if len(targets) == 0 {
 		for _, name := range scenarios.List() {
 			targets = append(targets, verifyTarget{name: name, inLibrary: true})
 		}
 	}
-	status, start := exitOK, time.Now()
+
+	start := time.Now()
+	status := exitOK
 	var verdicts []verdict
 	for _, target := range targets {
 		v, err := o.verifyOne(target, cmd.Reader, implementation)
 		if err != nil && len(targets) == 1 {
 			return err
-		} else if err != nil { // The remaining targets are still checked.
+		}
+		if err != nil { // The remaining targets are still checked.
 			v = verdict{Name: target.name, Status: verdictInvalid, Failures: []string{err.Error()}}
 		}
-		if status = max(status, v.exitStatus()); o.output.format != textFormat {
+		status = max(status, v.exitStatus())
+
+		// Text is printed at once, but the other formats are one document with all verdicts.
+		if o.output.format != textFormat {
 			verdicts = append(verdicts, v)
 		} else if err := v.print(w); err != nil {
 			return err
 		}
 	}
+
 	switch o.output.format {
 	case "json":
 		err = writeJSON(w, verdicts)
@@ -157,7 +179,8 @@ func (t verifyTarget) load(stdin io.Reader) (scenarioSource, error) {
 	case t.inLibrary:
 		return loadLibrarySource(t.name)
 	case t.inDirectory:
-		switch info, err := os.Stat(t.name); {
+		info, err := os.Stat(t.name)
+		switch {
 		case errors.Is(err, fs.ErrNotExist):
 			return scenarioSource{}, fmt.Errorf("%s is a symbolic link to a file that does not exist", t.name)
 		case err != nil:
@@ -171,7 +194,9 @@ func (t verifyTarget) load(stdin io.Reader) (scenarioSource, error) {
 
 // verifyOne returns the verdict for target, or an error if the argument cannot be
 // verified. An invalid scenario or an unreadable file in a directory gets a verdict.
-func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader, implementation engine.Implementation) (verdict, error) {
+func (o *verifyOptions) verifyOne(
+	target verifyTarget, stdin io.Reader, implementation engine.Implementation,
+) (verdict, error) {
 	name := target.name
 	src, err := target.load(stdin)
 	switch {
@@ -182,8 +207,10 @@ func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader, implemen
 	case src.isLink:
 		return verdict{}, errors.New(`a share link has no expectations to verify; use "raftplay run" to replay it`)
 	case o.update && (src.inLibrary || name == "-"):
-		return verdict{}, fmt.Errorf("--update writes a table next to a scenario file, but %s is not a file; pass a path", name)
+		return verdict{}, fmt.Errorf("--update writes a table next to a scenario file, "+
+			"but %s is not a file; pass a path", name)
 	}
+
 	src.implementation = implementation
 	result, err := src.play()
 	if parseErr, ok := errors.AsType[lang.ErrorList](err); ok {
@@ -192,6 +219,7 @@ func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader, implemen
 	if err != nil {
 		return verdict{}, err
 	}
+
 	failures, err := verifyResult(src, result, o.update)
 	v := newVerdict(name, failures)
 	for _, run := range result.allRuns() {
@@ -209,13 +237,16 @@ func expandDirectories(args []string) []verifyTarget {
 			targets = append(targets, verifyTarget{name: resolveShadowing(arg)})
 			continue
 		}
+
 		files, err := findScenarioFiles(arg)
 		if err == nil && len(files) == 0 {
-			err = fmt.Errorf("no scenarios in %s: the directory and its subdirectories have no .yaml or .yml files", arg)
+			err = fmt.Errorf("no scenarios in %s: the directory and its subdirectories have no .yaml or .yml files",
+				arg)
 		}
 		if err != nil {
 			targets = append(targets, verifyTarget{name: arg, err: err})
 		}
+		// A search that fails can still have found some files.
 		for _, file := range files {
 			targets = append(targets, verifyTarget{name: file, inDirectory: true})
 		}
@@ -255,28 +286,49 @@ func verifyResult(src scenarioSource, result runResult, update bool) ([]string, 
 		tables = append(tables, export.FormatTables(trace.Tables(r.run.Journal())))
 		endsEarly = endsEarly || r.earlyEnd != ""
 	}
-	got := strings.Join(tables, "\n")
+	table := strings.Join(tables, "\n")
+
 	switch {
 	case update && len(failures) > 0:
-		failures = append(failures, "the trace table was not updated because the scenario failed")
+		return append(failures, "the trace table was not updated because the scenario failed"), nil
 	case update:
-		table := tablePath(src.file)
-		// Writing through a symbolic link could overwrite a file anywhere on the system.
-		if info, err := os.Lstat(table); err == nil && !info.Mode().IsRegular() {
-			return []string{fmt.Sprintf("the trace table was not updated because %s is not a regular file; remove it first", table)}, nil
-		}
-		return nil, os.WriteFile(table, []byte(got), 0o644)
+		return src.updateTable(table)
 	case endsEarly: // Comparing a truncated trace would only list the missing rows.
-	case src.inLibrary && src.implementation != nil && src.implementation != (engine.Raftplay{}):
-	case src.hasTable:
-		differences := lang.CompareTables(string(src.table), got)
-		if failures = append(failures, differences...); differences != nil && !src.inLibrary {
-			failures = append(failures, `if the new trace is correct, save it with "raftplay verify --update"`)
-		}
-	case src.inLibrary:
-		failures = append(failures, `the trace table is missing; create it with "raftplay verify --update"`)
+		return failures, nil
 	}
-	return failures, nil
+	return append(failures, src.compareTable(table)...), nil
+}
+
+// updateTable saves table as the expected trace table of s. It returns a failure if it refuses to replace the
+// file, and an error if the write fails.
+func (s scenarioSource) updateTable(table string) (failures []string, err error) {
+	file := tablePath(s.file)
+	// Writing through a symbolic link could overwrite a file anywhere on the system.
+	if info, err := os.Lstat(file); err == nil && !info.Mode().IsRegular() {
+		const format = "the trace table was not updated because %s is not a regular file; remove it first"
+		return []string{fmt.Sprintf(format, file)}, nil
+	}
+	return nil, os.WriteFile(file, []byte(table), 0o644)
+}
+
+// compareTable returns the failures that result from comparing table with the expected trace table of s. Only a
+// library scenario is required to have one.
+func (s scenarioSource) compareTable(table string) []string {
+	runsOtherImplementation := s.implementation != nil && s.implementation != (engine.Raftplay{})
+	switch {
+	case s.inLibrary && runsOtherImplementation:
+		return nil // The library's tables describe runs of Raftplay's own implementation.
+	case s.inLibrary && !s.hasTable:
+		return []string{`the trace table is missing; create it with "raftplay verify --update"`}
+	case !s.hasTable:
+		return nil
+	}
+
+	differences := lang.CompareTables(string(s.table), table)
+	if differences != nil && !s.inLibrary {
+		return append(differences, `if the new trace is correct, save it with "raftplay verify --update"`)
+	}
+	return differences
 }
 
 // failureContextLines is the number of events that verify describes with a failure.
@@ -288,6 +340,7 @@ func (r runResult) eventsBeforeFailure() []string {
 	if r.failedAt == 0 {
 		return nil
 	}
+
 	// Describing all events of a long run would be slow.
 	const describedEvents = 1000
 	journal := r.run.Journal().Prefix(r.failedAt)
@@ -301,6 +354,7 @@ func (r runResult) eventsBeforeFailure() []string {
 	if err != nil {
 		return []string{err.Error()}
 	}
+
 	heading := fmt.Sprintf(`last events up to event %d ("raftplay run" prints all of them):`, r.failedAt)
 	return append([]string{heading}, lines[max(0, len(lines)-failureContextLines):]...)
 }

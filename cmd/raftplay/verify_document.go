@@ -30,6 +30,7 @@ func (o *verifyOptions) verifyAgainstDocument(ctx context.Context, cmd *cli.Comm
 	if err != nil {
 		return err
 	}
+
 	name := resolveShadowing(cmd.Args().First())
 	return o.scenario.playSilently(ctx, cmd, func(original, result runResult) error {
 		runs := result.allRuns()
@@ -37,12 +38,14 @@ func (o *verifyOptions) verifyAgainstDocument(ctx context.Context, cmd *cli.Comm
 			result.warnAboutLaterRuns(cmd.ErrWriter)
 			runs = runs[:1]
 		}
+
 		v := compareRuns(name, o.selectParts(document), original.allRuns(), runs)
 		for _, run := range runs {
 			for _, failure := range run.failures {
 				v.Warnings = append(v.Warnings, "warning: "+failure)
 			}
 		}
+
 		return o.output.redirect(cmd.Writer, func(w io.Writer) error {
 			if err := v.print(w); err != nil {
 				return err
@@ -64,9 +67,12 @@ func (o *verifyOptions) selectParts(document *export.ReferenceDocument) []*expor
 // compareRuns compares each run with its part of a document. The originals are the runs before --profile and --rules.
 func compareRuns(name string, parts []*export.ReferenceDocument, originals, runs []runResult) verdict {
 	if len(parts) != len(runs) {
-		return newVerdict(name, []string{fmt.Sprintf("the document has %s, but verify played %d; to compare one run of a scenario, select it with --run",
-			english.Plural(len(parts), "run", "runs"), len(runs))})
+		const format = "the document has %s, but verify played %d; " +
+			"to compare one run of a scenario, select it with --run"
+		failure := fmt.Sprintf(format, english.Plural(len(parts), "run", "runs"), len(runs))
+		return newVerdict(name, []string{failure})
 	}
+
 	var summaries, differences []string
 	for i, part := range parts {
 		report, equal := part.Compare(runs[i].run.Journal())
@@ -77,8 +83,10 @@ func compareRuns(name string, parts []*export.ReferenceDocument, originals, runs
 			summaries = append(summaries, report[0])
 			continue
 		}
-		differences = slices.Concat(differences, report, explainOtherSetup(part.Setup, originals[i].run.Config(), runs[i].run.Config()))
+		advice := explainOtherSetup(part.Setup, originals[i].run.Config(), runs[i].run.Config())
+		differences = slices.Concat(differences, report, advice)
 	}
+
 	if len(differences) > 0 {
 		return newVerdict(name, differences)
 	}
@@ -91,16 +99,20 @@ func explainOtherSetup(stated export.Setup, original, played sim.Config) (lines 
 	if stated.Implementation == "" {
 		return nil
 	}
+
 	actual := lang.DescribeSetup(played)
 	if stated.Implementation != actual.Implementation {
 		flag := "--exec or --lab"
 		if _, err := engine.ByName(stated.Implementation); err == nil {
 			flag = "--impl " + stated.Implementation
 		}
-		lines = append(lines, fmt.Sprintf("the document states the implementation %q, but the run has %q; select it with %s",
-			stated.Implementation, actual.Implementation, flag))
+		advice := fmt.Sprintf("the document states the implementation %q, but the run has %q; select it with %s",
+			stated.Implementation, actual.Implementation, flag)
+		lines = append(lines, advice)
 	}
-	original.Implementation, played.Implementation = nil, nil // The advice on rules assumes Raftplay's own implementation.
+
+	// The advice on rules assumes Raftplay's own implementation.
+	original.Implementation, played.Implementation = nil, nil
 	if stated.Profile == "" || stated.HasSameRules(lang.DescribeSetup(played)) {
 		return lines
 	}
@@ -110,21 +122,14 @@ func explainOtherSetup(stated export.Setup, original, played sim.Config) (lines 
 // suggestRuleFlags tells the user which --profile and --rules flags give a run with the original
 // configuration the stated rules. It suggests the shortest flags that do.
 func suggestRuleFlags(stated export.Setup, original sim.Config) string {
-	const noFlags = "no flags can select them, so pass the share link or the scenario file that the document was exported from"
-	fromProfile := scenarioOptions{profile: stated.Profile, rules: formatRulesFlag(stated.Rules)}
-	target, err := fromProfile.changeRules(original)
-	if err != nil {
-		return noFlags
-	}
-	fromOriginal := scenarioOptions{rules: formatRulesFlag(export.DiffRules(original.Rules, target.Rules).Rules)}
-	candidates := slices.DeleteFunc([]scenarioOptions{fromOriginal, fromProfile}, func(o scenarioOptions) bool {
-		config, err := o.changeRules(original) // A profile also sets the numeric parameters, which --rules cannot change.
-		return err != nil || !stated.HasSameRules(lang.DescribeSetup(config))
-	})
+	candidates := findRuleFlags(stated, original)
 	if len(candidates) == 0 {
-		return noFlags
+		return "no flags can select them, " +
+			"so pass the share link or the scenario file that the document was exported from"
 	}
-	best := slices.MinFunc(candidates, func(a, b scenarioOptions) int { return len(a.describeChanges()) - len(b.describeChanges()) })
+	byLength := func(a, b scenarioOptions) int { return len(a.describeChanges()) - len(b.describeChanges()) }
+	best := slices.MinFunc(candidates, byLength)
+
 	var flags []string
 	if best.profile != "" {
 		flags = append(flags, "--profile "+best.profile)
@@ -136,6 +141,28 @@ func suggestRuleFlags(stated export.Setup, original sim.Config) string {
 		return "omit --profile and --rules"
 	}
 	return "select them with " + strings.Join(flags, " ")
+}
+
+// findRuleFlags returns the values of --profile and --rules that turn the rules of original into the stated ones.
+// It tries changing the original rules, and changing the stated profile.
+func findRuleFlags(stated export.Setup, original sim.Config) []scenarioOptions {
+	fromProfile := scenarioOptions{profile: stated.Profile, rules: formatRulesFlag(stated.Rules)}
+	target, err := fromProfile.changeRules(original)
+	if err != nil {
+		return nil
+	}
+	changes := export.DiffRules(original.Rules, target.Rules)
+	fromOriginal := scenarioOptions{rules: formatRulesFlag(changes.Rules)}
+
+	// Either can miss, because a profile also sets the numeric parameters, which --rules cannot change.
+	var working []scenarioOptions
+	for _, candidate := range []scenarioOptions{fromOriginal, fromProfile} {
+		config, err := candidate.changeRules(original)
+		if err == nil && stated.HasSameRules(lang.DescribeSetup(config)) {
+			working = append(working, candidate)
+		}
+	}
+	return working
 }
 
 // formatRulesFlag returns the value of --rules that sets the given rules.

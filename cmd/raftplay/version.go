@@ -33,30 +33,40 @@ func newVersionCommand() *cli.Command {
 	}
 }
 
+// versionText returns the output of "raftplay version".
 func versionText() string {
 	var supported []string
 	for _, v := range sim.BehaviorVersions {
 		supported = append(supported, v.Version)
 	}
-	module, commit := "(devel)", `unknown (recorded only by "go build" in a Git clone)`
-	if info, ok := debug.ReadBuildInfo(); ok {
-		module = cmp.Or(info.Main.Version, module)
-		settings := map[string]string{}
-		for _, setting := range info.Settings {
-			settings[setting.Key] = setting.Value
-		}
-		if revision := settings["vcs.revision"]; revision != "" {
-			commit = fmt.Sprintf("%.12s (%.10s)", revision, settings["vcs.time"])
-			if settings["vcs.modified"] == "true" {
-				commit += ", with uncommitted changes"
-			}
+	moduleVersion, commit := describeBuild()
+
+	var b strings.Builder
+	fmt.Fprintf(&b, "raftplay          %s\n", cmp.Or(releaseVersion, moduleVersion, "(devel)"))
+	fmt.Fprintf(&b, "behavior version  %s (supports %s)\n", sim.LatestVersion().Version, strings.Join(supported, ", "))
+	fmt.Fprintf(&b, "link format       %c\n", link.Format)
+	fmt.Fprintf(&b, "commit            %s\n", cmp.Or(commit, `unknown (recorded only by "go build" in a Git clone)`))
+	fmt.Fprintf(&b, "go                %s %s/%s\n", runtime.Version(), runtime.GOOS, runtime.GOARCH)
+	return b.String()
+}
+
+// describeBuild returns the module's version, and the abbreviated hash and the date of its commit. Each result is
+// empty if the Go toolchain did not record it.
+func describeBuild() (moduleVersion, commit string) {
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return "", ""
+	}
+	settings := map[string]string{}
+	for _, setting := range info.Settings {
+		settings[setting.Key] = setting.Value
+	}
+
+	if revision := settings["vcs.revision"]; revision != "" {
+		commit = fmt.Sprintf("%.12s (%.10s)", revision, settings["vcs.time"])
+		if settings["vcs.modified"] == "true" {
+			commit += ", with uncommitted changes"
 		}
 	}
-	return fmt.Sprintf(`raftplay          %s
-behavior version  %s (supports %s)
-link format       %c
-commit            %s
-go                %s %s/%s
-`, cmp.Or(releaseVersion, module), sim.LatestVersion().Version, strings.Join(supported, ", "), link.Format,
-		commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+	return info.Main.Version, commit
 }

@@ -15,6 +15,7 @@ import (
 
 	"raftplay/cmd/internal/render/jsvm"
 	"raftplay/raft/invariant"
+	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/raft/why"
 	"raftplay/raft/why/checklist"
@@ -24,6 +25,7 @@ import (
 
 func newWhyCommand() *cli.Command {
 	var scenario scenarioOptions
+	completions := withScenarioCompletions(map[string][]string{"at": {"start", "end"}})
 	return &cli.Command{
 		Name:      "why",
 		Usage:     "Explain why something did or did not happen in a run",
@@ -55,7 +57,7 @@ func newWhyCommand() *cli.Command {
 		Flags: append([]cli.Flag{
 			&cli.StringFlag{Name: "at", Value: "end", Usage: "explain the state after this `EVENT`: " + eventSyntax},
 		}, scenario.flags()...),
-		ShellComplete: newCompleter(scenarios.List(), withScenarioCompletions(map[string][]string{"at": {"start", "end"}})),
+		ShellComplete: newCompleter(scenarios.List(), completions),
 		Action: func(ctx context.Context, cmd *cli.Command) error {
 			if cmd.NArg() < 2 {
 				return usageErrorf(cmd, "expected a scenario and a target to explain")
@@ -95,63 +97,100 @@ func explainTarget(cmd *cli.Command, result runResult) error {
 	if event == 0 {
 		event = journal.Nodes() // The run begins with the events that start its nodes.
 	}
+
+	args := cmd.Args().Tail()
 	checker := invariant.CheckJournal(journal)
 	violations := checker.Violations()
-	selected, err := selectViolations(violations, cmd.Args().Tail(), event)
-	if err != nil {
+	selected, err := selectViolations(violations, args, event)
+	switch {
+	case err != nil:
 		return err
-	}
-	if len(selected) > 0 {
-		explanations := violation.Explain(violation.RunOf(result.run), violations, nil)
-		printViolations(cmd.Writer, journal, slices.DeleteFunc(explanations, func(e violation.Explanation) bool {
-			return !slices.ContainsFunc(selected, func(v invariant.Violation) bool { return v.Invariant.String() == e.Invariant })
-		}))
+	case len(selected) > 0:
+		printViolations(cmd.Writer, journal, explainSelectedViolations(result.run, violations, selected))
 		return nil
-	}
-	if cmd.Args().Get(1) == violationTarget {
-		fmt.Fprintf(cmd.Writer, "No invariant is violated up to event %d.\n", event)
-		if fault := checker.Fault(); fault != nil && fault.Event <= event {
-			fmt.Fprintf(cmd.Writer, "However, %s.\n", fault)
-		}
-		if result.earlyEnd != "" && event == journal.Len() {
-			fmt.Fprintln(cmd.Writer, "The run ended early at that event, so its remaining steps were not checked.")
-		}
+	case args[0] == violationTarget:
+		printNoViolation(cmd.Writer, result, checker, event)
 		return exitWith(exitFailure)
 	}
-	target, err := parseWhyTarget(cmd.Args().Tail(), journal.Len(), len(journal.StateAt(event).Nodes)-1)
-	question, isQuestion := parseQuestion(cmd.Args().Tail())
-	var whyNot checklist.Answer
+	return explainFact(cmd.Writer, result.run, args, event)
+}
+
+// explainSelectedViolations explains all of the violations of run, and keeps the explanations of the selected ones.
+func explainSelectedViolations(run *sim.Run, all, selected []invariant.Violation) []violation.Explanation {
+	isSelected := map[string]bool{}
+	for _, v := range selected {
+		isSelected[v.Invariant.String()] = true
+	}
+	explanations := violation.Explain(violation.RunOf(run), all, nil)
+	return slices.DeleteFunc(explanations, func(e violation.Explanation) bool { return !isSelected[e.Invariant] })
+}
+
+// printNoViolation says that checker found no violation up to event, and mentions a failed node or an early end.
+func printNoViolation(w io.Writer, result runResult, checker *invariant.Checker, event int) {
+	fmt.Fprintf(w, "No invariant is violated up to event %d.\n", event)
+	if fault := checker.Fault(); fault != nil && fault.Event <= event {
+		fmt.Fprintf(w, "However, %s.\n", fault)
+	}
+	if result.earlyEnd != "" && event == result.run.Journal().Len() {
+		fmt.Fprintln(w, "The run ended early at that event, so its remaining steps were not checked.")
+	}
+}
+
+// explainFact prints why the fact that the TARGET arguments name does or does not hold after event. The arguments
+// can be a target for "Why?", a question for "Why not?", or both.
+func explainFact(w io.Writer, run *sim.Run, args []string, event int) error {
+	journal := run.Journal()
+	nodeCount := len(journal.StateAt(event).Nodes) - 1 // Node IDs start at 1.
+	target, targetErr := parseWhyTarget(args, journal.Len(), nodeCount)
+	question, isQuestion := parseQuestion(args)
+	if targetErr != nil && !isQuestion {
+		return targetErr
+	}
+
 	// Other implementations have no checklists. For them, skip WhyNot if the arguments also name a target to
 	// explain, and otherwise let WhyNot return its error.
-	if isQuestion && (target == nil || result.run.Config().Implementation == nil) {
-		whyNot, err = checklist.WhyNot(result.run, event, question, nil)
-	}
-	if err != nil {
-		return err
-	}
-	var answer explanation
-	if target != nil {
-		if err := explainCauseJS.Invoke(journal, map[string]any{"target": target, "upTo": event}, &answer); err != nil {
+	var whyNot checklist.Answer
+	hasChecklists := run.Config().Implementation == nil
+	if isQuestion && (hasChecklists || target == nil) {
+		var err error
+		if whyNot, err = checklist.WhyNot(run, event, question, nil); err != nil {
 			return err
 		}
 	}
-	printEditWarning(cmd.Writer, journal, cmp.Or(target["event"], event))
-	if whyNot.Obstacle != "" || whyNot.Fact != "" && len(answer.Steps) == 0 {
-		printChecklist(cmd.Writer, whyNot)
-		if len(answer.Steps) == 0 {
-			return nil
+
+	var cause explanation
+	if target != nil {
+		request := map[string]any{"target": target, "upTo": event}
+		if err := explainCauseJS.Invoke(journal, request, &cause); err != nil {
+			return err
 		}
-		fmt.Fprintf(cmd.Writer, "\nWhy is %s in this state?\n", question.Node)
 	}
-	if len(answer.Steps) == 0 {
-		fmt.Fprintf(cmd.Writer, "No cause found up to event %d. The fact either does not hold or has held since the start.\n", event)
+
+	printEditWarning(w, journal, cmp.Or(target["event"], event))
+	hasCause := len(cause.Steps) > 0
+	switch {
+	case hasCause && whyNot.Obstacle != "":
+		printChecklist(w, whyNot)
+		fmt.Fprintf(w, "\nWhy is %s in this state?\n", question.Node)
+		cause.print(w)
+	case hasCause:
+		cause.print(w)
+	case whyNot.Obstacle != "" || whyNot.Fact != "":
+		printChecklist(w, whyNot)
+	default:
+		fmt.Fprintf(w, "No cause found up to event %d. The fact either does not hold or has held since the start.\n",
+			event)
 		return exitWith(exitFailure)
 	}
-	fmt.Fprintf(cmd.Writer, "%s\n\n", answer.Reason)
-	for _, step := range answer.Steps {
-		fmt.Fprintf(cmd.Writer, "%6d  %s\n", step.Seq, step.Text)
-	}
 	return nil
+}
+
+// print writes the reason, followed by the numbered events behind it.
+func (e explanation) print(w io.Writer) {
+	fmt.Fprintf(w, "%s\n\n", e.Reason)
+	for _, step := range e.Steps {
+		fmt.Fprintf(w, "%6d  %s\n", step.Seq, step.Text)
+	}
 }
 
 // printEditWarning prints a warning if a node was edited manually in event seq or earlier.
@@ -175,30 +214,46 @@ func parseWhyTarget(args []string, eventCount, nodeCount int) (map[string]int, e
 		}
 		return map[string]int{"event": event}, nil
 	}
-	needsIndex := kind == "commit" || kind == "entry"
-	needsOnlyNode := kind == "vote" || kind == "role" || kind == "term"
-	if !needsIndex && !needsOnlyNode {
-		return nil, fmt.Errorf("unknown target %q; expected violation, leader, an event number, request followed by a number, "+
-			"apply, commit or entry followed by NODE/INDEX, or vote, role or term followed by a node", strings.Join(args, " "))
+
+	switch kind {
+	case "commit", "entry", "vote", "role", "term":
+		return parseNodeTarget(kind, strings.Join(args[1:], " "), nodeCount)
 	}
-	match := nodeIndexPattern.FindStringSubmatch(strings.Join(args[1:], " "))
+	const expected = "violation, leader, an event number, request followed by a number, " +
+		"apply, commit or entry followed by NODE/INDEX, or vote, role or term followed by a node"
+	return nil, fmt.Errorf("unknown target %q; expected %s", strings.Join(args, " "), expected)
+}
+
+// parseNodeTarget returns the target of the given kind for an operand such as N-2 or N-2/3. For example,
+// "commit N-2/3" becomes {"commit": 2, "index": 3}. Nodes are numbered from 1 to nodeCount.
+func parseNodeTarget(kind, operand string, nodeCount int) (map[string]int, error) {
+	var nodeText, indexText string
+	if match := nodeIndexPattern.FindStringSubmatch(operand); match != nil {
+		nodeText, indexText = match[1], match[2]
+	}
+
+	needsIndex := kind == "commit" || kind == "entry"
+	isOnlyNode := nodeText != "" && indexText == ""
 	switch {
-	case needsIndex && (match == nil || match[2] == ""):
+	case needsIndex && indexText == "":
 		return nil, fmt.Errorf("%s requires a node and a log index, such as N-2/3", kind)
-	case kind == "vote" && (match == nil || match[2] != ""):
+	case kind == "vote" && !isOnlyNode: // parseQuestion accepts the form with two nodes.
 		return nil, errors.New("vote requires a node, such as N-2, or a voter and a candidate, such as N-2 N-3")
-	case !needsIndex && (match == nil || match[2] != ""):
+	case !needsIndex && !isOnlyNode:
 		return nil, fmt.Errorf("%s requires a node, such as N-2", kind)
 	}
-	node, err := strconv.Atoi(match[1])
+
+	node, err := strconv.Atoi(nodeText)
 	if err != nil || node < 1 || node > nodeCount {
-		return nil, fmt.Errorf("unknown node N-%s (expected N-1 to N-%d)", match[1], nodeCount)
+		return nil, fmt.Errorf("unknown node N-%s (expected N-1 to N-%d)", nodeText, nodeCount)
 	}
-	target := map[string]int{kind: node}
-	if needsIndex {
-		if target["index"], err = strconv.Atoi(match[2]); err != nil || target["index"] < 1 {
-			return nil, fmt.Errorf("invalid log index %s; indexes start at 1", match[2])
-		}
+	if !needsIndex {
+		return map[string]int{kind: node}, nil
 	}
-	return target, nil
+
+	index, err := strconv.Atoi(indexText)
+	if err != nil || index < 1 {
+		return nil, fmt.Errorf("invalid log index %s; indexes start at 1", indexText)
+	}
+	return map[string]int{kind: node, "index": index}, nil
 }

@@ -24,7 +24,8 @@ var whyNotPatterns = map[checklist.Topic]*regexp.Regexp{
 }
 
 // parseQuestion converts the TARGET arguments of "raftplay why" into a "Why not?" question, if they are one.
-func parseQuestion(args []string) (q checklist.Question, ok bool) {
+func parseQuestion(args []string) (checklist.Question, bool) {
+	// At most one pattern matches, so the order of the map does not matter.
 	for topic, pattern := range whyNotPatterns {
 		match := pattern.FindStringSubmatch(strings.Join(args, " "))
 		if match == nil {
@@ -36,17 +37,28 @@ func parseQuestion(args []string) (q checklist.Question, ok bool) {
 			}
 			return n
 		}
-		return checklist.Question{Topic: topic, Node: raft.NodeID(number("node")), Index: raft.Index(number("index")), Candidate: raft.NodeID(number("candidate")),
-			Request: raft.NewRequestID(raft.Client+raft.NodeID(max(number("client"), 1)-1), uint32(number("request")))}, true
+
+		clientOffset := max(number("client"), 1) - 1 // The default client is C-1.
+		client := raft.Client + raft.NodeID(clientOffset)
+		return checklist.Question{
+			Topic:     topic,
+			Node:      raft.NodeID(number("node")),
+			Index:     raft.Index(number("index")),
+			Candidate: raft.NodeID(number("candidate")),
+			Request:   raft.NewRequestID(client, uint32(number("request"))),
+		}, true
 	}
-	return q, false
+	return checklist.Question{}, false
 }
 
+// printChecklist prints the answer to a "Why not?" question. That is either the fact that the thing did happen, or
+// the obstacle with its reasons and a remedy.
 func printChecklist(w io.Writer, answer checklist.Answer) {
 	if answer.Fact != "" {
 		fmt.Fprintln(w, answer.Fact)
 		return
 	}
+
 	fmt.Fprintf(w, "%s\n\n%s.\n", answer.Title, answer.Obstacle)
 	for _, sentence := range slices.Concat(answer.Cause, answer.Reasons) {
 		fmt.Fprintln(w, sentence)
