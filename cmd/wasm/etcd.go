@@ -28,14 +28,16 @@ func registerEtcd(b *bridge) {
 			runtime.AddCleanup(n, func(n etcdNode) { _ = n.Close() }, *n)
 			return n, nil
 		}
-		engine.Register(&lazyImplementation{name, sync.OnceValue(func() engine.Implementation {
+
+		load := sync.OnceValue(func() engine.Implementation {
 			loadModule()
 			impl, err := external.New(name, newNode, external.Options{BuiltIn: true})
 			if err != nil {
 				panic(err) // Starting a built-in node depends on no input, so only a bug can make it fail.
 			}
 			return impl
-		})})
+		})
+		engine.Register(&lazyImplementation{name: name, load: load})
 	}
 }
 
@@ -57,6 +59,7 @@ type etcdNode struct {
 	entries []nodeproto.Entry // the last log that the node reported
 }
 
+// Handle passes request to the node in the other module, and returns its reply with the complete log.
 func (n *etcdNode) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 	text, err := json.Marshal(request)
 	if err != nil {
@@ -66,12 +69,15 @@ func (n *etcdNode) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) 
 	if problem := stringField(result, "error"); problem != "" {
 		return nil, errors.New(problem)
 	}
+
 	reply := new(nodeproto.Reply)
 	if err := json.Unmarshal([]byte(stringField(result, "reply")), reply); err != nil {
 		return nil, err
 	}
 	if log := reply.State.Log; log != nil {
-		log.Entries = slices.Insert(log.Entries, 0, n.entries[:result.Get("kept").Int()]...)
+		// The reply omits the leading entries that have not changed since the node last reported its log.
+		unchanged := n.entries[:result.Get("kept").Int()]
+		log.Entries = slices.Insert(log.Entries, 0, unchanged...)
 		n.entries = log.Entries
 	}
 	return reply, nil

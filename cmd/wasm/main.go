@@ -60,29 +60,42 @@ func start(host js.Value, log *slog.Logger) error {
 	debug.SetMemoryLimit(heapBytes)
 	b := newBridge(host)
 	registerEtcd(b)
+
 	ready := message{"type": "ready"}
 	store, err := indexeddb.Open(stringField(host, "database"), func(err error) {
 		ready["storageError"] = err.Error() // The failure can precede the ready message.
 		b.post(message{"type": "storageFailed", "storageError": err.Error()})
 	})
 	if err != nil {
-		store, ready["storageError"] = kv.NewMemory(indexeddb.MaxBytes), err.Error()
+		// Without IndexedDB, the program still works, but keeps its data only in memory.
+		store = kv.NewMemory(indexeddb.MaxBytes)
+		ready["storageError"] = err.Error()
 	}
+
 	limits := browserLimits()
 	hub := session.NewHub(session.Options{Limits: limits, Log: log, Store: store})
+	catalog := library.New(library.Options{
+		Limits:    limits,
+		Local:     localScenarios(host.Get("scenarios"), log),
+		NoLibrary: host.Get("noLibrary").Truthy(),
+	})
 	b.server, err = standalone.New(standalone.Options{
-		Hub: hub, Store: store, Log: log,
-		Library:     library.New(library.Options{Limits: limits, Local: localScenarios(host.Get("scenarios"), log), NoLibrary: host.Get("noLibrary").Truthy()}),
+		Hub:         hub,
+		Store:       store,
+		Log:         log,
+		Library:     catalog,
 		LoadHandout: func() ([]byte, error) { return b.fetchFile("handout") },
 	})
 	if err != nil {
 		return err
 	}
+
 	host.Set("receive", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		b.receive(args[0])
 		return nil
 	}))
 	b.post(ready)
+
 	if _, err := store.Prune(time.Duration(limits.Retention)); err != nil {
 		log.Warn("cannot delete expired sessions", "error", err)
 	}

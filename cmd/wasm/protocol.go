@@ -39,7 +39,12 @@ type connection struct {
 }
 
 func newBridge(host js.Value) *bridge {
-	return &bridge{host: host, requests: map[int]context.CancelFunc{}, connections: map[int]connection{}, files: map[int]chan js.Value{}}
+	return &bridge{
+		host:        host,
+		requests:    map[int]context.CancelFunc{},
+		connections: map[int]connection{},
+		files:       map[int]chan js.Value{},
+	}
 }
 
 func (b *bridge) post(m message) { b.host.Call("post", m) }
@@ -58,33 +63,18 @@ func (b *bridge) receive(m js.Value) {
 	id := m.Get("id").Int()
 	switch stringField(m, "type") {
 	case "request":
-		ctx, cancel := context.WithCancel(context.Background())
-		b.requests[id] = cancel
-		go func() {
-			b.serveRequest(ctx, id, m)
-			cancel()
-			delete(b.requests, id)
-			b.post(message{"type": "end", "id": id})
-		}()
+		b.startRequest(id, m)
 	case "cancel":
 		if cancel, ok := b.requests[id]; ok {
 			cancel()
 		}
 	case "connect":
-		ctx, cancel := context.WithCancel(context.Background())
-		c := connection{make(chan []byte, maxQueuedFrames), cancel}
-		b.connections[id] = c
-		go func() {
-			code := b.serveConnection(ctx, id, stringField(m, "path"), c.incoming)
-			cancel()
-			delete(b.connections, id)
-			b.post(message{"type": "closed", "id": id, "code": code, "reason": ""})
-		}()
+		b.startConnection(id, m)
 	case "send":
 		if c, ok := b.connections[id]; ok {
 			select {
 			case c.incoming <- []byte(stringField(m, "text")):
-			default:
+			default: // Only a faulty page fills the queue.
 				c.close()
 			}
 		}
@@ -95,17 +85,44 @@ func (b *bridge) receive(m js.Value) {
 	case "file":
 		if answer, ok := b.files[id]; ok {
 			delete(b.files, id)
-			answer <- m
+			answer <- m // The channel has room for this one answer.
 		}
 	}
+}
+
+// startRequest serves the request message m on a new goroutine, and then posts the end message.
+func (b *bridge) startRequest(id int, m js.Value) {
+	ctx, cancel := context.WithCancel(context.Background())
+	b.requests[id] = cancel
+	go func() {
+		b.serveRequest(ctx, id, m)
+		cancel()
+		delete(b.requests, id) // WebAssembly never preempts a goroutine, so the map needs no lock.
+		b.post(message{"type": "end", "id": id})
+	}()
+}
+
+// startConnection serves the connect message m on a new goroutine, and then posts the closed message.
+func (b *bridge) startConnection(id int, m js.Value) {
+	ctx, cancel := context.WithCancel(context.Background())
+	c := connection{incoming: make(chan []byte, maxQueuedFrames), close: cancel}
+	b.connections[id] = c
+	go func() {
+		code := b.serveConnection(ctx, id, stringField(m, "path"), c.incoming)
+		cancel()
+		delete(b.connections, id) // WebAssembly never preempts a goroutine, so the map needs no lock.
+		b.post(message{"type": "closed", "id": id, "code": code, "reason": ""})
+	}()
 }
 
 // serveRequest handles the request message m, and posts the response and chunk messages. The caller
 // posts the end message.
 func (b *bridge) serveRequest(ctx context.Context, id int, m js.Value) {
 	w := &responseWriter{bridge: b, id: id, header: http.Header{}}
-	defer w.WriteHeader(http.StatusOK)
-	r, err := http.NewRequestWithContext(ctx, stringField(m, "method"), "/"+stringField(m, "path"), strings.NewReader(stringField(m, "body")))
+	defer w.WriteHeader(http.StatusOK) // This has an effect only if the handler writes nothing.
+
+	body := strings.NewReader(stringField(m, "body"))
+	r, err := http.NewRequestWithContext(ctx, stringField(m, "method"), "/"+stringField(m, "path"), body)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
@@ -117,6 +134,7 @@ func (b *bridge) serveRequest(ctx context.Context, id int, m js.Value) {
 			r.Header.Set(name, stringField(headers, name))
 		}
 	}
+
 	b.server.ServeHTTP(w, r)
 }
 
@@ -138,6 +156,7 @@ func (b *bridge) fetchFile(name string) ([]byte, error) {
 	answer := make(chan js.Value, 1)
 	b.files[b.lastFileID] = answer
 	b.post(message{"type": "needFile", "id": b.lastFileID, "name": name})
+
 	m := <-answer
 	if problem := stringField(m, "error"); problem != "" {
 		return nil, errors.New(problem)
@@ -155,11 +174,13 @@ type responseWriter struct {
 
 func (w *responseWriter) Header() http.Header { return w.header }
 
+// WriteHeader posts the response message. Only the first call has an effect.
 func (w *responseWriter) WriteHeader(status int) {
 	if w.started {
 		return
 	}
 	w.started = true
+
 	headers := message{}
 	for name, values := range w.header {
 		headers[strings.ToLower(name)] = strings.Join(values, ", ")

@@ -19,28 +19,29 @@ import (
 	"raftplay/raft/nodeproto"
 )
 
+// main adds the functions callEtcd(id, preVote, request) and closeEtcd(id) to the worker.
 func main() {
 	nodes := map[int]*node{}
 	host := js.Global().Get("raftplayWorker")
+
 	host.Set("callEtcd", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		id, newNode := args[0].Int(), etcd.New
-		if args[1].Bool() {
-			newNode = etcd.NewWithPreVote
-		}
+		id, preVote, request := args[0].Int(), args[1].Bool(), args[2].String()
 		if nodes[id] == nil {
-			nodes[id] = &node{Node: newNode()}
+			nodes[id] = newNode(preVote)
 		}
-		reply, kept, err := nodes[id].handleJSON(args[2].String())
+		reply, kept, err := nodes[id].handleJSON(request)
 		if err != nil {
 			return map[string]any{"error": err.Error()}
 		}
 		return map[string]any{"reply": string(reply), "kept": kept}
 	}))
+
 	host.Set("closeEtcd", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		delete(nodes, args[0].Int())
 		return nil
 	}))
-	select {}
+
+	select {} // The functions can be called only while the program is running.
 }
 
 type node struct {
@@ -48,8 +49,15 @@ type node struct {
 	entries []nodeproto.Entry // the last log that the node reported
 }
 
-// handleJSON handles one request. Its reply omits the unchanged entries, because
-// encoding the whole log would dominate the cost of a step.
+func newNode(preVote bool) *node {
+	if preVote {
+		return &node{Node: etcd.NewWithPreVote()}
+	}
+	return &node{Node: etcd.New()}
+}
+
+// handleJSON handles one request and returns the encoded reply. The reply's log omits its first kept entries, which
+// have not changed, because encoding the whole log would dominate the cost of a step.
 func (n *node) handleJSON(text string) (_ []byte, kept int, _ error) {
 	var request nodeproto.Request
 	if err := json.Unmarshal([]byte(text), &request); err != nil {
@@ -59,6 +67,7 @@ func (n *node) handleJSON(text string) (_ []byte, kept int, _ error) {
 	if err != nil {
 		return nil, 0, err
 	}
+
 	if log := reply.State.Log; log != nil {
 		for kept < min(len(n.entries), len(log.Entries)) && isSameEntry(n.entries[kept], log.Entries[kept]) {
 			kept++
@@ -66,6 +75,7 @@ func (n *node) handleJSON(text string) (_ []byte, kept int, _ error) {
 		n.entries = append(n.entries[:kept], log.Entries[kept:]...)
 		reply.State.Log = &nodeproto.Log{Snapshot: log.Snapshot, Entries: log.Entries[kept:]}
 	}
+
 	encoded, err := json.Marshal(reply)
 	return encoded, kept, err
 }
