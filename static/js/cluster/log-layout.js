@@ -421,7 +421,8 @@ const measureCell = (text, term, space) =>
   measureCellFrame(term, space) + space.measure(text, TEXT_FONT_SCALE * space.em)
 
 /**
- * Returns the longest label that fits in a cell beside the term.
+ * Returns the longest label that fits in a cell beside the term. If none fits, it returns the shortest one, to be shown
+ * truncated, or an empty string.
  * @param {string[]} labels  The labels, from longest to shortest.
  * @param {number} term  The cell's term, or 0 if it shows none.
  * @param {number} cellWidth
