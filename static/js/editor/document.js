@@ -118,8 +118,10 @@ const POLICIES = { drain: 'drain', roundRobin: 'roundRobin', random: 'random', t
  * Returns the key under which the forms list a step in `allowed`. Steps of the same kind share a key.
  * @param {string} name
  */
-export const getActionKind = name =>
-  POLICIES[name] ? 'drain' : /^(handle|deliverResponse)$/.test(name) ? 'deliver' : name
+export function getActionKind(name) {
+  if (POLICIES[name]) return 'drain'
+  return /^(handle|deliverResponse)$/.test(name) ? 'deliver' : name
+}
 
 /** @param {any[]} steps */
 const listActionNames = steps => steps.map(getStepName).filter(name => name !== 'expect')

@@ -153,6 +153,7 @@ export class EditQueue {
     this.#timer = this.#dependencies.setTimer(() => void this.#sendQueuedEdits(), ms)
   }
 
+  /** Sends the edits one at a time, because each applies to the text that the previous one produced. */
   async #sendQueuedEdits() {
     this.#dependencies.clearTimer(this.#timer)
     while (!this.#inFlight && this.#queued.length > 0) {
@@ -167,7 +168,8 @@ export class EditQueue {
       } catch (error) {
         if (this.#inFlight !== item) return
         this.#inFlight = null
-        if (this.#handleFailure(item, /** @type {Error} */ (error))) break
+        const awaitsRetry = this.#handleFailure(item, /** @type {Error} */ (error))
+        if (awaitsRetry) break
       }
     }
     if (!this.#inFlight) this.#notifyIdle()

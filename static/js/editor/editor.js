@@ -99,6 +99,19 @@ export class Editor extends Component {
 
   connectedCallback() {
     super.connectedCallback()
+    this.#listenToPanes()
+    addEventListener('beforeunload', this.#confirmLeaving)
+    acceptDroppedFiles(this)
+    this.scenarioText.open(loadDraft())
+
+    // A recording is used only once, and only for the text from which it started.
+    const recorder = loadRecorder()
+    saveRecorder(null)
+    if (recorder?.draft === this.scenarioText.text) void resumeAfterRecording(this, recorder)
+  }
+
+  /** Handles the events that bubble up from the YAML editor and the preview. */
+  #listenToPanes() {
     this.addEventListener('rp-input', event => {
       this.form = null // Its position may no longer be right.
       this.scenarioText.setText(/** @type {CustomEvent} */ (event).detail.text)
@@ -108,20 +121,15 @@ export class Editor extends Component {
       this.selectStep(this.#findStepAtLine(this.#caretLine))
     })
     this.addEventListener('rp-seek', event => this.seek(/** @type {CustomEvent} */ (event).detail.seq))
+
     // The preview is read-only, so its events must not reach the app's handlers.
     for (const name of ['rp-action', 'rp-seek', 'rp-select', 'rp-open-menu']) {
       this.addEventListener(name, event => this.#blockPreviewEvent(event))
     }
     this.addEventListener('keydown', event => {
-      const inside = /** @type {Element} */ (event.target).closest('rp-diagram')
-      if (inside && event.key.length === 1 && event.key !== '?') event.stopPropagation()
+      const isInDiagram = /** @type {Element} */ (event.target).closest('rp-diagram')
+      if (isInDiagram && event.key.length === 1 && event.key !== '?') event.stopPropagation()
     })
-    addEventListener('beforeunload', this.#confirmLeaving)
-    acceptDroppedFiles(this)
-    this.scenarioText.open(loadDraft())
-    const recorder = loadRecorder()
-    saveRecorder(null)
-    if (recorder?.draft === this.scenarioText.text) void resumeAfterRecording(this, recorder)
   }
 
   disconnectedCallback() {
@@ -148,17 +156,23 @@ export class Editor extends Component {
     }
   }
 
+  /** Updates everything that derives from the scenario's text, outline and preview. */
   #onScenarioChange() {
     const { preview, outline, parsedText } = this.scenarioText
-    if (preview !== this.#lastPreview && preview) {
+
+    // A new preview opens before the form's item, or else after the selected step, or else at its end.
+    if (preview && preview !== this.#lastPreview) {
       this.#lastPreview = preview
-      this.previewedSection = (this.form ? this.form.position : this.selectedStep)?.section
+      const position = this.form ? this.form.position : this.selectedStep
+      this.previewedSection = position?.section
       const { journal } = this.scenarioText.findRun(this.previewedSection) ?? preview
-      this.cursor = (this.selectedStep && this.scenarioText.eventAt(this.selectedStep)) || journal.length
-      if (this.form) this.cursor = this.scenarioText.eventBefore(this.form.position)
+      const selectedEvent = this.selectedStep ? this.scenarioText.eventAt(this.selectedStep) : 0
+      this.cursor = this.form ? this.scenarioText.eventBefore(position) : selectedEvent || journal.length
     }
+
     this.problems = listProblems(this.scenarioText)
     this.stepStatuses = computeStepStatuses(this.scenarioText)
+
     if (outline && outline !== this.#highlighting.outline) {
       this.#highlighting = { outline, lines: parsedText.split('\n'), highlights: highlightsByLine(outline) }
       if (this.tab === 'text') this.selectedStep = this.#findStepAtLine(this.#caretLine)
@@ -370,39 +384,46 @@ export class Editor extends Component {
 
   render() {
     const phone = this.state.breakpoint === 'phone'
-    const { scenarioText } = this
+    // Only a phone has a tab for the preview. Wider screens always show it.
     if (!phone && this.tab === 'run') this.tab = 'outline'
-    const { text, errors } = scenarioText
+    const hidesPreview = phone && this.tab !== 'run'
     return [
       renderToolbar(this, phone),
-      h(
-        'div',
-        { class: 'editor-panes', key: 'panes' },
-        h(
-          'div',
-          { class: 'editor-input', key: 'write', hidden: this.tab === 'run' },
-          this.tab === 'outline' &&
-            h(
-              'div',
-              { class: 'editor-scroll outline-form', key: 'outline' },
-              this.form ? renderItemForm(this, this.form) : renderOutlineForm(this),
-            ),
-          h('rp-source-editor', {
-            class: 'source',
-            key: 'source',
-            hidden: this.tab !== 'text',
-            '.model': { text, errors, ...this.#highlighting },
-          }),
-          h(
-            'p',
-            { class: 'small muted editor-shortcuts', id: 'editor-shortcuts', key: 'keys', hidden: this.tab !== 'text' },
-            'Tab indents. To leave the text: Escape, then Tab.',
-          ),
-          renderErrorList(this.#listErrors()),
-        ),
-        renderPreviewPane(this, phone && this.tab !== 'run'),
-      ),
+      h('div', { class: 'editor-panes', key: 'panes' }, this.#renderInputPane(), renderPreviewPane(this, hidesPreview)),
     ]
+  }
+
+  #renderOutlineTab() {
+    const content = this.form ? renderItemForm(this, this.form) : renderOutlineForm(this)
+    return h('div', { class: 'editor-scroll outline-form', key: 'outline' }, content)
+  }
+
+  /** Renders the outline or the YAML text, with the errors below it. */
+  #renderInputPane() {
+    const { text, errors } = this.scenarioText
+    const hidesYaml = this.tab !== 'text'
+
+    const outline = this.tab === 'outline' && this.#renderOutlineTab()
+    const yaml = h('rp-source-editor', {
+      class: 'source',
+      key: 'source',
+      hidden: hidesYaml,
+      '.model': { text, errors, ...this.#highlighting },
+    })
+    const keyHint = h(
+      'p',
+      { class: 'small muted editor-shortcuts', id: 'editor-shortcuts', key: 'keys', hidden: hidesYaml },
+      'Tab indents. To leave the text: Escape, then Tab.',
+    )
+    const errorList = renderErrorList(this.#listErrors())
+    return h(
+      'div',
+      { class: 'editor-input', key: 'write', hidden: this.tab === 'run' },
+      outline,
+      yaml,
+      keyHint,
+      errorList,
+    )
   }
 
   /**

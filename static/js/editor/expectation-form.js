@@ -107,6 +107,7 @@ function findConflict(draft) {
 }
 
 /**
+ * Renders a draft's sentences and a menu for the meaning of each variable. The fields change `draft` in place.
  * @param {ScenarioFields} fields
  * @param {string} legend
  * @param {ExpectationDraft} draft
@@ -114,37 +115,27 @@ function findConflict(draft) {
 export function renderExpectationFields(fields, legend, draft) {
   const { parts } = draft
   const meanings = { some: 'Some node', every: 'Every node that no other letter stands for' }
-  /**
-   * @param {string} name
-   * @param {string} meaning
-   */
-  const setMeaning = (name, meaning) => {
-    draft.every = draft.every.filter(other => other !== name)
-    if (meaning === 'every') draft.every.push(name)
+
+  const renderPart = (/** @type {{expect?: any}} */ part, /** @type {number} */ i) => {
+    const label = i === 0 ? 'What must hold' : `And (${i + 1})`
+    const sentence = fields.sentence(label, CONDITIONS, part, 'expect', describeCondition, VARIABLES)
+    const remove = parts.length > 1 && fields.button('Remove', () => parts.splice(i, 1), `Remove sentence ${i + 1}`)
+    return h('div', { class: 'expectation-part', key: i }, sentence, remove)
   }
+
+  const renderVariable = (/** @type {string} */ name) => {
+    const meaning = draft.every.includes(name) ? 'every' : 'some'
+    return fields.select(`${name} stands for`, meanings, meaning, chosen => {
+      draft.every = draft.every.filter(other => other !== name)
+      if (chosen === 'every') draft.every.push(name)
+    })
+  }
+
   return fields.group(
     legend,
     findConflict(draft),
-    parts.map((part, i) =>
-      h(
-        'div',
-        { class: 'expectation-part', key: i },
-        fields.sentence(
-          i === 0 ? 'What must hold' : `And (${i + 1})`,
-          CONDITIONS,
-          part,
-          'expect',
-          describeCondition,
-          VARIABLES,
-        ),
-        parts.length > 1 && fields.button('Remove', () => parts.splice(i, 1), `Remove sentence ${i + 1}`),
-      ),
-    ),
-    listVariables(parts).map(name =>
-      fields.select(`${name} stands for`, meanings, draft.every.includes(name) ? 'every' : 'some', meaning =>
-        setMeaning(name, meaning),
-      ),
-    ),
+    parts.map(renderPart),
+    listVariables(parts).map(renderVariable),
     fields.button('Add a sentence', () => parts.push({})),
   )
 }

@@ -70,6 +70,7 @@ function countNodes({ scenarioText }, { kind, position }, state) {
 }
 
 /**
+ * Renders the fields for the form's kind of item, and the buttons that save or cancel it.
  * @param {Editor} editor
  * @param {ItemForm} form
  */
@@ -80,6 +81,8 @@ export function renderItemForm(editor, form) {
   const state = journal?.at(scenarioText.eventBefore(position))
   const nodes = countNodes(editor, form, state)
   const fields = new ScenarioFields(() => editor.refresh(), Boolean(form.showsErrors), nodes)
+
+  // A problem with a task's solution appears at the solution, and any other problem beside the buttons.
   const isTask = kind === 'task' || kind === 'challenge'
   const solutionProblem = isTask && problem.includes('solution') ? problem : ''
   const record = (/** @type {number|undefined} */ mistake) => {
@@ -90,6 +93,7 @@ export function renderItemForm(editor, form) {
     event.preventDefault()
     void saveItem(editor, form)
   }
+
   return h(
     'form',
     { class: 'outline-section item-form', key: 'form', novalidate: true, 'aria-labelledby': 'form-title', onsubmit },
@@ -123,31 +127,46 @@ function writeItem(doc, { kind, position, isNew, value }) {
 }
 
 /**
+ * Shows `problem` and the errors of the form's fields, and focuses the first invalid field.
+ * @param {Editor} editor
+ * @param {ItemForm} form
+ * @returns {boolean} whether there is any error to show
+ */
+function showErrors(editor, form, problem = '') {
+  Object.assign(form, { problem, showsErrors: true })
+  editor.refresh()
+
+  const invalid = /** @type {HTMLElement|null} */ (editor.querySelector('.item-form [aria-invalid]'))
+  invalid?.focus({ preventScroll: true })
+  invalid?.scrollIntoView({ block: 'center' })
+  return Boolean(invalid || problem)
+}
+
+/**
+ * Writes the item into the scenario and runs it. If the item fails, the change is undone and the form stays open.
  * @param {Editor} editor
  * @param {ItemForm} form
  */
 async function saveItem(editor, form) {
   const { scenarioText } = editor
   if (editor.isSaving) return
-  const showProblem = (problem = '') => {
-    Object.assign(form, { problem, showsErrors: true })
-    editor.refresh()
-    const invalid = /** @type {HTMLElement|null} */ (editor.querySelector('.item-form [aria-invalid]'))
-    invalid?.focus({ preventScroll: true })
-    invalid?.scrollIntoView({ block: 'center' })
-    return Boolean(invalid || problem)
-  }
-  if (showProblem()) return
+  const hasInvalidField = showErrors(editor, form)
+  if (hasInvalidField) return
+
   const place = form.position ? stepKey(form.position) : 'challenge'
-  const listMistakes = () => listProblems(scenarioText).filter(problem => problem.place === place && !problem.isWarning)
-  const before = scenarioText.text
+  const textBefore = scenarioText.text
   editor.isSaving = true
-  const isApplied = await editor.changeDocument(doc => writeItem(doc, form), showProblem)
+  const isApplied = await editor.changeDocument(
+    doc => writeItem(doc, form),
+    reason => showErrors(editor, form, reason),
+  )
   if (isApplied) await scenarioText.check()
   editor.isSaving = false
+  // The author may have closed the form in the meantime.
   if (!isApplied || editor.form !== form) return
-  const [mistake] = listMistakes()
-  if (!mistake) return editor.closeForm()
-  if (scenarioText.text !== before) scenarioText.undo()
-  showProblem(mistake.text)
+
+  const error = listProblems(scenarioText).find(problem => problem.place === place && !problem.isWarning)
+  if (!error) return editor.closeForm()
+  if (scenarioText.text !== textBefore) scenarioText.undo()
+  showErrors(editor, form, error.text)
 }

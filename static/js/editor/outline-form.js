@@ -18,7 +18,10 @@ import { stepKey } from './outline.js'
 
 const MARKDOWN_HINT = 'Markdown: **strong**, *emphasis*, `code`'
 
-/** @param {Editor} editor */
+/**
+ * Renders the scenario's texts, sections and challenge, or a note if there is no outline.
+ * @param {Editor} editor
+ */
 export function renderOutlineForm(editor) {
   const { outline, outlineIsCurrent } = editor.scenarioText
   if (!outline) {
@@ -79,30 +82,24 @@ const renderProblems = (editor, place) =>
  * @param {any} challenge
  */
 function renderChallengeCard(editor, challenge) {
-  const remove = async () =>
-    (await editor.changeDocument(doc => delete doc.challenge)) && editor.focusElement('.outline-challenge .btn')
+  const remove = async () => {
+    const isApplied = await editor.changeDocument(doc => delete doc.challenge)
+    if (isApplied) editor.focusElement('.outline-challenge .btn')
+  }
+  const description = challenge
+    ? spellOut(challenge.goal)
+    : 'After the last step, students can earn stars by reaching a goal in as few moves as possible.'
+  const buttons = challenge
+    ? [renderButton('Edit the challenge', () => editItem(editor, null)), renderButton('Remove the challenge', remove)]
+    : renderButton('Add a challenge', () => addItem(editor, 'challenge', null))
+
   return h(
     'section',
     { class: 'outline-section outline-challenge', key: 'challenge', 'aria-label': 'Challenge' },
     h('h3', null, 'Challenge'),
-    h(
-      'p',
-      null,
-      challenge
-        ? spellOut(challenge.goal)
-        : 'After the last step, students can earn stars by reaching a goal in as few moves as possible.',
-    ),
+    h('p', null, description),
     renderProblems(editor, 'challenge'),
-    h(
-      'div',
-      { class: 'row', key: 'buttons' },
-      challenge
-        ? [
-            renderButton('Edit the challenge', () => editItem(editor, null)),
-            renderButton('Remove the challenge', remove),
-          ]
-        : renderButton('Add a challenge', () => addItem(editor, 'challenge', null)),
-    ),
+    h('div', { class: 'row', key: 'buttons' }, buttons),
   )
 }
 
@@ -131,9 +128,10 @@ function renderAddButtons(editor, position, where) {
  * @param {string} [name]
  */
 function renderAddSectionButton(editor, after, name) {
-  const add = async () =>
-    (await editor.applyEdit({ do: 'section', section: Math.max(0, after), text: 'New section' })) &&
-    editor.focusTitle(after + 1)
+  const add = async () => {
+    const isApplied = await editor.applyEdit({ do: 'section', section: Math.max(0, after), text: 'New section' })
+    if (isApplied) editor.focusTitle(after + 1)
+  }
   return renderButton('+ Add section', add, {
     class: 'btn ghost small outline-add between',
     key: `add ${after}`,
@@ -155,28 +153,29 @@ function renderAddSectionButton(editor, after, name) {
 function renderTextField(editor, name, label, source, edit, hint) {
   const { value = '', locked = '' } = source ?? {}
   const { edits } = editor.scenarioText
-  const [visibleLabel] = label.split(' of section')
-  const raw = editor.lastInput.name === name ? editor.lastInput.text : ''
   const disabledReason = locked ? `${locked}. Edit it in the YAML tab` : editor.editBlockedReason
-  return labeledField(
-    visibleLabel,
-    h(hint ? 'textarea' : 'input', {
-      type: hint ? null : 'text',
-      rows: hint ? Math.min(8, value.split('\n').length + 1) : null,
-      name,
-      'aria-label': visibleLabel === label ? null : label,
-      placeholder: hint ?? (name.startsWith('title') ? 'Enter a title' : null),
-      'aria-invalid': name.startsWith('title') && !value ? 'true' : null,
-      maxlength: hint ? null : 200,
-      readonly: disabledReason !== '',
-      title: disabledReason || null,
-      '.value':
-        edits.hasPendingEditFor(name) || raw.trim() === value || trimTrailingWhitespace(raw) === value ? raw : value,
-      oninput: (/** @type {any} */ event) => {
-        editor.onFieldInput(name, { ...edit, text: event.currentTarget.value })
-      },
-    }),
-  )
+  const isMultiline = Boolean(hint)
+  const isTitle = name.startsWith('title')
+  // Only screen readers get the whole of a label such as "Text of section 2".
+  const [visibleLabel] = label.split(' of section')
+
+  const typed = editor.lastInput.name === name ? editor.lastInput.text : ''
+  const showsTyped = edits.hasPendingEditFor(name) || typed.trim() === value || trimTrailingWhitespace(typed) === value
+
+  const input = h(isMultiline ? 'textarea' : 'input', {
+    type: isMultiline ? null : 'text',
+    rows: isMultiline ? Math.min(8, value.split('\n').length + 1) : null,
+    name,
+    'aria-label': visibleLabel === label ? null : label,
+    placeholder: hint ?? (isTitle ? 'Enter a title' : null),
+    'aria-invalid': isTitle && !value ? 'true' : null,
+    maxlength: isMultiline ? null : 200,
+    readonly: disabledReason !== '',
+    title: disabledReason || null,
+    '.value': showsTyped ? typed : value,
+    oninput: (/** @type {any} */ event) => editor.onFieldInput(name, { ...edit, text: event.currentTarget.value }),
+  })
+  return labeledField(visibleLabel, input)
 }
 
 /**
@@ -208,52 +207,60 @@ export function sectionName(outline, number) {
 }
 
 /**
+ * Renders the title, stage, menu and text of a section, or a note for the steps before the first section.
+ * @param {Editor} editor
+ * @param {Outline} outline
+ * @param {number} index
+ */
+function renderSectionHeader(editor, outline, index) {
+  const section = outline.sections[index]
+  if (section.topLevel) {
+    return h(
+      'p',
+      { class: 'small muted' },
+      'These steps come before the first section. To add a title and text, select a step and choose “Start a section here”.',
+    )
+  }
+
+  const displayedNumber = sectionNumber(outline, index)
+  const title = renderTextField(editor, `title ${index}`, `Section ${displayedNumber}`, section.title, {
+    do: 'sectionTitle',
+    section: index,
+  })
+  const stage = renderStageSelector(editor, section, index, displayedNumber)
+  const menu = renderSectionMenu(editor, outline, index)
+  const text = renderTextField(
+    editor,
+    `prose ${index}`,
+    `Text of section ${displayedNumber}`,
+    section.text,
+    { do: 'sectionText', section: index },
+    `What the reader should watch for. ${MARKDOWN_HINT}`,
+  )
+  return [h('div', { class: 'outline-heading' }, title, stage, menu), text]
+}
+
+/**
+ * Renders the section at index `number` of the outline, with its steps.
  * @param {Editor} editor
  * @param {Outline} outline
  * @param {OutlineSection} section
  * @param {number} number
  */
 function renderSectionCard(editor, outline, section, number) {
-  const titled = sectionNumber(outline, number)
   const name = sectionName(outline, number)
   const rows = section.steps.map((outlineStep, step) => getStepRow(editor, outlineStep, { section: number, step }))
   const { startOver, fix } = getSection(outline.document, number) ?? {}
+
+  // A selected last step already has buttons that add items at the end.
   const { selectedStep } = editor
   const last = section.steps.length - 1
   const addsAtEnd = last >= 0 && selectedStep?.section === number && selectedStep.step === last
+
   return h(
     'section',
-    {
-      class: 'outline-section',
-      key: `section ${number}`,
-      'aria-label': name,
-    },
-    section.topLevel
-      ? h(
-          'p',
-          { class: 'small muted' },
-          'These steps come before the first section. To add a title and text, select a step and choose “Start a section here”.',
-        )
-      : [
-          h(
-            'div',
-            { class: 'outline-heading' },
-            renderTextField(editor, `title ${number}`, `Section ${titled}`, section.title, {
-              do: 'sectionTitle',
-              section: number,
-            }),
-            renderStageSelector(editor, section, number, titled),
-            renderSectionMenu(editor, outline, number),
-          ),
-          renderTextField(
-            editor,
-            `prose ${number}`,
-            `Text of section ${titled}`,
-            section.text,
-            { do: 'sectionText', section: number },
-            `What the reader should watch for. ${MARKDOWN_HINT}`,
-          ),
-        ],
+    { class: 'outline-section', key: `section ${number}`, 'aria-label': name },
+    renderSectionHeader(editor, outline, number),
     startOver !== undefined && renderYamlNote('This section starts over from a fresh position.'),
     h('p', { class: 'small muted', 'aria-hidden': 'true' }, 'Steps'),
     rows.length > 0 && h('ol', { class: 'outline-steps', 'aria-label': 'Steps', key: 'steps' }, rows),
@@ -296,23 +303,31 @@ function renderStageSelector(editor, { stage }, index, displayedNumber) {
 }
 
 /**
+ * Renders the button for the menu that moves, merges or removes the section at index `number` of the outline.
  * @param {Editor} editor
  * @param {Outline} outline
  * @param {number} number
  */
 function renderSectionMenu(editor, outline, number) {
+  // Unlike the outline, the document does not count the steps before the first section as a section.
   const index = sectionNumber(outline, number) - 1
   /**
    * Focuses the section at `offset` from this one, if the edit succeeds.
    * @param {Promise<boolean>} edit
    * @param {number} offset
    */
-  const follow = async (edit, offset) => void ((await edit) && editor.focusTitle(Math.max(0, number + offset)))
-  const move = (/** @type {number} */ by) =>
-    follow(
-      editor.changeDocument(({ sections }) => sections.splice(index + by, 0, ...sections.splice(index, 1))),
-      by,
-    )
+  const follow = async (edit, offset) => {
+    if (await edit) editor.focusTitle(Math.max(0, number + offset))
+  }
+  const move = (/** @type {number} */ offset) => {
+    const edit = editor.changeDocument(({ sections }) => {
+      const moved = sections.splice(index, 1)
+      sections.splice(index + offset, 0, ...moved)
+    })
+    return follow(edit, offset)
+  }
+  const remove = () => editor.changeDocument(doc => doc.sections.splice(index, 1))
+
   const startsOver = getSection(outline.document, number)?.startOver !== undefined
   const startOverReason = startsOver ? 'It starts over. Change that in the YAML tab first' : ''
   const items = [
@@ -328,15 +343,9 @@ function renderSectionMenu(editor, outline, number) {
       disabledReason: index === 0 ? 'It is the first section' : startOverReason,
       run: () => follow(editor.applyEdit({ do: 'merge', section: number }), -1),
     },
-    {
-      label: 'Remove with its steps',
-      run: () =>
-        follow(
-          editor.changeDocument(doc => doc.sections.splice(index, 1)),
-          -1,
-        ),
-    },
+    { label: 'Remove with its steps', run: () => follow(remove(), -1) },
   ]
+
   const title = `Actions for section ${index + 1}`
   const onclick = (/** @type {any} */ event) => openMenu({ title, opener: event.currentTarget, items })
   return h('button', { class: 'btn ghost icon', 'aria-label': title, 'aria-haspopup': 'menu', onclick }, icon('more'))
@@ -377,29 +386,30 @@ function getStepRow(editor, outlineStep, position) {
 function renderStepRow(editor, outlineStep, position, mark, isSelected) {
   const { comment } = outlineStep
   const step = getStep(editor.scenarioText.outline?.document, position)
+  const isInteractive = step?.question || step?.task
+
+  const statusIcon = h(
+    'span',
+    { class: 'status-icon' },
+    mark ? STATUS_ICONS[mark] : '·',
+    mark && h('span', { class: 'visually-hidden' }, STATUS_LABELS[mark]),
+  )
+  const description = h(
+    'span',
+    null,
+    h('span', { class: 'step-description' }, describeStep(step)),
+    comment && h('span', { class: 'small muted' }, ` ${comment}`),
+  )
+  const toggleProps = {
+    class: `outline-step ${mark ?? ''} ${isInteractive ? 'interactive' : ''}`,
+    'aria-expanded': String(isSelected),
+    onclick: () => editor.selectStep(isSelected ? null : position),
+  }
+
   return h(
     'li',
     { key: stepKey(position) },
-    h(
-      'button',
-      {
-        class: `outline-step ${mark ?? ''} ${step?.question || step?.task ? 'interactive' : ''}`,
-        'aria-expanded': String(isSelected),
-        onclick: () => editor.selectStep(isSelected ? null : position),
-      },
-      h(
-        'span',
-        { class: 'status-icon' },
-        mark ? STATUS_ICONS[mark] : '·',
-        mark && h('span', { class: 'visually-hidden' }, STATUS_LABELS[mark]),
-      ),
-      h(
-        'span',
-        null,
-        h('span', { class: 'step-description' }, describeStep(step)),
-        comment && h('span', { class: 'small muted' }, ` ${comment}`),
-      ),
-    ),
+    h('button', toggleProps, statusIcon, description),
     renderProblems(editor, stepKey(position)),
     isSelected && renderStepActions(editor, position),
     isSelected && renderAddButtons(editor, { ...position, step: position.step + 1 }, 'after this step'),
@@ -408,6 +418,25 @@ function renderStepRow(editor, outlineStep, position, mark, isSelected) {
 
 const STATUS_ICONS = { passed: '✓', failed: '✗', invalid: '!' }
 const STATUS_LABELS = { passed: ' passed:', failed: ' failed:', invalid: ' error:' }
+
+/**
+ * Renders the button that moves a step up (-1) or down (1), unless the step can go no further.
+ * @param {Editor} editor
+ * @param {StepPosition} from
+ * @param {1|-1} direction
+ */
+function renderMoveButton(editor, from, direction) {
+  const to = findNeighbor(editor.scenarioText.outline?.document, from, direction)
+  if (!to) return null
+
+  return renderButton(direction < 0 ? 'Move up' : 'Move down', async () => {
+    const isApplied = await editor.changeDocument(doc => {
+      const moved = spliceSteps(doc, from, 1, [])
+      spliceSteps(doc, to, 0, moved)
+    })
+    if (isApplied) editor.focusStep(to)
+  })
+}
 
 /**
  * Renders the buttons for the selected step.
@@ -423,39 +452,25 @@ function renderStepActions(editor, { section, step }) {
    * @param {OutlineEdit} edit
    * @param {() => void} onApplied  moves the focus after the edit is applied
    */
-  const action = (label, disabledReason, edit, onApplied) =>
-    h(
-      'button',
-      {
-        class: 'btn',
-        'aria-disabled': disabledReason ? 'true' : null,
-        title: disabledReason || null,
-        onclick: async () => {
-          if (disabledReason) editor.app.showToast(disabledReason, 'warn')
-          else if (await editor.applyEdit({ ...edit, section, step })) onApplied()
-        },
-      },
-      label,
-    )
-  /**
-   * @param {string} label
-   * @param {1|-1} direction
-   */
-  const move = (label, direction) => {
-    const to = findNeighbor(outline?.document, { section, step }, direction)
-    const change = (/** @type {any} */ doc) => to && spliceSteps(doc, to, 0, spliceSteps(doc, { section, step }, 1, []))
-    return to && renderButton(label, async () => (await editor.changeDocument(change)) && editor.focusStep(to))
+  const action = (label, disabledReason, edit, onApplied) => {
+    const onclick = async () => {
+      if (disabledReason) return editor.app.showToast(disabledReason, 'warn')
+      const isApplied = await editor.applyEdit({ ...edit, section, step })
+      if (isApplied) onApplied()
+    }
+    const props = { class: 'btn', 'aria-disabled': disabledReason ? 'true' : null, title: disabledReason || null }
+    return h('button', { ...props, onclick }, label)
   }
+
+  const focusNewSection = () => editor.focusTitle(step > 0 ? section + 1 : section)
   const startBlockedReason = step === 0 && !topLevel ? 'A section already starts here' : ''
   return h(
     'div',
     { class: 'row outline-actions', key: 'actions' },
     renderButton('Edit', () => editItem(editor, { section, step })),
-    move('Move up', -1),
-    move('Move down', 1),
-    action('Start a section here', startBlockedReason, { do: 'split', text: 'New section' }, () =>
-      editor.focusTitle(section + (step > 0 ? 1 : 0)),
-    ),
+    renderMoveButton(editor, { section, step }, -1),
+    renderMoveButton(editor, { section, step }, 1),
+    action('Start a section here', startBlockedReason, { do: 'split', text: 'New section' }, focusNewSection),
     action('Assert current state', '', { do: 'expect' }, () => editor.focusStep({ section, step: step + 1 })),
     action('Remove', '', { do: 'remove' }, () => editor.focusStep({ section, step })),
   )

@@ -18,6 +18,10 @@ const PREVIEW_TAB_LABELS = { diagram: 'Diagram', expected: 'Expectations', forma
  */
 export function renderPreviewPane(editor, hidden) {
   const { previewIsStale, previewIsPartial } = editor.scenarioText
+  let note = ''
+  if (previewIsStale) note = 'showing the last valid version'
+  else if (previewIsPartial) note = 'showing the run up to the error'
+
   return h(
     'section',
     { class: `editor-preview${previewIsStale ? ' stale' : ''}`, key: 'run', 'aria-label': 'Preview', hidden },
@@ -25,11 +29,7 @@ export function renderPreviewPane(editor, hidden) {
       'div',
       { class: 'editor-preview-tabs', key: 'views' },
       segmentedControl('Preview type', PREVIEW_TAB_LABELS, editor.view, view => editor.showView(view)),
-      h(
-        'span',
-        { class: 'small muted' },
-        previewIsStale ? 'showing the last valid version' : previewIsPartial ? 'showing the run up to the error' : '',
-      ),
+      h('span', { class: 'small muted' }, note),
     ),
     renderPreviewContent(editor),
   )
@@ -90,71 +90,78 @@ function renderDiagramPreview(editor, { journal, played }) {
 
 /**
  * @param {Editor} editor
+ * @param {number} seq
+ * @param {number} section  The index of a section in the event's run.
+ */
+const renderEventLink = (editor, seq, section) =>
+  h('button', { class: 'link small', onclick: () => editor.showEvent(seq, section) }, 'Go to the event')
+
+/**
+ * Renders the result of one expectation, with the actual value if it failed.
+ * @param {Editor} editor
+ * @param {Preview['played']['results'][number]} result  Its `section` is 1-based.
+ */
+function renderResult(editor, { passed, text, actual, event, section }) {
+  const status = passed ? 'passed' : 'failed'
+  const statusIcon = h('span', { class: 'status-icon', 'aria-hidden': 'true' }, passed ? '✓' : '✗')
+  const description = h(
+    'span',
+    null,
+    text,
+    h('span', { class: 'visually-hidden' }, `, ${status}`),
+    !passed && h('span', { class: 'warn' }, ` (${actual ?? ''})`),
+    ' ',
+    renderEventLink(editor, event, section - 1),
+  )
+  return h('li', { class: `expectation ${status}` }, statusIcon, description)
+}
+
+/**
+ * Renders the expectations by section, followed by the other failed checks and the invariant violations.
+ * @param {Editor} editor
  * @param {Preview} preview
  */
-function renderExpectationResults(editor, { played, runs }) {
-  const { results, failures } = played
+function renderExpectationResults(editor, preview) {
+  const { results, scenario } = preview.played
+  const sectionLists = (scenario?.sections ?? []).map((section, i) => {
+    const items = results.filter(result => result.section === i + 1).map(result => renderResult(editor, result))
+    const title = section.title || 'Before the first section'
+    return items.length > 0 && [h('h3', null, title), h('ul', { class: 'expectations' }, items)]
+  })
+  const others = otherFailures(preview.played).map(text => text.replace(/^scenario\.yaml:(\d+):\d+/, 'Line $1'))
+  const emptyNote =
+    'This scenario has no expectations yet. To turn it into a test, select a step in the outline and choose “Assert current state”.'
+
+  return [
+    results.length === 0 && h('p', { class: 'muted' }, emptyNote),
+    sectionLists,
+    others.length > 0 && h('h3', null, 'Other failed checks'),
+    others.map(failure => h('p', { class: 'warn' }, failure)),
+    ...renderViolations(editor, preview),
+  ]
+}
+
+/**
+ * Renders the invariant violations of all runs, and highlights those that no step expects.
+ * @param {Editor} editor
+ * @param {Preview} preview
+ */
+function renderViolations(editor, { played, runs }) {
+  // A run begins at the first section and at each one that starts over.
   const sections = played.scenario?.sections ?? []
   const firstSections = sections.flatMap(({ startOver }, i) => (startOver || i === 0 ? i : []))
-  const violations = runs.flatMap((run, i) =>
-    run.played.violations.map(violation => ({ ...violation, section: firstSections[i] })),
-  )
-  const others = otherFailures(played)
-  const unexpected = failures.filter(failure => failure.includes(NO_STEP_EXPECTS))
-  return [
-    results.length === 0 &&
-      h(
-        'p',
-        { class: 'muted' },
-        'This scenario has no expectations yet. To turn it into a test, select a step in the outline and choose “Assert current state”.',
-      ),
-    sections.map((section, i) => {
-      const sectionResults = results.filter(result => result.section === i + 1)
-      return (
-        sectionResults.length > 0 && [
-          h('h3', null, section.title || 'Before the first section'),
-          h(
-            'ul',
-            { class: 'expectations' },
-            sectionResults.map(result =>
-              h(
-                'li',
-                { class: `expectation ${result.passed ? 'passed' : 'failed'}` },
-                h('span', { class: 'status-icon', 'aria-hidden': 'true' }, result.passed ? '✓' : '✗'),
-                h(
-                  'span',
-                  null,
-                  result.text,
-                  h('span', { class: 'visually-hidden' }, result.passed ? ', passed' : ', failed'),
-                  !result.passed && h('span', { class: 'warn' }, ` (${result.actual ?? ''})`),
-                  ' ',
-                  h(
-                    'button',
-                    { class: 'link small', onclick: () => editor.showEvent(result.event, i) },
-                    'Go to the event',
-                  ),
-                ),
-              ),
-            ),
-          ),
-        ]
-      )
+  const unexpected = played.failures.filter(failure => failure.includes(NO_STEP_EXPECTS))
+
+  const paragraphs = runs.flatMap((run, i) =>
+    run.played.violations.map(({ invariant, text, event }) => {
+      const isUnexpected = unexpected.some(failure => failure.includes(invariant))
+      const link = renderEventLink(editor, event, firstSections[i])
+      return h('p', { class: isUnexpected ? 'warn' : null }, `${invariant}: ${text} `, link)
     }),
-    others.length > 0 && h('h3', null, 'Other failed checks'),
-    others.map(failure => h('p', { class: 'warn' }, failure.replace(/^scenario\.yaml:(\d+):\d+/, 'Line $1'))),
-    violations.length > 0 && h('h3', null, 'Invariant violations'),
-    violations.map(violation =>
-      h(
-        'p',
-        { class: unexpected.some(failure => failure.includes(violation.invariant)) ? 'warn' : null },
-        `${violation.invariant}: ${violation.text} `,
-        h(
-          'button',
-          { class: 'link small', onclick: () => editor.showEvent(violation.event, violation.section) },
-          'Go to the event',
-        ),
-      ),
-    ),
+  )
+  return [
+    paragraphs.length > 0 && h('h3', null, 'Invariant violations'),
+    paragraphs,
     unexpected.length > 0 &&
       h('p', { class: 'small muted' }, 'If the violation is intentional, declare it with expect: {violations: …}.'),
   ]

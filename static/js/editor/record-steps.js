@@ -19,8 +19,11 @@ export async function recordSteps(editor, position) {
   const { app, form, scenarioText } = editor
   const source = buildRecordingSource(scenarioText.outline?.document, position)
   const played = await api.playRun({ source }).catch(error => app.showToast(api.errorMessage(error), 'warn'))
-  if (played?.errors.length) app.showToast('Fix the marked steps before you record after them.', 'warn')
-  if (!played || played.errors.length > 0 || !(await app.startSession({ source, section: 2 }))) return
+  if (!played) return
+  if (played.errors.length > 0) return app.showToast('Fix the marked steps before you record after them.', 'warn')
+
+  const hasStarted = await app.startSession({ source, section: 2 })
+  if (!hasStarted) return
   const route = parseRoute(currentHash())
   if (route.page === 'session') saveRecorder({ draft: scenarioText.text, session: route.session, position, form })
 }
@@ -33,29 +36,41 @@ export async function recordSteps(editor, position) {
 export async function resumeAfterRecording(editor, { session, position, form, run }) {
   await editor.scenarioText.check()
   if (!session) {
-    if (await editor.applyEdit({ do: 'split', text: 'New section' })) editor.focusTitle(0)
+    const isSplit = await editor.applyEdit({ do: 'split', text: 'New section' })
+    if (isSplit) editor.focusTitle(0)
     return
   }
+
   const result = run ? await api.editScenario(run).catch(() => null) : null
   const steps = result?.outline ? listRecordedSteps(result.outline.document) : []
   if (run && steps.length === 0) editor.app.showToast('No new actions were recorded.', 'warn')
+
   if (form) {
-    const mistake = form.value.mistakes?.[form.recordedMistake ?? -1]
-    if (steps.length > 0 && mistake) {
-      mistake.steps = steps
-      allowSteps(form.value, steps)
-    } else if (steps.length > 0) {
-      setSolution(form.value, steps, form.kind === 'challenge')
-    }
-    const group = mistake
-      ? `.item-form > fieldset:last-of-type > fieldset:nth-of-type(${Number(form.recordedMistake) + 1})`
-      : '.item-form > fieldset:nth-of-type(2)'
-    editor.showForm({ ...form, problem: '' }, group)
-  } else if (
-    position &&
-    steps.length > 0 &&
-    (await editor.changeDocument(doc => spliceSteps(doc, position, 0, steps)))
-  ) {
-    editor.focusStep({ section: position.section, step: position.step + steps.length - 1 })
+    reopenForm(editor, form, steps)
+  } else if (position && steps.length > 0) {
+    const isInserted = await editor.changeDocument(doc => spliceSteps(doc, position, 0, steps))
+    if (isInserted) editor.focusStep({ section: position.section, step: position.step + steps.length - 1 })
   }
+}
+
+/**
+ * Stores any recorded steps in the form's mistake or solution, and opens the form with the focus there.
+ * @param {Editor} editor
+ * @param {NonNullable<Recorder['form']>} form
+ * @param {any[]} steps
+ */
+function reopenForm(editor, form, steps) {
+  // recordedMistake is unset if the solution was recorded.
+  const index = form.recordedMistake ?? -1
+  const mistake = form.value.mistakes?.[index]
+  if (steps.length > 0 && mistake) {
+    mistake.steps = steps
+    allowSteps(form.value, steps)
+  } else if (steps.length > 0) {
+    setSolution(form.value, steps, form.kind === 'challenge')
+  }
+
+  const mistakeGroup = `.item-form > fieldset:last-of-type > fieldset:nth-of-type(${index + 1})`
+  const solutionGroup = '.item-form > fieldset:nth-of-type(2)'
+  editor.showForm({ ...form, problem: '' }, mistake ? mistakeGroup : solutionGroup)
 }

@@ -8,6 +8,20 @@ import { fillBlanks, findBlank, findTemplate, inflect, listValues } from './sent
 
 /** @import { Offer as Template } from '../model/schema/schema-steps.js' */
 
+/**
+ * Renders an option for each template, in groups, with an ellipsis for each blank.
+ * @param {Template[]} templates
+ */
+function renderTemplateOptions(templates) {
+  const renderOption = (/** @type {Template} */ { sentence }) =>
+    h('option', { value: sentence }, capitalize(inflect(sentence).replace(/<\w+>/g, '…')))
+  const groups = new Set(templates.map(({ group }) => group))
+  return [...groups].map(label => {
+    const members = templates.filter(({ group }) => group === label)
+    return h('optgroup', { label, key: label }, members.map(renderOption))
+  })
+}
+
 export class ScenarioFields extends FormFields {
   /**
    * The template chosen for each value. A value may be incomplete or match several templates.
@@ -40,46 +54,44 @@ export class ScenarioFields extends FormFields {
       ScenarioFields.#choices.set(object, { template, blanks })
       object[key] = fillBlanks(template.pattern, blanks)
     }
-    const renderOption = (/** @type {Template} */ { sentence }) =>
-      h('option', { value: sentence }, capitalize(inflect(sentence).replace(/<\w+>/g, '…')))
-    const options = [
-      !template && h('option', { value: '', key: 'none' }, object[key] ? describe(object[key]) : 'Choose…'),
-      [...new Set(templates.map(({ group }) => group))].map(label =>
-        h('optgroup', { label, key: label }, templates.filter(({ group }) => group === label).map(renderOption)),
-      ),
-    ]
+
+    const placeholder =
+      !template && h('option', { value: '', key: 'none' }, object[key] ? describe(object[key]) : 'Choose…')
+    const options = [placeholder, renderTemplateOptions(templates)]
     const onchange = this.handle(({ value }) => templates.filter(({ sentence }) => sentence === value).forEach(choose))
-    const renderBlank = (/** @type {string} */ name) => {
-      const { kind, label, choices, default: initial } = findBlank(name)
-      const value = blanks[name] ?? initial
-      const setValue = (/** @type {string} */ value) => {
-        blanks[name] = value
-        choose(/** @type {Template} */ (template))
-      }
-      const nodes = [...this.nodeNames, ...selectors]
-      if (kind === 'nodes') return this.#nodeList(label, nodes, listValues(name, blanks), list => setValue(list.join()))
-      const props = { 'aria-label': label, '.value': value, oninput: this.handle(({ value }) => setValue(value)) }
-      const names = kind === 'node' ? nodes : choices
-      if (!names) return h('input', { type: kind === 'number' ? 'number' : 'text', min: 0, ...props })
-      const options = [...new Set([...names, value])].map(name => h('option', { value: name }, name))
-      return h('select', props, options)
+    const error = !object[key] && 'Choose one.'
+    const menu = this.control(label, 'select', { '.value': template?.sentence ?? '', onchange }, error, options)
+    if (!template) return [menu]
+
+    // Splitting at a capturing group puts the names of the blanks at the odd indexes.
+    const parts = inflect(template.sentence, blanks).split(/<(\w+)>/)
+    const nodes = [...this.nodeNames, ...selectors]
+    const content = parts.map((part, i) => (i % 2 ? this.#blank(part, blanks, nodes, () => choose(template)) : part))
+    return [menu, parts.length > 1 && h('p', { class: 'step-sentence', key: template.sentence }, content)]
+  }
+
+  /**
+   * Renders the control for one blank, which stores its value in `blanks` and then calls `onChange`.
+   * @param {string} name
+   * @param {Record<string, string>} blanks
+   * @param {string[]} nodes  The choices for a node.
+   * @param {() => void} onChange
+   */
+  #blank(name, blanks, nodes, onChange) {
+    const { kind, label, choices, default: initial } = findBlank(name)
+    const setValue = (/** @type {string} */ text) => {
+      blanks[name] = text
+      onChange()
     }
-    const parts = template ? inflect(template.sentence, blanks).split(/<(\w+)>/) : []
-    return [
-      this.control(
-        label,
-        'select',
-        { '.value': template?.sentence ?? '', onchange },
-        !object[key] && 'Choose one.',
-        options,
-      ),
-      parts.length > 1 &&
-        h(
-          'p',
-          { class: 'step-sentence', key: template?.sentence },
-          parts.map((part, i) => (i % 2 ? renderBlank(part) : part)),
-        ),
-    ]
+    if (kind === 'nodes') return this.#nodeList(label, nodes, listValues(name, blanks), list => setValue(list.join()))
+
+    const value = blanks[name] ?? initial
+    const props = { 'aria-label': label, '.value': value, oninput: this.handle(control => setValue(control.value)) }
+    const offered = kind === 'node' ? nodes : choices
+    if (!offered) return h('input', { type: kind === 'number' ? 'number' : 'text', min: 0, ...props })
+
+    const options = [...new Set([...offered, value])].map(choice => h('option', { value: choice }, choice))
+    return h('select', props, options)
   }
 
   /**

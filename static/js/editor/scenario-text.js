@@ -304,10 +304,16 @@ export function statusText({ checkError, errors, warnings, preview, failures, pr
   const { results } = preview.played
   const eventCount = preview.runs.reduce((sum, { played }) => sum + played.events.length, 0)
   const failed = results.filter(result => !result.passed).length
-  const parts = previewIsPartial ? [errorSummary] : failed > 0 ? [] : [`${eventCount} events`]
+
+  const parts = []
+  if (previewIsPartial) parts.push(errorSummary)
+  else if (failed === 0) parts.push(`${eventCount} events`)
+
   if (failed > 0) parts.push(`${failed} of ${results.length} expectations failed`)
   else if (!previewIsPartial && results.length > 0) parts.push(describePassed(results.length))
-  if (failures.some(failure => failure.includes(NO_STEP_EXPECTS))) parts.push('unexpected invariant violation')
+
+  const hasUnexpectedViolation = failures.some(failure => failure.includes(NO_STEP_EXPECTS))
+  if (hasUnexpectedViolation) parts.push('unexpected invariant violation')
   const others = otherFailures(preview.played).length
   if (others > 0) parts.push(`${pluralize(others, 'other check')} failed`)
   if (warnings.length > 0) parts.push(pluralize(warnings.length, 'warning'))

@@ -107,24 +107,39 @@ function describeValues({ kind, choices }) {
  * @returns {boolean}
  */
 function matches(pattern, value, blanks) {
-  if (typeof pattern === 'string') {
-    if (!pattern.includes('<')) return pattern === value
-    const source = pattern.replace(PLACEHOLDER, (_, name) => `(?<${name}>${describeValues(findBlank(name))})`)
-    const isFlatList = Array.isArray(value) && value.every(item => typeof item === 'string')
-    const name = findListBlank(pattern)
-    if (name && findBlank(name).kind === 'list') {
-      return isFlatList && Boolean(Object.assign(blanks, { [name]: value.join(', ') }))
-    }
-    const text = isFlatList && name ? value.join() : value
-    const found = typeof text === 'string' && new RegExp(`^${source}$`).exec(text)
-    return Boolean(found && Object.assign(blanks, found.groups))
-  }
+  if (typeof pattern === 'string') return matchesText(pattern, value, blanks)
   if (!value || typeof value !== 'object' || Array.isArray(value) !== Array.isArray(pattern)) return false
-  const [wanted, actual] = [Object.entries(pattern), Object.entries(value)]
-  return (
-    wanted.length === actual.length &&
-    wanted.every(([key, part]) => actual.some(([k, v]) => matches(key, k, blanks) && matches(part, v, blanks)))
-  )
+
+  const wanted = Object.entries(pattern)
+  const actual = Object.entries(value)
+  if (wanted.length !== actual.length) return false
+  // A key can contain a blank too, so it cannot simply be looked up.
+  return wanted.every(([key, part]) => actual.some(([k, v]) => matches(key, k, blanks) && matches(part, v, blanks)))
+}
+
+/**
+ * Reports whether `value` fits a text with placeholders. If so, it stores their values in `blanks`.
+ * @param {string} pattern
+ * @param {any} value
+ * @param {Blanks} blanks
+ */
+function matchesText(pattern, value, blanks) {
+  if (!pattern.includes('<')) return pattern === value
+
+  const isFlatList = Array.isArray(value) && value.every(item => typeof item === 'string')
+  const listBlank = findListBlank(pattern)
+  if (listBlank && findBlank(listBlank).kind === 'list') {
+    if (isFlatList) blanks[listBlank] = value.join(', ')
+    return isFlatList
+  }
+
+  // A list of nodes is matched as comma-separated text.
+  const text = isFlatList && listBlank ? value.join() : value
+  if (typeof text !== 'string') return false
+  const source = pattern.replace(PLACEHOLDER, (_, name) => `(?<${name}>${describeValues(findBlank(name))})`)
+  const found = new RegExp(`^${source}$`).exec(text)
+  if (found) Object.assign(blanks, found.groups)
+  return found !== null
 }
 
 /**

@@ -229,23 +229,30 @@ function highlightLine(line, errorOffsets, highlights = { keys: [], comment: 0 }
     at: columnToOffset(line, from),
     end: columnToOffset(line, to + 1),
   }))
-  const comment = highlights.comment ? columnToOffset(line, highlights.comment) : line.length
-  const marks = errorOffsets.map(at => ({
-    at,
-    end: at + Math.max(1, /^[\p{L}\p{N}_-]*/u.exec(line.slice(at))?.[0].length ?? 1),
-  }))
-  const cuts = [...new Set([0, comment, line.length, ...[...keys, ...marks].flatMap(item => [item.at, item.end])])]
+  const commentStart = highlights.comment ? columnToOffset(line, highlights.comment) : line.length
+  const errors = errorOffsets.map(at => {
+    const wordLength = /^[\p{L}\p{N}_-]*/u.exec(line.slice(at))?.[0].length ?? 1
+    return { at, end: at + Math.max(1, wordLength) }
+  })
+
+  // The ranges can overlap, so cut the line wherever one starts or ends.
+  const rangeEdges = [...keys, ...errors].flatMap(range => [range.at, range.end])
+  const cuts = [...new Set([0, commentStart, line.length, ...rangeEdges])]
     .filter(at => at <= line.length)
     .sort((a, b) => a - b)
-  const within = (/** @type {{at: number, end: number}[]} */ parts, /** @type {number} */ at) =>
-    parts.some(item => at >= item.at && at < item.end)
-  const pieces = cuts.slice(1).map((end, i) => {
-    const from = cuts[i]
-    const className = from >= comment ? 'source-comment' : within(keys, from) ? 'source-key' : ''
-    const marked = within(marks, from) ? 'source-error' : ''
-    return h('span', { class: `${className} ${marked}`.trim() || null }, line.slice(from, end))
+  const spans = cuts.slice(1).map((end, i) => {
+    const start = cuts[i]
+    const coversSpan = (/** @type {{at: number, end: number}} */ range) => start >= range.at && start < range.end
+    const classes = []
+    if (start >= commentStart) classes.push('source-comment')
+    else if (keys.some(coversSpan)) classes.push('source-key')
+    if (errors.some(coversSpan)) classes.push('source-error')
+    return h('span', { class: classes.join(' ') || null }, line.slice(start, end))
   })
-  return marks.some(mark => mark.at >= line.length) ? [...pieces, h('span', { class: 'source-error' }, ' ')] : pieces
+
+  const hasErrorAtEnd = errors.some(error => error.at >= line.length)
+  if (hasErrorAtEnd) spans.push(h('span', { class: 'source-error' }, ' '))
+  return spans
 }
 
 customElements.define('rp-source-editor', SourceEditor)

@@ -15,11 +15,16 @@ import { stepKey, stepAtLine } from './outline.js'
 export function computeStepStatuses({ preview, text, errors, outline, outlineIsCurrent }) {
   /** @type {Map<string, StepStatus>} */
   const statuses = new Map()
-  for (const { section, step, passed } of preview?.text === text ? preview.played.results : []) {
+
+  // Results count sections and steps from 1. A step fails if any of its expectations does.
+  const currentResults = preview?.text === text ? preview.played.results : []
+  for (const { section, step, passed } of currentResults) {
     const key = stepKey({ section: section - 1, step: step - 1 })
     if (statuses.get(key) !== 'failed') statuses.set(key, passed ? 'passed' : 'failed')
   }
-  for (const { line } of outlineIsCurrent ? errors : []) {
+
+  if (!outlineIsCurrent) return statuses
+  for (const { line } of errors) {
     const at = stepAtLine(outline, line)
     if (at) statuses.set(stepKey(at), 'invalid')
   }

@@ -37,6 +37,7 @@ const DIFFICULTIES = { 1: '1 (easy)', 2: '2', 3: '3', 4: '4 (hard)' }
 const MAX_ITEMS = 10
 
 /**
+ * Renders the fields of a task or a challenge, which change `task` in place.
  * @param {ScenarioFields} fields
  * @param {any} task
  * @param {boolean} isChallenge
@@ -45,7 +46,11 @@ const MAX_ITEMS = 10
  * @param {string} solutionProblem  Why the server rejected the solution, or ''.
  */
 export function renderTaskFields(fields, task, isChallenge, record, solutionProblem) {
-  const [conditions, solution] = [(task.conditions = listOf(task.conditions)), listOf(task.solution)]
+  const conditions = listOf(task.conditions)
+  task.conditions = conditions
+  task.allowed ??= {}
+
+  const solution = listOf(task.solution)
   const removeStep = (/** @type {number} */ i) => setSolution(task, solution.toSpliced(i, 1), isChallenge)
   return [
     fields.text('Goal', task, 'goal'),
@@ -61,7 +66,7 @@ export function renderTaskFields(fields, task, isChallenge, record, solutionProb
       renderSteps(fields, solution, 'the solution', removeStep),
       fields.button(solution.length > 0 ? 'Record the solution again' : 'Record the solution', () => record()),
     ),
-    renderAllowedActions(fields, (task.allowed ??= {})),
+    renderAllowedActions(fields, task.allowed),
     renderHints(fields, task),
     isChallenge ? renderChallengeFields(fields, task) : renderMistakes(fields, task, record),
   ]
@@ -167,18 +172,24 @@ function renderCondition(fields, conditions, i) {
 }
 
 /**
+ * Renders a checkbox for each kind of action, with a field for its limit if it is allowed.
  * @param {ScenarioFields} fields
- * @param {Record<string, string>} allowed
+ * @param {Record<string, string>} allowed  The maximum uses of each allowed action, or 'any'. It is changed in place.
  */
 function renderAllowedActions(fields, allowed) {
   const kinds = new Set([...Object.keys(ACTION_KINDS), ...Object.keys(allowed).map(getActionKind)])
   const rows = [...kinds].map(kind => {
     const key = Object.keys(allowed).find(name => getActionKind(name) === kind) ?? kind
     const label = ACTION_KINDS[kind] ?? capitalize(spellOut({ [kind]: '' }))
+    const setAllowed = (/** @type {boolean} */ isAllowed) => {
+      if (isAllowed) allowed[key] = 'any'
+      else delete allowed[key]
+    }
+
     return h(
       'div',
       { class: 'allowed-action', key: kind },
-      fields.check(label, key in allowed, on => (on ? (allowed[key] = 'any') : delete allowed[key])),
+      fields.check(label, key in allowed, setAllowed),
       key in allowed &&
         h('input', {
           type: 'number',

@@ -13,6 +13,7 @@ const TABS = { outline: 'Outline', text: 'YAML', run: 'Preview' }
 /** @typedef {keyof typeof TABS} Tab */
 
 /**
+ * Renders the editor's tabs, status and commands.
  * @param {Editor} editor
  * @param {boolean} phone  true on a phone, where the preview is a tab and the file commands share one menu
  */
@@ -21,47 +22,27 @@ export function renderToolbar(editor, phone) {
   const { errors, canUndo, hasProblems } = scenarioText
   const formReason = editor.form ? 'Save or cancel the form first' : ''
   const playReason = formReason || (errors.length > 0 ? 'Fix the listed errors first' : '')
+  const undoReason = formReason || (canUndo ? '' : 'There is no outline change to undo')
   const status = statusText(scenarioText)
+  const tabs = phone ? TABS : { outline: TABS.outline, text: TABS.text }
+
+  const openMenu = (/** @type {any} */ event) => void openFileMenu(editor, event.currentTarget, phone)
+  const menuProps = { class: 'btn', key: 'menu', 'aria-haspopup': 'menu', onclick: openMenu }
+  const download = () => void downloadScenario(editor)
+  const play = () => void startInteractiveRun(editor)
+  const playTooltip = 'Play this scenario. The browser’s Back button returns to the editor'
+
   return h(
     'div',
     { class: 'editor-bar', key: 'bar' },
     h('h2', { class: 'visually-hidden' }, 'Write a scenario'),
-    segmentedControl('Editor view', phone ? TABS : { outline: TABS.outline, text: TABS.text }, tab, selected =>
-      editor.switchTab(selected),
-    ),
+    segmentedControl('Editor view', tabs, tab, selected => editor.switchTab(selected)),
     h('p', { class: `grow small ${hasProblems ? 'warn' : 'muted'}`, role: 'status', title: status }, status),
-    tab === 'outline' &&
-      renderToolbarButton(editor, 'Undo', formReason || (canUndo ? '' : 'There is no outline change to undo'), () =>
-        scenarioText.undo(),
-      ),
-    h(
-      'button',
-      {
-        class: 'btn',
-        key: 'menu',
-        'aria-haspopup': 'menu',
-        onclick: (/** @type {any} */ event) => void openFileMenu(editor, event.currentTarget, phone),
-      },
-      phone ? 'File' : 'Open',
-      icon('down'),
-    ),
-    !phone &&
-      renderToolbarButton(
-        editor,
-        'Download',
-        formReason,
-        () => void downloadScenario(editor),
-        'Download the scenario as a file',
-      ),
+    tab === 'outline' && renderToolbarButton(editor, 'Undo', undoReason, () => scenarioText.undo()),
+    h('button', menuProps, phone ? 'File' : 'Open', icon('down')),
+    !phone && renderToolbarButton(editor, 'Download', formReason, download, 'Download the scenario as a file'),
     !phone && !site.static && renderToolbarButton(editor, ASSIGN_LABEL, playReason, () => void assignScenario(editor)),
-    renderToolbarButton(
-      editor,
-      phone ? 'Try it' : 'Try as a student',
-      playReason,
-      () => void startInteractiveRun(editor),
-      'Play this scenario. The browser’s Back button returns to the editor',
-      true,
-    ),
+    renderToolbarButton(editor, phone ? 'Try it' : 'Try as a student', playReason, play, playTooltip, true),
   )
 }
 
