@@ -26,6 +26,10 @@ const DASHES = ['2 4', '9 3 2 3', '7 4', 'none', '14 4', '4 2', '9 3 2 3 2 3', '
 
 /** The fractions of runs at which a label can be anchored to its curve, in order of preference. */
 const LABEL_SHARES = [0.64, 0.8, 0.4, 0.88, 0.72, 0.32, 0.56, 0.2, 0.12, 0.04, 0.94]
+/** The horizontal distances from its curve at which a label can be placed, in pixels. */
+const LABEL_OFFSETS = [20, -20, 60, -60, 140, -140]
+/** The cost of a label's pointer crossing another curve, in pixels of distance. */
+const CROSSING_COST = 200
 
 /**
  * Returns the nearest-rank percentile, or undefined if it falls on an unfinished run.
@@ -127,6 +131,76 @@ const crosses = (points, box) =>
   )
 
 /**
+ * Returns the boxes of a label and of the horizontal pointer that joins it to its curve.
+ * @param {number} from  The x coordinate of the point on the curve.
+ * @param {number} middle  Its y coordinate.
+ * @param {number} offset  The pointer's length, which is negative for a label on the left.
+ * @param {number} width  The label's width.
+ */
+function layOutLabel(from, middle, offset, width) {
+  const to = round(from + offset)
+  const sides = offset > 0 ? { left: to, right: to + width } : { left: to - width, right: to }
+  const box = { ...sides, top: middle - LABEL_HEIGHT / 2, bottom: middle + LABEL_HEIGHT / 2 }
+  const pointer = { left: Math.min(from, to), right: Math.max(from, to), top: middle - 1, bottom: middle + 1 }
+  return { from, to, middle, box, pointer }
+}
+
+/** @typedef {{plot: Box, x: (ms: number) => number, y: (share: number) => number}} Scales */
+
+/**
+ * Returns the corners of a curve, which rises in one step at each distinct time.
+ * @param {Curve} curve
+ * @param {Scales} scales
+ * @param {number} limit  The longest measurable time.
+ */
+function traceCurve({ sorted, runs }, { plot, x, y }, limit) {
+  /** @type {number[][]} */
+  const points = []
+  sorted.forEach((value, i) => {
+    if (value !== sorted[i - 1]) points.push([x(value), y(i / runs)])
+    if (value !== sorted[i + 1]) points.push([x(value), y((i + 1) / runs)])
+  })
+  if (sorted.length === runs) return points
+
+  // Unfinished runs keep the curve flat.
+  if (points.length === 0) points.push([plot.left, plot.bottom])
+  points.push([Math.min(plot.right, x(limit)), y(sorted.length / runs)])
+  return points
+}
+
+/**
+ * Gives each curve in turn the cheapest free place for its label, or undefined if there is none.
+ * @param {Curve[]} curves
+ * @param {number[][][]} lines  The points of each curve.
+ * @param {Scales} scales
+ * @param {number} width  The chart's width.
+ */
+function placeLabels(curves, lines, { plot, x, y }, width) {
+  /** @type {Box[]} */
+  const taken = []
+  return curves.map(({ label, sorted, runs }, index) => {
+    const labelWidth = estimateTextWidth(label, FONT_SIZE) + 8
+    const reachedShares = LABEL_SHARES.filter(share => sorted.length > 0 && share * runs <= sorted.length)
+    const candidates = reachedShares.flatMap(share =>
+      LABEL_OFFSETS.map(offset => {
+        const time = sorted[Math.ceil(share * runs) - 1]
+        const candidate = layOutLabel(x(time), y(share), offset, labelWidth)
+        const crossed = lines.filter((points, i) => i !== index && crosses(points, candidate.pointer))
+        return { ...candidate, cost: CROSSING_COST * crossed.length + Math.abs(offset) }
+      }),
+    )
+
+    const place = candidates
+      .filter(({ box }) => box.left >= plot.left && box.right <= width)
+      .filter(({ box }) => !lines.some(points => crosses(points, box)))
+      .sort((a, b) => a.cost - b.cost)
+      .find(({ box, pointer }) => !taken.some(other => overlaps(other, box) || overlaps(other, pointer)))
+    if (place) taken.push(place.box, place.pointer)
+    return place
+  })
+}
+
+/**
  * Returns the axes, and the points and label of each curve. A label covers no curve and no other label. If there is no
  * room for that, the curve has no label, and only the legend names it.
  * @internal
@@ -138,39 +212,10 @@ export function layOutChart(curves, { width, height, limit }) {
   const ends = curves.flatMap(({ sorted }) => [...sorted.slice(0, 1), ...sorted.slice(-1)])
   const axis = ends.length ? createAxis(Math.min(...ends), Math.max(...ends), plot) : createAxis(0, limit, plot)
   const y = (/** @type {number} */ share) => round(plot.bottom - share * (plot.bottom - plot.top))
-  const lines = curves.map(({ sorted, runs }) => {
-    /** @type {number[][]} */
-    const points = []
-    sorted.forEach((value, i) => {
-      if (value !== sorted[i - 1]) points.push([axis.x(value), y(i / runs)])
-      if (value !== sorted[i + 1]) points.push([axis.x(value), y((i + 1) / runs)])
-    })
-    if (sorted.length === runs) return points
-    const end = [Math.min(plot.right, axis.x(limit)), y(sorted.length / runs)] // Unfinished runs keep the curve flat.
-    return [...(points.length ? points : [[plot.left, plot.bottom]]), end]
-  })
-  /** @type {Box[]} */
-  const taken = []
-  const labels = curves.map(({ label, sorted, runs }, index) => {
-    const size = estimateTextWidth(label, FONT_SIZE) + 8
-    const shares = LABEL_SHARES.filter(share => sorted.length > 0 && share * runs <= sorted.length)
-    const places = shares.flatMap(share =>
-      [20, -20, 60, -60, 140, -140].map(offset => {
-        const [from, middle] = [axis.x(sorted[Math.ceil(share * runs) - 1]), y(share)]
-        const [to, top, bottom] = [round(from + offset), middle - LABEL_HEIGHT / 2, middle + LABEL_HEIGHT / 2]
-        const box = { left: offset > 0 ? to : to - size, right: offset > 0 ? to + size : to, top, bottom }
-        const pointer = { left: Math.min(from, to), right: Math.max(from, to), top: middle - 1, bottom: middle + 1 }
-        const crossings = lines.filter((points, i) => i !== index && crosses(points, pointer)).length
-        return { from, to, middle, box, pointer, cost: 200 * crossings + Math.abs(offset) }
-      }),
-    )
-    const place = places
-      .filter(({ box }) => box.left >= plot.left && box.right <= width && !lines.some(points => crosses(points, box)))
-      .sort((a, b) => a.cost - b.cost)
-      .find(({ box, pointer }) => !taken.some(other => overlaps(other, box) || overlaps(other, pointer)))
-    if (place) taken.push(place.box, place.pointer)
-    return place
-  })
+
+  const scales = { plot, x: axis.x, y }
+  const lines = curves.map(curve => traceCurve(curve, scales, limit))
+  const labels = placeLabels(curves, lines, scales, width)
   return { plot, axis, y, lines, labels }
 }
 
@@ -183,34 +228,46 @@ export function layOutChart(curves, { width, height, limit }) {
 export function drawChart(curves, options) {
   const { plot, axis, y, lines, labels } = layOutChart(curves, options)
   const paths = lines.map((line, i) => shape('path', { d: line.length ? `M${line.join('L')}` : '', ...curveStyle(i) }))
-  const centered = { 'text-anchor': 'middle' }
-  const title = options.measure + (axis.isLog ? ' (log scale)' : '')
-  return [
-    ...axis.ticks.flatMap(value => [
-      shape('path', { d: `M${axis.x(value)} ${plot.top}V${plot.bottom}`, stroke: '--border', opacity: 0.6 }),
-      drawText(formatClock(value), axis.x(value), plot.bottom + 18, centered),
-    ]),
-    ...[0, 0.25, 0.5, 0.75, 1].flatMap(share => [
-      shape('path', { d: `M${plot.left} ${y(share)}H${plot.right}`, stroke: share ? '--border' : '--border-strong' }),
-      drawText(`${share * 100}%`, plot.left - 8, y(share) + 4, { 'text-anchor': 'end' }),
-    ]),
-    drawText(title, (plot.left + plot.right) / 2, plot.bottom + 42, centered),
-    ...paths.reverse(), // The first curves have the sparsest dashes, so they are drawn on top.
-    ...curves.flatMap((curve, i) =>
-      [50, 99].flatMap(percent => {
-        const value = curve.aborted ? undefined : percentile(curve, percent)
-        return value === undefined ? [] : drawMarker(percent, axis.x(value), y(percent / 100), curveStyle(i).stroke)
-      }),
-    ),
-    ...labels.flatMap((place, i) => {
-      if (!place) return []
-      const { from, to, middle } = place
-      const { stroke } = curveStyle(i)
-      const style = { fill: stroke, 'font-weight': 600, 'text-anchor': to > from ? 'start' : 'end' }
-      return [
-        shape('path', { d: `M${from} ${middle}H${to}`, stroke }),
-        drawText(curves[i].label, round(to + (to > from ? 4 : -4)), middle + 4, style),
-      ]
+  paths.reverse() // The first curves have the sparsest dashes, so they are drawn on top.
+
+  const markers = curves.flatMap((curve, i) =>
+    [50, 99].flatMap(percent => {
+      const value = curve.aborted ? undefined : percentile(curve, percent)
+      return value === undefined ? [] : drawMarker(percent, axis.x(value), y(percent / 100), seriesColor(i))
     }),
-  ]
+  )
+  const labelShapes = labels.flatMap((place, i) => (place ? drawLabel(curves[i].label, place, seriesColor(i)) : []))
+  return [...drawAxes({ plot, axis, y }, options.measure), ...paths, ...markers, ...labelShapes]
+}
+
+/**
+ * Draws the grid lines with their values, and the title of the time axis.
+ * @param {Pick<ReturnType<typeof layOutChart>, 'plot'|'axis'|'y'>} layout
+ * @param {string} measure
+ */
+function drawAxes({ plot, axis, y }, measure) {
+  const centered = { 'text-anchor': 'middle' }
+  const timeTicks = axis.ticks.flatMap(value => [
+    shape('path', { d: `M${axis.x(value)} ${plot.top}V${plot.bottom}`, stroke: '--border', opacity: 0.6 }),
+    drawText(formatClock(value), axis.x(value), plot.bottom + 18, centered),
+  ])
+  const shareTicks = [0, 0.25, 0.5, 0.75, 1].flatMap(share => [
+    shape('path', { d: `M${plot.left} ${y(share)}H${plot.right}`, stroke: share ? '--border' : '--border-strong' }),
+    drawText(`${share * 100}%`, plot.left - 8, y(share) + 4, { 'text-anchor': 'end' }),
+  ])
+  const title = measure + (axis.isLog ? ' (log scale)' : '')
+  return [...timeTicks, ...shareTicks, drawText(title, (plot.left + plot.right) / 2, plot.bottom + 42, centered)]
+}
+
+/**
+ * Draws a curve's label and its pointer.
+ * @param {string} text
+ * @param {ReturnType<typeof layOutLabel>} place
+ * @param {string} color
+ */
+function drawLabel(text, { from, to, middle }, color) {
+  const isOnRight = to > from
+  const textX = round(isOnRight ? to + 4 : to - 4)
+  const style = { fill: color, 'font-weight': 600, 'text-anchor': isOnRight ? 'start' : 'end' }
+  return [shape('path', { d: `M${from} ${middle}H${to}`, stroke: color }), drawText(text, textX, middle + 4, style)]
 }

@@ -24,6 +24,7 @@ export function addTypedValue(form, setting) {
 }
 
 /**
+ * Renders a field for each setting. The first is the varied setting, which takes several values.
  * @param {Setting[]} settings
  * @param {FormState} form  The fields change it in place, and then call `onChange`.
  * @param {{name?: string, text: string}} problem  The error to show at the field of the named setting.
@@ -31,7 +32,7 @@ export function addTypedValue(form, setting) {
  */
 export function renderFields(settings, form, problem, onChange) {
   return settings.map((setting, i) => {
-    const { name, label, kind, unit, choices } = setting
+    const { name, label, kind, choices } = setting
     const id = `experiment-${name}-error`
     const error = problem.name === name && h('p', { id, class: 'small warn', role: 'alert' }, problem.text)
     /** @type {Record<string, string>} */
@@ -40,22 +41,50 @@ export function renderFields(settings, form, problem, onChange) {
       form.texts[name] = text
       onChange()
     }
+
     if (i === 0) {
       const legend = h('legend', null, label, kind === 'range' && ' ranges')
-      const control = (choices ? renderChoices : renderList)(setting, form, attributes, set)
-      return h('fieldset', { class: 'field wide', key: name }, legend, control, error)
+      const renderValues = choices ? renderChoices : renderList
+      return h(
+        'fieldset',
+        { class: 'field wide', key: name },
+        legend,
+        renderValues(setting, form, attributes, set),
+        error,
+      )
     }
-    const oninput = (/** @type {any} */ event) => set(event.target.value)
-    const input = { ...attributes, type: 'text', inputmode: kind === 'number' && 'numeric', oninput }
+
     const isWide = label.length > 20
-    const control = choices
-      ? renderSelect(attributes, Object.fromEntries(choices.map(c => [c.name, c.label])), form.texts[name], set)
-      : [h('input', { ...input, '.value': form.texts[name] }), h('span', { class: 'experiment-unit' }, unit)]
+    const control = renderSingleValue(setting, form, attributes, set)
     return h('div', { class: isWide ? 'field wide' : 'field', key: name }, labeledField(label, control), error)
   })
 }
 
 /**
+ * Renders a menu if the setting has choices, and otherwise a text field with its unit.
+ * @param {Setting} setting
+ * @param {FormState} form
+ * @param {Record<string, string>} attributes
+ * @param {(text: string) => void} set
+ */
+function renderSingleValue({ name, kind, unit, choices }, form, attributes, set) {
+  if (choices) {
+    const labels = Object.fromEntries(choices.map(choice => [choice.name, choice.label]))
+    return renderSelect(attributes, labels, form.texts[name], set)
+  }
+
+  const input = h('input', {
+    ...attributes,
+    type: 'text',
+    inputmode: kind === 'number' && 'numeric',
+    oninput: (/** @type {any} */ event) => set(event.target.value),
+    '.value': form.texts[name],
+  })
+  return [input, h('span', { class: 'experiment-unit' }, unit)]
+}
+
+/**
+ * Renders a checkbox for each choice of the varied setting.
  * @param {Setting} setting
  * @param {FormState} form
  * @param {Record<string, string>} attributes
@@ -71,6 +100,7 @@ function renderChoices({ name: setting, choices = [] }, form, attributes, set) {
 }
 
 /**
+ * Renders the values of the varied setting, each with a button that removes it, and a field that adds one.
  * @param {Setting} setting
  * @param {FormState} form
  * @param {Record<string, string>} attributes

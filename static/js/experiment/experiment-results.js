@@ -28,8 +28,11 @@ const MIN_COUNT_SCALE = 10
  * @param {string} text
  */
 export function normalizeValue({ kind }, text) {
-  const [, low, high] = /^0*(\d+)(?:\s*[-–]\s*0*(\d+))?(?:\s*ms)?$/.exec(text.trim().replace(/,(?=\d{3}\b)/g, '')) ?? []
-  return !low ? text.trim() : kind === 'range' ? `${low}-${high ?? low}` : high ? text : low
+  const withoutCommas = text.trim().replace(/,(?=\d{3}\b)/g, '')
+  const [, low, high] = /^0*(\d+)(?:\s*[-–]\s*0*(\d+))?(?:\s*ms)?$/.exec(withoutCommas) ?? []
+  if (!low) return text.trim()
+  if (kind === 'range') return `${low}-${high ?? low}`
+  return high ? text : low
 }
 
 /**
@@ -67,10 +70,14 @@ export class ExperimentResults {
   constructor(experiment, given) {
     const known = experiment.settings.map((setting, i) => {
       const text = given[setting.name] ?? setting.default
-      return [setting.name, (i === 0 ? splitValues(text) : [text]).map(value => normalizeValue(setting, value)).join()]
+      const isVaried = i === 0
+      const values = isVaried ? splitValues(text) : [text]
+      return [setting.name, values.map(value => normalizeValue(setting, value)).join()]
     })
-    /** @type {Record<string, string>} The address lists the known settings first, in the order of the form. */
+    // The first `known` puts the address in the order of the form, and the second restores the normalized values.
+    /** @type {Record<string, string>} */
     const settings = Object.fromEntries([...known, ...Object.entries(given), ...known])
+
     this.experiment = experiment
     this.settings = settings
     /** The URL fragment that reproduces the results. */
@@ -95,6 +102,16 @@ export class ExperimentResults {
     return this.values.length * Number(this.settings.runs)
   }
 
+  /** Returns the request for the next batch, which goes to the value with the fewest runs. */
+  #planBatch() {
+    const { experiment, settings, runs } = this
+    const value = runs.reduce((least, { length }, i) => (length < runs[least].length ? i : least), 0)
+    const played = runs[value]?.length ?? 0
+    const remaining = Number(settings.runs) - played
+    const count = Math.min(Math.max(played, MIN_BATCH), MAX_BATCH, remaining || 1)
+    return { experiment: experiment.name, settings, value, seed: played + 1, count }
+  }
+
   /**
    * Plays the remaining runs until `stop` is called or a request fails. The curves grow at the same pace.
    * @param {typeof import('../net/experiments.js').playBatch} playBatch
@@ -102,30 +119,32 @@ export class ExperimentResults {
    * @param {(ms: number) => Promise<unknown>} [pause]
    */
   async play(playBatch, onChange, pause = ms => new Promise(resolve => setTimeout(resolve, ms))) {
-    const { experiment, settings, runs } = this
+    // During any await, `stop` or another call of `play` can supersede this call.
     const generation = ++this.#generation
     const isCurrent = () => this.state === 'running' && generation === this.#generation
     this.state = 'running'
     this.error = ''
-    for (let failures = 0; isCurrent();) {
+
+    let failures = 0
+    while (isCurrent()) {
       onChange()
       if (failures) await pause(RETRY_DELAYS_MS[failures - 1])
       if (!isCurrent()) return
-      const value = runs.reduce((least, { length }, i) => (length < runs[least].length ? i : least), 0)
-      const played = runs[value]?.length ?? 0
-      const count = Math.min(Math.max(played, MIN_BATCH), MAX_BATCH, Number(settings.runs) - played || 1)
+
+      const request = this.#planBatch()
       try {
-        const batch = await playBatch({ experiment: experiment.name, settings, value, seed: played + 1, count })
+        const batch = await playBatch(request)
         if (!isCurrent()) return
-        runs[value].push(...batch.results)
-        this.warnings[value] ||= batch.warning ?? ''
+        this.runs[request.value].push(...batch.results)
+        this.warnings[request.value] ||= batch.warning ?? ''
         this.error = ''
         failures = 0
         if (this.count >= this.total) this.state = 'finished'
       } catch (error) {
         if (!isCurrent()) return
         this.error = errorMessage(error)
-        if (!isTransientError(error) || ++failures > RETRY_DELAYS_MS.length) this.state = 'failed'
+        failures++
+        if (!isTransientError(error) || failures > RETRY_DELAYS_MS.length) this.state = 'failed'
       }
     }
     onChange()
@@ -222,34 +241,54 @@ export class ExperimentResults {
     return `${[[settings[0].name, 'seed', 'finished', ...measures], ...rows].join('\n')}\n`
   }
 
-  /** Returns a standalone image of the chart, with its legend and settings. */
-  toSVG() {
-    const { question, isShare, settings } = this.experiment
-    const curves = this.summarize()
+  /**
+   * Returns the lines below an exported chart: a row of statistics for each value, and the warnings and settings.
+   * @param {ReturnType<ExperimentResults['summarize']>} curves
+   */
+  #writeLegend(curves) {
+    const { isShare, settings } = this.experiment
+    // Curves mark the median and the 99th percentile, which are the second and third headings.
     const markers = isShare ? [] : ['', ' (●)', ' (◆)']
     const names = this.headings.map((heading, i) => heading.toLowerCase() + (markers[i] ?? ''))
-    const rows = curves.map(
-      ({ label, cells }) => `${label}: ${cells.map((cell, i) => `${names[i]} ${cell}`).join(', ')}.`,
-    )
+    const rows = curves.map(({ label, cells }) => {
+      const statistics = cells.map((cell, i) => `${names[i]} ${cell}`)
+      return `${label}: ${statistics.join(', ')}.`
+    })
+
     const given = settings.map(setting => `${setting.label}: ${labelValue(setting, this.settings[setting.name])}.`)
     const facts = [...given.slice(1), 'Times are simulated.', this.describeProgress()]
     // Only the first sentence of a warning, which gives the cause, fits on a line.
     const causes = curves.flatMap(curve => curve.warnings.map(text => `${curve.label}: ${text.split(/(?<=\.) /)[0]}`))
-    const notes = [...causes, facts.slice(0, 5).join(' '), facts.slice(5).join(' ')]
-    const [width, legendTop] = [1200, 440]
+    const factsPerLine = 5
+    return { rows, notes: [...causes, facts.slice(0, factsPerLine).join(' '), facts.slice(factsPerLine).join(' ')] }
+  }
+
+  /** Returns a standalone image of the chart, with its legend and settings. */
+  toSVG() {
+    const { question, isShare } = this.experiment
+    const curves = this.summarize()
+    const { rows, notes } = this.#writeLegend(curves)
+
+    const width = 1200
+    const margin = 24
+    const legendTop = 440
+    const lineHeight = 22
+    const lineY = (/** @type {number} */ line) => legendTop + lineHeight * line
+
+    // Shares are drawn as bars, so their rows need no sample of a curve.
+    const samples = isShare ? [] : rows.map((_, i) => drawSample(i, margin, lineY(i) - 4))
+    const rowX = isShare ? margin : 62
     const elements = [
-      drawText(question, 24, 34, { 'font-size': 18, 'font-weight': 700, fill: '--text' }),
-      drawText(this.caption, 24, 56),
+      drawText(question, margin, 34, { 'font-size': 18, 'font-weight': 700, fill: '--text' }),
+      drawText(this.caption, margin, 56),
       shape('g', { transform: 'translate(0 70)' }, ...this.draw(curves, { width, height: 350 }).shapes),
-      ...(isShare ? [] : rows.map((_, i) => drawSample(i, 24, legendTop + 22 * i - 4))),
-      ...rows.map((row, i) => drawText(row, isShare ? 24 : 62, legendTop + 22 * i, { fill: '--text' })),
-      ...notes.map((note, i) => drawText(note, 24, legendTop + 22 * (rows.length + i) + 6)),
+      ...samples,
+      ...rows.map((row, i) => drawText(row, rowX, lineY(i), { fill: '--text' })),
+      ...notes.map((note, i) => drawText(note, margin, lineY(rows.length + i) + 6)),
     ]
-    const height = legendTop + 22 * (rows.length + notes.length)
-    return serializePicture(
-      elements,
-      { width, height, description: [this.caption, ...rows].join(' ') },
-      { title: question },
-    )
+
+    const height = lineY(rows.length + notes.length)
+    const description = [this.caption, ...rows].join(' ')
+    return serializePicture(elements, { width, height, description }, { title: question })
   }
 }

@@ -52,9 +52,12 @@ const DETAIL_FORMATS = {
  */
 export function summarizeRuns(experiment, runs) {
   const { limit, details = [] } = experiment
+
+  // An unfinished run has the time null. ABORTED sorts before all other times.
   const times = runs.map(({ time }) => time)
   const ranked = { sorted: times.filter(time => time !== null).sort((a, b) => a - b), runs: runs.length }
   const aborted = ranked.sorted.lastIndexOf(ABORTED) + 1
+
   const qualify = (/** @type {string} */ text) => {
     if (!runs.length) return '–'
     if (aborted === runs.length) return 'unknown'
@@ -66,6 +69,7 @@ export function summarizeRuns(experiment, runs) {
     if (time === undefined) return `more than ${formatTime(experiment, limit)}`
     return time === ABORTED ? 'unknown' : qualify(formatTime(experiment, time))
   }
+
   const meanOf = (/** @type {number[]} */ values) => sum(values) / Math.max(runs.length, 1)
   const mean = meanOf(times.map(time => Math.max(time ?? limit, 0)))
   const meanText = formatTime(experiment, mean)
