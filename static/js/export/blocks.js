@@ -33,7 +33,8 @@ const TONE_COLORS = { good: '--success', bad: '--warn', '': '--text' }
  * @param {number} [scale]
  */
 export function translate(x, y, parts, scale = 1) {
-  const transform = `translate(${roundToTenth(x)} ${roundToTenth(y)})${scale === 1 ? '' : ` scale(${scale.toFixed(4)})`}`
+  const scaling = scale === 1 ? '' : ` scale(${scale.toFixed(4)})`
+  const transform = `translate(${roundToTenth(x)} ${roundToTenth(y)})${scaling}`
   return make('g', { transform }, ...parts)
 }
 

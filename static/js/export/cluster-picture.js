@@ -51,6 +51,7 @@ export function drawCluster(model, width, key) {
 }
 
 /**
+ * Draws a still image of the ring, from back to front.
  * @param {ClusterScene} scene
  * @returns {SvgNode[]}
  */

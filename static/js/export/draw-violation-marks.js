@@ -22,6 +22,7 @@ function drawBox(bounds, style) {
 }
 
 /**
+ * Tints the columns that violate an invariant, and outlines the cells and row headers that do.
  * @param {LogTable} table
  * @param {{edges: number[], top: number, rowHeight: number}} geometry  The left edge of each column followed by the
  *   right edge of the table, and the top of the first log, in pixels.
@@ -34,6 +35,8 @@ export function drawViolationMarks({ rows, columns, violatedColumns }, { edges, 
   const tints = violatedColumns.map(i =>
     drawBox([edges[i], top - INDEX_HEIGHT, edges[i + 1], topOf(rows.length)], { fill: '--warn-soft' }),
   )
+
+  // An outline can span several rows. It is drawn once, from its top cell.
   const outlines = rows.flatMap(({ cells, isViolated }, row) => {
     const starts = cells.filter(cell => cell.isViolated && !sharesOutline(cell, rows[row - 1]))
     const boxes = starts.map(cell => {

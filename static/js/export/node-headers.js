@@ -59,7 +59,10 @@ function drawHeaderFrame(node, width, height, partitioned, memberStatus) {
   }
   const style = styles[displayRole(node)]
   const inset = Number(style['stroke-width']) / 2
-  const fill = partitioned ? '--partition' : node.up && !memberStatus ? '--panel' : '--bg'
+
+  const isRunningVoter = node.up && !memberStatus
+  const connectedFill = isRunningVoter ? '--panel' : '--bg'
+  const fill = partitioned ? '--partition' : connectedFill
   return make('rect', {
     x: inset,
     y: inset,
@@ -111,6 +114,7 @@ export const headersHeight = metrics =>
   (HEADER_HEIGHTS[headerSize(headerWidth(metrics) / metrics.scale)] + 15) * metrics.scale
 
 /**
+ * Draws the row above the diagram: a header for each node, and a label for each client.
  * @param {State} state
  * @param {Metrics} metrics
  * @param {{partitioned: number[], memberStatuses: string[], timers: number[]}} context  The partitioned nodes, and each
@@ -119,21 +123,24 @@ export const headersHeight = metrics =>
  */
 export function drawHeaders(state, metrics, context) {
   const width = headerWidth(metrics)
+  const { scale } = metrics
+
+  // A header is drawn at scale 1 and then magnified.
+  const scaling = scale === 1 ? '' : ` scale(${scale})`
+  const top = roundToTenth(7 * scale)
   const headers = state.nodes.slice(1).map(node => {
-    const at = `translate(${roundToTenth(metrics.x(node.id) - width / 2)} ${roundToTenth(7 * metrics.scale)})${metrics.scale === 1 ? '' : ` scale(${metrics.scale})`}`
-    return make(
-      'g',
-      { transform: at },
-      ...drawHeader(node, width / metrics.scale, metrics, context),
-      ...drawTimerBar(context.timers[node.id], width / metrics.scale),
-    )
+    const left = roundToTenth(metrics.x(node.id) - width / 2)
+    const header = drawHeader(node, width / scale, metrics, context)
+    const timerBar = drawTimerBar(context.timers[node.id], width / scale)
+    return make('g', { transform: `translate(${left} ${top})${scaling}` }, ...header, ...timerBar)
   })
+
+  const clientY = headersHeight(metrics) - 22 * scale
+  const clientFontSize = 11.5 * scale
   const clients = metrics.clients.flatMap(id => {
     const style = { fill: '--client', 'text-anchor': 'middle' }
     const label = clientLabel(metrics, id)
-    return label
-      ? [drawText(make, label, metrics.x(id), headersHeight(metrics) - 22 * metrics.scale, 11.5 * metrics.scale, style)]
-      : []
+    return label ? [drawText(make, label, metrics.x(id), clientY, clientFontSize, style)] : []
   })
   return [...clients, ...headers, ...drawLaterNames(state, metrics)]
 }
@@ -154,6 +161,7 @@ function drawLaterNames(state, metrics) {
 }
 
 /**
+ * Draws a node's role icon, name and term. A wide header has one line, and the others put the term on a second.
  * @param {NodeState} node
  * @param {number} width  The header's width at scale 1, in pixels.
  * @param {Metrics} metrics
@@ -170,22 +178,28 @@ function drawHeader(node, width, metrics, { partitioned, memberStatuses }) {
    * @param {number} x
    * @param {number} y
    */
-  const shape = (x, y) =>
+  const drawIcon = (x, y) =>
     make('g', { transform: `translate(${x} ${y})` }, drawRoleIcon(make, node, nodeIconName(node, memberStatus), 0, 1))
+
   if (size === 'wide') {
+    const y = HEADER_HEIGHTS.wide / 2
+    const hasRoomForOverrides = width > 112
     return [
       box,
-      shape(17, 18.5),
-      drawText(make, name, 30, 18.5, 13, nameStyle),
-      ...(width > 112 ? drawOverridesIcon(node, 40 + metrics.measure(name, 13, 600), 18.5) : []),
-      ...drawTermChip(node, headerTerm(node, width), width - 7, 18.5, 11, metrics, 'end'),
+      drawIcon(17, y),
+      drawText(make, name, 30, y, 13, nameStyle),
+      ...(hasRoomForOverrides ? drawOverridesIcon(node, 40 + metrics.measure(name, 13, 600), y) : []),
+      ...drawTermChip(node, headerTerm(node, width), width - 7, y, 11, metrics, 'end'),
     ]
   }
-  const middle = { ...nameStyle, 'text-anchor': 'middle' }
+
+  const hasIcon = size === 'mid'
+  const nameX = hasIcon ? width / 2 + 7 : width / 2
+  const nameY = 15
   return [
     box,
-    ...(size === 'mid' ? [shape(12, 15)] : []),
-    drawText(make, name, size === 'mid' ? width / 2 + 7 : width / 2, 15, 12, middle),
+    ...(hasIcon ? [drawIcon(12, nameY)] : []),
+    drawText(make, name, nameX, nameY, 12, { ...nameStyle, 'text-anchor': 'middle' }),
     ...drawTermChip(node, headerTerm(node, width), width / 2, 36, 11, metrics, 'middle'),
   ]
 }

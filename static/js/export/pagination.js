@@ -19,6 +19,7 @@ const MAX_SHRINK_FACTOR = 1.15
 export const printWidth = nodes => Math.max(720, 140 + 115 * nodes)
 
 /**
+ * Draws a range of events as one image for each page.
  * @param {Journal} journal
  * @param {PictureOptions & {from: number, to: number, width: number}} options
  * @param {number} pageHeight  The height of a page, in image pixels.
@@ -45,15 +46,19 @@ export function drawPages(journal, options, pageHeight, firstPageHeight, maxPage
   }
   /** @type {{svg: string, availableHeight: number}[]} */
   const pages = []
-  for (
-    let { from } = options, availableHeight = firstPageHeight;
-    from <= to && pages.length < maxPages;
-    availableHeight = pageHeight
-  ) {
+  let { from } = options
+  let availableHeight = firstPageHeight
+  while (from <= to && pages.length < maxPages) {
+    // The overhead is the height of everything in the image but its events.
     const overhead = parseSvgSize(drawRange(from, from)).height - measureRange(from, from)
     const room = availableHeight - overhead
     const fitsRest = measureRange(from, to) <= availableHeight * MAX_SHRINK_FACTOR - overhead
-    if (!fitsRest && availableHeight < pageHeight && room < MIN_EVENTS_HEIGHT) continue
+    const isPageNearlyFull = availableHeight < pageHeight && room < MIN_EVENTS_HEIGHT
+    if (!fitsRest && isPageNearlyFull) {
+      availableHeight = pageHeight
+      continue
+    }
+
     let end = fitsRest ? to : clamp(heights.findEventAt(heights.topOf(from) + room / metrics.stretch), from, to)
     let svg = drawRange(from, end)
     // The page's title and legend depend on its events, so only the image itself shows whether it fits.
@@ -61,8 +66,10 @@ export function drawPages(journal, options, pageHeight, firstPageHeight, maxPage
       end = Math.max(from, heights.findEventAt(heights.yOf(end) - 1))
       svg = drawRange(from, end)
     }
+
     pages.push({ svg, availableHeight })
     from = end + 1
+    availableHeight = pageHeight
   }
   return pages
 }

@@ -62,6 +62,49 @@ function describeSide({ options, aboveRun, belowRun }) {
 }
 
 /**
+ * Draws one row of both sides.
+ * @param {Side[]} sides
+ * @param {number} sideWidth
+ * @param {number} padding
+ * @param {(side: Side, width: number) => Block} draw
+ */
+function drawRow(sides, sideWidth, padding, draw) {
+  const blocks = sides.map(side => padBlock(draw(side, sideWidth - 2 * MARGIN), padding))
+  return placeSideBySide(blocks, sideWidth)
+}
+
+/**
+ * Draws each side's logs, closing text and answer.
+ * @param {Side[]} sides
+ * @param {number} sideWidth
+ * @param {number} logHeight
+ */
+function drawResults(sides, sideWidth, logHeight) {
+  const logs = drawRow(sides, sideWidth, 10, ({ run, options }, room) =>
+    drawLogs({ ...options, journal: run.journal }, room, logHeight, 'key'),
+  )
+  const texts = drawRow(sides, sideWidth, 4, ({ belowRun }, room) => drawParagraphs(belowRun, room))
+  const answers = drawRow(sides, sideWidth, 10, ({ options }, room) => drawCallout(options.answer, room))
+  return stackBlocks([logs, texts, answers])
+}
+
+/**
+ * Returns the requested or default width of the image. It throws a RangeError if an option is invalid.
+ * @param {number} nodes
+ * @param {PictureOptions} options
+ */
+function resolveWidth(nodes, options) {
+  const defaultSideWidth = options.parts === 'cluster' ? 560 : clamp(220 + 110 * nodes, 660, WIDTH_LIMITS.max / 2)
+  const { width = 2 * defaultSideWidth } = options
+  validateOptions(width, options)
+  if (width < 2 * WIDTH_LIMITS.min) {
+    throw new RangeError(`an image of two runs must be at least ${2 * WIDTH_LIMITS.min} pixels wide, not ${width}`)
+  }
+  return width
+}
+
+/**
+ * Draws two runs next to each other, with one heading and one legend.
  * @param {Side[]} sides  The left and the right side.
  * @param {PictureOptions} options  The heading, the theme and the total width. If `parts` is 'cluster', the
  *   image has no diagrams.
@@ -69,46 +112,25 @@ function describeSide({ options, aboveRun, belowRun }) {
  */
 export function drawSideBySide(sides, options) {
   const hasDiagrams = options.parts !== 'cluster'
-  const { nodes } = sides[0].run.journal
-  const { width = 2 * (hasDiagrams ? clamp(220 + 110 * nodes, 660, WIDTH_LIMITS.max / 2) : 560) } = options
-  validateOptions(width, options)
-  if (width < 2 * WIDTH_LIMITS.min) {
-    throw new RangeError(`an image of two runs must be at least ${2 * WIDTH_LIMITS.min} pixels wide, not ${width}`)
-  }
+  const width = resolveWidth(sides[0].run.journal.nodes, options)
   const sideWidth = Math.floor(width / 2)
-  /**
-   * Draws one row of both sides.
-   * @param {(side: Side, width: number) => Block} draw
-   * @param {number} space
-   */
-  const drawRow = (draw, space) =>
-    placeSideBySide(
-      sides.map(side => padBlock(draw(side, sideWidth - 2 * MARGIN), space)),
-      sideWidth,
-    )
+
   const excerpts = hasDiagrams ? selectAlignedExcerpts(sides, sideWidth) : []
   excerpts.forEach(validateExcerpt)
   const diagrams = excerpts.map((excerpt, i) => drawDiagram(excerpt, sides[i].options))
+
   const endsEarly = excerpts.some(({ events, cursor }) => events.to < cursor)
-  const heading = drawHeading(
-    options,
-    width,
-    endsEarly ? [{ text: 'The logs are from a later moment than the diagrams.' }] : [],
-  )
-  const above = stackBlocks([
-    heading,
-    emptyBlock(6),
-    drawRow(drawLabel, 3),
-    drawRow(({ aboveRun }, room) => drawParagraphs(aboveRun, room), 3),
-  ])
-  const rowHeight = hasDiagrams ? 28 : 36
-  const results = stackBlocks([
-    drawRow(({ run, options }, room) => drawLogs({ ...options, journal: run.journal }, room, rowHeight, 'key'), 10),
-    drawRow(({ belowRun }, room) => drawParagraphs(belowRun, room), 4),
-    drawRow(({ options }, room) => drawCallout(options.answer, room), 10),
-  ])
+  const remarks = endsEarly ? [{ text: 'The logs are from a later moment than the diagrams.' }] : []
+  const heading = drawHeading(options, width, remarks)
+  const labels = drawRow(sides, sideWidth, 3, drawLabel)
+  const introductions = drawRow(sides, sideWidth, 3, ({ aboveRun }, room) => drawParagraphs(aboveRun, room))
+  const above = stackBlocks([heading, emptyBlock(6), labels, introductions])
+
+  const logHeight = hasDiagrams ? 28 : 36
+  const results = drawResults(sides, sideWidth, logHeight)
   const legend = hasDiagrams ? drawLegend(diagrams, width) : emptyBlock()
   const { elements, height } = arrangeDiagrams(above, diagrams, stackBlocks([results, legend]), width)
+
   const [top, bottom] = [heading.height, height - legend.height].map(roundToTenth)
   const lines = make('path', {
     d: `M0 ${top}H${width}M${sideWidth} ${top}V${bottom}`,

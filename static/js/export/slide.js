@@ -49,7 +49,9 @@ const MAX_PENDING = 8
 /** @type {PartDrawer} */
 function drawClusterPart(journal, options) {
   const nodes = journal.at(options.to).nodes.length - 1
-  const height = nodes > 5 ? 400 : nodes > 2 ? 310 : 240
+  let height = 240
+  if (nodes > 5) height = 400
+  else if (nodes > 2) height = 310
   const width = height * ASPECT_RATIO
   const ring = layoutRing({ width, height, nodes, clients: options.config?.clients?.count, hasQuorums: true })
   const scene = layoutCluster({ ...options, journal, cursor: options.to, show: ['quorums'] }, ring, estimateTextWidth)
@@ -67,8 +69,15 @@ function drawLogsPart(journal, options) {
   const margin = 12
   const comparison = chooseComparison(model)
   const padding = HEADING_HEIGHT + 2 * margin + measureComparison(comparison)
-  const width = Math.max(clamp(90 + 70 * columns, 400, 720), (padding + 29 * logs.length) * ASPECT_RATIO)
-  const rowHeight = Math.min((width / ASPECT_RATIO - padding) / logs.length, comparison ? 34 : 56)
+
+  // The canvas must hold the columns, and at 16:9 it must also be tall enough for the rows.
+  const minRowHeight = 29
+  const maxRowHeight = comparison ? 34 : 56
+  const widthForColumns = clamp(90 + 70 * columns, 400, 720)
+  const widthForRows = (padding + minRowHeight * logs.length) * ASPECT_RATIO
+  const width = Math.max(widthForColumns, widthForRows)
+  const rowHeight = Math.min((width / ASPECT_RATIO - padding) / logs.length, maxRowHeight)
+
   const table = drawLogs(model, width - 2 * margin, rowHeight, 'key')
   return {
     elements: [translate(margin, margin, table.elements)],
@@ -84,15 +93,19 @@ function drawLogsPart(journal, options) {
  * @type {PartDrawer}
  */
 function drawDiagramPart(journal, options) {
-  const widest = clamp(260 + 120 * journal.nodes, 800, 960)
-  let width = clamp(260 + 120 * journal.nodes, 560, widest)
+  const preferredWidth = 260 + 120 * journal.nodes
+  const widest = clamp(preferredWidth, 800, 960)
+  let width = clamp(preferredWidth, 560, widest)
+  let { from = 1 } = options
   let omittedTo = 0
-  for (let { from = 1 } = options; ;) {
+
+  for (;;) {
     const view = selectExcerpt(journal, { ...options, from }, width, MAX_PENDING)
     const remarks = drawHeading({}, width, listRemarks(describeExcerpt(view), { ...options, cursor: options.to }))
     const room = width / ASPECT_RATIO - remarks.height - headersHeight(view.metrics)
     const excess = view.bottom - view.top - room
-    if (excess <= 0 || (width === widest && from >= options.to)) {
+    const isLastAttempt = width === widest && from >= options.to
+    if (excess <= 0 || isLastAttempt) {
       return {
         ...arrangeDiagrams(remarks, [drawDiagram(view, options)], emptyBlock(), width),
         width,

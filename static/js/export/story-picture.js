@@ -28,15 +28,20 @@ const measureChip = label => estimateTextWidth(label, FONT_SIZE) + 2 * PADDING
  * @returns {Block}
  */
 export function drawStoryStrip(journal, to, width) {
+  // One extra moment reveals whether any are left out.
   const moments = listStoryMoments(journal, to, { limit: VISIBLE_MOMENTS + 1 })
   if (moments.length === 0) return { elements: [], height: 0 }
   const chips = moments
     .slice(-VISIBLE_MOMENTS)
     .map(moment => ({ label: labelKeyMoment(journal, moment), color: isFault(moment) ? '--warn' : '--text' }))
+
+  // An ellipsis replaces the oldest chips if they do not all fit.
   let x = MARGIN + estimateTextWidth(TITLE, FONT_SIZE) + PADDING
   const room = width - MARGIN - x - measureChip('…')
-  while (chips.length > 1 && chips.reduce((sum, { label }) => sum + GAP + measureChip(label), 0) > room) chips.shift()
+  const measureChips = () => chips.reduce((sum, { label }) => sum + GAP + measureChip(label), 0)
+  while (chips.length > 1 && measureChips() > room) chips.shift()
   if (chips.length < moments.length) chips.unshift({ label: '…', color: '--muted' })
+
   const y = GAP
   const middle = y + CHIP_HEIGHT / 2
   const elements = [drawText(make, TITLE, MARGIN, middle, FONT_SIZE, { fill: '--muted' })]

@@ -18,6 +18,7 @@ import { WIDTH_LIMITS, arrangeDiagrams, drawDiagram, serializePicture, validateO
 const chooseWidth = nodes => Math.min(WIDTH_LIMITS.max, STEP_COLUMN_WIDTH + 280 + 165 * Math.max(nodes, 2))
 
 /**
+ * Draws a run's summary: a heading, the diagram with its numbered steps, the outcome and the final logs.
  * @param {Journal} journal
  * @param {Summary} summary  The summary of the events through `options.cursor`.
  * @param {PictureOptions & {cursor: number}} options  Its `answer` follows the outcome.
@@ -30,30 +31,35 @@ export function drawSummary(journal, summary, { answer, ...options }) {
   const { width, scale } = excerpt.metrics
   const room = width / scale - 2 * MARGIN
   const diagram = drawDiagram(excerpt, options)
+
   const extent = cursor < journal.length ? `This summary ends at event ${cursor} of ${journal.length}.` : ''
   const prologue = summary.prologue && `At first: ${summary.prologue}`
   const outcome = summary.outcome.join(' ')
   const heading = drawHeading(options, width / scale, [{ text: extent }, { text: prologue, size: 13, color: '--text' }])
+
+  const logsModel = {
+    ...options,
+    journal,
+    summary,
+    highlightedEntries: [],
+    omitsUnselected: true,
+    followsDiagram: true,
+  }
+  const logHeight = 30
   const results = stackBlocks([
     padBlock(drawParagraph({ text: outcome, size: 14, isBold: true }, room), 8),
     padBlock(drawCallout(answer, room), 6),
-    padBlock(
-      drawLogs(
-        { ...options, journal, summary, highlightedEntries: [], omitsUnselected: true, followsDiagram: true },
-        room,
-        30,
-        'key',
-      ),
-      10,
-    ),
+    padBlock(drawLogs(logsModel, room, logHeight, 'key'), 10),
   ])
+  const footnote = drawParagraph({ text: summary.footnote, size: 12, color: '--muted' }, room)
   const footer = stackBlocks([
     scaleBlock(results, scale),
     drawLegend([diagram], width),
-    scaleBlock(padBlock(drawParagraph({ text: summary.footnote, size: 12, color: '--muted' }, room), 6), scale),
+    scaleBlock(padBlock(footnote, 6), scale),
     drawDeviationNotes(diagram, width),
   ])
   const { elements, height } = arrangeDiagrams(scaleBlock(heading, scale), [diagram], footer, width)
+
   const description = joinSentences([
     ...describeHeading(options),
     'A summary of a run, as a sequence diagram with numbered steps',

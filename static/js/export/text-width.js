@@ -30,5 +30,6 @@ export function estimateTextWidth(text, size, weight = 400) {
 function charWidth(code) {
   if (code >= 0x20 && code < 0x7f) return ASCII_WIDTHS[code - 0x20]
   if (code === MIDDLE_DOT) return 32
-  return code < 0x500 ? 90 : code < 0x10000 ? 105 : 140
+  if (code < 0x500) return 90
+  return code < 0x10000 ? 105 : 140
 }
