@@ -63,19 +63,21 @@ function positionPopover(anchor) {
   const anchorBox = anchor.getBoundingClientRect()
   const text = (anchor.closest('p, dl, ul, ol') ?? anchor).getBoundingClientRect()
   const requiredWidth = width + 2 * POPOVER_GAP
-  const beside =
-    innerWidth - text.right > requiredWidth
-      ? text.right + POPOVER_GAP
-      : text.left > requiredWidth
-        ? text.left - width - POPOVER_GAP
-        : 0
-  const above =
-    innerHeight - anchorBox.bottom < height + 2 * POPOVER_GAP && anchorBox.top > innerHeight - anchorBox.bottom
-  const top = beside
-    ? anchorBox.top - POPOVER_GAP
-    : above
-      ? anchorBox.top - POPOVER_GAP - height
-      : anchorBox.bottom + POPOVER_GAP
-  popover.style.left = `${beside || Math.max(POPOVER_GAP, Math.min(anchorBox.left, innerWidth - requiredWidth + POPOVER_GAP))}px`
+
+  let left
+  let top = anchorBox.top - POPOVER_GAP
+  if (innerWidth - text.right > requiredWidth) {
+    left = text.right + POPOVER_GAP
+  } else if (text.left > requiredWidth) {
+    left = text.left - width - POPOVER_GAP
+  }
+  if (!left) {
+    const spaceBelow = innerHeight - anchorBox.bottom
+    const goesAbove = spaceBelow < height + 2 * POPOVER_GAP && anchorBox.top > spaceBelow
+    top = goesAbove ? top - height : anchorBox.bottom + POPOVER_GAP
+    left = Math.max(POPOVER_GAP, Math.min(anchorBox.left, innerWidth - requiredWidth + POPOVER_GAP))
+  }
+
+  popover.style.left = `${left}px`
   popover.style.top = `${Math.max(POPOVER_GAP, Math.min(top, innerHeight - height - POPOVER_GAP))}px`
 }

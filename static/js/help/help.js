@@ -94,35 +94,24 @@ const listGlobalKeys = (app, forPresentation) =>
     .filter(({ group }) => (group === 'Presentation') === forPresentation)
     .map(({ shortcut, label }) => [shortcut, label.toLowerCase()])
 
+/** @param {{title: string, keys: string[][]}} group */
+function renderShortcutGroup({ title, keys }) {
+  const rows = keys.map(([shortcut, description]) => {
+    const keyCaps = shortcut.split(' ').map(name => h('kbd', null, name))
+    return [h('dt', null, keyCaps), h('dd', null, description)]
+  })
+  return h('section', null, h('h3', null, title), h('dl', { class: 'shortcuts' }, rows))
+}
+
 /** @param {App} app */
-const renderShortcuts = app =>
-  h(
-    'div',
-    { class: 'shortcut-groups', key: 'keys' },
-    [
-      { title: 'Anywhere', keys: listGlobalKeys(app, false) },
-      ...FOCUS_SHORTCUTS,
-      { title: 'While presenting', keys: listGlobalKeys(app, true) },
-    ].map(group =>
-      h(
-        'section',
-        null,
-        h('h3', null, group.title),
-        h(
-          'dl',
-          { class: 'shortcuts' },
-          group.keys.map(([key, description]) => [
-            h(
-              'dt',
-              null,
-              key.split(' ').map(keyName => h('kbd', null, keyName)),
-            ),
-            h('dd', null, description),
-          ]),
-        ),
-      ),
-    ),
-  )
+function renderShortcuts(app) {
+  const groups = [
+    { title: 'Anywhere', keys: listGlobalKeys(app, false) },
+    ...FOCUS_SHORTCUTS,
+    { title: 'While presenting', keys: listGlobalKeys(app, true) },
+  ]
+  return h('div', { class: 'shortcut-groups', key: 'keys' }, groups.map(renderShortcutGroup))
+}
 
 const renderGlossary = () =>
   h(

@@ -33,7 +33,7 @@ import { messageLabels } from '../model/text/format.js'
 /** @import { VoterResponse } from '../cluster/tallies.js' */
 /** @import { VNode } from '../components/vdom.js' */
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
-/** @import { TextMeasurer } from '../diagram/metrics.js' */
+/** @import { Metrics, TextMeasurer } from '../diagram/metrics.js' */
 /** @import { Arrow, PlacedMark } from '../diagram/scene.js' */
 /** @import { NodeState } from '../model/journal/types.js' */
 /** @import { PendingMessage } from '../model/messages/pending.js' */
@@ -131,64 +131,39 @@ const logCellSymbol = (className, term, text) =>
     h('span', { class: 'log-box' }, term && h('b', null, term), h('span', null, text)),
   )
 
+const ORIGIN = { x: 0, y: 0 }
+/** The vertical extent of a symbol from the diagram. */
+const SPAN = { from: -18, to: 18 }
+
 /**
- * @param {TextMeasurer} measure
- * @returns {Record<LegendSymbol, VNode>}
+ * @param {string} text
+ * @param {ReturnType<typeof tagStyle>} style
+ * @param {Metrics} metrics
  */
-export function drawLegendSymbols(measure) {
-  const metrics = computeMetrics({ width: 700, nodes: 2, measure })
-  const [origin, span] = [
-    { x: 0, y: 0 },
-    { from: -18, to: 18 },
+function chipSymbol(text, style, metrics) {
+  const width = metrics.measure(text, metrics.markFontSize, 600) + 14
+  return renderSymbolSvg(...drawTag(createSvgNode, { ...ORIGIN, width, height: 18, text }, metrics, style))
+}
+
+/**
+ * @param {Arrow['family']} family
+ * @param {Partial<Arrow>} [more]
+ */
+function arrowSymbol(family, more) {
+  const points = [
+    { x: -30, y: -8 },
+    { x: 30, y: 8 },
   ]
-  /**
-   * @param {string} text
-   * @param {ReturnType<typeof tagStyle>} style
-   */
-  const chipSymbol = (text, style) => {
-    const width = measure(text, metrics.markFontSize, 600) + 14
-    return renderSymbolSvg(...drawTag(createSvgNode, { ...origin, width, height: 18, text }, metrics, style))
-  }
-  /**
-   * @param {Arrow['family']} family
-   * @param {Partial<Arrow>} [more]
-   */
-  const arrow = (family, more) => {
-    const points = [
-      { x: -30, y: -8 },
-      { x: 30, y: 8 },
-    ]
-    /** @type {Arrow} */
-    const sample = { id: 0, points, family, stroke: 'sent', status: 'received', ...more }
-    return renderSymbolSvg(drawArrow(createSvgNode, sample, { top: span.from, bottom: span.to }, 1))
-  }
-  /**
-   * @param {PlacedMark['shape']} shape
-   * @param {Partial<PlacedMark>} [more]
-   */
-  const markSymbol = (shape, more) =>
-    renderSymbolSvg(drawMark(createSvgNode, { shape, ...origin, width: 12, height: 12, ...more }, metrics))
-  /** @param {boolean} isTick */
-  const foldSymbol = isTick =>
-    renderSymbolSvg(
-      ...drawFold(createSvgNode, { open: false, isTick, text: '9 …', ...origin, width: 56, height: 22 }, metrics),
-    )
-  /** @param {'majority'|'minority'} verdict */
-  const outlineSymbol = verdict =>
-    renderSymbolSvg(
-      createSvgNode('rect', { x: -26, y: -12, width: 52, height: 24, rx: 12, ...outlineStyle(verdict, '--vote', 1) }),
-    )
-  /** @param {VoterResponse} state */
-  const voterSymbol = state => renderSymbolSvg(...drawVoterIndicator(createSvgNode, state, '--vote', 0, 0, 10))
-  const waiting = /** @type {PendingMessage} */ ({
-    message: SAMPLE_MESSAGES.ask,
-    hold: FREE,
-    deliverable: true,
-  })
-  const [left, right] = [-24, 26].map((x, i) => ({ id: i + 1, x, y: 0, radius: 7 }))
-  const ends = [left, right].map(({ x, radius }) =>
-    createSvgNode('circle', { cx: x, r: radius, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }),
-  )
+  /** @type {Arrow} */
+  const sample = { id: 0, points, family, stroke: 'sent', status: 'received', ...more }
+  return renderSymbolSvg(drawArrow(createSvgNode, sample, { top: SPAN.from, bottom: SPAN.to }, 1))
+}
+
+/**
+ * Draws the symbols for nodes and clients.
+ * @param {Metrics} metrics
+ */
+function drawNodeSymbols(metrics) {
   return {
     leader: drawNode({ role: LEADER }),
     candidate: drawNode({ role: CANDIDATE }),
@@ -198,7 +173,7 @@ export function drawLegendSymbols(measure) {
     outside: drawNode({}, 'new node'),
     unknown: drawNode({ unknown: STATE_PARTS.role }),
     client: renderSymbolSvg(...drawClient(createSvgNode, NODE_RADIUS)),
-    term: chipSymbol('t1', termStyle(SAMPLE_TERM)),
+    term: chipSymbol('t1', termStyle(SAMPLE_TERM), metrics),
     timer: drawNode(
       {},
       '',
@@ -208,17 +183,6 @@ export function drawLegendSymbols(measure) {
     overrides: drawNode({}, '', drawBadge(createSvgNode, OVERRIDES_ICON, NODE_RADIUS, -1, 0.8, '--accent')),
     disk: drawNode({}, '', drawBadge(createSvgNode, DISK_ICON, NODE_RADIUS, 1, 0.8, '--text')),
     highlight: drawNode({}, '', highlightRing),
-
-    'request vote': drawMessage(SAMPLE_MESSAGES.ask, FREE, measure),
-    'request append': drawMessage(SAMPLE_MESSAGES.append, FREE, measure),
-    'request client': drawMessage(SAMPLE_MESSAGES.client, FREE, measure),
-    entries: drawMessage(SAMPLE_MESSAGES.entries, FREE, measure),
-    reply: drawMessage(SAMPLE_MESSAGES.response, FREE, measure),
-    success: drawMessage(SAMPLE_MESSAGES.grant, FREE, measure),
-    rejected: drawMessage(SAMPLE_MESSAGES.reject, FREE, measure),
-    'arrowhead vote': arrow('vote'),
-    'arrowhead append': arrow('append'),
-    'arrowhead client': arrow('client'),
     'timer bar': renderSymbolSvg(
       createSvgNode('rect', {
         x: -34,
@@ -231,28 +195,58 @@ export function drawLegendSymbols(measure) {
       }),
       createSvgNode('rect', { x: -28, y: 8, width: 36, height: 3, rx: 1.5, fill: '--accent' }),
     ),
-    copy: arrow('vote', { stroke: 'copy' }),
-    delayed: arrow('append', { isDelayed: true }),
-    held: drawMessage(SAMPLE_MESSAGES.ask, HELD, measure),
-    handle: renderSymbolSvg(
-      ...drawHandle(
-        createSvgNode,
-        {
-          message: waiting,
-          ...origin,
-          width: 60,
-          height: 28,
-          text: 'N-1',
-          entries: '',
-          entriesWidth: 0,
-          term: 0,
-          hint: false,
-        },
-        metrics,
-        true,
-      ),
-    ),
+  }
+}
 
+/**
+ * Draws the symbols for messages.
+ * @param {Metrics} metrics
+ */
+function drawMessageSymbols(metrics) {
+  const { measure } = metrics
+  const waiting = /** @type {PendingMessage} */ ({
+    message: SAMPLE_MESSAGES.ask,
+    hold: FREE,
+    deliverable: true,
+  })
+  const handle = {
+    message: waiting,
+    ...ORIGIN,
+    width: 60,
+    height: 28,
+    text: 'N-1',
+    entries: '',
+    entriesWidth: 0,
+    term: 0,
+    hint: false,
+  }
+
+  return {
+    'request vote': drawMessage(SAMPLE_MESSAGES.ask, FREE, measure),
+    'request append': drawMessage(SAMPLE_MESSAGES.append, FREE, measure),
+    'request client': drawMessage(SAMPLE_MESSAGES.client, FREE, measure),
+    entries: drawMessage(SAMPLE_MESSAGES.entries, FREE, measure),
+    reply: drawMessage(SAMPLE_MESSAGES.response, FREE, measure),
+    success: drawMessage(SAMPLE_MESSAGES.grant, FREE, measure),
+    rejected: drawMessage(SAMPLE_MESSAGES.reject, FREE, measure),
+    'arrowhead vote': arrowSymbol('vote'),
+    'arrowhead append': arrowSymbol('append'),
+    'arrowhead client': arrowSymbol('client'),
+    copy: arrowSymbol('vote', { stroke: 'copy' }),
+    delayed: arrowSymbol('append', { isDelayed: true }),
+    held: drawMessage(SAMPLE_MESSAGES.ask, HELD, measure),
+    handle: renderSymbolSvg(...drawHandle(createSvgNode, handle, metrics, true)),
+  }
+}
+
+/** Draws the symbols for partitions and cut links. */
+function drawNetworkSymbols() {
+  const [left, right] = [-24, 26].map((x, i) => ({ id: i + 1, x, y: 0, radius: 7 }))
+  const ends = [left, right].map(({ x, radius }) =>
+    createSvgNode('circle', { cx: x, r: radius, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }),
+  )
+
+  return {
     partition: renderSymbolSvg(
       drawBarrier(
         createSvgNode,
@@ -275,16 +269,24 @@ export function drawLegendSymbols(measure) {
     band: renderSymbolSvg(
       ...drawPartition(
         createSvgNode,
-        { first: 2, last: 2, holds: false, ...span },
+        { first: 2, last: 2, holds: false, ...SPAN },
         { nodes: 3, x: id => 36 * (id - 2) },
       ),
     ),
-    lifeline: renderSymbolSvg(
-      .../** @type {const} */ (['follower', 'candidate', 'leader', 'down']).flatMap((role, i) =>
-        drawLifeline(createSvgNode, { role, term: SAMPLE_TERM, isPaused: false, ...span }, 20 * i - 30, 1),
-      ),
-    ),
+  }
+}
 
+/** Draws the symbols for quorums and votes. */
+function drawQuorumSymbols() {
+  /** @param {'majority'|'minority'} verdict */
+  const outlineSymbol = verdict =>
+    renderSymbolSvg(
+      createSvgNode('rect', { x: -26, y: -12, width: 52, height: 24, rx: 12, ...outlineStyle(verdict, '--vote', 1) }),
+    )
+  /** @param {VoterResponse} state */
+  const voterSymbol = state => renderSymbolSvg(...drawVoterIndicator(createSvgNode, state, '--vote', 0, 0, 10))
+
+  return {
     quorum: outlineSymbol('majority'),
     minority: outlineSymbol('minority'),
     'in both': renderSymbolSvg(
@@ -301,7 +303,12 @@ export function drawLegendSymbols(measure) {
       createSvgNode('path', { d: 'M8 -14V14', stroke: '--text', 'stroke-width': 2.4 }),
       ...drawVoterIndicator(createSvgNode, 'pending', '--vote', 19, 0, 8),
     ),
+  }
+}
 
+/** Draws the symbols for the log grid. */
+function drawLogSymbols() {
+  return {
     committed: logCellSymbol('log-entry', 't1', 'x=1'),
     unaware: logCellSymbol('log-entry log-unaware', 't1', 'x=1'),
     match: renderSymbolSvg(...drawMatchLine(createSvgNode, -20, 20, 0)),
@@ -312,19 +319,61 @@ export function drawLegendSymbols(measure) {
     changed: logCellSymbol('log-entry log-uncommitted log-changed', 't1', 'x=1'),
     decided: logCellSymbol('log-entry log-decisive', 't1', 'x=1'),
     gone: logCellSymbol('log-removed', 't1', 'x=1'),
+  }
+}
 
+/**
+ * Draws the symbols for lifelines, folds, marks and tags.
+ * @param {Metrics} metrics
+ */
+function drawDiagramSymbols(metrics) {
+  /**
+   * @param {PlacedMark['shape']} shape
+   * @param {Partial<PlacedMark>} [more]
+   */
+  const markSymbol = (shape, more) =>
+    renderSymbolSvg(drawMark(createSvgNode, { shape, ...ORIGIN, width: 12, height: 12, ...more }, metrics))
+  /** @param {boolean} isTick */
+  const foldSymbol = isTick =>
+    renderSymbolSvg(
+      ...drawFold(createSvgNode, { open: false, isTick, text: '9 …', ...ORIGIN, width: 56, height: 22 }, metrics),
+    )
+
+  return {
+    lifeline: renderSymbolSvg(
+      .../** @type {const} */ (['follower', 'candidate', 'leader', 'down']).flatMap((role, i) =>
+        drawLifeline(createSvgNode, { role, term: SAMPLE_TERM, isPaused: false, ...SPAN }, 20 * i - 30, 1),
+      ),
+    ),
     fold: foldSymbol(false),
     tick: foldSymbol(true),
     'mark cross': markSymbol('cross'),
     'mark pause': markSymbol('pause'),
     'mark deviation': markSymbol('deviation'),
-    'tag vote': chipSymbol('Votes', tagStyle('vote', SAMPLE_TERM)),
-    'tag entry': chipSymbol('Stores #2', tagStyle('entry', SAMPLE_TERM)),
-    'tag commit': chipSymbol('Commits', tagStyle('commit', SAMPLE_TERM)),
-    'tag value': chipSymbol('x = 2', tagStyle('value', SAMPLE_TERM)),
-    'tag reject': chipSymbol('Rejects', tagStyle('reject', SAMPLE_TERM)),
-    'tag warn': chipSymbol('Crashes', tagStyle('warn', SAMPLE_TERM)),
-    'tag edit': chipSymbol('Edited', tagStyle('edit', SAMPLE_TERM)),
+    'tag vote': chipSymbol('Votes', tagStyle('vote', SAMPLE_TERM), metrics),
+    'tag entry': chipSymbol('Stores #2', tagStyle('entry', SAMPLE_TERM), metrics),
+    'tag commit': chipSymbol('Commits', tagStyle('commit', SAMPLE_TERM), metrics),
+    'tag value': chipSymbol('x = 2', tagStyle('value', SAMPLE_TERM), metrics),
+    'tag reject': chipSymbol('Rejects', tagStyle('reject', SAMPLE_TERM), metrics),
+    'tag warn': chipSymbol('Crashes', tagStyle('warn', SAMPLE_TERM), metrics),
+    'tag edit': chipSymbol('Edited', tagStyle('edit', SAMPLE_TERM), metrics),
     violation: markSymbol('dot', { hasViolation: true }),
+  }
+}
+
+/**
+ * Draws every symbol of the legend.
+ * @param {TextMeasurer} measure
+ * @returns {Record<LegendSymbol, VNode>}
+ */
+export function drawLegendSymbols(measure) {
+  const metrics = computeMetrics({ width: 700, nodes: 2, measure })
+  return {
+    ...drawNodeSymbols(metrics),
+    ...drawMessageSymbols(metrics),
+    ...drawNetworkSymbols(),
+    ...drawQuorumSymbols(),
+    ...drawLogSymbols(),
+    ...drawDiagramSymbols(metrics),
   }
 }

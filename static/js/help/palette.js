@@ -79,78 +79,76 @@ class Palette extends Dialog {
       options: this.#listOptions(group, commands, groups.length),
     }))
     this.#options = shown.flatMap(({ options }) => options)
+
+    const status = h(
+      'p',
+      { role: 'status', class: count > 0 ? 'visually-hidden' : 'palette-empty' },
+      count === 0 && 'Nothing matches. Try “crash 2”, “drop” or “pre-vote”.',
+      count > 0 && !this.state.playing && pluralize(count, 'result'),
+    )
+    const footer = h(
+      'p',
+      { class: 'palette-footer', 'aria-hidden': 'true' },
+      h('span', null, renderKeys('↑ ↓'), 'Navigate'),
+      h('span', null, renderKeys('Enter'), 'Run'),
+      h('span', null, renderKeys('Esc'), 'Close'),
+    )
+
+    const closeOnBackdrop = (/** @type {MouseEvent} */ event) => event.target === this.dialog && this.close()
+    const props = { class: 'palette', 'aria-label': 'Command palette', onclick: closeOnBackdrop }
+    return [h('dialog', props, this.#renderSearch(count), this.#renderResults(shown, count), status, footer)]
+  }
+
+  /**
+   * Renders the search field and the close button.
+   * @param {number} count  The number of matching commands.
+   */
+  #renderSearch(count) {
+    const input = h('input', {
+      type: 'text',
+      role: 'combobox',
+      autofocus: true,
+      autocomplete: 'off',
+      autocapitalize: 'off',
+      spellcheck: 'false',
+      enterkeyhint: 'go',
+      placeholder: 'Search actions and settings',
+      'aria-label': 'Search actions and settings',
+      'aria-autocomplete': 'list',
+      'aria-controls': 'palette-options',
+      'aria-expanded': String(count > 0),
+      'aria-activedescendant': this.#active?.id,
+      '.value': this.#query,
+      oninput: (/** @type {any} */ event) => this.#search(event.currentTarget.value),
+      onkeydown: (/** @type {KeyboardEvent} */ event) => this.#handleKey(event),
+    })
+    const closeProps = { class: 'btn ghost icon muted', 'aria-label': 'Close', onclick: () => this.close() }
+    return h('div', { class: 'palette-search' }, icon('search'), input, h('button', closeProps, icon('close')))
+  }
+
+  /**
+   * Renders the list of options, with a heading for each group.
+   * @param {{group: CommandGroup, options: Option[]}[]} groups
+   * @param {number} count  The number of matching commands.
+   */
+  #renderResults(groups, count) {
     const active = this.#active
-    return [
-      h(
-        'dialog',
-        {
-          class: 'palette',
-          'aria-label': 'Command palette',
-          onclick: (/** @type {MouseEvent} */ event) => event.target === this.dialog && this.close(),
-        },
-        h(
-          'div',
-          { class: 'palette-search' },
-          icon('search'),
-          h('input', {
-            type: 'text',
-            role: 'combobox',
-            autofocus: true,
-            autocomplete: 'off',
-            autocapitalize: 'off',
-            spellcheck: 'false',
-            enterkeyhint: 'go',
-            placeholder: 'Search actions and settings',
-            'aria-label': 'Search actions and settings',
-            'aria-autocomplete': 'list',
-            'aria-controls': 'palette-options',
-            'aria-expanded': String(count > 0),
-            'aria-activedescendant': active?.id,
-            '.value': this.#query,
-            oninput: (/** @type {any} */ event) => this.#search(event.currentTarget.value),
-            onkeydown: (/** @type {KeyboardEvent} */ event) => this.#handleKey(event),
-          }),
-          h(
-            'button',
-            { class: 'btn ghost icon muted', 'aria-label': 'Close', onclick: () => this.close() },
-            icon('close'),
-          ),
-        ),
-        h(
-          'div',
-          {
-            id: 'palette-options',
-            role: 'listbox',
-            'aria-label': 'Commands',
-            tabindex: -1,
-            hidden: count === 0,
-            // The search field keeps the focus.
-            onmousedown: (/** @type {MouseEvent} */ event) => event.preventDefault(),
-          },
-          shown.map(({ group, options }) =>
-            h(
-              'div',
-              { role: 'group', 'aria-label': group, key: group },
-              h('p', { class: 'palette-heading', 'aria-hidden': 'true' }, group),
-              options.map(option => this.#renderOption(option, option === active)),
-            ),
-          ),
-        ),
-        h(
-          'p',
-          { role: 'status', class: count > 0 ? 'visually-hidden' : 'palette-empty' },
-          count === 0 && 'Nothing matches. Try “crash 2”, “drop” or “pre-vote”.',
-          count > 0 && !this.state.playing && pluralize(count, 'result'),
-        ),
-        h(
-          'p',
-          { class: 'palette-footer', 'aria-hidden': 'true' },
-          h('span', null, renderKeys('↑ ↓'), 'Navigate'),
-          h('span', null, renderKeys('Enter'), 'Run'),
-          h('span', null, renderKeys('Esc'), 'Close'),
-        ),
-      ),
-    ]
+    const sections = groups.map(({ group, options }) => {
+      const heading = h('p', { class: 'palette-heading', 'aria-hidden': 'true' }, group)
+      const rows = options.map(option => this.#renderOption(option, option === active))
+      return h('div', { role: 'group', 'aria-label': group, key: group }, heading, rows)
+    })
+
+    const props = {
+      id: 'palette-options',
+      role: 'listbox',
+      'aria-label': 'Commands',
+      tabindex: -1,
+      hidden: count === 0,
+      // The search field keeps the focus.
+      onmousedown: (/** @type {MouseEvent} */ event) => event.preventDefault(),
+    }
+    return h('div', props, sections)
   }
 
   /**
