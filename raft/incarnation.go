@@ -106,9 +106,9 @@ func (n *Node) forgetDiscardedConfiguration() {
 	}
 }
 
-// checkRemoval acts on the leader's removal notice m if m has just committed the removal. oldCommit is the commitIndex before m.
-// The log alone does not show that the node was removed, because a joining node also
-// replays committed configurations that do not include it.
+// checkRemoval acts on the leader's removal notice m if m has just committed the removal. oldCommit is the commitIndex
+// before m. The log alone does not show that the node was removed, because a joining node also replays committed
+// configurations that do not include it.
 func (n *Node) checkRemoval(m *Message, oldCommit Index) {
 	if m.Removed && oldCommit < m.ConfigIndex && m.ConfigIndex <= n.CommitIndex {
 		n.recordNote(NoteRemoved)

@@ -69,7 +69,8 @@ func (s ResponseStatus) String() string { return ResponseStatuses[s] }
 type Message struct {
 	Type     MessageType
 	From, To NodeID
-	// Forced marks a RequestVote or PreVote that voters must consider even if they have an active leader (diss. §4.2.3).
+	// Forced marks a RequestVote or PreVote that voters must consider even if they have an
+	// active leader (diss. §4.2.3).
 	Forced bool
 	OK     bool           // replies: the vote was granted or the entries were accepted
 	Status ResponseStatus // ClientReply: the outcome of the request
@@ -83,7 +84,8 @@ type Message struct {
 	// AppendEntries and echoed in the reply.
 	Round  uint16
 	Serial RequestID // client messages and ReadIndex: identifies the client's request
-	// Confirm numbers the heartbeat round that confirms leadership for reads, or is 0. It is set in AppendEntries and echoed in the reply.
+	// Confirm numbers the heartbeat round that confirms leadership for reads, or is 0. It is set in AppendEntries
+	// and echoed in the reply.
 	Confirm uint32
 	Term    Term // the sender's currentTerm; in PreVote, the proposed term
 

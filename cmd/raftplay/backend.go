@@ -86,7 +86,8 @@ func (o *serveOptions) newBackend(parts serverParts, isLocalOnly bool) (backend.
 	}), nil
 }
 
-// handoutTemplate returns a function that bundles the template of an HTML export. Unless reload is true, it does so once.
+// handoutTemplate returns a function that bundles the template of an HTML export. Unless reload
+// is true, it does so once.
 func handoutTemplate(assets fs.FS, reload bool) func() ([]byte, error) {
 	build := func() ([]byte, error) { return handout.Template(assets) }
 	if reload {

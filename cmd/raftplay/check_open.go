@@ -95,8 +95,8 @@ type checkStatus struct {
 	Progress string         `json:"progress,omitempty"`
 	// The reason why the latest check could not run. Report is then from an earlier check.
 	Error string `json:"error,omitempty"`
-	// Retried holds, by the ID of a finding, the outcome of its saved schedule in the running check. It is "fixed", "stillFailing",
-	// "inconclusive", or "foundAgain" if the schedule passed but the search has since found the bug.
+	// Retried holds, by the ID of a finding, the outcome of its saved schedule in the running check. It is "fixed",
+	// "stillFailing", "inconclusive", or "foundAgain" if the schedule passed but the search has since found the bug.
 	Retried map[string]string `json:"retried,omitempty"`
 }
 

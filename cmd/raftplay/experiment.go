@@ -70,8 +70,8 @@ func settingFlags() (flags []cli.Flag) {
 	return flags
 }
 
-// describeDefaults returns the defaults of the named setting, and names their experiments unless all experiments have the same default.
-// An example is "3 for failover and latency; 5 for availability".
+// describeDefaults returns the defaults of the named setting, and names their experiments unless all experiments have
+// the same default. An example is "3 for failover and latency; 5 for availability".
 func describeDefaults(name string) string {
 	var text, lastDefault string
 	sharing := 0 // The number of consecutive experiments that have lastDefault.
@@ -190,7 +190,8 @@ func runExperiment(ctx context.Context, cmd *cli.Command, output outputOptions) 
 	return cmp.Or(err, exitWith(status))
 }
 
-// formatTimingWarnings returns a paragraph for each distinct warning about the plan's timing, which names the values that it applies to.
+// formatTimingWarnings returns a paragraph for each distinct warning about the plan's timing, which names the
+// values that it applies to.
 func formatTimingWarnings(plan *experiment.Plan) string {
 	var warnings []string
 	labels := map[string][]string{}

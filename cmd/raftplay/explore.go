@@ -289,7 +289,8 @@ func (o *exploreOptions) initialRun(
 	return replay.run, replay.scenario, nil
 }
 
-// playUpToStart returns the scenario that is the argument of cmd, and the run that --run selects, up to the event that --from selects.
+// playUpToStart returns the scenario that is the argument of cmd, and the run that --run selects, up to the
+// event that --from selects.
 func (o *exploreOptions) playUpToStart(
 	cmd *cli.Command, implementation engine.Implementation,
 ) (*sim.Run, *lang.Scenario, error) {

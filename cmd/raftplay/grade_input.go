@@ -117,7 +117,8 @@ func (h *homework) findOrAddStudent(name []string) *submitter {
 	return s
 }
 
-// addArgument reads the nth LINK argument. Only a CSV file that cannot be read is an error, because other arguments come from students.
+// addArgument reads the nth LINK argument. Only a CSV file that cannot be read is an error, because other
+// arguments come from students.
 func (h *homework) addArgument(arg string, n int, stdin io.Reader) error {
 	if arg == "-" {
 		data, err := io.ReadAll(stdin)
@@ -164,7 +165,8 @@ func decodeSubmission(data []byte) string {
 	return unwrapLinks(sanitize.Clean(text))
 }
 
-// addTable adds the rows of a file. If no heading names the students, the cells before the link do, or else the cell after it.
+// addTable adds the rows of a file. If no heading names the students, the cells before the link do,
+// or else the cell after it.
 func (h *homework) addTable(file string, rows [][]string) {
 	if len(rows) == 0 {
 		return

@@ -233,7 +233,8 @@ func (o *logsOptions) saveExam(cmd *cli.Command, puzzles []puzzle.Puzzle) error 
 // checkKeyFile returns an error if writing key to keyFile would replace the exam, or a different file that the user
 // did not name with --key.
 func (o *logsOptions) checkKeyFile(keyFile string, key []byte) error {
-	// The names may differ in case or in the path to their directory, and still lead to one file that does not exist yet.
+	// The names may differ in case or in the path to their directory, and still lead to one file
+	// that does not exist yet.
 	inSameDirectory := isSameFile(filepath.Dir(keyFile), filepath.Dir(o.worksheet))
 	hasSamePath := inSameDirectory && strings.EqualFold(filepath.Base(keyFile), filepath.Base(o.worksheet))
 	if hasSamePath || isSameFile(keyFile, o.worksheet) {

@@ -368,7 +368,8 @@ func judgeAttempt(linked *link.Run, payload string, scenario *lang.Scenario) str
 	return fmt.Sprintf("judged by %s: %s", origin, grade.Explanation)
 }
 
-// addCheckerFailures adds the unexpected violations and the first failure of a node's code to the failures of a run that no player has judged.
+// addCheckerFailures adds the unexpected violations and the first failure of a node's code to the failures of a run
+// that no player has judged.
 func (r *runResult) addCheckerFailures() {
 	checker := invariant.CheckJournal(r.run.Journal())
 	for _, v := range r.scenario.UnexpectedViolations(checker.Violations()) {

@@ -21,7 +21,8 @@ var extendTranscriptJS = jsvm.Function{
 		(globalThis.transcript ??= new Transcript(journal, from)).extend(isComplete)`,
 }
 
-// eventsPerBatch is the number of events that are described at a time. The interpreter needs a fraction of a second for them.
+// eventsPerBatch is the number of events that are described at a time. The interpreter needs a
+// fraction of a second for them.
 const eventsPerBatch = 1000
 
 // transcriptLine describes the event Seq, a violation in that event, or the repeating pattern that starts with it.

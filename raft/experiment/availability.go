@@ -6,18 +6,21 @@ import (
 	"raftplay/raft/sim"
 )
 
-// The client of the availability experiment writes every writeIntervalMs for windowMs. A write fails unless the leader commits it
-// within writeDeadlineMs of receiving it. The deadline exceeds the longest round trip that the settings allow.
+// The client of the availability experiment writes every writeIntervalMs for windowMs. A write fails unless
+// the leader commits it within writeDeadlineMs of receiving it. The deadline exceeds the longest round trip
+// that the settings allow.
 const (
 	writeIntervalMs = 50
 	windowMs        = 5000
 	writeDeadlineMs = 500
 )
 
-// configureAvailability turns on the rules that the options stand for. In go.etcd.io/raft v3.7.0, CheckQuorum both makes a leader
-// without a majority step down and makes a node that has a leader ignore RequestVote (see inLease in its Step method).
+// configureAvailability turns on the rules that the options stand for. In go.etcd.io/raft v3.7.0, CheckQuorum
+// both makes a leader without a majority step down and makes a node that has a leader ignore RequestVote (see
+// inLease in its Step method).
 func configureAvailability(t *trial) {
-	// The leader replicates as real systems do. With one entry for each round trip, it would fall behind the client on any slow link.
+	// The leader replicates as real systems do. With one entry for each round trip, it would fall behind the
+	// client on any slow link.
 	t.config.Rules.MaxEntries = 64
 	t.config.Rules.Pipelining = true
 	t.config.Rules.FastBackup = true
@@ -29,9 +32,9 @@ func configureAvailability(t *trial) {
 	t.config.Rules.LeaderStickiness = hasCheckQuorum || options == "stickiness"
 }
 
-// playAvailability makes the links to one node lose messages, and returns the time without service. The window consists of
-// intervals of writeIntervalMs. At the start of each, the client sends one write to the leader with the highest term, and it never retries.
-// The interval is without service if there is no leader or the write fails.
+// playAvailability makes the links to one node lose messages, and returns the time without service. The window consists
+// of intervals of writeIntervalMs. At the start of each, the client sends one write to the leader with the highest
+// term, and it never retries. The interval is without service if there is no leader or the write fails.
 func playAvailability(t *trial) Result {
 	dropIncomingMessages(t)
 	t.markFault()

@@ -54,9 +54,9 @@ func replaceLeader(t *trial) Time {
 	return t.awaitLeader(term)
 }
 
-// staggerLogs gives each follower one more entry than the previous one, so that some followers cannot win an
-// election (§9.3). It cuts the links that carry their replies, and needs a batch size of 1. The leader then keeps
-// sending each follower the last entry that it already has, so a heartbeat resets its timer but does not repair its log.
+// staggerLogs gives each follower one more entry than the previous one, so that some followers cannot win an election
+// (§9.3). It cuts the links that carry their replies, and needs a batch size of 1. The leader then keeps sending each
+// follower the last entry that it already has, so a heartbeat resets its timer but does not repair its log.
 func staggerLogs(t *trial) {
 	for id := firstFollower; int(id) <= t.config.Nodes; id++ {
 		t.do(sim.Action{Do: sim.CutLink, Node: id, To: firstLeader})

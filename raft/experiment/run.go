@@ -75,8 +75,8 @@ func (p *Plan) Record(value, seed int, yield func()) (run *sim.Run, fault int, e
 	return t.run, t.faultSeq, err
 }
 
-// CheckTiming returns the warning of [sim.Cluster.CheckTiming] for the cluster of p.Values[value] before its fault, or "" if the timing works.
-// The index value must be in range.
+// CheckTiming returns the warning of [sim.Cluster.CheckTiming] for the cluster of p.Values[value] before its fault, or
+// "" if the timing works. The index value must be in range.
 func (p *Plan) CheckTiming(value int) string {
 	t := trial{plan: p}
 	t.createCluster(value, 1)

@@ -31,8 +31,8 @@ func (e *Experiment) Headings() []string {
 	return headings
 }
 
-// Summarize returns the statistics of one or more runs as text, with the same rounding and nearest-rank percentiles as the page.
-// A statistic that depends on an unfinished or aborted run is worded as a lower bound.
+// Summarize returns the statistics of one or more runs as text, with the same rounding and nearest-rank percentiles as
+// the page. A statistic that depends on an unfinished or aborted run is worded as a lower bound.
 func (e *Experiment) Summarize(results []Result) []string {
 	var sorted []Time
 	for _, r := range results {
@@ -53,7 +53,8 @@ func (e *Experiment) Summarize(results []Result) []string {
 	return texts
 }
 
-// qualify marks the text of a statistic as a lower bound if some of the sorted times are aborted, and replaces it if all are.
+// qualify marks the text of a statistic as a lower bound if some of the sorted times are aborted,
+// and replaces it if all are.
 func qualify(text string, sorted []Time) string {
 	// Aborted sorts before every other time.
 	if sorted[len(sorted)-1] == Aborted {
@@ -121,7 +122,8 @@ func (d Detail) summarize(results []Result) string {
 	return ""
 }
 
-// formatTenths rounds x to one decimal place. It does not round a positive number to 0, which would say that something never happened.
+// formatTenths rounds x to one decimal place. It does not round a positive number to 0, which would say that
+// something never happened.
 func formatTenths(x float64) string {
 	if x > 0 {
 		x = max(x, 0.1)

@@ -120,7 +120,8 @@ type diagramBuilder struct {
 	// lastTransition holds the last event in the section that changed each node's role or term.
 	lastTransition [raft.MaxNodes + 1]int
 	elements       []diagramElement
-	// newestDelivered holds the newest message that the section has delivered for each sender and receiver, ignoring duplicates.
+	// newestDelivered holds the newest message that the section has delivered for each sender and
+	// receiver, ignoring duplicates.
 	newestDelivered map[[2]raft.NodeID]trace.MessageID
 }
 
@@ -332,7 +333,8 @@ func (w *diagramBuilder) endsInSection(id trace.MessageID) bool {
 // inFlightRemark follows the label of an arrow whose message is still in flight.
 const inFlightRemark = "still in flight"
 
-// addHold shows that a cut link holds e's message. If the message's arrow is the last element, its remark says so instead of a note.
+// addHold shows that a cut link holds e's message. If the message's arrow is the last element, its remark
+// says so instead of a note.
 func (w *diagramBuilder) addHold(e *trace.Event) {
 	last := len(w.elements) - 1
 	if last < 0 || w.elements[last].message != e.Message {

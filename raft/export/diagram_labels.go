@@ -76,7 +76,8 @@ func labelChanges(e *trace.Event, before, after *trace.NodeState) []string {
 	return slices.DeleteFunc(lines, hasUnknownValue)
 }
 
-// labelReason returns the text of a note that explains a decision, without its citation. It returns "" for any other note.
+// labelReason returns the text of a note that explains a decision, without its citation. It
+// returns "" for any other note.
 func labelReason(n raft.Note) string {
 	kind := n.Code.Kind()
 	switch {

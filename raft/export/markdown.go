@@ -30,7 +30,8 @@ func (w markdownWriter) legendLink() {
 	w.block("The [" + name + "](#" + strings.ReplaceAll(name, " ", "-") + ") explains the notation.")
 }
 
-// collapse writes a details element. GitHub ignores its markdown attribute, without which MkDocs would not parse the content.
+// collapse writes a details element. GitHub ignores its markdown attribute, without which MkDocs
+// would not parse the content.
 func (w markdownWriter) collapse(summary string, open bool, body func()) {
 	tag := `<details markdown="1"`
 	if open {

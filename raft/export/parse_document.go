@@ -17,7 +17,8 @@ import (
 type ReferenceDocument struct {
 	Setup Setup // Setup is the zero value unless [Export] wrote the document. It has no overrides.
 
-	// LaterRuns holds the parts of the document for runs 2 and up. All other fields and the methods cover only the first run.
+	// LaterRuns holds the parts of the document for runs 2 and up. All other fields and the methods
+	// cover only the first run.
 	LaterRuns []*ReferenceDocument
 
 	file     string
@@ -30,7 +31,8 @@ type ReferenceDocument struct {
 // IsExcerpt reports whether the document states that it has only one section of a run.
 func (r *ReferenceDocument) IsExcerpt() bool { return r.excerpt != 0 }
 
-// LaterRunTitle returns the title that starts the part of a document for the run with the given number, which is at least 2.
+// LaterRunTitle returns the title that starts the part of a document for the run with the given
+// number, which is at least 2.
 func LaterRunTitle(title string, number int) string { return fmt.Sprintf("%s (run %d)", title, number) }
 
 type referenceSection struct {

@@ -203,8 +203,8 @@ func (s *step) shareLog(buffer *logBuffer, log *nodeproto.Log) (shared *nodeprot
 	return buffer.log, added
 }
 
-// claimSpare reserves the n elements that follow entries in their array, and reports whether it succeeded. It fails if entries
-// is empty, if the array is too short, or if another log already uses those elements.
+// claimSpare reserves the n elements that follow entries in their array, and reports whether it succeeded. It fails if
+// entries is empty, if the array is too short, or if another log already uses those elements.
 func (b *logBuffer) claimSpare(entries []nodeproto.Entry, n int) bool {
 	spare := int64(cap(entries) - len(entries))
 	if len(entries) == 0 || spare < int64(n) {

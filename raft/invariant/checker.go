@@ -38,7 +38,8 @@ type Checker struct {
 	leaders []leaderRecord
 	// commits lists the committed log prefixes, sorted by term. Each prefix is longer than the one before.
 	commits []commitRecord
-	// conflictingCommit is a committed log that diverges from a log in commits, or nil. No later leader can contain both logs.
+	// conflictingCommit is a committed log that diverges from a log in commits, or nil. No later
+	// leader can contain both logs.
 	conflictingCommit *commitRecord
 	applied           []appliedEntry
 	history           history     // history holds the client operations for the linearizability check.

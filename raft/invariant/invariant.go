@@ -131,7 +131,8 @@ type Finding struct {
 	Text     string // Text describes the problem to the user.
 	Count    int    // Count is the number of events with the same problem so far, including the first.
 
-	// Symptom is set if package monitor found the problem. RelatedText then describes the event in Related, if any, as a sentence.
+	// Symptom is set if package monitor found the problem. RelatedText then describes the event in
+	// Related, if any, as a sentence.
 	Symptom     monitor.Kind
 	RelatedText string
 

@@ -25,7 +25,8 @@ type operation struct {
 	command string
 	result  string
 	invoked int // invoked is the sequence number of the event in which the client sent the command.
-	// returned is the sequence number of the event in which the client received the result, or 0 if the operation is pending.
+	// returned is the sequence number of the event in which the client received the result, or 0 if
+	// the operation is pending.
 	returned int
 	attempts int // attempts counts the copies of the request that no node has reported as not applied.
 	// laterCommands are applied atomically after command. Only an operation that comes from an edit

@@ -10,8 +10,8 @@ import (
 
 // This file reports the problems that package monitor has found in the visible behavior of another implementation.
 
-// monitoredInvariants and monitoredLemmas give the property that each kind of violation or warning contradicts. The remaining kinds
-// are failures of a node's code.
+// monitoredInvariants and monitoredLemmas give the property that each kind of violation or warning contradicts. The
+// remaining kinds are failures of a node's code.
 var (
 	monitoredInvariants = map[monitor.Kind]Invariant{
 		monitor.TwoLeaders:      ElectionSafety,
@@ -30,7 +30,8 @@ var (
 	}
 )
 
-// InvariantOf returns the invariant that a violation of the given kind contradicts, and false if there is none, as for a panic.
+// InvariantOf returns the invariant that a violation of the given kind contradicts, and false if there
+// is none, as for a panic.
 func InvariantOf(kind monitor.Kind) (Invariant, bool) {
 	invariant, found := monitoredInvariants[kind]
 	return invariant, found

@@ -148,7 +148,8 @@ func (r Requirements) FindViolation(size int) (invariant Invariant, reason strin
 	return 0, ""
 }
 
-// needsTwoLeadersInOneTerm reports whether the requirements, whose merged facts are nodes, imply two leaders in one term.
+// needsTwoLeadersInOneTerm reports whether the requirements, whose merged facts are nodes, imply
+// two leaders in one term.
 func (r Requirements) needsTwoLeadersInOneTerm(nodes []NodeFact, size int) bool {
 	leaders := r.CountRole(raft.Leader.String(), size)
 	if leaders < 2 {

@@ -109,7 +109,8 @@ func (n *node) applyReported() {
 	}
 }
 
-// checkReportedState compares the state that a node of another implementation reports before and after an event, and records its vote.
+// checkReportedState compares the state that a node of another implementation reports before and after an
+// event, and records its vote.
 func (c *Checker) checkReportedState(e *trace.Event, old, n *node) {
 	c.checkAppendOnly(e, old, n)
 
@@ -120,7 +121,8 @@ func (c *Checker) checkReportedState(e *trace.Event, old, n *node) {
 		})
 	}
 
-	// These votes can only support an election. A node may keep an old votedFor for a while, so they cannot show a second vote.
+	// These votes can only support an election. A node may keep an old votedFor for a while, so they
+	// cannot show a second vote.
 	if v := n.currentVote(); v.candidate != raft.None && !n.hasVoted(v) {
 		n.addVote(v)
 	}

@@ -102,7 +102,8 @@ type Result struct {
 	StopReason string
 	Truncated  bool            // Truncated is true if the search skipped states that exceeded the term or log bound.
 	Liveness   *LivenessReport // Liveness is nil unless the result is from [CheckLiveness].
-	// Pooled is true if [PooledMessages] has shown that the remaining goals have no trace of any length, not only up to Depth.
+	// Pooled is true if [PooledMessages] has shown that the remaining goals have no trace of any
+	// length, not only up to Depth.
 	Pooled bool
 	Bytes  int64 // Bytes is the memory that the search holds, or held when it ended.
 }
@@ -112,11 +113,13 @@ type Result struct {
 type Counterexample struct {
 	Goal    Goal
 	Actions []sim.Action
-	// Steps is the number of model checker steps. It can be less than len(Actions), because a wait step takes several actions.
+	// Steps is the number of model checker steps. It can be less than len(Actions), because a wait
+	// step takes several actions.
 	Steps int
 
-	// stepsPerAction holds the number of steps that each action completes. It is 0 for an action that only prepares the next one, such
-	// as the wait for a deadline, and more than 1 if automatic steps follow. If it is nil, the numbers are derived from the actions.
+	// stepsPerAction holds the number of steps that each action completes. It is 0 for an action that only prepares the
+	// next one, such as the wait for a deadline, and more than 1 if automatic steps follow. If it is nil, the numbers
+	// are derived from the actions.
 	stepsPerAction []int
 	isShortest     bool // whether an exhaustive search has shown that no trace within its bounds is shorter
 }
@@ -159,7 +162,8 @@ type search struct {
 	// commands holds the commands that the client sends, including a registration that the search has added.
 	commands        []string
 	earlierRequests int // the number of requests of the starting run that the clients can retry
-	// requests holds the earlier requests and then the commands, each indexed by receiving node. It is empty if tracksClient is set.
+	// requests holds the earlier requests and then the commands, each indexed by receiving node. It is
+	// empty if tracksClient is set.
 	requests           [][]*message
 	joiningNodes       []raft.NodeSet // the nodes that each command adds to the cluster
 	needsSession       []bool         // whether each command needs a client session
@@ -312,7 +316,8 @@ func (s *search) expandDepth(workers []*worker, onProgress func(Result), result 
 // shown the remaining goals to be unreachable or the state limit is reached, and records the reason in result.
 func (s *search) endsWithoutGoal(pools *poolSearch, result *Result) bool {
 	if pools != nil {
-		// The reduction may never finish, so limit it to a fraction of the breadth-first search's transitions and states.
+		// The reduction may never finish, so limit it to a fraction of the breadth-first
+		// search's transitions and states.
 		proved := pools.advance(result.Transitions/2, result.States/4)
 		if proved {
 			result.States += len(pools.cores)

@@ -149,7 +149,8 @@ const (
 	stepDeliver = numBudgetedKinds
 	stepRestart = numBudgetedKinds + 1
 	stepFlush   = numBudgetedKinds + 2
-	// deviationCounter is not a step kind. It is the slot of budgetUsage in which swarm search counts the steps that deviate from Raft.
+	// deviationCounter is not a step kind. It is the slot of budgetUsage in which swarm search counts the
+	// steps that deviate from Raft.
 	deviationCounter = 15
 )
 

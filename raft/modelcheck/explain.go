@@ -23,7 +23,8 @@ type Explanation struct {
 	// Reasons holds, for each step, a sentence that says why the step is necessary, or "" if the step just sends a
 	// message that a later step needs.
 	Reasons []string `json:"reasons"`
-	// StepEnds holds, for each step, the number of the counterexample's actions that have been applied when the step ends.
+	// StepEnds holds, for each step, the number of the counterexample's actions that have been
+	// applied when the step ends.
 	StepEnds []int `json:"stepEnds"`
 	// HasRedundantStep is true if the trace has an unnecessary step, which can happen if shrinking ran out of time.
 	HasRedundantStep bool `json:"hasRedundantStep"`
@@ -137,9 +138,10 @@ func (r *replayer) explainPreparation(records []stepRecord, i int) []string {
 	return sentences
 }
 
-// explainAction returns why records[i], which the reason calls subject, is necessary. It replays the trace without that
-// action, and reports the first later step that becomes impossible or loses one of its effects. The reason is "" if that
-// later step lacks its message, because a reader of the trace can already see that, and if the action is not needed.
+// explainAction returns why records[i], which the reason calls subject, is necessary. It replays the trace
+// without that action, and reports the first later step that becomes impossible or loses one of its effects. The
+// reason is "" if that later step lacks its message, because a reader of the trace can already see that, and if
+// the action is not needed.
 func (r *replayer) explainAction(records []stepRecord, i int, subject string) (reason string, isNeeded bool) {
 	if i == len(records)-1 {
 		return r.goal.describeFinalStep(), true

@@ -93,8 +93,8 @@ func (s *startSummary) findFixableObstacle(goal Goal, budget Budget, bounds Boun
 	return &Obstacle{Reason: strings.Join(reasons, " "), Fix: strings.Join(fixes, " ")}
 }
 
-// ListUnsafeRules returns the safety rules that are off in run. It reports false if something else may violate an invariant,
-// namely another implementation, a dialect rule, an override or a state that was set by hand.
+// ListUnsafeRules returns the safety rules that are off in run. It reports false if something else may violate an
+// invariant, namely another implementation, a dialect rule, an override or a state that was set by hand.
 func ListUnsafeRules(run *sim.Run) (off []raft.Rule, isOnlyCause bool) {
 	rules := run.Config().Rules
 	isOnlyCause = summarizeStart(run).unmodified

@@ -15,7 +15,8 @@ import (
 
 // This file adapts the search to other Raft implementations.
 
-// errUnknownVotes rejects the goals that count the votes in messages, which would accuse a correct node that describes its votes loosely.
+// errUnknownVotes rejects the goals that count the votes in messages, which would accuse a correct node that
+// describes its votes loosely.
 var errUnknownVotes = errors.New("the model checker cannot count the votes of another implementation; " +
 	"search for a violation of Election Safety instead")
 
@@ -82,7 +83,8 @@ func newMonitoredHistory(m safety.Monitor) *monitoredHistory {
 	return &monitoredHistory{m, m.Fingerprint()}
 }
 
-// monitoredBytes approximates the memory that a step adds to the tables of a monitor, and the memory of the step's reply.
+// monitoredBytes approximates the memory that a step adds to the tables of a monitor, and the
+// memory of the step's reply.
 const monitoredBytes = 1 << 10
 
 // observe returns the history after a step, and the invariants that the step violates.
@@ -101,8 +103,8 @@ func (h *monitoredHistory) observe(step safety.Step) (*monitoredHistory, outcome
 	return h, violations
 }
 
-// monitorTransition adds the step of another implementation's node to tr. As in package invariant, the monitor then decides on all
-// invariants that concern one node, except for Leader Append-Only.
+// monitorTransition adds the step of another implementation's node to tr. As in package invariant, the monitor then
+// decides on all invariants that concern one node, except for Leader Append-Only.
 func (t *internTable) monitorTransition(tr *transition, after engine.Observation) {
 	const replaced = 1<<invariant.TermsNeverGoBack |
 		1<<invariant.CommitNeverGoesBack |

@@ -29,7 +29,8 @@ func chunksPerRound(states, maxStates int) int {
 type successorBatch struct {
 	successors []successor
 	states     packedStates // states holds the encoded successor states, in the same order as successors.
-	// fingerprints holds the successors' fingerprints, grouped by shard. Deduplication zeroes the fingerprints of visited states.
+	// fingerprints holds the successors' fingerprints, grouped by shard. Deduplication zeroes the
+	// fingerprints of visited states.
 	fingerprints [shardCount][]fingerprint
 	hits         []goalHit
 

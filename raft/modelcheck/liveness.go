@@ -20,7 +20,8 @@ const LivenessGoalName = "the cluster gets stuck"
 type LivenessReport struct {
 	Checked int // number of distinct combinations of node states checked, ignoring in-flight messages
 	Unknown int // number of checked combinations that neither passed nor were found stuck
-	// Reason says why the cluster of the counterexample is stuck, in complete sentences. It is empty without a counterexample.
+	// Reason says why the cluster of the counterexample is stuck, in complete sentences. It is empty
+	// without a counterexample.
 	Reason string
 	// MustRestart holds the crashed nodes of the first checked state from which a recovery commits
 	// nothing if they stay down. It is empty if there is no such state.
@@ -33,7 +34,8 @@ type Verdict string
 // These are the verdicts of a liveness check.
 const (
 	Holds Verdict = "holds" // a command can be committed from every state within the budget and bounds
-	// Violated means that the counterexample ends in a state from which no recovery committed a command in its limited time.
+	// Violated means that the counterexample ends in a state from which no recovery committed a
+	// command in its limited time.
 	Violated Verdict = "violated"
 	Unknown  Verdict = "unknown" // the check found no such state, but left some states undecided or unvisited
 )
@@ -180,8 +182,8 @@ func (c *livenessChecker) failsEveryRecovery(s *search, nodes nodeStates) bool {
 // maxDiagnosisEvents limits the number of events in the trials that explain a stuck state.
 const maxDiagnosisEvents = 400_000
 
-// confirm replays a trace to a stuck state in the simulator, and starts a recovery there. If that cluster is stuck too, confirm
-// records the trace in c.stuck and its cause in c.Reason. Otherwise the state counts as unknown.
+// confirm replays a trace to a stuck state in the simulator, and starts a recovery there. If that cluster is stuck too,
+// confirm records the trace in c.stuck and its cause in c.Reason. Otherwise the state counts as unknown.
 func (c *livenessChecker) confirm(s *search, stuck Counterexample) {
 	cluster := s.originalRun.Cluster().Clone()
 	for _, action := range stuck.Actions {

@@ -12,7 +12,8 @@ import (
 // independent.
 type operationHistory struct {
 	operations []invariant.Operation
-	// round is a logical clock that orders the operations. It advances when a client sends the first request after a result.
+	// round is a logical clock that orders the operations. It advances when a client sends the
+	// first request after a result.
 	round      int
 	responded  bool                    // whether a result has arrived in the current round
 	latest     [raft.MaxClients]uint32 // the highest request number of each client

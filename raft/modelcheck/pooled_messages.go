@@ -58,7 +58,8 @@ type poolSearch struct {
 
 // newPoolSearch returns a poolSearch that starts from the state initial, or nil if the reduction does not apply.
 func (s *search) newPoolSearch(opts Options, initial packedStates) *poolSearch {
-	// The conditions for removing dead messages also ensure that no goal depends on messages or notes, and that delivery is not FIFO.
+	// The conditions for removing dead messages also ensure that no goal depends on messages or notes, and
+	// that delivery is not FIFO.
 	if !opts.allowsReduction(PooledMessages) || !s.dropsDeadMessages {
 		return nil
 	}

@@ -11,7 +11,8 @@ import (
 const (
 	// RecoveryTimeouts is the duration of a recovery, as a multiple of the longest election timeout.
 	RecoveryTimeouts = 40
-	// WarmUpTimeouts is the initial period, in the same unit, in which commits are ignored if a link is cut or too slow.
+	// WarmUpTimeouts is the initial period, in the same unit, in which commits are ignored if a
+	// link is cut or too slow.
 	WarmUpTimeouts = 5
 	// maxRecoveryEvents is the number of timeouts and deliveries after which a recovery gives up.
 	maxRecoveryEvents = 20_000

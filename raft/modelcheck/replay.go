@@ -116,7 +116,8 @@ func (p *replay) applyStep(st replayStep) (reached bool, err error) {
 	return p.checkNewEvents(), nil
 }
 
-// checkNewEvents processes the events that the run has gained since the last call, and reports whether they reach the goal.
+// checkNewEvents processes the events that the run has gained since the last call, and reports
+// whether they reach the goal.
 func (p *replay) checkNewEvents() (reached bool) {
 	oldViolations := p.violationCount()
 	var outcomes outcomeSet

@@ -12,7 +12,8 @@ type globalState struct {
 	history  uint32
 	nodes    []uint32 // each node's intern ID plus one, or notJoined
 	messages []uint32 // in-flight messages, oldest first
-	// packedMessages is the encoded form of the messages field. It points into the buffer that the state was decoded from.
+	// packedMessages is the encoded form of the messages field. It points into the buffer that
+	// the state was decoded from.
 	packedMessages packedStates
 }
 

@@ -172,7 +172,8 @@ func (s *wideningSearch) exhaust(b Budget) bool {
 	return !s.try(b, 0) && s.result.StopReason == ""
 }
 
-// try searches with budget b and reports whether it found a trace or an error. A positive maxStates caps the number of states.
+// try searches with budget b and reports whether it found a trace or an error. A positive maxStates
+// caps the number of states.
 func (s *wideningSearch) try(b Budget, maxStates int) bool {
 	callerLimit := s.opts.Bounds.States // 0 means no limit.
 	s.last = s.opts

@@ -54,7 +54,8 @@ func (c *stepCheck) recordVoteRequests() {
 	}
 }
 
-// findVotes sets c.Votes. It ignores the term in a reply, which some nodes leave unset or fill in before they update their own.
+// findVotes sets c.Votes. It ignores the term in a reply, which some nodes leave unset or fill in
+// before they update their own.
 func (c *stepCheck) findVotes() {
 	isNewTerm := c.term > c.history.replyTerm
 	for _, m := range c.Reply.Messages {
@@ -70,7 +71,8 @@ func (c *stepCheck) findVotes() {
 	c.Votes = slices.Compact(c.Votes) // A candidate sends one RequestVote to each peer.
 }
 
-// deliversVoteRequest reports whether the step delivers a RequestVote from candidate for the node's term after the step.
+// deliversVoteRequest reports whether the step delivers a RequestVote from candidate for the
+// node's term after the step.
 func (c *stepCheck) deliversVoteRequest(candidate raft.NodeID) bool {
 	if c.Request.Op != nodeproto.Receive || raft.NodeID(c.Request.From) != candidate {
 		return false
@@ -79,8 +81,8 @@ func (c *stepCheck) deliversVoteRequest(candidate raft.NodeID) bool {
 	return found && term == c.term
 }
 
-// checkVotes looks for a second vote in one term. That is only a warning, because the check depends on the views of messages
-// and a second vote can be harmless. It ignores a second vote for a candidate that has already won.
+// checkVotes looks for a second vote in one term. That is only a warning, because the check depends on the views of
+// messages and a second vote can be harmless. It ignores a second vote for a candidate that has already won.
 func (c *stepCheck) checkVotes() {
 	key := ballotKey(c.Node, c.term)
 	for _, candidate := range c.Votes {

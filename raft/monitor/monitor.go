@@ -1,8 +1,8 @@
 // Package monitor checks the externally visible behavior of another Raft implementation: the requests that its nodes
 // get through the node protocol, and their replies. It never reads [nodeproto.Reply.Inferred].
 //
-// Every tool uses these checks. The simulator records their problems in the journal, from which package invariant reports
-// them, and the bug finder and the model checker run a [Monitor] along each path that they search.
+// Every tool uses these checks. The simulator records their problems in the journal, from which package invariant
+// reports them, and the bug finder and the model checker run a [Monitor] along each path that they search.
 package monitor
 
 import (
@@ -44,7 +44,8 @@ type Problem struct {
 	Kind      Kind
 	IsWarning bool   // IsWarning is true if the node broke a rule, but no guarantee of Raft.
 	Text      string // Text is one sentence.
-	// Related is the earlier step that the problem contradicts, if any, and RelatedText describes that step in one sentence.
+	// Related is the earlier step that the problem contradicts, if any, and RelatedText describes
+	// that step in one sentence.
 	Related     Observation
 	RelatedText string
 
@@ -66,11 +67,12 @@ type Observation struct {
 	Step int
 }
 
-// Monitor holds what the checks remember about a run. The zero value is ready for a new run. A copy is independent of the
-// original, and the cost of copying does not depend on the length of the run.
+// Monitor holds what the checks remember about a run. The zero value is ready for a new run. A copy is independent of
+// the original, and the cost of copying does not depend on the length of the run.
 type Monitor struct {
-	// MayHideSnapshots excuses nodes that restore their stored snapshot at a restart without reporting it, and HasLease excuses
-	// a stale read under a lease once a timer may have expired. Only a caller that has experimented with the nodes can know either.
+	// MayHideSnapshots excuses nodes that restore their stored snapshot at a restart without reporting it, and
+	// HasLease excuses a stale read under a lease once a timer may have expired. Only a caller that has experimented
+	// with the nodes can know either.
 	MayHideSnapshots, HasLease bool
 
 	Nodes [raft.MaxNodes + 1]NodeHistory
@@ -113,7 +115,8 @@ type NodeHistory struct {
 	members     raft.NodeSet // members holds the members of the configuration in the node's latest reply.
 }
 
-// Proposal is a command that a leader has accepted. Index and Term are 0 if the node has not said where it put the command.
+// Proposal is a command that a leader has accepted. Index and Term are 0 if the node has not said
+// where it put the command.
 type Proposal struct {
 	Observation
 	Index, Term uint64
@@ -144,7 +147,8 @@ func (m *Monitor) Vote(voter raft.NodeID, term uint64) Observation {
 	return m.votes.at(ballotKey(voter, term))
 }
 
-// Proposal returns the latest proposal of a [nodeproto.Request.Command], or the zero value if no node can have accepted it.
+// Proposal returns the latest proposal of a [nodeproto.Request.Command], or the zero value if no
+// node can have accepted it.
 func (m *Monitor) Proposal(command string) Proposal { return m.proposals.at(textKey(command)) }
 
 // Proposals returns the commands that a node has accepted or may yet accept, with arbitrary keys.
@@ -168,7 +172,8 @@ func (m *Monitor) SnapshotCount() int { return m.snapshots.len }
 // ForgetLeaders lets every term so far have another leader.
 func (m *Monitor) ForgetLeaders() { m.leaders = table[Observation]{} }
 
-// Wipe records that a node has lost its disk. That is an intervention from outside the protocol, so the node may forget its term.
+// Wipe records that a node has lost its disk. That is an intervention from outside the protocol, so the
+// node may forget its term.
 func (m *Monitor) Wipe(id raft.NodeID) { m.Nodes[id] = NodeHistory{MaxTerm: m.Nodes[id].MaxTerm} }
 
 // Fingerprint returns a hash of everything on which a future violation can depend, apart from the IDs of steps.
@@ -235,8 +240,8 @@ type stepCheck struct {
 	isLeader bool
 }
 
-// Observe checks the next step of the run. The reply must be valid. The steps that start nodes should be passed too, although
-// they show no problem.
+// Observe checks the next step of the run. The reply must be valid. The steps that start nodes should be passed too,
+// although they show no problem.
 func (m *Monitor) Observe(s Step) Outcome {
 	if s.Request.Op == nodeproto.Crash {
 		return Outcome{} // The restart is compared with the state before the crash.
@@ -303,7 +308,8 @@ func (c *stepCheck) check() {
 	c.checkConfiguration()
 }
 
-// report records p, with a text made from format and args. It keeps only the step's first problem of each kind and severity.
+// report records p, with a text made from format and args. It keeps only the step's first problem
+// of each kind and severity.
 func (c *stepCheck) report(p Problem, format string, args ...any) {
 	for _, other := range c.Problems {
 		if other.Kind == p.Kind && other.IsWarning == p.IsWarning {
@@ -345,7 +351,8 @@ func (c *stepCheck) checkFault(fault *nodeproto.Fault) {
 		c.report(violation(BlockedCall), "%s blocked the service that called it.", c.Node)
 	case nodeproto.BusyLoop:
 		const unresponsiveMs = 20_000
-		// With a real clock, the loop might end. It is a violation only if the node stayed unresponsive while its clock advanced.
+		// With a real clock, the loop might end. It is a violation only if the node stayed unresponsive
+		// while its clock advanced.
 		p := Problem{Kind: BusyLoop, IsWarning: c.Reply.ElapsedMs < unresponsiveMs}
 		if len(fault.Stack) == 0 { // The loop may be the host's, which calls the node for as long as it has work.
 			c.report(p, "%s never becomes idle.", c.Node)

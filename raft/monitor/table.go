@@ -1,7 +1,7 @@
 package monitor
 
-// table is a map whose copies are independent and share their memory. It is a digital search tree (Knuth, volume 3, §6.3)
-// that branches on the low bits of a key first, so it is balanced both for hashes and for consecutive numbers.
+// table is a map whose copies are independent and share their memory. It is a digital search tree (Knuth, volume 3,
+// §6.3) that branches on the low bits of a key first, so it is balanced both for hashes and for consecutive numbers.
 type table[V any] struct {
 	root *tableNode[V]
 	len  int

@@ -148,7 +148,8 @@ const (
 	ProbeMs = 1
 	// MaxPauseMs keeps a pause from stalling a cluster whose clocks run.
 	MaxPauseMs = 100
-	// A PausePoint of WritePoints+n selects the n-th place between two writes to stable storage, even in a critical section.
+	// A PausePoint of WritePoints+n selects the n-th place between two writes to stable storage,
+	// even in a critical section.
 	WritePoints = 48
 )
 
@@ -156,8 +157,8 @@ const (
 type Pause struct {
 	Goroutine string `json:"goroutine"` // Goroutine is a noun phrase, such as "the goroutine in (*Raft).ticker".
 	Where     string `json:"where"`     // Where is a clause, such as "before it takes a lock at raft.go:12".
-	// Since is the position at which the goroutine has just released a lock or been started, in the form of an element of
-	// [Fault.Stack]. It is empty if the goroutine has done neither.
+	// Since is the position at which the goroutine has just released a lock or been started, in the form of an element
+	// of [Fault.Stack]. It is empty if the goroutine has done neither.
 	Since string `json:"since,omitempty"`
 }
 
@@ -297,11 +298,13 @@ type Fault struct {
 	Stack []string `json:"stack,omitempty"`
 }
 
-// StorageGap and an index begin the message of an [Exit] fault that comes from the node's host rather than from the Raft code.
+// StorageGap and an index begin the message of an [Exit] fault that comes from the node's host rather
+// than from the Raft code.
 const StorageGap = "Raftplay stopped the node, because its stored log would have a gap after index"
 
-// LeftoverState is the name of a variable that a host reports if it could not discard all state from before the node started.
-// Its value is a clause that names that state, and it replaces the usual advice if the node turns out to be nondeterministic.
+// LeftoverState is the name of a variable that a host reports if it could not discard all state from before the
+// node started. Its value is a clause that names that state, and it replaces the usual advice if the node turns
+// out to be nondeterministic.
 const LeftoverState = "leftover state"
 
 // StoredSnapshot is the name of the variable that gives the size of the snapshot in stable storage, such as "80 bytes".

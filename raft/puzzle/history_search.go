@@ -108,7 +108,8 @@ type historySearch struct {
 	unsettled []uint64
 
 	history []termPlan // history is the result.
-	// hasCandidate is true if some path succeeded, even if it could not be made into a history. An optimistic search stops there.
+	// hasCandidate is true if some path succeeded, even if it could not be made into a history. An
+	// optimistic search stops there.
 	hasCandidate bool
 }
 

@@ -65,7 +65,8 @@ func (s logSet) descending() iter.Seq[logID] {
 // are group 2t+1.
 type termGroup int
 
-// groupWithEntries returns the group of a term that has entries. The next group holds the terms without entries that follow it.
+// groupWithEntries returns the group of a term that has entries. The next group holds the terms
+// without entries that follow it.
 func groupWithEntries(term raft.Term) termGroup { return termGroup(2 * term) }
 
 // treeLog is a log that a node can have at some point in a history. It is either a prefix of one of

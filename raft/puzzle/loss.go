@@ -69,7 +69,8 @@ type lossPlanner struct {
 	isWellFormed bool
 	// wantsHolder reverses the goal, so that a plan ends with a winner that has the entry.
 	wantsHolder bool
-	// isExhausted is true once a search has reached its limit. Later searches give up at once, which bounds the total work.
+	// isExhausted is true once a search has reached its limit. Later searches give up at once,
+	// which bounds the total work.
 	isExhausted bool
 	yield       func()
 }

@@ -428,8 +428,8 @@ func explainDefeat(p Puzzle, work *workLimit) (text string, cells []Cell) {
 	return "", nil
 }
 
-// findClosestAttempt returns a history of p in which some leaders lack votes, or nil if it finds none. It prefers one in
-// which only one election fails, by as few votes as possible.
+// findClosestAttempt returns a history of p in which some leaders lack votes, or nil if it finds none. It prefers one
+// in which only one election fails, by as few votes as possible.
 func findClosestAttempt(p Puzzle, work *workLimit) []termPlan {
 	electsGivenLeader := func(choice *termChoice) bool { return choice.after[choice.leader].mustLead }
 	isRequired := func(choice *termChoice) bool { return choice.termRange.hasEntries() || electsGivenLeader(choice) }
@@ -461,7 +461,8 @@ func findClosestAttempt(p Puzzle, work *workLimit) []termPlan {
 	return fallback
 }
 
-// allowShortfall returns a value for searchOptions.shortfall that lets the selected elections lack the given number of votes.
+// allowShortfall returns a value for searchOptions.shortfall that lets the selected elections lack
+// the given number of votes.
 func allowShortfall(isSelected func(*termChoice) bool, votes int) func(*termChoice) int {
 	return func(choice *termChoice) int {
 		if isSelected(choice) {

@@ -271,7 +271,8 @@ func newPossibleOccurrence(p Puzzle, history []termPlan) Occurrence {
 	return Occurrence{Verdict: Yes, Reason: reason, puzzle: p, history: history}
 }
 
-// describeLeaders returns a sentence that says which node led which terms of history, in the order of their first elections.
+// describeLeaders returns a sentence that says which node led which terms of history, in the order
+// of their first elections.
 func describeLeaders(history []termPlan) string {
 	if len(history) == 0 {
 		return "Every cluster starts with empty logs."

@@ -94,8 +94,8 @@ func (s *historySearch) planTerm(choice *termChoice, term raft.Term, logs [][]ra
 	return plan, plan.voters.Len() >= s.votesFor(choice)
 }
 
-// planLeader returns the plan for a term without its followers, and the leader's log at the end of that term. base is the
-// leader's log at its election.
+// planLeader returns the plan for a term without its followers, and the leader's log at the end of that term. base is
+// the leader's log at its election.
 func (s *historySearch) planLeader(choice *termChoice, term raft.Term, base []raft.Term) (termPlan, []raft.Term) {
 	end := slices.Clone(base)
 	if choice.termRange.hasEntries() {
@@ -120,8 +120,9 @@ func (s *historySearch) planLeader(choice *termChoice, term raft.Term, base []ra
 	return plan, end
 }
 
-// planFollower plans what node i+1 receives and learns in the term, and updates logs[i]. logs must already hold the
-// leader's final log, and base is the leader's log at its election. ok is false if the node cannot meet its requirement.
+// planFollower plans what node i+1 receives and learns in the term, and updates logs[i]. logs must already
+// hold the leader's final log, and base is the leader's log at its election. ok is false if the node
+// cannot meet its requirement.
 func (s *historySearch) planFollower(
 	choice *termChoice, plan *termPlan, i int, logs [][]raft.Term, base []raft.Term,
 ) (f followerPlan, ok bool) {

@@ -11,7 +11,8 @@ import (
 // Capitalize returns text with its first letter in upper case.
 func Capitalize(text string) string { return mapFirst(unicode.ToUpper, text) }
 
-// ToClause removes the final period and the initial capital of a sentence. A node's name, such as N-1, keeps its capital.
+// ToClause removes the final period and the initial capital of a sentence. A node's name, such
+// as N-1, keeps its capital.
 func ToClause(text string) string {
 	text = strings.TrimSuffix(text, ".")
 	if strings.HasPrefix(text, "N-") {

@@ -56,14 +56,17 @@ const (
 	// of the node that is asked to add it. Action.Keep determines what happens to in-flight messages.
 	Partition Verb = "partition"
 	Heal      Verb = "heal" // Heal reconnects every link. Action.Keep determines what happens to held messages.
-	// CutLink cuts the one-way link from Action.Node to Action.To. Action.Keep determines what happens to in-flight messages.
+	// CutLink cuts the one-way link from Action.Node to Action.To. Action.Keep determines what
+	// happens to in-flight messages.
 	CutLink Verb = "cut"
-	// ReconnectLink restores the one-way link from Action.Node to Action.To. Action.Keep determines what happens to held messages.
+	// ReconnectLink restores the one-way link from Action.Node to Action.To. Action.Keep determines what
+	// happens to held messages.
 	ReconnectLink Verb = "reconnect"
 	// SetTimers makes timers fire automatically if Action.Running is true, and only on request otherwise.
 	SetTimers Verb = "timers"
-	// SetNetwork applies Action.Network to messages sent from now on. If Action.Node and Action.To are set, it changes
-	// only the link between them, in that direction. Otherwise it also applies Action.Timers, so that both change in one step.
+	// SetNetwork applies Action.Network to messages sent from now on. If Action.Node and Action.To are set, it
+	// changes only the link between them, in that direction. Otherwise it also applies Action.Timers, so that
+	// both change in one step.
 	SetNetwork Verb = "network"
 	EditNode   Verb = "edit" // EditNode overwrites Node's state with Edit and empties the queues named by Clear.
 	// RunPolicy delivers messages automatically according to Action.Policy. The action's Nodes or Order field
@@ -74,13 +77,17 @@ const (
 	// Compact makes Node take a snapshot through index UpTo, or of all applied entries if UpTo is 0.
 	Compact  Verb = "compact"
 	Transfer Verb = "transfer" // Transfer makes the leader Action.Node transfer leadership to Action.To.
-	// Join makes Action.Node ask the leader Action.To to add it to the cluster. It needs the rule nodesRequestMembership.
+	// Join makes Action.Node ask the leader Action.To to add it to the cluster. It needs the
+	// rule nodesRequestMembership.
 	Join Verb = "join"
-	// Leave makes Action.Node ask the leader Action.To to remove it from the cluster. It needs the rule nodesRequestMembership.
+	// Leave makes Action.Node ask the leader Action.To to remove it from the cluster. It needs the
+	// rule nodesRequestMembership.
 	Leave Verb = "leave"
-	// Flush makes one unflushed write of Action.Node durable. Action.Count is the write's 1-based position, or 0 for the oldest.
+	// Flush makes one unflushed write of Action.Node durable. Action.Count is the write's 1-based
+	// position, or 0 for the oldest.
 	Flush Verb = "flush"
-	// Tick advances the own clock of Action.Node by Action.Ms milliseconds, for implementations that have timers of their own.
+	// Tick advances the own clock of Action.Node by Action.Ms milliseconds, for implementations that
+	// have timers of their own.
 	Tick Verb = "tick"
 
 	// ForceConfiguration makes Action.Nodes the only voters by editing their logs, outside the protocol.
@@ -150,7 +157,8 @@ type Action struct {
 	// Network replaces the settings of the whole network or of one link. For the network, an omitted setting has its
 	// value from the run's configuration. For a link, it follows the network, so an empty value restores the link.
 	Network *NetworkSettings `json:"network,omitempty"`
-	// Timers changes the cluster-wide timer durations. If it is set and Network is nil or empty, the network stays as it is.
+	// Timers changes the cluster-wide timer durations. If it is set and Network is nil or empty,
+	// the network stays as it is.
 	Timers *TimerDurations `json:"timers,omitempty"`
 
 	Unrecorded bool `json:"unrecorded,omitempty"` // Unrecorded omits the action's events from the trace table.

@@ -95,7 +95,8 @@ type Cluster struct {
 	// losses holds the lost RPC messages that have not yet been reported to the nodes that made the calls.
 	// Copies of the cluster share the slice, so it must not be modified in place.
 	losses []loss
-	// monitor checks the nodes of another implementation, and is otherwise nil. Clones share it, so each step replaces it.
+	// monitor checks the nodes of another implementation, and is otherwise nil. Clones share it,
+	// so each step replaces it.
 	monitor  *monitor.Monitor
 	problems []monitor.Problem                       // problems holds what the monitor found in the latest step.
 	err      error                                   // err is the [*NodeError] that made the cluster unusable, or nil.

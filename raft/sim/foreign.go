@@ -174,7 +174,8 @@ func (c *Cluster) Monitor() monitor.Monitor {
 	return *c.monitor
 }
 
-// monitorStart passes the start of n to the monitor if n is about to take its first step, which sends the messages of that start.
+// monitorStart passes the start of n to the monitor if n is about to take its first step, which sends
+// the messages of that start.
 func (c *Cluster) monitorStart(n engine.Node) {
 	if o := n.Observe(); o.Request != nil && o.Request.Op == nodeproto.Start {
 		c.monitor = new(c.Monitor())

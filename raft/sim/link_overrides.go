@@ -105,7 +105,8 @@ func (c *Cluster) changeSettings(network Network, timers Timers) {
 	}
 }
 
-// describeChange describes the given settings that differ from the current ones, or all network settings if none differs.
+// describeChange describes the given settings that differ from the current ones, or all network
+// settings if none differs.
 func (c *Cluster) describeChange(network Network, timers Timers) string {
 	var parts []string
 	if network != c.network {

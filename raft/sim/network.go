@@ -118,7 +118,8 @@ func (c *Cluster) diffLinkStates(planned *linkMatrix) (changed []trace.Link, con
 	return changed, connected
 }
 
-// planLinkStates returns the link states and the separation that the network action a asks for. It does not change the cluster.
+// planLinkStates returns the link states and the separation that the network action a asks for. It
+// does not change the cluster.
 func (c *Cluster) planLinkStates(a Action) (links linkMatrix, separated separation, err error) {
 	links = c.linkStates
 	separated = c.separation

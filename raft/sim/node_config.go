@@ -14,7 +14,8 @@ import (
 // settings with the node's overrides.
 type NodeConfig struct {
 	Rules raft.Rules
-	// ElectionMin, ElectionMax and Heartbeat have the same meaning as in [Timers], but are measured on the node's own clock.
+	// ElectionMin, ElectionMax and Heartbeat have the same meaning as in [Timers], but are measured
+	// on the node's own clock.
 	ElectionMin   int64
 	ElectionMax   int64
 	Heartbeat     int64

@@ -62,7 +62,8 @@ func diffTimers(before, after Timers) TimerDurations {
 // Timers returns the current cluster-wide timer settings, which a node can override.
 func (c *Cluster) Timers() Timers { return c.timers }
 
-// configWithCurrentTimers returns the configuration from which a node now inherits the settings that it does not override.
+// configWithCurrentTimers returns the configuration from which a node now inherits the settings
+// that it does not override.
 func (c *Cluster) configWithCurrentTimers() *Config {
 	config := *c.config
 	config.Timers = c.timers

@@ -10,7 +10,8 @@ import (
 	"raftplay/raft/engine"
 )
 
-// These constants define the trials of [Cluster.CheckTiming]. Durations are multiples of the median voter's longest election timeout.
+// These constants define the trials of [Cluster.CheckTiming]. Durations are multiples of the median voter's
+// longest election timeout.
 const (
 	timingTrials    = 32   // timingTrials is the number of seeds. The trials end earlier if they find a problem.
 	timingDuration  = 20   // timingDuration is the length of one trial.
@@ -25,14 +26,16 @@ type timingSuspect struct {
 	cause, fix string
 }
 
-// consider makes a setting the suspect if its duration reaches limit, by a higher ratio than that of the current suspect.
+// consider makes a setting the suspect if its duration reaches limit, by a higher ratio than
+// that of the current suspect.
 func (s *timingSuspect) consider(duration, limit int64, cause, fix string) {
 	if ratio := float64(duration) / float64(limit); ratio >= 1 && ratio > s.ratio {
 		*s = timingSuspect{ratio: ratio, cause: cause, fix: fix}
 	}
 }
 
-// linkTiming holds the durations that matter for the messages from one voter to another, in milliseconds of cluster time.
+// linkTiming holds the durations that matter for the messages from one voter to another, in
+// milliseconds of cluster time.
 type linkTiming struct {
 	sender, receiver       *NodeConfig
 	latencyMin, latencyMax int64
@@ -72,7 +75,8 @@ func (c *Cluster) newLinkTiming(from, to raft.NodeID, isUniform bool) linkTiming
 	return t
 }
 
-// describeFlushes returns a remark on the longest disk flushes of two nodes that can follow the duration of their round trip.
+// describeFlushes returns a remark on the longest disk flushes of two nodes that can follow the
+// duration of their round trip.
 func (c *Cluster) describeFlushes(a, b raft.NodeID) string {
 	first, second := c.nodeConfigs[a].DiskLatency[1], c.nodeConfigs[b].DiskLatency[1]
 	if first == second {
@@ -84,7 +88,8 @@ func (c *Cluster) describeFlushes(a, b raft.NodeID) string {
 // toOwnTime converts a duration in cluster time to the value of a setting that lasts that long on the node's clock.
 func (n *NodeConfig) toOwnTime(ms int64) int64 { return max(ms*n.ClockPerMille/normalClockPerMille, 1) }
 
-// describeClock returns a remark on the node's clock that can follow a duration, or "" if the clock runs at the normal speed.
+// describeClock returns a remark on the node's clock that can follow a duration, or "" if the clock
+// runs at the normal speed.
 func (n *NodeConfig) describeClock() string {
 	if n.ClockPerMille == normalClockPerMille {
 		return ""
@@ -104,8 +109,8 @@ func (t linkTiming) adviseTimeout(low int64) string {
 	return formatText("Lengthen the timeout to about %v–%v ms", t.receiver.toOwnTime(low), t.receiver.toOwnTime(2*low))
 }
 
-// considerHeartbeatGap considers the longest gap between two heartbeats, which is the interval plus the spread of the latency.
-// It blames the larger of the two.
+// considerHeartbeatGap considers the longest gap between two heartbeats, which is the interval plus the spread of the
+// latency. It blames the larger of the two.
 func (t linkTiming) considerHeartbeatGap(s *timingSuspect) {
 	const heartbeatsPerTimeout = 3 // The advice fits this many heartbeats into the shortest timeout.
 	spread := t.latencyMax - t.latencyMin
@@ -205,17 +210,18 @@ func (s timingSuspects) findCulprit(isSlow bool) timingSuspect {
 	return s.narrow
 }
 
-// DescribeTiming returns a sentence that names the worst setting among the given voters, or "" if none is suspicious. Unlike
-// [Cluster.CheckTiming], it runs no trials, so the caller must know that the timing is at fault. isSlow is true if
-// elections fail, and false if leaders are lost.
+// DescribeTiming returns a sentence that names the worst setting among the given voters, or "" if none is suspicious.
+// Unlike [Cluster.CheckTiming], it runs no trials, so the caller must know that the timing is at fault. isSlow is true
+// if elections fail, and false if leaders are lost.
 func (c *Cluster) DescribeTiming(voters raft.NodeSet, isSlow bool) string {
 	return c.findTimingSuspects(voters.IDs()).findCulprit(isSlow).cause
 }
 
-// CheckTiming returns a warning with the cause, the consequence and the fix if the voters' current timers, latencies and disks keep them from
-// electing a leader promptly and keeping it (§5.6). Otherwise, and for another implementation, it returns "". Arithmetic selects suspicious settings, and
-// deterministic trials without faults decide whether they are a problem. The cause's durations are in cluster time, so they reflect clock speeds.
-// The fix gives values for the settings, which a node measures on its own clock.
+// CheckTiming returns a warning with the cause, the consequence and the fix if the voters' current timers, latencies
+// and disks keep them from electing a leader promptly and keeping it (§5.6). Otherwise, and for another implementation,
+// it returns "". Arithmetic selects suspicious settings, and deterministic trials without faults decide whether they
+// are a problem. The cause's durations are in cluster time, so they reflect clock speeds. The fix gives values for the
+// settings, which a node measures on its own clock.
 func (c *Cluster) CheckTiming() string {
 	if c.config.Implementation != nil {
 		return ""
@@ -244,8 +250,9 @@ func (c *Cluster) CheckTiming() string {
 	return culprit.cause + " " + effect + " " + culprit.fix
 }
 
-// runTimingTrials runs new clusters that have the settings of the voters, and describes how they lose their leaders or are slow
-// to elect one. It returns "" if they do neither. timeout is the unit of the trials' durations, in milliseconds.
+// runTimingTrials runs new clusters that have the settings of the voters, and describes how they lose their
+// leaders or are slow to elect one. It returns "" if they do neither. timeout is the unit of the trials'
+// durations, in milliseconds.
 func (c *Cluster) runTimingTrials(voters []raft.NodeID, timeout int64) (effect string, isSlow bool) {
 	config, links := c.timingTrialSettings(voters)
 	maxTotalWaitMs := timingTrials * timingMaxWait * timeout

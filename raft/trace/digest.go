@@ -15,7 +15,8 @@ import (
 type Digest struct {
 	Events int    // Events is the number of events covered.
 	Sum    []byte // Sum is the hash of all covered events, truncated to [sumSize] bytes.
-	// Checks holds one byte of the running hash at up to [maxChecks] evenly spaced events, which helps to locate a divergence.
+	// Checks holds one byte of the running hash at up to [maxChecks] evenly spaced events, which
+	// helps to locate a divergence.
 	Checks []byte
 }
 

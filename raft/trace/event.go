@@ -76,14 +76,16 @@ type Event struct {
 	Changes []Change
 	Entries []raft.Entry // Entries are appended to the node's log.
 	Writes  []Write      // Writes are applied to the node's state machine.
-	// NewMessages are created by the event. They go into the node's outbox, except in ClientRequest and Duplicate events.
+	// NewMessages are created by the event. They go into the node's outbox, except in
+	// ClientRequest and Duplicate events.
 	NewMessages []Message
 	Links       []Link
 	Notes       Notes // Notes explain the decisions that the node made.
 	// Text is a section title, a description of a node's overrides, or the reason for a client's retry.
 	Text  string
 	Debug []string // Debug holds the lines that another implementation printed. Hashes ignore them.
-	// Problems holds what the event shows to be wrong with the behavior of another implementation. Hashes and the JSON form omit them.
+	// Problems holds what the event shows to be wrong with the behavior of another implementation. Hashes and
+	// the JSON form omit them.
 	Problems []monitor.Problem
 }
 

@@ -21,13 +21,15 @@ const (
 	// message is held until it is released.
 	Delay   Kind = 11
 	Release Kind = 12 // Release means that a delayed or held message becomes deliverable.
-	// Reorder means that a message moves behind another message in its queue. The event's After change identifies the other message.
+	// Reorder means that a message moves behind another message in its queue. The event's After change
+	// identifies the other message.
 	Reorder    Kind = 13
 	HoldAtLink Kind = 14 // HoldAtLink means that a message is held on a link in the Holding state.
 	Crash      Kind = 15 // Crash means that a node stops and loses its volatile state.
 	Restart    Kind = 16 // Restart means that a node boots from its disk.
 	Wipe       Kind = 17 // Wipe means that a node's disk is erased.
-	// Network means that links are cut or reconnected. If only the links of future nodes change, Text describes the change.
+	// Network means that links are cut or reconnected. If only the links of future nodes change,
+	// Text describes the change.
 	Network           Kind = 18
 	Edit              Kind = 19 // Edit means that an action overwrites a node's state.
 	Clock             Kind = 20 // Clock means that time passes, or that the timer mode or network settings change.
@@ -46,10 +48,12 @@ const (
 	ConfigureLink Kind = 34
 	Tick          Kind = 35 // Tick means that time passes on one node's own clock. Text gives the duration.
 	LossReport    Kind = 36 // LossReport means that a node learns that its request, or the reply to it, was lost.
-	// Fault means that a node stops because its code failed. Text gives the kind of fault, then ": " and any public message.
+	// Fault means that a node stops because its code failed. Text gives the kind of fault, then ":
+	// " and any public message.
 	Fault Kind = 37
-	// ConfigureNetwork means that the settings of the whole network or the cluster-wide timers change. The event's changes hold
-	// all network settings, and all timer durations if any of them changes. Text describes the settings that differ from before.
+	// ConfigureNetwork means that the settings of the whole network or the cluster-wide timers change. The event's
+	// changes hold all network settings, and all timer durations if any of them changes. Text describes the settings
+	// that differ from before.
 	ConfigureNetwork Kind = 38
 )
 
@@ -59,8 +63,9 @@ type KindInfo struct {
 	Name        string // Name identifies the kind in the journal's JSON and must not change.
 	Row         string // Row is the kind's fixed label in the trace table, or "" if it has none.
 	Description string // Description explains the kind in one phrase.
-	// Sentence is the template that describes an event on the page and in exported documents. {at} is the event's node, and {text} is its
-	// text or another detail. {message} names its message, and {noun}, {command}, {from} and {to} are that message's name, text and ends.
+	// Sentence is the template that describes an event on the page and in exported documents. {at} is the event's node,
+	// and {text} is its text or another detail. {message} names its message, and {noun}, {command}, {from} and {to} are
+	// that message's name, text and ends.
 	Sentence string
 }
 

@@ -29,7 +29,8 @@ type Journal struct {
 	nodes   int
 	storage eventStorage
 	last    *State
-	// checkpoints[k] is the state after event (k+1)*checkpointInterval, or the previous checkpoint if that state was too large.
+	// checkpoints[k] is the state after event (k+1)*checkpointInterval, or the previous checkpoint if
+	// that state was too large.
 	checkpoints []checkpoint
 }
 
@@ -191,7 +192,8 @@ func FirstDifference(a, b *Journal, yield func()) int {
 	return firstDifference(a, b, yield, (*Event).AppendJSON)
 }
 
-// ReplayedTitlePrefix begins the title of each section in which a replay differs from its original run, and of all later sections.
+// ReplayedTitlePrefix begins the title of each section in which a replay differs from its original run,
+// and of all later sections.
 const ReplayedTitlePrefix = "In the original run: "
 
 // FirstDifferenceIgnoringTitles is like [FirstDifference], but ignores the titles of sections, which a replay changes.

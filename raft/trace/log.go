@@ -8,7 +8,8 @@ type Log struct {
 	SnapshotIndex  raft.Index // SnapshotIndex is the last index that the snapshot covers, or 0 if there is no snapshot.
 	SnapshotTerm   raft.Term  // SnapshotTerm is the term of the entry at SnapshotIndex.
 	SnapshotDigest uint64     // SnapshotDigest is the hash of the covered entries. See [TruncateDigest].
-	// Retained is the number of covered entries that the node still has for followers that lag. They are not in Entries.
+	// Retained is the number of covered entries that the node still has for followers that lag.
+	// They are not in Entries.
 	Retained int
 	// SnapshotConfiguration is the configuration that the snapshot stores. It is empty if there is no
 	// snapshot.

@@ -275,7 +275,8 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 	}
 }
 
-// applyChanges sets each field of n that e changes, in order. It panics if a field is unknown, so every [Field] needs a case.
+// applyChanges sets each field of n that e changes, in order. It panics if a field is unknown, so
+// every [Field] needs a case.
 func (n *NodeState) applyChanges(e *Event) {
 	for _, c := range e.Changes {
 		switch c.Field {
@@ -517,7 +518,8 @@ func (s *State) removePacket(e *Event) Packet {
 	return q.Take(i)
 }
 
-// mustLocateMessage returns the queue and the index of the message that e affects. It panics if the message is not pending.
+// mustLocateMessage returns the queue and the index of the message that e affects. It panics if
+// the message is not pending.
 func (s *State) mustLocateMessage(e *Event) (*Queue[Packet], int) {
 	if e.Kind == Send { // Check the outbox first, because it is usually much shorter than the inbox.
 		out := &s.Nodes[e.Node].Outbox

@@ -12,7 +12,8 @@ import (
 type Table struct {
 	Title string // Title is the section's title, or "" for events before the first section.
 	First int    // First is the sequence number of the section's first event.
-	// Nodes is the number of nodes at the end of the run. Each has its own columns, which are empty until the node is added.
+	// Nodes is the number of nodes at the end of the run. Each has its own columns, which are empty
+	// until the node is added.
 	Nodes int
 	// Omitted is true if the section's first event is unrecorded. The table then has no rows and is not printed.
 	Omitted bool
@@ -74,7 +75,8 @@ func RolesAt(j *Journal, seq int) Row {
 type tableWriter struct {
 	journal *Journal
 	state   *State
-	// recordedLinks tracks the link states as the table shows them. It omits changes from events that are hidden from the table.
+	// recordedLinks tracks the link states as the table shows them. It omits changes from events that
+	// are hidden from the table.
 	recordedLinks *State
 	sections      []Table
 	minority      []bool   // minority is true for each node that the table shows as partitioned from the majority.
@@ -264,7 +266,8 @@ func summarizeNode(n *NodeState) nodeSummary {
 	return s
 }
 
-// formatDelta lists the values of after that differ from before, such as "t-1 li-2". It marks unknown and inferred values.
+// formatDelta lists the values of after that differ from before, such as "t-1 li-2". It marks
+// unknown and inferred values.
 func formatDelta(before, after nodeSummary) string {
 	var parts []string
 	add := func(changed bool, part raft.StateParts, name string, value uint64) {

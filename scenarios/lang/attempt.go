@@ -46,7 +46,8 @@ type Evaluation struct {
 	// DeadEndAt is the event from which the goal is proven to be unreachable, or 0.
 	DeadEndAt int `json:"deadEndAt,omitempty"`
 	Stars     int `json:"stars,omitempty"` // stars earned, 0 to 3
-	// DisallowedAt is the event of the first disallowed action, or 0 if there is none. Such an action fails the attempt.
+	// DisallowedAt is the event of the first disallowed action, or 0 if there is none. Such an
+	// action fails the attempt.
 	DisallowedAt     int    `json:"disallowedAt,omitempty"`
 	DisallowedReason string `json:"disallowedReason,omitempty"` // explains why that action is not allowed
 }

@@ -20,7 +20,8 @@ type Challenge struct {
 	WrongSolution   []Step // an optional tempting but incorrect solution, which must not reach the goal
 	PublishSolution bool   // whether a server may reveal the solution and the source of a local file
 
-	// FollowsLesson is true if the reader goes through the scenario as a lesson first. Otherwise, its steps only set up the challenge.
+	// FollowsLesson is true if the reader goes through the scenario as a lesson first. Otherwise, its steps
+	// only set up the challenge.
 	FollowsLesson bool
 }
 

@@ -58,7 +58,8 @@ func ParseCondition(text string, nodes int) (Condition, error) {
 	return condition, nil
 }
 
-// parseSearchExpectations parses the expectations of a goal, and reports those that the model checker cannot search for.
+// parseSearchExpectations parses the expectations of a goal, and reports those that the model
+// checker cannot search for.
 func (s *scenarioReader) parseSearchExpectations(v yaml.Value) []Expectation {
 	var expectations []Expectation
 	add := func(v yaml.Value, text string, c predicate) {

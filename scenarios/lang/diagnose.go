@@ -19,8 +19,8 @@ func (p *Player) explainError(step *Step, err error) error {
 	return err
 }
 
-// locateStepMessage describes the whereabouts of the message that a failed step needs. It returns "" if they are unknown
-// or do not explain the failure.
+// locateStepMessage describes the whereabouts of the message that a failed step needs. It returns "" if they are
+// unknown or do not explain the failure.
 func (p *Player) locateStepMessage(step *Step) string {
 	selectors := []*messageSelector{step.after, step.message}
 	if step.Question != nil {
@@ -265,7 +265,8 @@ func (p *Player) explainNoEffect(step *Step, hasEvent bool) string {
 // maxTimingChecks limits the number of settings whose timing a player checks, because each check may run simulations.
 const maxTimingChecks = 8
 
-// warnAboutTiming checks new settings if step, which began at the time start, has let time pass under them with the timers running.
+// warnAboutTiming checks new settings if step, which began at the time start, has let time pass under them
+// with the timers running.
 func (p *Player) warnAboutTiming(step *Step, start int64) {
 	if a := step.action; a.Do == sim.SetNetwork || a.Do == sim.Override {
 		p.timingAt = step.position()

@@ -268,7 +268,8 @@ func shortestStepForm(name string, keys []string) string {
 	return name + ": {" + strings.Join(keys, ", ") + "}"
 }
 
-// formatEditKeys returns the "key: value" pairs for the changes that an edit or a restart makes to a node and its queues.
+// formatEditKeys returns the "key: value" pairs for the changes that an edit or a restart makes
+// to a node and its queues.
 func formatEditKeys(a sim.Action) []string {
 	var keys []string
 	if e := a.Edit; e != nil {

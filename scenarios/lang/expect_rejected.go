@@ -21,7 +21,8 @@ func (s *scenarioReader) parseRejectedStep(item yaml.Value, add addExpectationFu
 		return
 	}
 
-	// Without its reason, the item is an ordinary step. Remove the key from a copy, because the item may be parsed again.
+	// Without its reason, the item is an ordinary step. Remove the key from a copy, because the
+	// item may be parsed again.
 	var reason sim.RejectionCode
 	if f := item.FindField("reason"); f != nil {
 		reason = s.parseRejectionCode(f.Value)

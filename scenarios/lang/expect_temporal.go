@@ -21,7 +21,8 @@ const (
 	never             // the expectation must not hold at any point in its time window
 )
 
-// prefix returns "always: ", "never: " or "", which precedes an expectation's text if that text does not state its time window.
+// prefix returns "always: ", "never: " or "", which precedes an expectation's text if that text does
+// not state its time window.
 func (q quantifier) prefix() string {
 	return map[quantifier]string{always: "always: ", never: "never: "}[q]
 }

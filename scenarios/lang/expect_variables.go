@@ -239,8 +239,9 @@ func (scope variableScope) quantify(body [maxVariables][]predicate) predicate {
 	return combined
 }
 
-// bindFrom binds the variables from index i on to nodes that are not taken, and reports whether their predicates in body
-// hold as the quantifiers require. If the result does not depend on all bindings, m is left with the one that decided it.
+// bindFrom binds the variables from index i on to nodes that are not taken, and reports whether their
+// predicates in body hold as the quantifiers require. If the result does not depend on all bindings, m is left
+// with the one that decided it.
 func (scope *variableScope) bindFrom(i int, taken raft.NodeSet, body *[maxVariables][]predicate, m *evalContext) bool {
 	if i == len(scope.names) {
 		return true

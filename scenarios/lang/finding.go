@@ -6,7 +6,8 @@ import (
 	"raftplay/scenarios/lang/yaml"
 )
 
-// Finding numbers the steps of a run as the report of "raftplay check" does. Only the scenario in a finding's link has one.
+// Finding numbers the steps of a run as the report of "raftplay check" does. Only the scenario in
+// a finding's link has one.
 type Finding struct {
 	Warning bool          `json:"warning,omitempty"` // the finding is a warning instead of a violation
 	Cause   int           `json:"cause,omitempty"`   // number of the step that most likely went wrong, or 0 if unknown

@@ -106,9 +106,9 @@ func (s *Scenario) VerifyFix(bound func(*sim.Run) (goOn func() bool)) []string {
 	return nil
 }
 
-// playWithRules plays the steps up to the end of a section with the given rules changed, and evaluates the
-// expectations of the section's fix over the whole run. It ignores the steps' own expectations, which describe the failure.
-// The results holds and text are those of [Player.evaluateCondition].
+// playWithRules plays the steps up to the end of a section with the given rules changed, and evaluates the expectations
+// of the section's fix over the whole run. It ignores the steps' own expectations, which describe the failure. The
+// results holds and text are those of [Player.evaluateCondition].
 func (s *Scenario) playWithRules(
 	section int, rules map[string]bool, bound func(*sim.Run) (goOn func() bool),
 ) (p *Player, holds bool, text string, err error) {

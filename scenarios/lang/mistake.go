@@ -151,8 +151,8 @@ func (p *Player) replaceRemainingSteps(steps []Step) {
 	p.loops, p.unmatched, p.predictions = nil, nil, nil
 }
 
-// checkTriggers explains why the recorded steps do not end with the feedback of the task's mistake with the given index.
-// The text is "" if they do.
+// checkTriggers explains why the recorded steps do not end with the feedback of the task's mistake with the given
+// index. The text is "" if they do.
 func (c *solutionCheck) checkTriggers(index int) (at yaml.Position, text string) {
 	// An action numbers its mistake from 1, and has 0 if it triggered none.
 	want := index + 1

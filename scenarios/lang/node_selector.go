@@ -182,8 +182,8 @@ func selectNodes(run *sim.Run) nodeResolver {
 	}
 }
 
-// classifyNodes returns the leader with the highest term (or nil), the followers and the crashed nodes. A learner is not
-// a follower, and a node in stopped is neither a leader nor a follower.
+// classifyNodes returns the leader with the highest term (or nil), the followers and the crashed nodes. A learner is
+// not a follower, and a node in stopped is neither a leader nor a follower.
 func classifyNodes(state *trace.State, stopped raft.NodeSet) (leader *trace.NodeState, followers, down raft.NodeSet) {
 	for id := 1; id < len(state.Nodes); id++ {
 		switch n := &state.Nodes[id]; {

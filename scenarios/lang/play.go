@@ -32,7 +32,8 @@ type Player struct {
 	predictions []prediction
 	tasks       []ReachedTask
 	solution    *solutionCheck // evaluates the solution that is being played, or nil
-	// otherFailures holds failures other than those of expectations and invariants, such as a wrong answer to a question.
+	// otherFailures holds failures other than those of expectations and invariants, such as a
+	// wrong answer to a question.
 	otherFailures []failure
 	warnings      []ParseError
 
@@ -248,7 +249,8 @@ func (p *Player) applyActions(step *Step, actions []sim.Action) error {
 	return nil
 }
 
-// applyAction applies one action of step to the run, within the scenario's limits. A policy that has nothing to do is not an error.
+// applyAction applies one action of step to the run, within the scenario's limits. A policy that has
+// nothing to do is not an error.
 func (p *Player) applyAction(step *Step, a sim.Action) error {
 	actionCount := p.run.ActionCount()
 	if actionCount >= MaxSteps {
@@ -392,8 +394,8 @@ func (p *Player) checkExpectations(step *Step) ([]Result, error) {
 	return results, nil
 }
 
-// takeUnreported returns the results of a repeated step that are an expectation's first result or its first failure, and
-// marks them as reported.
+// takeUnreported returns the results of a repeated step that are an expectation's first result or its first failure,
+// and marks them as reported.
 func (p *Player) takeUnreported(step *Step, results []Result) (fresh []Result) {
 	for i, r := range results {
 		key := resultKey{step: step.position(), index: i, held: r.Held}

@@ -162,7 +162,8 @@ func (s *scenarioReader) parseScenario(v yaml.Value) *Scenario {
 		return out
 	}
 
-	// The keys may come in any order, but the settings depend on the nodes and the profile, and the steps on the settings.
+	// The keys may come in any order, but the settings depend on the nodes and the profile, and
+	// the steps on the settings.
 	s.parseNodesAndProfile(v, version, out)
 	var steps, sections, challenge yaml.Value
 	deferredKeys := []keySpec{

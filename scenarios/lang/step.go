@@ -24,9 +24,11 @@ type Step struct {
 	action  sim.Action       // the action to perform, with its message IDs left unset until the step is played
 	message *messageSelector // selects the pending message that the action applies to, or nil
 	after   *messageSelector // for a reorder step, selects the message to move the other one behind
-	// maxMoves is the number of moves of its scheduling policy after which the step fails, or 0 if it sets its own count.
+	// maxMoves is the number of moves of its scheduling policy after which the step fails, or 0
+	// if it sets its own count.
 	maxMoves int
-	// targets holds the nodes or links of a step with lists, which replace those in action and message. See [Step.split].
+	// targets holds the nodes or links of a step with lists, which replace those in action and
+	// message. See [Step.split].
 	targets  []target
 	listItem string // in a part of such a step, the text that tells it from the other parts in messages
 
@@ -572,7 +574,8 @@ func (s *scenarioReader) sharedKeyParser(name string, step *Step) func(yaml.Valu
 	return nil
 }
 
-// policyKeyParser returns the parse function for a key of a step that runs a scheduling policy, or nil for any other key.
+// policyKeyParser returns the parse function for a key of a step that runs a scheduling policy,
+// or nil for any other key.
 func (s *scenarioReader) policyKeyParser(name string, a *sim.Action) func(yaml.Value) {
 	switch name {
 	case "count":
@@ -613,7 +616,8 @@ func (s *scenarioReader) clientKeyParser(name string, a *sim.Action) func(yaml.V
 	return nil
 }
 
-// optionKeyParser returns the parse function for the key of a step that has only one key of its own, or nil for any other key.
+// optionKeyParser returns the parse function for the key of a step that has only one key of its own,
+// or nil for any other key.
 func (s *scenarioReader) optionKeyParser(name string, a *sim.Action) func(yaml.Value) {
 	switch name {
 	case "clock": // pause

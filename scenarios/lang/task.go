@@ -72,8 +72,8 @@ func (s *scenarioReader) validateTasks(scenario *Scenario) {
 	}
 }
 
-// SuggestedRequests returns the client requests in the solution and the mistakes, with only their command, client and hold
-// mode. They are distinct and sorted by command, so that they do not reveal which to send first.
+// SuggestedRequests returns the client requests in the solution and the mistakes, with only their command, client and
+// hold mode. They are distinct and sorted by command, so that they do not reveal which to send first.
 func (t *Task) SuggestedRequests() (requests []sim.Action) {
 	steps := t.Solution
 	for _, m := range t.Mistakes {
@@ -90,7 +90,8 @@ func (t *Task) SuggestedRequests() (requests []sim.Action) {
 	return requests
 }
 
-// HoldsBlockedMessages reports whether the solution breaks a link that then holds its messages instead of dropping them.
+// HoldsBlockedMessages reports whether the solution breaks a link that then holds its messages
+// instead of dropping them.
 func (t *Task) HoldsBlockedMessages() bool {
 	return slices.ContainsFunc(t.Solution, func(step Step) bool {
 		return step.action.Keep && slices.Contains([]sim.Verb{sim.Partition, sim.Isolate, sim.CutLink}, step.action.Do)
@@ -102,7 +103,8 @@ type ReachedTask struct {
 	*Task
 	Event int // event after which the task starts
 	End   int // last event of the solution, or 0 if the player has not finished the solution
-	// Solved is the last event of the solution's move that reaches the goal, or 0 if End is 0. A policy can continue after it.
+	// Solved is the last event of the solution's move that reaches the goal, or 0 if End is 0. A
+	// policy can continue after it.
 	Solved int
 	Met    []bool // for each goal condition, whether it holds at the start
 }

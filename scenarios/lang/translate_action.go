@@ -18,8 +18,8 @@ import (
 // oldest match in one run, the result refers to the nth oldest in the other. TranslateAction
 // returns an error if no such message is pending.
 //
-// The runs share their messages through the ID lastShared, and such a message matches only itself. For any other message,
-// mapNode returns the node of the second run that takes the place of its sender or receiver.
+// The runs share their messages through the ID lastShared, and such a message matches only itself. For any other
+// message, mapNode returns the node of the second run that takes the place of its sender or receiver.
 func TranslateAction(
 	a sim.Action, from, to *trace.State, lastShared trace.MessageID, mapNode func(raft.NodeID) raft.NodeID,
 ) (sim.Action, error) {

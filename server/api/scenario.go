@@ -30,7 +30,8 @@ type Scenario struct {
 	Source          string    `json:"source,omitempty"`
 	// Custom is true if a user wrote the scenario. Only sessions report it.
 	Custom bool `json:"custom,omitempty"`
-	// ContentHash is the [HashContent] of a custom scenario's text, which tells it apart from a local file of the same name.
+	// ContentHash is the [HashContent] of a custom scenario's text, which tells it apart from a
+	// local file of the same name.
 	ContentHash string `json:"contentHash,omitempty"`
 
 	LessonNumber int `json:"lessonNumber,omitempty"` // position in the sequence of lessons, starting at 1
@@ -45,7 +46,8 @@ type Scenario struct {
 	Markdown MarkdownTrees `json:"markdown,omitempty"`
 }
 
-// Fix is a change of rules that prevents the failure of the steps up to the end of a section. A client shows its effect with a replay request.
+// Fix is a change of rules that prevents the failure of the steps up to the end of a section. A client shows its
+// effect with a replay request.
 type Fix struct {
 	Rules map[string]bool `json:"rules"`
 	Text  string          `json:"text"`

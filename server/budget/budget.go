@@ -39,9 +39,11 @@ type Limits struct {
 	Nodes   int // maximum number of nodes in the cluster
 	Entries int // maximum number of entries in one AppendEntries request
 	Events  int // maximum total weight of the run's events; see [trace.Journal.Weight]
-	// LogIndex limits each node's last log index, and also its numbers of keys and cached responses. Zero means no limit.
+	// LogIndex limits each node's last log index, and also its numbers of keys and cached
+	// responses. Zero means no limit.
 	LogIndex int
-	// Continue, if not nil, is called frequently, even during work that adds no events. It stops the run by returning false.
+	// Continue, if not nil, is called frequently, even during work that adds no events. It stops
+	// the run by returning false.
 	Continue func() bool
 }
 

@@ -27,7 +27,8 @@ func (a Adjustment) extend(deadline time.Time) time.Time {
 }
 
 const (
-	// pointStep divides every score. Its multiples add up without rounding errors, and fit in the two decimals that Canvas keeps.
+	// pointStep divides every score. Its multiples add up without rounding errors, and fit in the two
+	// decimals that Canvas keeps.
 	pointStep = 0.25
 	// maxOverrideFactor allows extra credit, but catches a typo or a percentage.
 	maxOverrideFactor = 2

@@ -93,7 +93,8 @@ func (s *State) countRequests(row int, isMismatch bool) int {
 // name may then be a guess, or an impostor's while the owner waits under a nickname.
 func (s *State) hasMismatch(row int) bool { return s.countRequests(row, true) > 0 }
 
-// isRowFull reports whether a row has no place for another request with a matching name, or with one that does not match.
+// isRowFull reports whether a row has no place for another request with a matching name, or with
+// one that does not match.
 func (s *State) isRowFull(row int, isMismatch bool) bool {
 	return s.countRequests(row, isMismatch) >= maxPendingDevices
 }

@@ -47,8 +47,8 @@ type welcomeFrame struct {
 	Role    string `json:"role"`
 }
 
-// Connect adds a connection to the class with the given code and returns it with its encoded
-// welcome frame. key must be the teacher's key, or that of a student, a pending device or the preview. The class stays in memory until
+// Connect adds a connection to the class with the given code and returns it with its encoded welcome frame. key must be
+// the teacher's key, or that of a student, a pending device or the preview. The class stays in memory until
 // [Member.Leave] is called.
 func (reg *Registry) Connect(owner fairshare.Owner, code, key string) (*Member, []byte, error) {
 	ref, err := reg.acquireClass(owner, code)

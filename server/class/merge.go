@@ -78,7 +78,8 @@ func (r MoveStudent) buildEntry(s *State, _ int) (Entry, error) {
 		return Entry{}, err
 	}
 
-	// The entry repeats the name and the school ID, because discarding the work erases the entries that first recorded them.
+	// The entry repeats the name and the school ID, because discarding the work erases the entries
+	// that first recorded them.
 	e := Entry{Do: entryMove, StudentID: r.StudentID, Name: p.Name, SchoolID: p.SchoolID, On: r.DiscardWork}
 	e.Into = len(s.Students) + 1
 	join := Entry{Do: entryJoin, StudentID: e.Into, On: true} // The new member waits until the move admits them.

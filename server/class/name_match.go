@@ -17,7 +17,8 @@ const maxExtraNameParts = 2
 // nameParticles are words that are too common as prefixes of family names to identify a student.
 var nameParticles = strings.Fields("al bin da das de del della den der di dos du el ibn la las los van von")
 
-// plainLetters spells the letters that Unicode does not decompose into a base letter and an accent, and drops apostrophes.
+// plainLetters spells the letters that Unicode does not decompose into a base letter and an
+// accent, and drops apostrophes.
 var plainLetters = strings.NewReplacer(
 	"ø", "o", "ł", "l", "đ", "d", "ð", "d", "ı", "i", "æ", "ae", "œ", "oe", "þ", "th",
 	"'", "", "’", "", "ʻ", "",

@@ -128,7 +128,8 @@ func (s *State) applyRelease(e *Entry) {
 	})
 }
 
-// applyRosterEntry applies an entry that adds p to the roster, removes p from it, or records that p's student has joined.
+// applyRosterEntry applies an entry that adds p to the roster, removes p from it, or records
+// that p's student has joined.
 func (p *Student) applyRosterEntry(e *Entry) {
 	p.active = true // The seat must not go to a newcomer.
 	if e.Do == entryClaim {

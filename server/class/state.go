@@ -59,7 +59,8 @@ type Student struct {
 	stored storageUsage
 
 	deviceKeys []string // keys of the approved devices, in addition to Key
-	// isContested reports whether several devices have asked for this row with a matching name since the teacher last decided.
+	// isContested reports whether several devices have asked for this row with a matching name since
+	// the teacher last decided.
 	isContested bool
 	releases    int  // number of times that the row was given back
 	isPreview   bool // whether this is the student of the teacher's preview

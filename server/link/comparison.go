@@ -48,8 +48,8 @@ type Comparison struct {
 // what-if would otherwise miss a command that the older branch was about to commit.
 func (c *Comparison) ContinuesOlder() bool { return c.IsReplay || c.IsWhatIf }
 
-// RedirectsIn returns the redirects that are in order and name a fault of their node in newer, the run of the newer branch.
-// The others were forged, or belong to events that replay differently.
+// RedirectsIn returns the redirects that are in order and name a fault of their node in newer, the run of the newer
+// branch. The others were forged, or belong to events that replay differently.
 func (c *Comparison) RedirectsIn(newer *sim.Run) (redirects []api.Redirect) {
 	previous := 0
 	for _, r := range c.Redirects {

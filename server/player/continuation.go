@@ -6,12 +6,13 @@ import (
 	"raftplay/server/api"
 )
 
-// MaxContinuationBytes is the size of the encoded events at which a continuation ends early. A typical one has a fortieth of that.
+// MaxContinuationBytes is the size of the encoded events at which a continuation ends early. A typical
+// one has a fortieth of that.
 const MaxContinuationBytes = 3 << 20
 
-// ContinueOriginal returns what would happen in original if time passed until replay ends, so that a comparison can show
-// two runs of equal duration. checker must have checked all of original, which may have released its history. Neither
-// is modified. yield is called after each move.
+// ContinueOriginal returns what would happen in original if time passed until replay ends, so that a comparison can
+// show two runs of equal duration. checker must have checked all of original, which may have released its history.
+// Neither is modified. yield is called after each move.
 //
 // The result is nil if original is long enough, if its timers are manual, or if its nodes cannot continue.
 func ContinueOriginal(original, replay *sim.Run, checker *invariant.Checker, yield func()) *api.Continuation {

@@ -11,8 +11,8 @@ import (
 )
 
 // nodeMapping is a permutation that maps each node of the original run to the node that takes its place in a replay.
-// When the runs have different leaders, those two nodes trade places. A restart therefore follows its crash, and a fault
-// of a follower never hits the leader. The zero value maps each node to itself.
+// When the runs have different leaders, those two nodes trade places. A restart therefore follows its crash, and a
+// fault of a follower never hits the leader. The zero value maps each node to itself.
 type nodeMapping [raft.MaxNodes + 1]raft.NodeID
 
 // mapNode returns the node that takes the place of id. Clients and [raft.None] map to themselves.

@@ -21,14 +21,16 @@ const (
 
 var errTooLong = errors.New("the run is too long to be played here")
 
-// replayer repeats the actions of a run on another run, which has other rules or a changed past. An action keeps its meaning:
+// replayer repeats the actions of a run on another run, which has other rules or a changed past. An
+// action keeps its meaning:
 //
 //   - It happens at its original time, because playback is repeated as a duration and not as a number of moves.
-//   - A command or fault for the leader goes to the new run's leader; see [nodeMapping]. If there is none, the action waits
-//     for one, and all later actions happen that much later. While timers are manual, the user picks the candidates, so
-//     only commands follow the leader.
+//   - A command or fault for the leader goes to the new run's leader; see [nodeMapping]. If there is none, the action
+//     waits for one, and all later actions happen that much later. While timers are manual, the user picks the
+//     candidates, so only commands follow the leader.
 //   - Wherever the user has delivered every message by hand, the new run delivers all of its messages too.
-//   - An action that has become impossible is skipped and counted. So is a retry whose client has its result only in the new run.
+//   - An action that has become impossible is skipped and counted. So is a retry whose client has its result
+//     only in the new run.
 type replayer struct {
 	original *sim.Run
 	state    *trace.State // state of the original run after the events that have been replayed
@@ -254,7 +256,8 @@ func (r *replayer) waitForLeader(a sim.Action) error {
 
 func hasCommittedLog(n *trace.NodeState) bool { return n.CommitIndex == n.Log.LastIndex() }
 
-// drainMessages delivers the messages of the new run, if timers are manual and the user has delivered all those of the original run.
+// drainMessages delivers the messages of the new run, if timers are manual and the user has delivered all
+// those of the original run.
 func (r *replayer) drainMessages() error {
 	if r.state.Running {
 		return nil

@@ -9,8 +9,8 @@ import (
 	"raftplay/raft/trace"
 )
 
-// isNeedlessRetry reports whether a, the next action of the original run, retries a request whose result reaches the client
-// only in the new run. A user who retried despite a result wanted a duplicate, so that retry is still needed.
+// isNeedlessRetry reports whether a, the next action of the original run, retries a request whose result reaches the
+// client only in the new run. A user who retried despite a result wanted a duplicate, so that retry is still needed.
 func (r *replayer) isNeedlessRetry(a sim.Action) bool {
 	if a.Do != sim.Retry {
 		return false
@@ -30,8 +30,8 @@ func (r *replayer) isNeedlessRetry(a sim.Action) bool {
 	return r.newResults.has(id, r.run.Journal(), r.now().Seq) || r.isDeliveringResult(id)
 }
 
-// isDeliveringResult reports whether a what-if delivers a dropped result of the request id that is still in flight. That
-// happens while timers run, if the user dropped the result and retried before it was due.
+// isDeliveringResult reports whether a what-if delivers a dropped result of the request id that is still in flight.
+// That happens while timers run, if the user dropped the result and retried before it was due.
 func (r *replayer) isDeliveringResult(id raft.RequestID) bool {
 	return slices.ContainsFunc(r.changes, func(change sim.Action) bool {
 		p := r.now().FindPending(change.Message)
@@ -50,7 +50,8 @@ type receivedResults struct {
 	seq      int // last event that has been read
 }
 
-// has reports whether the client has received the result of the request id by event seq, which must not decrease between calls.
+// has reports whether the client has received the result of the request id by event seq, which must
+// not decrease between calls.
 func (c *receivedResults) has(id raft.RequestID, journal *trace.Journal, seq int) bool {
 	if c.requests == nil {
 		c.requests = map[raft.RequestID]bool{}

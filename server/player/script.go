@@ -177,7 +177,8 @@ func (s *Script) recordTask(step int) {
 	}
 }
 
-// playSetupStep plays a step that precedes the start of the section with the given index. Its results belong to that start.
+// playSetupStep plays a step that precedes the start of the section with the given index. Its
+// results belong to that start.
 func (s *Script) playSetupStep(section int) error {
 	results, err := s.player.Step()
 	s.recordResults(section+1, 0, results)

@@ -56,9 +56,11 @@ type Replay struct {
 	// Link is a share link to the end of the run, without the lesson text. Only built-in scenarios have one.
 	Link string `json:"link,omitempty"`
 
-	// Run is the number of the scenario's run that the other fields describe. It is 0 for the first run. See [lang.Scenario.Runs].
+	// Run is the number of the scenario's run that the other fields describe. It is 0 for the first run.
+	// See [lang.Scenario.Runs].
 	Run int `json:"run,omitempty"`
-	// OtherRuns holds further runs of the scenario. They have no Scenario, and their problems are in this replay's lists.
+	// OtherRuns holds further runs of the scenario. They have no Scenario, and their problems
+	// are in this replay's lists.
 	OtherRuns []Replay `json:"otherRuns,omitempty"`
 }
 

@@ -31,7 +31,8 @@ type ProgressTracker struct {
 	scope         *Scope
 	notice        string
 	statesByDepth []int // cumulative number of states at each completed depth
-	// earlier holds statesByDepth for each earlier search by its [Scope.Bounds], because a widening search can return to its first budget.
+	// earlier holds statesByDepth for each earlier search by its [Scope.Bounds], because a widening search can
+	// return to its first budget.
 	earlier map[string][]int
 }
 

@@ -18,7 +18,8 @@ type Scope struct {
 	// Bounds gives the cluster size, budget, bounds and starting point, as a list that ends with a period.
 	Bounds      string `json:"bounds"`
 	Assumptions string `json:"assumptions"` // the rules and the fault model, in complete sentences
-	// Exhausted says which smaller budgets have no trace, in complete sentences. It is empty unless the budget was widened.
+	// Exhausted says which smaller budgets have no trace, in complete sentences. It is empty
+	// unless the budget was widened.
 	Exhausted string `json:"exhausted,omitempty"`
 }
 

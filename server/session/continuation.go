@@ -10,7 +10,8 @@ import (
 // maxContinuationsBytes is the total size of a session's continuations beyond which its older replays have none.
 const maxContinuationsBytes = 2 * player.MaxContinuationBytes
 
-// replayEnd describes the end of a rerun or a what-if. Its continuation is derived from both runs, so it is never stored.
+// replayEnd describes the end of a rerun or a what-if. Its continuation is derived from both
+// runs, so it is never stored.
 type replayEnd struct {
 	length, parentLength int // numbers of events when the replay was made; 0 if the branch is not a replay
 

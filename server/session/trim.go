@@ -74,7 +74,8 @@ func (s *Session) freeMemoryUnlessBusy() bool {
 	}
 }
 
-// freeMemory releases the session's history, or unloads the session if it is unwatched. It reports whether it did either.
+// freeMemory releases the session's history, or unloads the session if it is unwatched. It
+// reports whether it did either.
 func (s *Session) freeMemory() bool {
 	if len(s.participants) > 0 {
 		return s.releaseHistory()

@@ -174,7 +174,8 @@ func contentTypeOf(name string) string {
 	return "application/octet-stream"
 }
 
-// bundlingError distinguishes a failure to bundle the front end or to render the guides from a failure to find one file.
+// bundlingError distinguishes a failure to bundle the front end or to render the guides from a
+// failure to find one file.
 type bundlingError struct{ error }
 
 // lookup returns the named file of the guides or of the front end. A server that does not bundle its sources reads the

@@ -36,7 +36,8 @@ type Options struct {
 	Grade func(context.Context, fairshare.Owner, backend.Attempt) (backend.Grade, error)
 	// CheckLesson is [backend.Backend.CheckLesson].
 	CheckLesson func(ctx context.Context, owner fairshare.Owner, source string) (api.LessonSummary, error)
-	// OperatorSecret, OperatorToken and TrustOwnMachine decide who may create, list and delete classes, as package web describes.
+	// OperatorSecret, OperatorToken and TrustOwnMachine decide who may create, list and delete classes,
+	// as package web describes.
 	OperatorSecret  string
 	OperatorToken   string
 	TrustOwnMachine bool

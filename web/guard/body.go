@@ -13,7 +13,8 @@ import (
 // maxBufferedBytes limits the total size of the request and response bodies in memory.
 const maxBufferedBytes = 256 << 20
 
-// SmallBodyBytes is the size of the largest response that is sent even if its owner's quota is exhausted. It still counts toward the quota.
+// SmallBodyBytes is the size of the largest response that is sent even if its owner's quota is exhausted. It still
+// counts toward the quota.
 const SmallBodyBytes = 64 << 10
 
 // DefaultBodyBytes is the size limit of a request body on a route without [Guard.AllowLargeBody]. A body

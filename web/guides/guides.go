@@ -1,8 +1,9 @@
 // Package guides renders Raftplay's Markdown documentation as the HTML pages that every server and static site
 // publishes.
 //
-// The table under the heading "Documentation" in README.md defines the menu. Each row is a group: its first cell is the
-// group's name, and its links are the group's pages. Every Markdown file that is reachable from README.md becomes a page.
+// The table under the heading "Documentation" in README.md defines the menu. Each row is a group: its first
+// cell is the group's name, and its links are the group's pages. Every Markdown file that is reachable from
+// README.md becomes a page.
 package guides
 
 import (
@@ -35,10 +36,11 @@ var (
 	styleSheet []byte
 )
 
-// Build returns the pages and the files that they use, keyed by their paths relative to the main page. They refer to each
-// other and to the main page by relative URLs, so they work under any path.
+// Build returns the pages and the files that they use, keyed by their paths relative to the main page. They refer to
+// each other and to the main page by relative URLs, so they work under any path.
 //
-// siteURL is the absolute address of the main page with a trailing slash, or "" if that is unknown. Only link previews use it.
+// siteURL is the absolute address of the main page with a trailing slash, or "" if that is unknown.
+// Only link previews use it.
 func Build(siteURL string) (map[string][]byte, error) {
 	files, err := render(raftplay.Documentation, sourceURL, siteURL)
 	if err != nil {

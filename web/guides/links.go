@@ -11,15 +11,15 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// localServer is the prefix of the documentation's links to the screens of a local server. They become links to the same
-// screens of the server or site that publishes the guides.
+// localServer is the prefix of the documentation's links to the screens of a local server. They become links to the
+// same screens of the server or site that publishes the guides.
 const localServer = "http://127.0.0.1:8080/#"
 
 // urlAttributes are the attributes that hold one URL.
 var urlAttributes = []string{"href", "src", "srcset"}
 
-// rewriteLinks replaces the URLs in the attributes of n, an element of p, with their published equivalents. A link to source
-// code that is not published anywhere becomes text, with the file's path as its tooltip.
+// rewriteLinks replaces the URLs in the attributes of n, an element of p, with their published equivalents. A link to
+// source code that is not published anywhere becomes text, with the file's path as its tooltip.
 func (r *renderer) rewriteLinks(p *page, n *html.Node) error {
 	for i, attr := range n.Attr {
 		if !slices.Contains(urlAttributes, attr.Key) {
@@ -64,8 +64,8 @@ func replaceWithSpan(n *html.Node, tooltip string) {
 	n.Attr = []html.Attribute{{Key: "title", Val: tooltip}}
 }
 
-// publish adds a file of the repository to the output if it is part of the documentation. It returns the file's URL for use
-// in the given page, or "" if the file has none.
+// publish adds a file of the repository to the output if it is part of the documentation. It returns the file's URL for
+// use in the given page, or "" if the file has none.
 func (r *renderer) publish(from *page, source string) (string, error) {
 	// r.repo holds only the documentation, so a file that it lacks counts as source code.
 	info, err := fs.Stat(r.repo, source)

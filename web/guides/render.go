@@ -78,13 +78,14 @@ func (r *renderer) pageFor(source string) *page {
 	return p
 }
 
-// publishedPath returns the path below Prefix of a file in the repository. It has no hidden directory, which static hosts omit.
+// publishedPath returns the path below Prefix of a file in the repository. It has no hidden directory,
+// which static hosts omit.
 func publishedPath(source string) string {
 	return strings.TrimPrefix(strings.TrimPrefix(source, "docs/"), ".github/")
 }
 
-// parseMarkdown returns an element that contains the HTML for a Markdown file. It allows raw HTML, because the repository's own
-// documentation is trusted.
+// parseMarkdown returns an element that contains the HTML for a Markdown file. It allows raw HTML, because the
+// repository's own documentation is trusted.
 func parseMarkdown(text []byte) (*html.Node, error) {
 	// The Content Security Policy forbids the style attributes that align cells by default.
 	tables := extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))

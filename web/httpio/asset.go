@@ -19,7 +19,8 @@ type Asset struct {
 	etag        string // hash of body, used for the ETag header
 	body        []byte
 	gzipBody    func() []byte // gzipBody compresses body on first use. It returns nil if gzip does not make it smaller.
-	// BrotliBody, if not nil, returns the Brotli-compressed body, which is about 12% smaller than gzip, or nil if there is none.
+	// BrotliBody, if not nil, returns the Brotli-compressed body, which is about 12% smaller than gzip,
+	// or nil if there is none.
 	BrotliBody func() []byte
 }
 

@@ -69,7 +69,8 @@ func precomputeResponses(o Options, urls []string) (map[string][]byte, error) {
 	return responses, nil
 }
 
-// callHandler passes a request with a relative URL and a JSON body to handler, and returns the body of a successful response.
+// callHandler passes a request with a relative URL and a JSON body to handler, and returns the body
+// of a successful response.
 func callHandler(handler http.Handler, method, url, body string) ([]byte, error) {
 	request, err := http.NewRequest(method, "http://localhost/"+url, strings.NewReader(body))
 	if err != nil {

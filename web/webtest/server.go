@@ -57,7 +57,8 @@ var testAssets = fstest.MapFS{
 	"favicon.svg":     {},
 }
 
-// Config describes a test server. The fields Backend, Library, Metrics and Gatherer of Options are filled in when it starts.
+// Config describes a test server. The fields Backend, Library, Metrics and Gatherer of Options are
+// filled in when it starts.
 type Config struct {
 	web.Options
 	Local     *watch.Watcher

@@ -67,8 +67,8 @@ const instructions = "Each table has one row for each node of a Raft cluster wit
 	"If the logs cannot occur, skip the other questions, " +
 	"because your first answer then earns all of the puzzle's points."
 
-// questions lists the questions about each puzzle in the order of their answers. Every puzzle has the same questions and
-// points, and the last question does not name the leader, because any difference would reveal an answer.
+// questions lists the questions about each puzzle in the order of their answers. Every puzzle has the same questions
+// and points, and the last question does not name the leader, because any difference would reveal an answer.
 var questions = []struct {
 	prompt string
 	points int
@@ -85,9 +85,9 @@ var questions = []struct {
 // puzzlePoints is the sum of the points in questions.
 const puzzlePoints = 10
 
-// Export returns an exam with the questions about each puzzle or, if key is true, that exam's answer key. The html format
-// is a standalone page for printing. Export calls yield, which may be nil, at short intervals. It returns an error if
-// format is not in [Formats].
+// Export returns an exam with the questions about each puzzle or, if key is true, that exam's answer key. The html
+// format is a standalone page for printing. Export calls yield, which may be nil, at short intervals. It returns an
+// error if format is not in [Formats].
 func Export(format string, puzzles []puzzle.Puzzle, key bool, yield func()) ([]byte, error) {
 	f, err := FindFormat(format)
 	if err != nil {
@@ -152,7 +152,8 @@ func newProblem(p puzzle.Puzzle) problem {
 	return out
 }
 
-// listAnswers returns the answers in the order of their questions. If the logs cannot occur, it returns only that answer.
+// listAnswers returns the answers in the order of their questions. If the logs cannot occur, it
+// returns only that answer.
 func listAnswers(a puzzle.Answers) []answer {
 	verdicts := map[puzzle.Verdict]string{puzzle.Yes: "Yes", puzzle.No: "No", puzzle.Unknown: "Unknown"}
 	occurrence := answer{

@@ -24,7 +24,8 @@ func (r *run) fireTimer(ids ...raft.NodeID) {
 	}
 }
 
-// fireTimerAmong fires the timer of hub, and returns a filter for the messages that hub and the peers exchange from then on.
+// fireTimerAmong fires the timer of hub, and returns a filter for the messages that hub and the
+// peers exchange from then on.
 func (r *run) fireTimerAmong(hub raft.NodeID, peers ...raft.NodeID) filter {
 	linked := between(hub, peers...)
 	lastOldID := r.lastID
@@ -269,9 +270,9 @@ func (r *run) electAndCommit(count int, leader raft.NodeID, followers ...raft.No
 	r.commit(count, leader, followers...)
 }
 
-// letApply lets the nodes apply committed entries, if they do not do so at once. A leader sends a heartbeat, which is dropped,
-// if it advances its commit index only at heartbeats or is too busy to report its role. Nodes that apply entries on a timer get
-// a short tick.
+// letApply lets the nodes apply committed entries, if they do not do so at once. A leader sends a heartbeat, which is
+// dropped, if it advances its commit index only at heartbeats or is too busy to report its role. Nodes that apply
+// entries on a timer get a short tick.
 func (r *run) letApply(ids ...raft.NodeID) {
 	for _, id := range ids {
 		needsHeartbeat := r.search.commitsLate || r.replies[id].State.Role == ""

@@ -18,7 +18,8 @@ type diagnosis struct {
 	text  string
 	// sender is the step that sent the message from which the faulty step took a bad value, or nil.
 	sender *step
-	// position is the place at which a paused goroutine left its critical section, if that place is to blame instead of the step's handler.
+	// position is the place at which a paused goroutine left its critical section, if that place is to blame
+	// instead of the step's handler.
 	position string
 }
 
@@ -52,7 +53,8 @@ type history struct {
 	isMisread bool
 }
 
-// newHistory returns a copy of the steps in which entries are numbered from 1, and which omits what the host has misread.
+// newHistory returns a copy of the steps in which entries are numbered from 1, and which omits
+// what the host has misread.
 func newHistory(steps []step, nodes raft.NodeSet) *history {
 	h := &history{steps: slices.Clone(steps), nodes: nodes}
 	accepted := h.learnNumbering()
@@ -89,8 +91,9 @@ func (accepted commandIndexes) prevLogIndexOf(v *nodeproto.View) (prev uint64, o
 	return 0, false
 }
 
-// learnNumbering sets h.shift and h.isMisread, and returns the accepted commands. It works out how the implementation numbers its
-// entries by comparing the position of a command in AppendEntries with the index at which the leader accepted it.
+// learnNumbering sets h.shift and h.isMisread, and returns the accepted commands. It works out how the
+// implementation numbers its entries by comparing the position of a command in AppendEntries with the index at
+// which the leader accepted it.
 func (h *history) learnNumbering() commandIndexes {
 	accepted := commandIndexes{}
 	isShiftKnown := false
@@ -112,8 +115,8 @@ func (h *history) learnNumbering() commandIndexes {
 	return accepted
 }
 
-// shiftOf returns the index shift of the first message that carries an accepted command. That is 1 if the message numbers
-// entries from 0, and 0 otherwise. ok is false if there is no such message.
+// shiftOf returns the index shift of the first message that carries an accepted command. That is 1 if the message
+// numbers entries from 0, and 0 otherwise. ok is false if there is no such message.
 func (accepted commandIndexes) shiftOf(messages []nodeproto.Message) (shift uint64, ok bool) {
 	for i := range messages {
 		v := view(&messages[i])
@@ -188,8 +191,8 @@ func (h *history) latestBetween(first, s *step, matches func(*step) bool) *step 
 	return h.latest(s, func(e *step) bool { return e.ID > first.ID && e != s && matches(e) })
 }
 
-// writer returns the step that made holds true for the node that took s. That is the node's last step, up to and including s,
-// before which holds was false. It returns nil if there is no such step.
+// writer returns the step that made holds true for the node that took s. That is the node's last step, up to and
+// including s, before which holds was false. It returns nil if there is no such step.
 func (h *history) writer(s *step, holds func(*nodeproto.Reply) bool) *step {
 	return h.latest(s, func(e *step) bool { return !holds(e.before) })
 }
@@ -248,8 +251,8 @@ func (h *history) isStaleReply(s *step) bool {
 	return s.isReply() && h.termOfExchange(s) < termOf(s.before)
 }
 
-// isMajority reports whether the nodes are a majority in the configuration of s.node. After a membership change, it always
-// returns true if s.node does not report its configuration.
+// isMajority reports whether the nodes are a majority in the configuration of s.node. After a membership change, it
+// always returns true if s.node does not report its configuration.
 func (h *history) isMajority(s *step, nodes raft.NodeSet) bool {
 	if after := s.after.State.Configuration; after != nil {
 		before := s.before.State.Configuration
@@ -331,7 +334,8 @@ func (s *step) wasLeaderOfTerm() bool {
 // hasSteppedDown reports whether the node was a leader before s, but is not one after s.
 func (s *step) hasSteppedDown() bool { return isLeader(s.before) && !isLeader(s.after) }
 
-// followsTornWrite reports whether s restarts a node that crashed during a pause, so that it may not have finished saving its state.
+// followsTornWrite reports whether s restarts a node that crashed during a pause, so that it may not have
+// finished saving its state.
 func (s *step) followsTornWrite() bool { return s.Do == doRestart && len(s.before.Paused) > 0 }
 
 // diagnose returns the likely mistake in the steps that lead to p.
@@ -358,7 +362,8 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 	return newHistory(steps, nodes).diagnoseSymptom(p)
 }
 
-// diagnoseSymptom returns the likely mistake behind p, or the zero value if it is unknown. h must have at least one step.
+// diagnoseSymptom returns the likely mistake behind p, or the zero value if it is unknown. h
+// must have at least one step.
 func (h *history) diagnoseSymptom(p *problem) diagnosis {
 	last := &h.steps[len(h.steps)-1]
 	switch p.kind {
@@ -438,16 +443,18 @@ type election struct {
 	candidate raft.NodeID  // candidate is the node that got the vote.
 	voters    raft.NodeSet // voters holds the nodes whose votes have arrived.
 	isUnclear bool         // isUnclear is true if a message has arrived that may or may not be a vote.
-	// forgot is the step in which the node lost its vote, and miscounted is the last step that delivered an invalid vote.
-	// Each is a mistake only if the node goes on to vote again or to win without a majority.
+	// forgot is the step in which the node lost its vote, and miscounted is the last step that delivered an invalid
+	// vote. Each is a mistake only if the node goes on to vote again or to win without a majority.
 	forgot, miscounted diagnosis
 	mayHaveForgotten   bool // mayHaveForgotten is true if a node that hides its vote has since become a follower.
-	// lostTerm is the last restart after which the node had an earlier term. It is a mistake only if the node votes in a term again.
+	// lostTerm is the last restart after which the node had an earlier term. It is a mistake only if the
+	// node votes in a term again.
 	lostTerm diagnosis
 }
 
-// findElectionMistake returns the step behind the first second vote, or the first victory without a majority, in the given
-// term (§5.2). With [anyTerm], it looks in all terms, but ignores a second vote, which is harmless without a second leader.
+// findElectionMistake returns the step behind the first second vote, or the first victory without a majority, in
+// the given term (§5.2). With [anyTerm], it looks in all terms, but ignores a second vote, which is harmless
+// without a second leader.
 func (h *history) findElectionMistake(inTerm uint64) diagnosis {
 	var elections [raft.MaxNodes + 1]election
 	for s := range h.inputs {
@@ -483,8 +490,8 @@ func (e *election) trackTerm(s *step) {
 	}
 }
 
-// checkCastVotes records in e the votes that the node casts in s. If the node should not have cast one of them, isFinal is true
-// and d is the reason, which may be unknown. inTerm has the same meaning as in [history.findElectionMistake].
+// checkCastVotes records in e the votes that the node casts in s. If the node should not have cast one of them, isFinal
+// is true and d is the reason, which may be unknown. inTerm has the same meaning as in [history.findElectionMistake].
 func (h *history) checkCastVotes(e *election, s *step, inTerm uint64) (d diagnosis, isFinal bool) {
 	term := termOf(s.after)
 	isRelevantTerm := inTerm == anyTerm || inTerm == term

@@ -64,8 +64,9 @@ func (l fullLog) commonPrefix(other fullLog) (index uint64) {
 	return index
 }
 
-// logModel follows the log of each node through a run, in order to find the first step that endangers an entry. It reads a
-// log from the node's state if it can. Otherwise it computes the log that Figure 2 prescribes for the node's messages.
+// logModel follows the log of each node through a run, in order to find the first step that endangers an
+// entry. It reads a log from the node's state if it can. Otherwise it computes the log that Figure 2
+// prescribes for the node's messages.
 type logModel struct {
 	*history
 	logs       [raft.MaxNodes + 1]fullLog
@@ -85,8 +86,8 @@ type logModel struct {
 	// unchecked holds the steps in which a follower accepted a heartbeat that does not match its log. That is
 	// a mistake only if the follower or the leader then relies on the match.
 	unchecked map[int]diagnosis
-	// missent holds the steps in which a leader sent entries at other positions than they have in its log. That is a mistake
-	// only if a follower stores them there, because an entry may carry its own index.
+	// missent holds the steps in which a leader sent entries at other positions than they have in its log. That is a
+	// mistake only if a follower stores them there, because an entry may carry its own index.
 	missent map[int]diagnosis
 
 	mistake diagnosis
@@ -226,8 +227,9 @@ func (m *logModel) checkVote(s *step, request *nodeproto.View) {
 	}
 }
 
-// blameVoter explains why the node in s voted for candidate, although candidateLog is behind the node's log in the model.
-// It prefers an earlier step that may have removed the node's entries, and returns the zero value if it cannot tell.
+// blameVoter explains why the node in s voted for candidate, although candidateLog is behind the node's log
+// in the model. It prefers an earlier step that may have removed the node's entries, and returns the zero
+// value if it cannot tell.
 func (m *logModel) blameVoter(s *step, candidate raft.NodeID, candidateLog fullLog) diagnosis {
 	if m.isHidden[s.node] {
 		// A node may have lost entries when it won an election. Accepting a command would have revealed that.
@@ -324,8 +326,8 @@ func (m *logModel) blameAcceptedMismatch(s *step, leaderLog fullLog) diagnosis {
 	return cmp.Or(m.kept[s.node], skippedCheck)
 }
 
-// storeEntries merges the entries of a request into the model's log, which must match at prevLogIndex (§5.3). It records
-// tentative diagnoses, which count only if the node turns out to have kept or removed too much.
+// storeEntries merges the entries of a request into the model's log, which must match at prevLogIndex (§5.3). It
+// records tentative diagnoses, which count only if the node turns out to have kept or removed too much.
 func (m *logModel) storeEntries(s *step, request *nodeproto.View) {
 	log := m.logs[s.node]
 	for i, entry := range request.Entries {
@@ -401,8 +403,8 @@ func (m *logModel) checkIndexIsNew(s *step) {
 	}
 }
 
-// readLog replaces the model's log with the one that the node shows after s, and checks the change from the log before s.
-// It returns false if the node shows no log, or one that the host has probably misread.
+// readLog replaces the model's log with the one that the node shows after s, and checks the change from the log before
+// s. It returns false if the node shows no log, or one that the host has probably misread.
 func (m *logModel) readLog(s *step, before fullLog) bool {
 	visible := visibleState(s.after).Log
 	isBusy := s.after.State.Term == nil // The node may be in the middle of a handler.
@@ -445,8 +447,8 @@ func (m *logModel) expandSnapshot(visible *nodeproto.Log, expected fullLog) (log
 	return nil, false
 }
 
-// firstForeignIndex returns the first index from start on at which the node's log after s has a new entry that did not come from
-// the leader. It returns the index after the end of log if there is none.
+// firstForeignIndex returns the first index from start on at which the node's log after s has a new entry that did not
+// come from the leader. It returns the index after the end of log if there is none.
 func (m *logModel) firstForeignIndex(s *step, before, log fullLog, start uint64) uint64 {
 	term := termOf(s.after)
 	for index := start; index <= log.lastIndex(); index++ {
@@ -494,8 +496,8 @@ func (m *logModel) compareLogs(s *step, before, after fullLog) logChange {
 	}
 }
 
-// checkLogChange looks for the mistake in a step s that changes the node's log from before to log, which is not the log that
-// Figure 2 prescribes. It returns false if the host has probably misread log.
+// checkLogChange looks for the mistake in a step s that changes the node's log from before to log, which is not the log
+// that Figure 2 prescribes. It returns false if the host has probably misread log.
 func (m *logModel) checkLogChange(s *step, before, log fullLog) bool {
 	change := m.compareLogs(s, before, log)
 	if s.Do == doRestart {
@@ -537,7 +539,8 @@ func (m *logModel) misreadsSnapshotIndex(s *step, change logChange) bool {
 		return !m.isSnapshotIndex(change.base)
 	}
 
-	// If entries vanish with a snapshot, the node has probably compacted its log, and the host has missed the new index.
+	// If entries vanish with a snapshot, the node has probably compacted its log, and the host
+	// has missed the new index.
 	involvesSnapshot := s.received().Type == "InstallSnapshot" || s.Do == doSnapshot
 	return involvesSnapshot && change.removesEntries
 }
@@ -618,8 +621,9 @@ func (h *history) isSnapshotIndex(index uint64) bool {
 	return slices.ContainsFunc(h.steps, isSnapshotThere)
 }
 
-// checkHiddenLog compares the model with what a node reveals about its log when it accepts a command, applies one or requests votes.
-// before is the model's log before s. A difference confirms the tentative diagnosis in m.removed or m.kept.
+// checkHiddenLog compares the model with what a node reveals about its log when it accepts a command,
+// applies one or requests votes. before is the model's log before s. A difference confirms the tentative
+// diagnosis in m.removed or m.kept.
 func (m *logModel) checkHiddenLog(s *step, before fullLog) {
 	checkEnd := func(lastIndex, lastTerm uint64) {
 		if lastIndex < before.lastIndex() {
@@ -695,8 +699,8 @@ func (m *logModel) checkRequests(s *step) {
 	}
 }
 
-// checkSentEntries compares the entries of a request that s sends with the log of the leader of its term. The request must
-// show its term and its prevLogIndex.
+// checkSentEntries compares the entries of a request that s sends with the log of the leader of its term. The request
+// must show its term and its prevLogIndex.
 func (m *logModel) checkSentEntries(s *step, request *nodeproto.View) {
 	term := *request.Term
 	for i, entry := range request.Entries {
@@ -725,8 +729,8 @@ func (m *logModel) replicas(log fullLog, index uint64) (nodes raft.NodeSet) {
 	return nodes
 }
 
-// committedIn returns the highest index that the node applies, announces as committed or shows as committed in s. applied is
-// the highest index of a command that it applies.
+// committedIn returns the highest index that the node applies, announces as committed or shows as committed in s.
+// applied is the highest index of a command that it applies.
 func (m *logModel) committedIn(s *step) (index, applied uint64) {
 	for _, a := range s.after.Applied {
 		if a.Snapshot == nil {
@@ -782,7 +786,8 @@ func (m *logModel) checkCommit(s *step) {
 	m.committed = slices.Clip(log[:index])
 }
 
-// checkLeaderCommit checks that the leader in s may commit index, and records the commit if a majority stores that entry.
+// checkLeaderCommit checks that the leader in s may commit index, and records the commit if a
+// majority stores that entry.
 func (m *logModel) checkLeaderCommit(s *step, index uint64) {
 	log := m.logs[s.node]
 	replicas := m.replicas(log, index)
@@ -868,7 +873,8 @@ func (m *logModel) traceMatchIndex(s *step, index uint64) diagnosis {
 	return diagnosis{}
 }
 
-// countedSince returns the step since which the leader in s has had a matchIndex of at least index for follower, or nil.
+// countedSince returns the step since which the leader in s has had a matchIndex of at least
+// index for follower, or nil.
 func (h *history) countedSince(s *step, follower raft.NodeID, index uint64) *step {
 	counts := func(reply *nodeproto.Reply) bool {
 		p, ok := progressOf(reply, follower)

@@ -98,7 +98,8 @@ func (h *history) blamePanickingStep(s *step, index int64) diagnosis {
 	return d.withSender(h.sender(s))
 }
 
-// checkSentPrevLogIndex blames the sender of the entries that s delivers if their prevLogIndex is outside the sender's log.
+// checkSentPrevLogIndex blames the sender of the entries that s delivers if their prevLogIndex is
+// outside the sender's log.
 func (h *history) checkSentPrevLogIndex(s *step) diagnosis {
 	v := s.received()
 	if len(v.Entries) == 0 || v.PrevLogIndex == nil {
@@ -128,8 +129,8 @@ func (h *history) checkSentPrevLogIndex(s *step) diagnosis {
 // isRequest reports whether s delivers a request.
 func (s *step) isRequest() bool { return s.Do == doDeliver && !s.isReply() }
 
-// traceBadIndex looks for the step that wrote a nextIndex, a commit index or a lastApplied that explains the panic in s. index is
-// the position that was out of range, or 0 if hasIndex is false because the panic's message gives none.
+// traceBadIndex looks for the step that wrote a nextIndex, a commit index or a lastApplied that explains the panic in
+// s. index is the position that was out of range, or 0 if hasIndex is false because the panic's message gives none.
 func (h *history) traceBadIndex(s *step, index int64, hasIndex bool) diagnosis {
 	mayBeLow := !hasIndex || index < 0
 	mayBeHigh := index >= 0
@@ -159,8 +160,8 @@ func (h *history) traceBadIndex(s *step, index int64, hasIndex bool) diagnosis {
 	return diagnosis{}
 }
 
-// traceLastApplied looks for the step that left lastApplied before the start of the log, if that explains why the position index
-// was out of range in s. The node's log before s must be visible.
+// traceLastApplied looks for the step that left lastApplied before the start of the log, if that explains why the
+// position index was out of range in s. The node's log before s must be visible.
 func (h *history) traceLastApplied(s *step, index int64) diagnosis {
 	isBehind := func(reply *nodeproto.Reply) bool {
 		applied, ok := h.lastAppliedIn(reply)
@@ -193,7 +194,8 @@ func (h *history) traceLastApplied(s *step, index int64) diagnosis {
 		applied, base+1)
 }
 
-// traceStorageGap looks for an already committed snapshot at which the stored log ends, although the node kept later entries in memory.
+// traceStorageGap looks for an already committed snapshot at which the stored log ends, although the node kept
+// later entries in memory.
 func (h *history) traceStorageGap(s *step) diagnosis {
 	var storedEnd uint64
 	if _, err := fmt.Sscanf(s.after.Fault.Message, nodeproto.StorageGap+" %d", &storedEnd); err != nil {
@@ -217,8 +219,8 @@ func (h *history) traceStorageGap(s *step) diagnosis {
 			"The snapshot replaced its stored log, and it did not store the later entries again.", storedEnd)
 }
 
-// traceNextIndex looks for the step that moved a nextIndex of the leader in s outside its log. mayBeLow and mayBeHigh say
-// whether a value before the start of the log, or beyond its end, would explain the panic in s.
+// traceNextIndex looks for the step that moved a nextIndex of the leader in s outside its log. mayBeLow and mayBeHigh
+// say whether a value before the start of the log, or beyond its end, would explain the panic in s.
 func (h *history) traceNextIndex(s *step, mayBeLow, mayBeHigh bool) diagnosis {
 	for _, follower := range h.nodes.IDs() {
 		final, _ := progressOf(s.before, follower)
@@ -250,8 +252,8 @@ func (h *history) traceNextIndex(s *step, mayBeLow, mayBeHigh bool) diagnosis {
 	return diagnosis{}
 }
 
-// describeBadNextIndex returns the clause for the step s, which sets the follower's nextIndex to next. That value counts
-// from 1, and is outside the leader's visible log.
+// describeBadNextIndex returns the clause for the step s, which sets the follower's nextIndex to next. That value
+// counts from 1, and is outside the leader's visible log.
 func (h *history) describeBadNextIndex(s *step, follower raft.NodeID, next uint64) string {
 	if next == 0 {
 		return fmt.Sprintf("set nextIndex for %s to less than 1", follower)
@@ -319,8 +321,9 @@ func (h *history) traceEmptySnapshot(s *step, index uint64) diagnosis {
 	return cmp.Or(h.traceLostSnapshot(s), unexplained)
 }
 
-// traceLostSnapshot looks for the step in which the node of s permanently lost its snapshot's data, by erasing it from stable
-// storage or by not loading it after a restart. It ignores other steps that empty a variable, because that variable may be temporary.
+// traceLostSnapshot looks for the step in which the node of s permanently lost its snapshot's data, by erasing it from
+// stable storage or by not loading it after a restart. It ignores other steps that empty a variable, because that
+// variable may be temporary.
 func (h *history) traceLostSnapshot(s *step) diagnosis {
 	var earliest diagnosis
 	for _, v := range s.after.Variables {
@@ -366,7 +369,8 @@ func (h *history) latestSinceStart(s *step, matches func(*step) bool) *step {
 	return found
 }
 
-// deliveryOf returns the last snapshot that s applies, and the step since the node's last start that delivered it, or nil.
+// deliveryOf returns the last snapshot that s applies, and the step since the node's last start
+// that delivered it, or nil.
 func (h *history) deliveryOf(s *step) (delivery *step, snapshot nodeproto.Applied) {
 	for _, a := range s.after.Applied {
 		if a.Snapshot != nil {
@@ -448,7 +452,8 @@ func (h *history) traceStaleSnapshot(s *step) diagnosis {
 		"passed a snapshot through index %d to its state machine after later entries had overtaken it.", snapshot.Index)
 }
 
-// blameLateApply blames s if a goroutine resumes in it and applies something that the state machine has passed during the pause.
+// blameLateApply blames s if a goroutine resumes in it and applies something that the state machine has
+// passed during the pause.
 func (h *history) blameLateApply(s *step) diagnosis {
 	previous := h.latest(s, func(e *step) bool { return e != s && len(e.after.Applied) > 0 })
 	if previous == nil || s.received().Type == "InstallSnapshot" {
@@ -502,7 +507,8 @@ func (h *history) traceApplyOrder(s *step) diagnosis {
 	return unexplained
 }
 
-// traceLowLastApplied looks for the step that lowered lastApplied, or failed to raise it, so that s applied index again.
+// traceLowLastApplied looks for the step that lowered lastApplied, or failed to raise it, so
+// that s applied index again.
 func (h *history) traceLowLastApplied(s *step, index uint64) diagnosis {
 	culprit := h.writer(s, func(reply *nodeproto.Reply) bool {
 		applied, ok := h.lastAppliedIn(reply)
@@ -528,7 +534,8 @@ func (h *history) traceLowLastApplied(s *step, index uint64) diagnosis {
 	return diagnosis{}
 }
 
-// traceLoweredCommitIndex looks for the step since the node's last start that lowered its commit index, so that s applied index again.
+// traceLoweredCommitIndex looks for the step since the node's last start that lowered its commit index, so
+// that s applied index again.
 func (h *history) traceLoweredCommitIndex(s *step, index uint64) diagnosis {
 	culprit := h.latestSinceStart(s, func(e *step) bool {
 		before, after := visibleState(e.before).CommitIndex, visibleState(e.after).CommitIndex
@@ -543,7 +550,8 @@ func (h *history) traceLoweredCommitIndex(s *step, index uint64) diagnosis {
 		lowered, index)
 }
 
-// blameMissingPersist moves the blame for state that a restart lost to the step that created the state, if that state never reached stable storage.
+// blameMissingPersist moves the blame for state that a restart lost to the step that created the state, if that state
+// never reached stable storage.
 func (r *run) blameMissingPersist(d diagnosis) diagnosis {
 	if !d.blamesStep() {
 		return d
@@ -597,7 +605,8 @@ func (r *run) findLostChange(restart *step, cause Cause) (change *step, what str
 	}
 }
 
-// storesTermWithoutVote reports whether s stores a new term but leaves out the vote. The stored state is then the same for any candidate.
+// storesTermWithoutVote reports whether s stores a new term but leaves out the vote. The stored state is then
+// the same for any candidate.
 func (r *run) storesTermWithoutVote(s *step) bool {
 	return termOf(s.before) != termOf(s.after) && r.storedHashAfterVote(n1, s) == r.storedHashAfterVote(n3, s)
 }

@@ -48,7 +48,8 @@ func distinguishSavedTitles(findings []Finding) {
 	}
 }
 
-// Consequence returns the symptom that the mistake leads to. It returns "" if the headline states the symptom, or if the run shows none.
+// Consequence returns the symptom that the mistake leads to. It returns "" if the headline states the symptom,
+// or if the run shows none.
 func (f *Finding) Consequence() string {
 	if !f.HasKnownCause() || f.Kind == SuspectedMistake {
 		return ""
@@ -56,9 +57,9 @@ func (f *Finding) Consequence() string {
 	return f.Title
 }
 
-// Handler returns the source position of the code that ran in the faulty step, such as
-// "raft.go:212 (*Raft).RequestVote", or of the fault if that step failed or is unknown. It returns "" if the
-// node reported neither. For a race, it is the place at which the paused goroutine released its lock. The position is private to the author.
+// Handler returns the source position of the code that ran in the faulty step, such as "raft.go:212
+// (*Raft).RequestVote", or of the fault if that step failed or is unknown. It returns "" if the node reported neither.
+// For a race, it is the place at which the paused goroutine released its lock. The position is private to the author.
 func (f *Finding) Handler() string {
 	if f.releasedAt != "" {
 		return f.releasedAt
@@ -120,7 +121,8 @@ func (f *Finding) IsOtherMistake(symptom Symptom) bool {
 	return symptom.Mistake != "" && symptom.Handler != "" && symptom.Handler != f.Handler()
 }
 
-// absorb adds g, which has the same or a related cause, and its symptoms to f. It skips those that add no new kind or place.
+// absorb adds g, which has the same or a related cause, and its symptoms to f. It skips those that
+// add no new kind or place.
 func (f *Finding) absorb(g *Finding) {
 	replaced := Symptom{Title: g.Title, Handler: g.Handler(), kind: g.Kind}
 	if g.HasKnownCause() {

@@ -51,8 +51,8 @@ var (
 
 var namePattern = regexp.MustCompile(`[\pL\d_]+`)
 
-// functionName returns the name of the declared function at a position such as "raft.go:312 (*Raft).Start.func1", without
-// its receiver. It returns "" if the position names no function.
+// functionName returns the name of the declared function at a position such as "raft.go:312 (*Raft).Start.func1",
+// without its receiver. It returns "" if the position names no function.
 func functionName(position string) string {
 	_, function, _ := strings.Cut(position, " ")
 	names := namePattern.FindAllString(literalPattern.ReplaceAllString(function, ""), -1)
@@ -64,8 +64,8 @@ func functionName(position string) string {
 
 func hashFunction(name string) string { return fmt.Sprintf("%08x", uint32(raft.MixString(0, name))) }
 
-// identifyFunction returns the value of [Saved.Function] for f. If the node reports no source positions, the type of the
-// faulty step's input stands for the function that handles it.
+// identifyFunction returns the value of [Saved.Function] for f. If the node reports no source positions, the type of
+// the faulty step's input stands for the function that handles it.
 func (f *Finding) identifyFunction() string {
 	if name := functionName(f.Handler()); name != "" {
 		return hashFunction(name)
@@ -98,9 +98,9 @@ func (p *problem) faultShape() string {
 	})
 }
 
-// identify returns the ID of the finding for p. That is its cause, or else its kind. A panic that no earlier step explains
-// is instead identified by hashes of its function, of its message, and of the text of the failing line and of its caller.
-// Unlike line numbers, those survive edits elsewhere in the file.
+// identify returns the ID of the finding for p. That is its cause, or else its kind. A panic that no earlier step
+// explains is instead identified by hashes of its function, of its message, and of the text of the failing line and of
+// its caller. Unlike line numbers, those survive edits elsewhere in the file.
 func (s *search) identify(r *run, p *problem, d diagnosis) string {
 	if p.site() == "" || d.precedes(p) {
 		return cmp.Or(string(d.cause), string(p.kind))
@@ -126,8 +126,8 @@ func (s *search) identify(r *run, p *problem, d diagnosis) string {
 	return fmt.Sprintf("%s-%04x-%04x.%04x", p.kind, hash(function), hash(p.faultShape()), hash(statement))
 }
 
-// precedes reports whether d names a mistake that comes before the statement at which p shows. That is an earlier step, or a
-// check that the node omitted in the same step.
+// precedes reports whether d names a mistake that comes before the statement at which p shows. That is an earlier step,
+// or a check that the node omitted in the same step.
 func (d diagnosis) precedes(p *problem) bool {
 	if !d.blamesStep() {
 		return false
@@ -135,8 +135,8 @@ func (d diagnosis) precedes(p *problem) bool {
 	return d.step < p.step || d.cause == IgnoresStaleReplies || d.cause == RechecksState
 }
 
-// sourceLine returns the text at a position such as "raft.go:312 (*Raft).Start" without its spaces and its comment, or ""
-// if the source is not available.
+// sourceLine returns the text at a position such as "raft.go:312 (*Raft).Start" without its spaces and its comment, or
+// "" if the source is not available.
 func (s *search) sourceLine(position string) string {
 	lines, n := s.readSource(position)
 	if n < 1 || n > len(lines) {
@@ -146,7 +146,8 @@ func (s *search) sourceLine(position string) string {
 	return strings.Join(strings.Fields(line), "")
 }
 
-// readSource returns the lines of the file that a position names, and the number of its line. It returns no lines if the source is not available.
+// readSource returns the lines of the file that a position names, and the number of its line. It returns no lines if
+// the source is not available.
 func (s *search) readSource(position string) (lines []string, n int) {
 	position, _, _ = strings.Cut(position, " ")
 	name, number, _ := strings.Cut(position, ":")
@@ -168,10 +169,10 @@ func (k Kind) isSafetyViolation() bool {
 	return slices.Contains([]Kind{TwoLeaders, DivergentApply, LostCommit, WrongIndex, NotLinearizable}, k)
 }
 
-// isSameBug reports whether two findings probably have one cause. Two safety violations count as one
-// bug if the cause of either is unknown, and so do two panics or races at one statement.
-// This avoids reporting one bug twice, at the cost of
-// sometimes hiding a second bug until the first is fixed. A race needs a different fix from a bug that shows without a pause.
+// isSameBug reports whether two findings probably have one cause. Two safety violations count as one bug if the
+// cause of either is unknown, and so do two panics or races at one statement. This avoids reporting one bug twice,
+// at the cost of sometimes hiding a second bug until the first is fixed. A race needs a different fix from a bug
+// that shows without a pause.
 func isSameBug(a, b *Finding) bool {
 	if a.site != "" && a.site == b.site {
 		return true

@@ -21,14 +21,16 @@ const (
 
 	retryMs = 2_000 // retryMs is the time after which a client proposes another command.
 
-	// A cluster is stuck after stuckMs without progress, or after half of that time if it has also taken stuckSteps steps. In
-	// addition, its timers must have sent messages in stuckRounds rounds since the last progress, or the nodes must have been
-	// silent for the whole wait. Outside the MIT lab, nodes with clocks may stay silent for silenceMs.
+	// A cluster is stuck after stuckMs without progress, or after half of that time if it has also taken
+	// stuckSteps steps. In addition, its timers must have sent messages in stuckRounds rounds since the last
+	// progress, or the nodes must have been silent for the whole wait. Outside the MIT lab, nodes with clocks may
+	// stay silent for silenceMs.
 	stuckMs     = 20_000
 	stuckSteps  = 3_000
 	stuckRounds = 20
 	silenceMs   = 600_000
-	// repeatImpatience divides the wait for a cluster that repeats one failing exchange. The replay of a finding waits in full.
+	// repeatImpatience divides the wait for a cluster that repeats one failing exchange. The replay of
+	// a finding waits in full.
 	repeatImpatience = 4
 	// retryImpatience divides the wait in the second attempt of a liveness check.
 	retryImpatience = 4
@@ -124,7 +126,8 @@ func (r *run) findStall() *problem {
 	return nil
 }
 
-// canDoWithout reports whether the other nodes are a majority that must make progress while the absent ones are unreachable.
+// canDoWithout reports whether the other nodes are a majority that must make progress while the
+// absent ones are unreachable.
 func (r *run) canDoWithout(absent raft.NodeSet) bool {
 	if absent&^r.all != 0 || r.all.Len() <= 2*absent.Len() {
 		return false
@@ -192,7 +195,8 @@ func (c *livenessCheck) playRounds(ids []raft.NodeID) bool {
 	return false
 }
 
-// hasRecovered reports whether a leader was elected and, if the nodes replicate, each of them has applied a new command.
+// hasRecovered reports whether a leader was elected and, if the nodes replicate, each of them
+// has applied a new command.
 func (c *livenessCheck) hasRecovered() bool {
 	if c.electedAt == 0 {
 		return false
@@ -205,8 +209,8 @@ func (s *search) slowness() int64 { return max(1, s.firstElectionMs/2000) }
 
 func (c *livenessCheck) isStuck() bool { return c.isCutShort || c.hasWaited(max(1, c.impatience)) }
 
-// recognizesStall reports whether the cluster repeats an exchange that cannot succeed, or is in a stall that the search has
-// already seen. It may use the views of messages, because a finding must also survive the full wait.
+// recognizesStall reports whether the cluster repeats an exchange that cannot succeed, or is in a stall that the search
+// has already seen. It may use the views of messages, because a finding must also survive the full wait.
 func (c *livenessCheck) recognizesStall() bool {
 	if !c.hasWaited(shrinkImpatience) {
 		return false
@@ -327,8 +331,8 @@ func (c *livenessCheck) pickRoundMs() int64 {
 	return ms - c.rng.Int64N(maxJitterMs+1)
 }
 
-// nextProposalTarget returns the node among ids to which the client proposes a command now, or None. The client proposes
-// once to each new leader, and again whenever a retry is due.
+// nextProposalTarget returns the node among ids to which the client proposes a command now, or None. The client
+// proposes once to each new leader, and again whenever a retry is due.
 func (c *livenessCheck) nextProposalTarget(ids []raft.NodeID) raft.NodeID {
 	isRetryDue := c.now-c.proposedAt >= retryMs*c.search.slowness()
 
@@ -467,9 +471,9 @@ func (c *livenessCheck) reachMilestone(s *step, m milestone) {
 	clear(c.depths)
 }
 
-// recurs reports whether the liveness problem p, which ends the schedule, also occurs in all the other orders of clocks and
-// deliveries. It also varies the nodes' seed. It keeps the original seed if that seed selects delays, or if a new seed would
-// change the steps before the liveness check.
+// recurs reports whether the liveness problem p, which ends the schedule, also occurs in all the other orders of clocks
+// and deliveries. It also varies the nodes' seed. It keeps the original seed if that seed selects delays, or if a new
+// seed would change the steps before the liveness check.
 func (s *search) recurs(schedule Schedule, p *problem) bool {
 	last := len(schedule.Moves) - 1
 	playUntilCheck := func(seed uint64) *run {
@@ -505,7 +509,8 @@ func (s *search) recurs(schedule Schedule, p *problem) bool {
 	return true
 }
 
-// isSameSituation reports whether the nodes of two runs have sent similar messages and reached the same states in every step.
+// isSameSituation reports whether the nodes of two runs have sent similar messages and reached the
+// same states in every step.
 func isSameSituation(a, b *run) bool {
 	return slices.EqualFunc(a.steps, b.steps, func(s, t step) bool {
 		x, y := valueOf(s.after), valueOf(t.after)

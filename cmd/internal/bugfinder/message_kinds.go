@@ -24,7 +24,8 @@ const (
 	readMessage     messageKind = "message about a read" // Views have no type for these messages.
 )
 
-// mayBe reports whether the view of m is consistent with kind. Views are optional, so a message without a type may be of any kind.
+// mayBe reports whether the view of m is consistent with kind. Views are optional, so a message without a
+// type may be of any kind.
 func (m message) mayBe(kind messageKind) bool {
 	v := view(m.Message)
 	if v.Type == "" {
@@ -52,7 +53,8 @@ func (m message) mayBe(kind messageKind) bool {
 	}
 }
 
-// hasSent reports whether a message that may be of the given kind is in flight from one node to another, and is not held.
+// hasSent reports whether a message that may be of the given kind is in flight from one node to
+// another, and is not held.
 func (r *run) hasSent(from, to raft.NodeID, kind messageKind) bool {
 	if kind == entriesRequest && r.search.hidesEntries {
 		kind = appendRequest
@@ -61,8 +63,8 @@ func (r *run) hasSent(from, to raft.NodeID, kind messageKind) bool {
 	return slices.ContainsFunc(r.inFlight, func(m message) bool { return isOnLink(m) && m.mayBe(kind) })
 }
 
-// awaitRequest makes a leader send a follower a request of the given kind, unless one is in flight. Some leaders
-// first need the reply to an earlier request or to a heartbeat, so it delivers the other messages between the two nodes.
+// awaitRequest makes a leader send a follower a request of the given kind, unless one is in flight. Some leaders first
+// need the reply to an earlier request or to a heartbeat, so it delivers the other messages between the two nodes.
 func (r *run) awaitRequest(leader, follower raft.NodeID, kind messageKind) {
 	isDone := func() bool { return r.hasSent(leader, follower, kind) || !r.isLeader(leader) }
 	r.deliverUntil(between(leader, follower), maxDeliveries, isDone)
@@ -72,8 +74,8 @@ func (r *run) awaitRequest(leader, follower raft.NodeID, kind messageKind) {
 	}
 }
 
-// holdReply delivers a leader's requests to a follower, continues the exchange until the follower sends a reply of the given
-// kind, and holds that reply.
+// holdReply delivers a leader's requests to a follower, continues the exchange until the follower sends a reply of the
+// given kind, and holds that reply.
 func (r *run) holdReply(follower, leader raft.NodeID, kind messageKind) {
 	r.deliver(leader, follower)
 	r.deliverUntil(between(leader, follower), maxDeliveries, func() bool { return r.hasSent(follower, leader, kind) })

@@ -60,8 +60,8 @@ func (o Omission) String() string { return o.What + " (" + o.Reason + ")" }
 // Affects reports whether o leaves some of the part p unchecked.
 func (o Omission) Affects(p Part) bool { return o.Part&p != 0 }
 
-// skip lists the item named by what as not checked, which fails a check that requires its part. To mark several parts, call
-// skip once for each with the same text. A report shows that text only once.
+// skip lists the item named by what as not checked, which fails a check that requires its part. To mark several parts,
+// call skip once for each with the same text. A report shows that text only once.
 func (s *search) skip(part Part, what, reason string) {
 	if o := (Omission{Part: part, What: what, Reason: reason}); !slices.Contains(s.result.NotChecked, o) {
 		s.result.NotChecked = append(s.result.NotChecked, o)
@@ -79,8 +79,9 @@ var capabilityOfPart = map[Part]nodeproto.Capability{
 	transfers:  nodeproto.CanTransfer,
 }
 
-// skipMissingParts lists a required part as not checked if no schedule reached the situation that it tests, unless the part is
-// already listed. It does the same for TinyKV's optional parts. A part therefore never counts as checked by default.
+// skipMissingParts lists a required part as not checked if no schedule reached the situation that it tests,
+// unless the part is already listed. It does the same for TinyKV's optional parts. A part therefore never
+// counts as checked by default.
 func (s *search) skipMissingParts() {
 	// The host for TinyKV declares these parts only if an attempt works.
 	var attempted []Part
@@ -109,11 +110,13 @@ func (s *search) isUndeclared(p Part) bool {
 	return capability != "" && !s.impl.Can(capability)
 }
 
-// isReachedOrListed reports whether a schedule for p has reached its situation, or the result says why p was not checked.
+// isReachedOrListed reports whether a schedule for p has reached its situation, or the result
+// says why p was not checked.
 func (s *search) isReachedOrListed(p Part) bool {
 	reaches := func(e *evidence) bool { return e.isReached && e.needs.mostAdvanced() == p }
 	explains := func(o Omission) bool {
-		// A reason that applies to all parts, such as an interruption, would suggest that a complete check could cover an undeclared one.
+		// A reason that applies to all parts, such as an interruption, would suggest that a complete check could
+		// cover an undeclared one.
 		isMisleading := o.Part == AllParts && s.isUndeclared(p)
 		return o.Affects(p) && !isMisleading
 	}

@@ -6,9 +6,10 @@ import (
 	"raftplay/raft"
 )
 
-// This file holds the probes that attack what a leader believes about a follower's log, which Figure 2 calls matchIndex and nextIndex.
-// They delay the follower's replies while the leader moves on. The leader then accepts commands that lack only that follower's
-// acknowledgment, and receives the old replies. If it commits a command, the nodes that lack the command elect a leader.
+// This file holds the probes that attack what a leader believes about a follower's log, which Figure 2 calls matchIndex
+// and nextIndex. They delay the follower's replies while the leader moves on. The leader then accepts commands that
+// lack only that follower's acknowledgment, and receives the old replies. If it commits a command, the nodes that lack
+// the command elect a leader.
 
 // interludes lists what can happen while the replies are delayed. Each function reports whether it is worth continuing.
 var interludes = []func(p probe, r *run) bool{
@@ -21,8 +22,8 @@ var interludes = []func(p probe, r *run) bool{
 	func(p probe, r *run) bool { return r.all.Len() > 3 && p.replaceEntries(r, false) },
 }
 
-// attackLeader delays the follower's replies to a request and to its repetition, and attacks the leader with them after each
-// interlude. It reports whether the leader accepted a command in the meantime.
+// attackLeader delays the follower's replies to a request and to its repetition, and attacks the leader with them after
+// each interlude. It reports whether the leader accepted a command in the meantime.
 func (p probe) attackLeader(r *run) (isReached bool) {
 	leader, follower := p.sender, p.receiver
 	if !r.isLeader(leader) {
@@ -45,8 +46,8 @@ func (p probe) attackLeader(r *run) (isReached bool) {
 	return isReached
 }
 
-// delayReplies holds the follower's replies to the leader's current request and to a repetition of it, and a copy of each reply.
-// It also holds a second repetition, which the follower answers only when the replies arrive.
+// delayReplies holds the follower's replies to the leader's current request and to a repetition of it, and a copy of
+// each reply. It also holds a second repetition, which the follower answers only when the replies arrive.
 func (p probe) delayReplies(r *run) {
 	leader, follower := p.sender, p.receiver
 	isRequest := onLink(leader, follower, unheldMessages)
@@ -95,8 +96,8 @@ func (p probe) reelect(r *run) bool {
 	return true
 }
 
-// fallBehindFollower reelects the leader, and then takes the follower to an even later term. The follower's answer to the delayed
-// request then involves three different terms. Three nodes are enough to show that.
+// fallBehindFollower reelects the leader, and then takes the follower to an even later term. The follower's answer to
+// the delayed request then involves three different terms. Three nodes are enough to show that.
 func (p probe) fallBehindFollower(r *run) bool {
 	if r.all.Len() > 3 {
 		return false
@@ -107,10 +108,10 @@ func (p probe) fallBehindFollower(r *run) bool {
 	return r.term(p.receiver) > r.term(p.sender)
 }
 
-// replaceEntries makes the leader send the follower new entries, lose them to a rival, and win a later term with a shorter log. Among
-// five nodes, the follower acknowledges the entries, and isLate delays that reply. Among three, it must not receive them in time,
-// because they would be committed.
-// It always returns true, which tells [probe.attackLeader] to continue.
+// replaceEntries makes the leader send the follower new entries, lose them to a rival, and win a later term with a
+// shorter log. Among five nodes, the follower acknowledges the entries, and isLate delays that reply. Among three, it
+// must not receive them in time, because they would be committed. It always returns true, which tells
+// [probe.attackLeader] to continue.
 func (p probe) replaceEntries(r *run, isLate bool) bool {
 	const doomedCommands = 4
 	leader, follower := p.sender, p.receiver
@@ -139,8 +140,8 @@ func (p probe) replaceEntries(r *run, isLate bool) bool {
 	return true
 }
 
-// attackBelief gives the leader new commands that are one acknowledgment short of a majority, and delivers the delayed messages.
-// It reports whether the leader accepted the commands.
+// attackBelief gives the leader new commands that are one acknowledgment short of a majority, and delivers the delayed
+// messages. It reports whether the leader accepted the commands.
 func (p probe) attackBelief(r *run) bool {
 	leader := p.sender
 	if !r.isLeader(leader) {
@@ -148,8 +149,8 @@ func (p probe) attackBelief(r *run) bool {
 	}
 	p.result.Schedules++
 
-	// Some leaders count the replicas of an entry only when a reply succeeds, so another node's reply follows the attack.
-	// Among three nodes, that reply must predate the commands, or it would give them a real majority.
+	// Some leaders count the replicas of an entry only when a reply succeeds, so another node's reply follows the
+	// attack. Among three nodes, that reply must predate the commands, or it would give them a real majority.
 	allies := p.allies()
 	witness := p.others[len(p.others)-1]
 	if len(allies) == 0 {
@@ -179,8 +180,8 @@ func (p probe) attackBelief(r *run) bool {
 	return true
 }
 
-// deliverDelayed attacks the leader with the follower's held replies, and with its answers to the held requests. It drops
-// the leader's new requests, so that the follower does not receive the new commands.
+// deliverDelayed attacks the leader with the follower's held replies, and with its answers to the held requests. It
+// drops the leader's new requests, so that the follower does not receive the new commands.
 func (p probe) deliverDelayed(r *run) {
 	leader, follower := p.sender, p.receiver
 	r.dropBetween(leader, follower)
@@ -192,8 +193,9 @@ func (p probe) deliverDelayed(r *run) {
 	})
 }
 
-// checkNextIndex lets the leader repair the follower's log. A wrong nextIndex shows as a panic, a wrong command or a stall. The
-// liveness check is expensive, so it runs only if the follower does not catch up at once, and only until the search knows a stall.
+// checkNextIndex lets the leader repair the follower's log. A wrong nextIndex shows as a panic, a wrong command or a
+// stall. The liveness check is expensive, so it runs only if the follower does not catch up at once, and only until
+// the search knows a stall.
 func (p probe) checkNextIndex(r *run) {
 	if len(p.stalls) > 0 || !r.isLeader(p.sender) {
 		return

@@ -6,12 +6,15 @@ import (
 	"raftplay/raft"
 )
 
-// This file holds the probes that attack a node after it has promised a vote or the storage of entries. They run on three nodes.
+// This file holds the probes that attack a node after it has promised a vote or the storage of entries.
+// They run on three nodes.
 
 const (
-	// probeRounds is the number of timers after which a probe stops waiting for a node to campaign, send a snapshot or commit.
+	// probeRounds is the number of timers after which a probe stops waiting for a node to campaign,
+	// send a snapshot or commit.
 	probeRounds = 4
-	// probeWaits is the number of times that a rival asks for a vote, leaseTickMs apart, if the nodes may refuse early requests.
+	// probeWaits is the number of times that a rival asks for a vote, leaseTickMs apart, if the nodes
+	// may refuse early requests.
 	probeWaits = 4
 )
 
@@ -21,7 +24,8 @@ type attack struct {
 	kind probeKind
 }
 
-// compaction classifies the state of the other nodes when a follower compacts a command that only it and the leader store.
+// compaction classifies the state of the other nodes when a follower compacts a command that only
+// it and the leader store.
 type compaction struct{ leaderHasSnapshot, thirdHasApplied bool }
 
 // attackVote lets a rival campaign for the same term before the voter answers, and then asks the attacked voter again.
@@ -53,8 +57,8 @@ func (p probe) attackVote(r *run) bool {
 	return true
 }
 
-// askForSecondVote lets rival ask the receiver, which has already voted in term, and complete its election if it gets the
-// vote. It does so in copies of r, and collects their findings.
+// askForSecondVote lets rival ask the receiver, which has already voted in term, and complete its election if it gets
+// the vote. It does so in copies of r, and collects their findings.
 func (p probe) askForSecondVote(r *run, rival raft.NodeID, term uint64) {
 	voter := p.receiver
 	involvesVoter := func(m message) bool { return m.term == term && (m.to == voter || m.ref.From == voter) }
@@ -75,8 +79,8 @@ func (p probe) askForSecondVote(r *run, rival raft.NodeID, term uint64) {
 	}
 }
 
-// askForVote delivers the candidate's requests for a term to the voter, even if they are held. It reports whether the voter granted
-// one or may still do so, because some nodes answer in a later step.
+// askForVote delivers the candidate's requests for a term to the voter, even if they are held. It reports whether the
+// voter granted one or may still do so, because some nodes answer in a later step.
 func (r *run) askForVote(candidate, voter raft.NodeID, term uint64) bool {
 	first := len(r.steps)
 	r.performOnAll(doDeliver, func(m message) bool {
@@ -91,8 +95,8 @@ func (r *run) askForVote(candidate, voter raft.NodeID, term uint64) bool {
 	})
 }
 
-// attackEntries lets either node compact its log before the leader hears the follower's answer, and then attacks a commit.
-// It reports whether a command was committed.
+// attackEntries lets either node compact its log before the leader hears the follower's answer, and then attacks a
+// commit. It reports whether a command was committed.
 func (p probe) attackEntries(r *run) bool {
 	leader, follower := p.sender, p.receiver
 	if !r.isLeader(leader) {
@@ -115,7 +119,8 @@ func (p probe) attackEntries(r *run) bool {
 	return p.attackCommit(r)
 }
 
-// compactAndSend makes a leader take a snapshot if it can, and then gives it a few timers to send that snapshot to follower.
+// compactAndSend makes a leader take a snapshot if it can, and then gives it a few timers to send
+// that snapshot to follower.
 func (r *run) compactAndSend(leader, follower raft.NodeID) {
 	if hasCompacted := r.compact(leader); !hasCompacted {
 		return
@@ -127,8 +132,8 @@ func (r *run) compactAndSend(leader, follower raft.NodeID) {
 	}
 }
 
-// attackAcknowledgment restarts the follower if its answer commits entries. It adds no command, because saving that command would
-// also save what the follower has failed to save for this request.
+// attackAcknowledgment restarts the follower if its answer commits entries. It adds no command, because saving that
+// command would also save what the follower has failed to save for this request.
 func (p probe) attackAcknowledgment(r *run) {
 	leader, follower := p.sender, p.receiver
 	applied := r.oracle.Nodes[leader].Applied
@@ -159,8 +164,8 @@ func (r *run) tryPropose(leader raft.NodeID, count int) bool {
 	return r.oracle.ProposalCount() != before
 }
 
-// commitQuietly commits a new command with one follower, and stops before the follower learns of the commit. It reports whether
-// the leader applied the command.
+// commitQuietly commits a new command with one follower, and stops before the follower learns of the commit. It reports
+// whether the leader applied the command.
 func (r *run) commitQuietly(leader, follower raft.NodeID) bool {
 	isAccepted := r.tryPropose(leader, 1)
 	if !isAccepted {
@@ -178,8 +183,8 @@ func (r *run) commitQuietly(leader, follower raft.NodeID) bool {
 	return isCommitted()
 }
 
-// attackCommit commits a command that only the leader and the follower store, and then lets the attacked follower and the third node
-// elect a leader. It reports whether the command was committed.
+// attackCommit commits a command that only the leader and the follower store, and then lets the attacked follower and
+// the third node elect a leader. It reports whether the command was committed.
 func (p probe) attackCommit(r *run) bool {
 	leader, follower := p.sender, p.receiver
 	third := p.others[0]
@@ -221,8 +226,8 @@ func (p probe) takeOverIfLost(r *run, index uint64) {
 	}
 }
 
-// takeOverWithoutSender lets the last of the other nodes, and then the receiver, try to overwrite the log in copies of r. Only
-// the smallest majority that includes both takes part, which leaves out the sender.
+// takeOverWithoutSender lets the last of the other nodes, and then the receiver, try to overwrite the log in copies of
+// r. Only the smallest majority that includes both takes part, which leaves out the sender.
 func (p probe) takeOverWithoutSender(r *run) {
 	laterHalf := p.others[len(p.others)/2:]
 	majority := raft.SetOf(laterHalf...).With(p.receiver)
@@ -237,8 +242,9 @@ func (p probe) takeOverWithoutSender(r *run) {
 	}
 }
 
-// attackReceiver calls exploit for copies of r in which the receiver has restarted, has received one of the messages in flight, or has
-// received that message between two restarts. The second restart shows what the node saved for the message.
+// attackReceiver calls exploit for copies of r in which the receiver has restarted, has received one of the
+// messages in flight, or has received that message between two restarts. The second restart shows what the
+// node saved for the message.
 func (p probe) attackReceiver(r *run, exploit func(*run)) {
 	try := func(moves func(*run)) {
 		p.result.Schedules++

@@ -93,8 +93,8 @@ func (r *run) playRandomly(rng *rand.Rand, steps int) {
 	r.keepDelayed = false
 }
 
-// drawWeightedMoves returns a list in which each applicable move occurs as often as its weight for one schedule. That is
-// its base weight times 1, 2 or 4. Each optional move is left out in half of the calls.
+// drawWeightedMoves returns a list in which each applicable move occurs as often as its weight for one schedule. That
+// is its base weight times 1, 2 or 4. Each optional move is left out in half of the calls.
 func (s *search) drawWeightedMoves(rng *rand.Rand) (choices []randomMove) {
 	moves := randomMoves
 	if s.canRead || s.canTransfer || s.canReconfigure {

@@ -39,8 +39,8 @@ func (r *run) readAction(m Move) (sim.Action, bool) {
 	return sim.Action{Do: sim.Request, Node: m.Node, Command: "get " + key}, true
 }
 
-// repeatedReadAction returns the action that sends the run's nth read, counting from 1, to the node id. It returns false
-// if there is no such read.
+// repeatedReadAction returns the action that sends the run's nth read, counting from 1, to the node id. It returns
+// false if there is no such read.
 func (r *run) repeatedReadAction(id raft.NodeID, nth int64) (sim.Action, bool) {
 	var requestNumber uint32 // The simulator numbers all client requests, not only the reads.
 	var readNumber int64
@@ -100,8 +100,8 @@ func (s *step) servesReadAtOnce() bool {
 	return s.Do == doRead && s.after != nil && len(s.after.Reads) > 0
 }
 
-// outwaitLease lets maxLeaseSeconds pass for a leader that hears from no follower. If the leader has no clock, heartbeats
-// stand in for time.
+// outwaitLease lets maxLeaseSeconds pass for a leader that hears from no follower. If the leader has no clock,
+// heartbeats stand in for time.
 func (r *run) outwaitLease(leader raft.NodeID) {
 	const secondMs = 1000
 	const heartbeatsPerSecond = 10
@@ -141,8 +141,8 @@ func findReadMistake(steps []step, p *problem) diagnosis {
 	return h.blameStaleRead(allowed, &steps[p.related-1], beginID)
 }
 
-// blameStaleRead explains why s allowed a read that misses the command that the step write completed (diss. §6.4). beginID is
-// the ID of the step in which the read began. The result is the zero value if the read followed the rules.
+// blameStaleRead explains why s allowed a read that misses the command that the step write completed (diss. §6.4).
+// beginID is the ID of the step in which the read began. The result is the zero value if the read followed the rules.
 func (h *history) blameStaleRead(s, write *step, beginID int) diagnosis {
 	isDeposed := termOf(s.after) < termOf(write.after)
 	deliversOldMessage := s.Do == doDeliver && h.sender(s).ID < beginID

@@ -61,8 +61,9 @@ func (saved Saved) panicsLike(now Saved) bool {
 	return wasPanic && isPanic && before == after
 }
 
-// recursInOwnSchedule reports whether f, which the schedule of saved has led to, shows the saved bug. The shared schedule is
-// evidence that other runs lack, so the bug is recognized even if its line was edited or its function was renamed.
+// recursInOwnSchedule reports whether f, which the schedule of saved has led to, shows the saved bug. The
+// shared schedule is evidence that other runs lack, so the bug is recognized even if its line was edited or
+// its function was renamed.
 func (s *search) recursInOwnSchedule(saved Saved, f *Finding) bool {
 	now := f.Saved
 	if saved.isSameAs(now) || saved.panicsLike(now) {
@@ -93,8 +94,8 @@ func (s *search) hasFunction(position, hash string) bool {
 	return slices.ContainsFunc(calls, func(call []string) bool { return hashFunction(call[1]) == hash })
 }
 
-// isRepresentedBy reports whether old still fails, and now is the clearer run that the search reports for it. One bug can be
-// diagnosed as several related causes, and a function that panics can have several callers.
+// isRepresentedBy reports whether old still fails, and now is the clearer run that the search reports for it. One bug
+// can be diagnosed as several related causes, and a function that panics can have several callers.
 func (old *Retried) isRepresentedBy(now Saved) bool {
 	if !old.StillFailing || old.isInOtherFunction(now) {
 		return false
@@ -102,8 +103,8 @@ func (old *Retried) isRepresentedBy(now Saved) bool {
 	return old.isAbout(now.signature()) || old.panicsLike(now)
 }
 
-// assignSavedIDs gives each finding that shows a saved bug the ID of that bug, and every other finding an ID that no saved bug has.
-// A saved bug does not count as fixed if one of the other findings may show it.
+// assignSavedIDs gives each finding that shows a saved bug the ID of that bug, and every other finding an ID that no
+// saved bug has. A saved bug does not count as fixed if one of the other findings may show it.
 func (s *search) assignSavedIDs() {
 	s.retractFixed()
 
@@ -123,8 +124,8 @@ func (s *search) assignSavedIDs() {
 	}
 }
 
-// matchSaved pairs each saved bug that has no finding yet with the first finding that shows it. savedIDs holds the ID of the
-// bug that each finding is paired with, or "" for none.
+// matchSaved pairs each saved bug that has no finding yet with the first finding that shows it. savedIDs holds the ID
+// of the bug that each finding is paired with, or "" for none.
 func (s *search) matchSaved(savedIDs []string, shows func(*Retried, Saved) bool) {
 	findings := s.result.Findings
 	for i := range s.result.Retried {

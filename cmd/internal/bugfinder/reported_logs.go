@@ -8,8 +8,9 @@ import (
 	"raftplay/raft/sim"
 )
 
-// This file applies the invariants about logs to nodes that report their logs, as "raftplay run" does. The result is only a warning,
-// because the search drives a real mistake on to a visible violation. If it cannot, the report of the log is as likely to be wrong.
+// This file applies the invariants about logs to nodes that report their logs, as "raftplay run" does. The result is
+// only a warning, because the search drives a real mistake on to a visible violation. If it cannot, the report of the
+// log is as likely to be wrong.
 
 // inspectLogs keeps the first run without a violation whose reported logs contradict an invariant.
 func (s *search) inspectLogs(r *run) {
@@ -25,15 +26,16 @@ func (s *search) hasViolation() bool {
 	return slices.ContainsFunc(s.result.Findings, func(f Finding) bool { return f.Severity == Violation })
 }
 
-// reportLogConflict adds a warning if [search.inspectLogs] saw the nodes report conflicting logs, unless the search has found a violation.
+// reportLogConflict adds a warning if [search.inspectLogs] saw the nodes report conflicting logs, unless the
+// search has found a violation.
 func (s *search) reportLogConflict() {
 	if s.logSuspect != nil && !s.hasViolation() && s.ctx.Err() == nil {
 		s.examine(s.logSuspect.run, s.logSuspect.problem, string(ConflictingLogs))
 	}
 }
 
-// findLogConflict repeats up to longRunSteps steps of r with a journal, and returns the first violation that rests on the
-// reported logs, or nil. The nodes' replies are cached, so that takes no requests.
+// findLogConflict repeats up to longRunSteps steps of r with a journal, and returns the first violation that rests on
+// the reported logs, or nil. The nodes' replies are cached, so that takes no requests.
 func (r *run) findLogConflict() *problem {
 	if r.booted[n1].State.Log == nil {
 		return nil // The nodes do not report their logs.

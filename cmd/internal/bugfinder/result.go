@@ -24,7 +24,8 @@ type Result struct {
 	Nondeterminism []string
 	// Abandoned is true if host failures or nondeterminism stopped the search or kept it from checking a rule.
 	Abandoned bool
-	// Unchecked holds the main parts that could not be checked at all, although they do not seem to be missing from the implementation.
+	// Unchecked holds the main parts that could not be checked at all, although they do not seem to be missing
+	// from the implementation.
 	Unchecked Part
 
 	// Sample is a reply of a leader that has committed commands. It shows which variables the host reads.
@@ -89,7 +90,8 @@ const (
 	SlowProgress Kind = "slowProgress"
 	// NeedlessDelay means that a node delays a caller, a command or an election for no reason. It is always a warning.
 	NeedlessDelay Kind = "needlessDelay"
-	// SuspectedMistake means that a step seems to break a rule, judging by state that may be inferred. It is always a warning.
+	// SuspectedMistake means that a step seems to break a rule, judging by state that may be
+	// inferred. It is always a warning.
 	SuspectedMistake Kind = "suspectedMistake"
 )
 
@@ -111,7 +113,8 @@ const (
 	// SerializesApplies means that a goroutine was overtaken while it held a command or snapshot for the state machine.
 	SerializesApplies Cause = "serializesApplies"
 
-	// LogBacktracking means that a leader does not find the point at which a follower's log matches its own, or not in time.
+	// LogBacktracking means that a leader does not find the point at which a follower's log matches
+	// its own, or not in time.
 	LogBacktracking Cause = "logBacktracking"
 	// SendsSnapshot means that a leader does not send its snapshot to a follower that needs it.
 	SendsSnapshot Cause = "sendsSnapshot"
@@ -184,12 +187,13 @@ type Finding struct {
 	Run     *sim.Run
 	Steps   []Step
 
-	// FaultyStep is the number of the step that most likely went wrong, or 0 if unknown. If CauseText is empty, no mistake was
-	// identified, and FaultyStep is the step with which a probe attacked a node.
+	// FaultyStep is the number of the step that most likely went wrong, or 0 if unknown. If CauseText is empty, no
+	// mistake was identified, and FaultyStep is the step with which a probe attacked a node.
 	FaultyStep int
 	Cause      Cause  // Cause is the likely mistake in that step.
 	CauseText  string // CauseText says what the node did in that step, such as "N-3 voted twice in term 1."
-	// Fault is set for a Panic, StorageGap, Deadlock, BusyLoop or BlockedCall. Its message and stack are private to the author.
+	// Fault is set for a Panic, StorageGap, Deadlock, BusyLoop or BlockedCall. Its message and stack
+	// are private to the author.
 	Fault *nodeproto.Fault
 	// Final describes each connected node at the end of a NoLeader or NoCommit run, or the node in a Deadlock.
 	// It is private to the author.
@@ -207,11 +211,13 @@ type Finding struct {
 	Saved         Saved // Saved is the form in which a later check can retry the finding.
 
 	site string // site identifies the statement that panicked, if any.
-	// releasedAt is the position at which the paused goroutine of a race left its critical section, if that is to blame.
+	// releasedAt is the position at which the paused goroutine of a race left its critical
+	// section, if that is to blame.
 	releasedAt string
 	isRace     bool     // isRace is true if the run needs a paused goroutine.
 	otherRules []string // otherRules names the rules that any step of the run breaks or seems to break.
-	// asLateMessage is the mistake that a race shows if its message arrives late and no goroutine is paused. It is zero if there is none.
+	// asLateMessage is the mistake that a race shows if its message arrives late and no goroutine is paused. It
+	// is zero if there is none.
 	asLateMessage locatedCause
 	attempts      int // attempts is the number of times that the finding was replayed.
 }
@@ -257,8 +263,8 @@ type Saved struct {
 	Schedule Schedule `json:"schedule"`
 	// FaultyMove is the ID of the move that most likely went wrong, or 0 if it is unknown.
 	FaultyMove int `json:"faultyMove,omitempty"`
-	// Signature is the cause of the bug, or its kind if the cause is unknown, or hashes of an unexplained panic. If it is
-	// empty, ID has that value.
+	// Signature is the cause of the bug, or its kind if the cause is unknown, or hashes of an unexplained panic. If it
+	// is empty, ID has that value.
 	Signature string `json:"signature,omitempty"`
 	// Function is a hash of the name of the function that ran in the faulty step, or empty if that is unknown.
 	Function string `json:"function,omitempty"`
@@ -273,6 +279,7 @@ type Retried struct {
 	// Doubt is a clause that says why a finding that did not recur may not be fixed. It is empty if the
 	// finding is fixed or still failing.
 	Doubt string
-	// IsObsolete is true if the schedule no longer leads to the faulty step, or if another saved finding has the same bug.
+	// IsObsolete is true if the schedule no longer leads to the faulty step, or if another saved
+	// finding has the same bug.
 	IsObsolete bool
 }

@@ -66,8 +66,8 @@ func (s *search) revise(old *Retried, outcome Retried) {
 	s.report(Progress{Phase: Retrying, Retried: &outcome})
 }
 
-// describeReplay returns a finding for each problem of r, which has replayed saved. It includes the problems that the oracle
-// does not detect only if saved is of their kind.
+// describeReplay returns a finding for each problem of r, which has replayed saved. It includes the problems that the
+// oracle does not detect only if saved is of their kind.
 func (r *run) describeReplay(saved Saved) (findings []*Finding) {
 	for _, p := range slices.Clone(r.oracle.problems) {
 		// A failed liveness check counts only if it also fails in other orders of clocks and deliveries.
@@ -102,8 +102,8 @@ func (r *run) describeSuspicions(saved Saved) (findings []*Finding) {
 	return findings
 }
 
-// judgeSaved returns the outcome of r, which has replayed saved. impossible is the ID of the first move that could not be
-// replayed, or 0.
+// judgeSaved returns the outcome of r, which has replayed saved. impossible is the ID of the first move that
+// could not be replayed, or 0.
 func (r *run) judgeSaved(saved Saved, impossible int) Retried {
 	retried := Retried{Saved: saved}
 	findings := r.describeReplay(saved)

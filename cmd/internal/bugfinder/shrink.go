@@ -30,8 +30,8 @@ type shrinker struct {
 	initial  int // initial is the number of moves when shrinking began.
 }
 
-// shrink returns the shortest schedule that it can find with the same symptom as p. fallback is the schedule from before any
-// moves were removed, which is closer to r.
+// shrink returns the shortest schedule that it can find with the same symptom as p. fallback is the schedule from
+// before any moves were removed, which is closer to r.
 func (s *search) shrink(r *run, p *problem) (shrunk, fallback Schedule) {
 	k := &shrinker{search: s, run: r, problem: p, best: r.schedule(p), start: s.result.Steps, improved: s.result.Steps}
 	k.initial = len(k.best.Moves)
@@ -42,8 +42,8 @@ func (s *search) shrink(r *run, p *problem) (shrunk, fallback Schedule) {
 	}
 	fallback = k.best
 
-	// A run that is barely too slow cannot be shortened, and each attempt would be expensive. A delay is needless only in the
-	// situation that its schedule has prepared.
+	// A run that is barely too slow cannot be shortened, and each attempt would be expensive. A delay is needless only
+	// in the situation that its schedule has prepared.
 	if p.kind != SlowProgress && p.kind != NeedlessDelay {
 		k.removeMoves()
 	}
@@ -51,8 +51,8 @@ func (s *search) shrink(r *run, p *problem) (shrunk, fallback Schedule) {
 	return k.best, fallback
 }
 
-// removeMoves repeats all ways to remove moves for as long as they shorten the schedule. It does nothing if the schedule
-// has grown beyond its initial size.
+// removeMoves repeats all ways to remove moves for as long as they shorten the schedule. It does nothing if the
+// schedule has grown beyond its initial size.
 func (k *shrinker) removeMoves() {
 	previousSize := k.initial + 1
 	for len(k.best.Moves) < previousSize {
@@ -105,7 +105,8 @@ func (k *shrinker) try(moves []Move, substitute bool) bool {
 	return true
 }
 
-// weighMoves returns the size that shrinking minimizes. A tick counts twice, so replacing it with a timer is an improvement.
+// weighMoves returns the size that shrinking minimizes. A tick counts twice, so replacing it with a
+// timer is an improvement.
 func weighMoves(moves []Move) int { return len(moves) + countMoves(moves, doTick) }
 
 // play replays the moves, and returns the problem if it recurs.
@@ -127,8 +128,8 @@ func (k *shrinker) play(moves []Move, substitute bool) (*run, *problem) {
 	return r, p
 }
 
-// departsFrom reports whether e explains a stall differently from old, or depends on an election that old did not need. It returns
-// false if either is nil.
+// departsFrom reports whether e explains a stall differently from old, or depends on an election that old did not need.
+// It returns false if either is nil.
 func (e *stall) departsFrom(old *stall) bool {
 	if e == nil || old == nil {
 		return false
@@ -138,8 +139,8 @@ func (e *stall) departsFrom(old *stall) bool {
 	return e.cause != old.cause || differsInCycle || needsNewElection
 }
 
-// fixLeader moves the election that precedes a stall from the liveness check into the schedule. In another order, another
-// node could win that election and never reach the stall.
+// fixLeader moves the election that precedes a stall from the liveness check into the schedule. In another order,
+// another node could win that election and never reach the stall.
 func (k *shrinker) fixLeader() {
 	if k.problem.stall == nil || k.problem.stall.election == 0 {
 		return

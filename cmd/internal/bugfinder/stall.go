@@ -29,9 +29,11 @@ type stall struct {
 	summary   string // summary says how the check went on after those steps.
 	lagging   raft.NodeSet
 	isFutile  bool // isFutile is true if a step of the cycle should have made progress.
-	// hasLostEntry is true if a follower keeps rejecting an entry that it has applied or acknowledged, which an earlier step may have removed.
+	// hasLostEntry is true if a follower keeps rejecting an entry that it has applied or acknowledged, which an
+	// earlier step may have removed.
 	hasLostEntry bool
-	// election is the number of the step in which the final leader won, if that was early in the check, and otherwise 0.
+	// election is the number of the step in which the final leader won, if that was early in
+	// the check, and otherwise 0.
 	election int
 	// rejection is the number of a step in which a leader rejected a command during an unfinished transfer, or 0.
 	rejection int
@@ -179,7 +181,8 @@ func (c *livenessCheck) patternDeliveredIn(s *step) pattern {
 	return c.patternOf(s.message, termOf(s.before))
 }
 
-// recentTraffic returns the deliveries since the last progress. If only some nodes lag, it follows the messages of the first of them.
+// recentTraffic returns the deliveries since the last progress. If only some nodes lag, it follows the
+// messages of the first of them.
 func (c *livenessCheck) recentTraffic(lagging raft.NodeSet) traffic {
 	recent := traffic{counts: map[pattern]int{}, loops: map[pattern]bool{}}
 	focus := lagging.Next(raft.None)
@@ -206,8 +209,8 @@ func (c *livenessCheck) recentTraffic(lagging raft.NodeSet) traffic {
 	return recent
 }
 
-// isTriggeredBy reports whether the chain of deliveries that led to s has one with the pattern p after the step with the
-// number since.
+// isTriggeredBy reports whether the chain of deliveries that led to s has one with the pattern p after the
+// step with the number since.
 func (c *livenessCheck) isTriggeredBy(s *step, p pattern, since int) bool {
 	for cause := c.trigger(s); cause != nil && cause.ID > since; cause = c.trigger(cause) {
 		if c.patternDeliveredIn(cause) == p {
@@ -222,8 +225,8 @@ func (s *step) isOrphanReply(steps []int) bool {
 	return valueOf(s.message.Message).Reply && !slices.Contains(steps, s.Message.Origin)
 }
 
-// findRepeating returns the number of one step for each delivery that keeps recurring. hasRequest is true if one of them
-// delivers a request from the receiver's own term.
+// findRepeating returns the number of one step for each delivery that keeps recurring. hasRequest is true if one of
+// them delivers a request from the receiver's own term.
 func (c *livenessCheck) findRepeating(recent traffic) (repeating []int, hasRequest bool) {
 	seen := map[pattern]bool{}
 	laterHalf := recent.deliveries[len(recent.deliveries)/2:]
@@ -291,8 +294,8 @@ func isAsleep(reply *nodeproto.Reply) bool {
 	return slices.ContainsFunc(reply.Waiting, func(w nodeproto.Wait) bool { return w.DurationMs >= longWaitMs })
 }
 
-// lastActivity returns the first of the steps of node id since it last reported its role, and the last step in which it sent a
-// request. Either may be nil.
+// lastActivity returns the first of the steps of node id since it last reported its role, and the last step in which it
+// sent a request. Either may be nil.
 func (c *livenessCheck) lastActivity(id raft.NodeID) (blocked, sent *step) {
 	isRequest := func(m nodeproto.Message) bool { return !m.Reply }
 	for i := range c.steps {
@@ -349,8 +352,8 @@ func longestWait(waits []nodeproto.Wait) time.Duration {
 	return (time.Duration(longest.DurationMs) * time.Millisecond).Round(time.Second)
 }
 
-// blameTransfer looks for a leadership transfer that the current leader has neither completed nor aborted (diss. §3.10).
-// If the leader keeps rejecting commands, it also sets e.rejection.
+// blameTransfer looks for a leadership transfer that the current leader has neither completed nor aborted (diss.
+// §3.10). If the leader keeps rejecting commands, it also sets e.rejection.
 func (c *livenessCheck) blameTransfer(e *stall) diagnosis {
 	leader := c.currentLeader(c.connected)
 	if leader == raft.None || !e.lagging.Has(leader) {
@@ -380,8 +383,9 @@ func (c *livenessCheck) blameTransfer(e *stall) diagnosis {
 	return diagnosis{}
 }
 
-// lastTransfer returns the last step that asked leader for a transfer in its current term, or nil. rejected holds the
-// numbers of the later steps in which it rejected a command of the check, and hasAccepted is true if it has since accepted any command.
+// lastTransfer returns the last step that asked leader for a transfer in its current term, or nil. rejected holds
+// the numbers of the later steps in which it rejected a command of the check, and hasAccepted is true if it has
+// since accepted any command.
 func (c *livenessCheck) lastTransfer(leader raft.NodeID) (transfer *step, rejected []int, hasAccepted bool) {
 	for i := range c.steps {
 		s := &c.steps[i]
@@ -449,7 +453,8 @@ func (c *livenessCheck) coversNewCommand(s *step) bool {
 	return s.message.term == c.proposedTerm && v.PrevLogIndex != nil && endOfRequest(v) >= c.termIndex
 }
 
-// explainSlowRepair returns an explanation if a follower spent most of a slow check rejecting requests, and otherwise nil.
+// explainSlowRepair returns an explanation if a follower spent most of a slow check rejecting
+// requests, and otherwise nil.
 func (c *livenessCheck) explainSlowRepair() *stall {
 	h := newHistory(c.steps, c.all)
 	checkLength := len(h.steps) - c.move.ID
@@ -472,8 +477,8 @@ func (c *livenessCheck) explainSlowRepair() *stall {
 	return nil
 }
 
-// explainRejections blames a slow repair on the leader's log backtracking. rejections holds at least two steps in which one
-// follower rejects a request.
+// explainRejections blames a slow repair on the leader's log backtracking. rejections holds at least two steps in which
+// one follower rejects a request.
 func (h *history) explainRejections(rejections []*step) *stall {
 	count := len(rejections)
 	first, last := rejections[0], rejections[count-1]
@@ -490,8 +495,8 @@ func (h *history) explainRejections(rejections []*step) *stall {
 	return e
 }
 
-// describeStall appends the steps of the failed liveness check p: its start, the faulty step, the exchange that repeats and its end.
-// normalized holds the steps of r with their entries numbered from 1.
+// describeStall appends the steps of the failed liveness check p: its start, the faulty step, the exchange that repeats
+// and its end. normalized holds the steps of r with their entries numbered from 1.
 func (r *run) describeStall(p *problem, described []Step, normalized []step) []Step {
 	add := func(s Step, id int) {
 		s.Number = len(described) + 1
@@ -551,7 +556,8 @@ func describeLivenessStart(m Move) string {
 		absent)
 }
 
-// finalStates returns the state of each connected node at the end of r, if p is a stall, or of the node that deadlocked.
+// finalStates returns the state of each connected node at the end of r, if p is a stall, or of
+// the node that deadlocked.
 func (r *run) finalStates(p *problem) (states []FinalState) {
 	var ids []raft.NodeID
 	switch p.kind {

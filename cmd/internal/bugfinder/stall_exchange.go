@@ -11,9 +11,9 @@ import (
 	"raftplay/raft/nodeproto"
 )
 
-// This file decides which node is at fault for an exchange that repeats in a stall. If a response is wrong by Figure 2, the
-// responder is at fault. If it is right, the requester could have made progress, and the faulty step is the one in which it
-// handled the response or undid its effect. If the run does not show which is the case, no step is blamed.
+// This file decides which node is at fault for an exchange that repeats in a stall. If a response is wrong by Figure 2,
+// the responder is at fault. If it is right, the requester could have made progress, and the faulty step is the one in
+// which it handled the response or undid its effect. If the run does not show which is the case, no step is blamed.
 
 // blameCycle returns the mistake that keeps the exchange of e from making progress.
 func (c *livenessCheck) blameCycle(h *history, e *stall) diagnosis {
@@ -69,8 +69,8 @@ func (s *step) isMismatch() bool {
 	return answered && !ok && s.message.claimedTerm() == termOf(s.before)
 }
 
-// claimedTerm returns the term in m if m is AppendEntries, because a goroutine may keep retrying for a term that its node has
-// left. Otherwise it returns the sender's term.
+// claimedTerm returns the term in m if m is AppendEntries, because a goroutine may keep retrying for a term that its
+// node has left. Otherwise it returns the sender's term.
 func (m message) claimedTerm() uint64 {
 	if v := view(m.Message); v.Type == "AppendEntries" {
 		return cmp.Or(valueOf(v.Term), m.term)
@@ -123,8 +123,8 @@ func (c *livenessCheck) blameRejections(h *history, e *stall, rejections []*step
 	return c.blameBacktracking(h, s)
 }
 
-// checkRejection returns the mistake behind the rejection in s if the follower has, or should have, the entry that it rejects.
-// It sets e.hasLostEntry if the follower has applied or acknowledged that entry.
+// checkRejection returns the mistake behind the rejection in s if the follower has, or should have, the entry that it
+// rejects. It sets e.hasLostEntry if the follower has applied or acknowledged that entry.
 func (c *livenessCheck) checkRejection(h *history, e *stall, s *step) diagnosis {
 	prev := s.prevLogIndex()
 	follower := &c.oracle.Nodes[s.node]
@@ -157,7 +157,8 @@ func (c *livenessCheck) checkRejection(h *history, e *stall, s *step) diagnosis 
 	return h.checkEarlierAck(e, s)
 }
 
-// checkSentPrevLogTerm blames the leader if the request that s delivers misstates the term of its entry at prevLogIndex.
+// checkSentPrevLogTerm blames the leader if the request that s delivers misstates the term of
+// its entry at prevLogIndex.
 func (c *livenessCheck) checkSentPrevLogTerm(h *history, s *step) diagnosis {
 	prev := s.prevLogIndex()
 	sender := h.sender(s)
@@ -177,7 +178,8 @@ func (c *livenessCheck) checkSentPrevLogTerm(h *history, s *step) diagnosis {
 		*sent, prev, term)
 }
 
-// checkEarlierAck returns the mistake of a follower that rejects an entry in s after it has acknowledged that entry in the same term.
+// checkEarlierAck returns the mistake of a follower that rejects an entry in s after it has acknowledged
+// that entry in the same term.
 func (h *history) checkEarlierAck(e *stall, s *step) diagnosis {
 	prev := s.prevLogIndex()
 	ack := h.latest(s, func(a *step) bool {
@@ -211,8 +213,8 @@ func (h *history) readableLog(reply *nodeproto.Reply) *nodeproto.Log {
 	return log
 }
 
-// termAt returns the term of the entry at index in the log in reply, or 0 if the log ends before index. isKnown is false if
-// the log is not readable or its snapshot covers index.
+// termAt returns the term of the entry at index in the log in reply, or 0 if the log ends before index. isKnown is
+// false if the log is not readable or its snapshot covers index.
 func (h *history) termAt(reply *nodeproto.Reply, index uint64) (term uint64, isKnown bool) {
 	log := h.readableLog(reply)
 	if log == nil || index <= log.Snapshot.Index {
@@ -221,8 +223,8 @@ func (h *history) termAt(reply *nodeproto.Reply, index uint64) (term uint64, isK
 	return fullLog(log.Entries).termAt(index - log.Snapshot.Index), true
 }
 
-// lacksPrevEntry reports whether the follower in s is known to lack the entry that precedes the request. If its log is hidden,
-// that is known only if none of its inputs could have given it the entry.
+// lacksPrevEntry reports whether the follower in s is known to lack the entry that precedes the request. If its log is
+// hidden, that is known only if none of its inputs could have given it the entry.
 func (h *history) lacksPrevEntry(s *step) bool {
 	prev := s.prevLogIndex()
 	term := s.received().PrevLogTerm
@@ -264,7 +266,8 @@ func (s *step) mayAddEntry(index, term uint64) bool {
 // backtracking is what a leader did between receiving a rejection and repeating the rejected request.
 type backtracking struct {
 	hasBackedUp bool // hasBackedUp is true if it lowered nextIndex, or sent an earlier prevLogIndex or its snapshot.
-	// relapse is the step in which it raised nextIndex again or repeated the request, or nil if it did neither in its term.
+	// relapse is the step in which it raised nextIndex again or repeated the request, or nil if it
+	// did neither in its term.
 	relapse *step
 	last    *step // last is the last of its steps that was examined.
 }
@@ -298,8 +301,8 @@ func (h *history) followBacktracking(s, reply *step) (b backtracking) {
 	return b
 }
 
-// noteRequests updates b with the requests that the leader sends to follower in s. rejected is the prevLogIndex that the
-// follower has rejected.
+// noteRequests updates b with the requests that the leader sends to follower in s. rejected is the prevLogIndex that
+// the follower has rejected.
 func (b *backtracking) noteRequests(s *step, follower raft.NodeID, rejected uint64) {
 	for _, m := range s.after.Messages {
 		if raft.NodeID(m.To) != follower {
@@ -367,7 +370,8 @@ func (b *backtracking) blameRelapse(s, reply *step) diagnosis {
 		s.node, prev)
 }
 
-// withholdsSnapshot reports whether the leader sends requests between its steps reply and last, but no snapshot to the sender of reply.
+// withholdsSnapshot reports whether the leader sends requests between its steps reply and last, but no
+// snapshot to the sender of reply.
 func (h *history) withholdsSnapshot(reply, last *step) bool {
 	leader, follower := reply.node, reply.Message.From
 	hasSentRequest := false
@@ -390,8 +394,9 @@ func (h *history) withholdsSnapshot(reply, last *step) bool {
 	return hasSentRequest
 }
 
-// checkReplyTerm returns a diagnosis if the reply to the request in s does not carry the responder's term, because a correct
-// requester may ignore such a reply. The diagnosis has no step if the term is 0, which some correct nodes leave unset.
+// checkReplyTerm returns a diagnosis if the reply to the request in s does not carry the responder's term,
+// because a correct requester may ignore such a reply. The diagnosis has no step if the term is 0, which some
+// correct nodes leave unset.
 func checkReplyTerm(s, reply *step) diagnosis {
 	term := reply.received().Term
 	if term == nil || *term == termOf(s.after) {
@@ -409,7 +414,8 @@ func checkReplyTerm(s, reply *step) diagnosis {
 		*term, termOf(s.after), reply.node)
 }
 
-// checkMatchIndex looks for the step that made the leader count the entry that s rejects, because a leader need not back up below matchIndex.
+// checkMatchIndex looks for the step that made the leader count the entry that s rejects, because a leader need not
+// back up below matchIndex.
 func (h *history) checkMatchIndex(s, reply *step) diagnosis {
 	counted := h.countedSince(reply, s.node, s.prevLogIndex())
 	if counted == nil || s.prevLogIndex() <= h.shift {
@@ -418,7 +424,8 @@ func (h *history) checkMatchIndex(s, reply *step) diagnosis {
 	return (&logModel{history: h}).blameMatchIndex(counted, s.node, s.prevLogIndex())
 }
 
-// These patterns read the fields of a rejection from [nodeproto.Message.Detail]. The host of TinyKV writes index 2 as "5+2".
+// These patterns read the fields of a rejection from [nodeproto.Message.Detail]. The host of TinyKV
+// writes index 2 as "5+2".
 var (
 	hintField     = regexp.MustCompile(`([\w.]+)=(?:\d+\+)?(\d+)`)
 	hintIndexName = regexp.MustCompile(`(?i)index|idx|len|next`)
@@ -427,7 +434,8 @@ var (
 	echoName      = regexp.MustCompile(`(?i)prev|commit`)
 )
 
-// hint holds the positive values that a rejection offers to the leader. An index may mean the next entry to send or the one before it.
+// hint holds the positive values that a rejection offers to the leader. An index may mean the next entry to
+// send or the one before it.
 type hint struct {
 	indexes  []uint64
 	isTarget bool   // isTarget is true if the name of an index says that the leader should continue there.
@@ -457,7 +465,8 @@ func (h *history) hintIn(s *step) (found hint) {
 	return found
 }
 
-// checkHint returns a diagnosis if the hint in the rejection of s gives the leader no way to back up, whatever its convention.
+// checkHint returns a diagnosis if the hint in the rejection of s gives the leader no way to back up,
+// whatever its convention.
 func (h *history) checkHint(s *step) diagnosis {
 	prev := s.prevLogIndex()
 	offered := h.hintIn(s)
@@ -489,8 +498,8 @@ func (h *history) checkHint(s *step) diagnosis {
 		"rejected prevLogIndex %d, but its hint, index %d, does not lead back to an earlier entry.", prev, index)
 }
 
-// checkRejectionOfSnapshot looks for a wrong rejection that made the leader return to the snapshot in s after the follower had
-// installed it. Such a rejection need not repeat.
+// checkRejectionOfSnapshot looks for a wrong rejection that made the leader return to the snapshot in s after the
+// follower had installed it. Such a rejection need not repeat.
 func (c *livenessCheck) checkRejectionOfSnapshot(h *history, e *stall, s *step) diagnosis {
 	last := *s.received().LastLogIndex
 	rejection := h.latest(s, func(r *step) bool {
@@ -529,9 +538,9 @@ func (h *history) blameRepeatedSnapshot(s *step) diagnosis {
 	return cmp.Or(checkReplyTerm(s, reply), ignoredReply)
 }
 
-// findReturnToSnapshot returns the leader's first step after reply that lowers the follower's nextIndex into the snapshot
-// through index, or sends the follower another request. It returns nil if there is none, or if the step reply did not leave
-// nextIndex beyond the snapshot.
+// findReturnToSnapshot returns the leader's first step after reply that lowers the follower's nextIndex into the
+// snapshot through index, or sends the follower another request. It returns nil if there is none, or if the step reply
+// did not leave nextIndex beyond the snapshot.
 func (h *history) findReturnToSnapshot(reply *step, follower raft.NodeID, index uint64) *step {
 	isPastSnapshot := func(s *step) bool {
 		progress, _ := progressOf(s.after, follower)
@@ -559,8 +568,8 @@ type candidacy struct {
 	term      uint64
 }
 
-// blameElections explains why no node has won any of the elections since the step with the number since. One failed election
-// shows nothing, so a mistake must recur in minRepeats terms.
+// blameElections explains why no node has won any of the elections since the step with the number since. One failed
+// election shows nothing, so a mistake must recur in minRepeats terms.
 func (h *history) blameElections(since int) diagnosis {
 	if showsLeader(h.steps[since:]) {
 		return diagnosis{}
@@ -588,7 +597,8 @@ func (h *history) blameElections(since int) diagnosis {
 	return diagnosis{}
 }
 
-// checkDeniedVote blames s if the node rejects the first candidate of a new term, although the candidate's log is up-to-date.
+// checkDeniedVote blames s if the node rejects the first candidate of a new term, although the
+// candidate's log is up-to-date.
 func (h *history) checkDeniedVote(s *step) diagnosis {
 	v := s.received()
 	granted, answered := s.answer()
@@ -619,8 +629,8 @@ func (h *history) checkDeniedVote(s *step) diagnosis {
 		s.Message.From, *v.Term)
 }
 
-// checkUncountedVote records the vote that s delivers, if any, in votes, which holds the voters of each election. It returns
-// the mistake if that vote completes a majority. The caller knows that the candidate did not win.
+// checkUncountedVote records the vote that s delivers, if any, in votes, which holds the voters of each election. It
+// returns the mistake if that vote completes a majority. The caller knows that the candidate did not win.
 func (h *history) checkUncountedVote(s *step, votes map[candidacy]raft.NodeSet) diagnosis {
 	if v := s.received(); v.Type != "RequestVoteReply" || !valueOf(v.OK) {
 		return diagnosis{}

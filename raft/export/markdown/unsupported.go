@@ -16,7 +16,8 @@ type Unsupported struct {
 	Advice string // what the reader sees instead, and how to fix that
 }
 
-// unsupportedSyntax lists the common extensions of Markdown that the parser lacks. The first group of each pattern is the markup.
+// unsupportedSyntax lists the common extensions of Markdown that the parser lacks. The first group of
+// each pattern is the markup.
 var unsupportedSyntax = []struct {
 	pattern *regexp.Regexp
 	advice  string

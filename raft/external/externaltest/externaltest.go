@@ -28,7 +28,8 @@ type Options struct {
 	Opaque bool
 	// NoInferred omits [nodeproto.Reply.Inferred], and NoViews omits the views of messages.
 	NoInferred, NoViews bool
-	// MarksDeviations adds the line [Deviated] to the debug output of each step in which a rule that is off makes a difference.
+	// MarksDeviations adds the line [Deviated] to the debug output of each step in which a rule that
+	// is off makes a difference.
 	MarksDeviations bool
 	// Capabilities, if not nil, replaces the capabilities that the node declares.
 	Capabilities []nodeproto.Capability

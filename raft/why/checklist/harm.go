@@ -61,8 +61,8 @@ func (all applications) addWrite(e *trace.Event, entry raft.Entry, index raft.In
 	all[entry.Serial] = append(slices.Clip(earlier), application{index: index, command: entry.Command, seq: e.Seq})
 }
 
-// findAppliedEntry returns the entry at index that a node applied in the event e, given its log before and after e. It returns
-// false if the node installed a snapshot instead.
+// findAppliedEntry returns the entry at index that a node applied in the event e, given its log before and after e. It
+// returns false if the node installed a snapshot instead.
 func findAppliedEntry(e *trace.Event, before, after *trace.Log, index raft.Index) (raft.Entry, bool) {
 	if index >= after.FirstIndex() && index <= after.LastIndex() {
 		return after.EntriesFrom(index)[0], true
@@ -99,8 +99,8 @@ type harm struct {
 	violated string // violated is the name of an invariant that the remedy violates.
 }
 
-// aftermathTimeouts is how long a run continues after a remedy has reached its goal, in multiples of the longest election
-// timeout. The user does not pause at that very moment.
+// aftermathTimeouts is how long a run continues after a remedy has reached its goal, in multiples of the longest
+// election timeout. The user does not pause at that very moment.
 const aftermathTimeouts = 2
 
 // findHarm performs actions on a copy of the run, and returns the harm that they do.
@@ -158,8 +158,8 @@ func (a *advisor) checkRun() *invariant.Checker {
 	return a.checker
 }
 
-// followsRaft reports whether Raft's guarantees apply to the run, because no node has broken a safety rule or is configured to, and no
-// state was changed outside the protocol.
+// followsRaft reports whether Raft's guarantees apply to the run, because no node has broken a safety rule or is
+// configured to, and no state was changed outside the protocol.
 func (a *advisor) followsRaft() bool {
 	breaksRule := func(n *trace.NodeState) bool {
 		rules := a.cluster.NodeConfig(n.ID).Rules

@@ -34,7 +34,8 @@ type Hint struct {
 	// Stall holds sentences that say why the cluster cannot make progress until the user acts. They describe the
 	// symptom, and Text gives the cause and the remedy.
 	Stall []string `json:"stall,omitempty"`
-	// Rule is the name of a rule with which the page offers to replay the run, because it is the whole remedy or makes the remedy safe.
+	// Rule is the name of a rule with which the page offers to replay the run, because it is the whole remedy
+	// or makes the remedy safe.
 	Rule string `json:"rule,omitempty"`
 	// Fix is the part of the suggestion that ends a stall or lets time pass. The page offers a button for it.
 	Fix *Fix `json:"fix,omitempty"`
@@ -48,9 +49,9 @@ type Fix struct {
 	Actions []sim.Action `json:"actions"`
 }
 
-// Suggest returns a hint for the end of run, which it does not modify. It returns the zero Hint if
-// no suggestion works or if the nodes hide their state. If the cluster is too large to copy cheaply,
-// it reports only stalls. Its trials call the cluster's yield function. checker must have checked all of run, and is not modified.
+// Suggest returns a hint for the end of run, which it does not modify. It returns the zero Hint if no suggestion works
+// or if the nodes hide their state. If the cluster is too large to copy cheaply, it reports only stalls. Its trials
+// call the cluster's yield function. checker must have checked all of run, and is not modified.
 func Suggest(run *sim.Run, checker *invariant.Checker) Hint {
 	a := newAdvisor(run, run.Journal().Last(), run.Cluster().Yield)
 	a.checker = checker

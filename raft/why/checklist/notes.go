@@ -72,8 +72,8 @@ func findKeyNote(e *trace.Event) (key raft.Note) {
 	return key
 }
 
-// quoteNote returns the text of a note, with its citation in parentheses. It uses the past tense, because the node's state may have
-// changed since. The zero Note reads "gave no reason".
+// quoteNote returns the text of a note, with its citation in parentheses. It uses the past tense, because the node's
+// state may have changed since. The zero Note reads "gave no reason".
 func quoteNote(note raft.Note) string {
 	if note.Code == 0 {
 		return "gave no reason"

@@ -87,8 +87,8 @@ func (c *checklist) addWait(q Question, t target, d stall.Diagnosis) {
 	c.Remedy = c.unlessHarmful("press Play", Hint{Text: "Press Play.", Actions: d.Wait})
 }
 
-// describeLoad says how long the run has failed to reach t while clients kept sending requests, if a copy of the cluster reaches t
-// much sooner. A copy gets no new requests, so it can recover where the run does not.
+// describeLoad says how long the run has failed to reach t while clients kept sending requests, if a copy of the
+// cluster reaches t much sooner. A copy gets no new requests, so it can recover where the run does not.
 func (a *advisor) describeLoad(t target, d stall.Diagnosis) []string {
 	if t.since == 0 {
 		return nil // Only an entry or a request has a time at which the wait began.
@@ -117,8 +117,9 @@ func (a *advisor) describeLoad(t target, d stall.Diagnosis) []string {
 
 func isTimingChange(c stall.Change) bool { return c.Kind == stall.TimingChange }
 
-// describeCause states the rules and settings that the remedy in d corrects, unless it also ends a fault of another kind. The
-// checklist itself reports crashes, held messages and cut links, except for links that only make leaders unstable.
+// describeCause states the rules and settings that the remedy in d corrects, unless it also ends a fault of
+// another kind. The checklist itself reports crashes, held messages and cut links, except for links that
+// only make leaders unstable.
 func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
 	h := c.readHistory()
 	timing := ""
@@ -152,7 +153,8 @@ func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
 	return cause
 }
 
-// finishByHand suggests simple manual actions that reach t while the timers are stopped. It reports whether it found any.
+// finishByHand suggests simple manual actions that reach t while the timers are stopped. It
+// reports whether it found any.
 func (a *advisor) finishByHand(t target) bool {
 	if a.state.Running || t.holds == nil {
 		return false
@@ -200,7 +202,8 @@ func (a *advisor) newRemedy(d stall.Diagnosis) Hint {
 	return a.unlessHarmful(d.Instruction(), h)
 }
 
-// unlessHarmful returns remedy if it is safe, and otherwise a warning without actions. instruction is the remedy as an imperative phrase.
+// unlessHarmful returns remedy if it is safe, and otherwise a warning without actions. instruction is the remedy
+// as an imperative phrase.
 func (a *advisor) unlessHarmful(instruction string, remedy Hint) Hint {
 	h := a.findHarm(remedy.Actions)
 	if h == (harm{}) {

@@ -161,8 +161,8 @@ func (a *advisor) describeStep(e *trace.Event, before, after raft.NodeSet) step 
 	return step{}
 }
 
-// findRound returns the pattern that the run has been repeating since the last interference, or nil if there is none. For a
-// question about one node's log, it considers only the steps that involve that node, unless the node is a leader.
+// findRound returns the pattern that the run has been repeating since the last interference, or nil if there is none.
+// For a question about one node's log, it considers only the steps that involve that node, unless the node is a leader.
 func (a *advisor) findRound(q Question) *Round {
 	h := a.readHistory()
 	isAboutLog := q.Index != 0
@@ -205,7 +205,8 @@ func countRoundsWith(rounds [][]string, steps []string) (count int) {
 	return count
 }
 
-// findAnchor returns the most significant and then the most frequent step that repeats and has occurred at the time since or later.
+// findAnchor returns the most significant and then the most frequent step that repeats and has occurred at
+// the time since or later.
 func findAnchor(steps []step, since int64) (anchor step) {
 	counts := map[string]int{}
 	for _, s := range steps {
@@ -226,7 +227,8 @@ func findAnchor(steps []step, since int64) (anchor step) {
 	return anchor
 }
 
-// splitRounds returns the distinct steps from each occurrence of anchor up to the next one. The last round may be incomplete.
+// splitRounds returns the distinct steps from each occurrence of anchor up to the next one. The last
+// round may be incomplete.
 func splitRounds(steps []step, anchor string) (rounds [][]string) {
 	var round []string // round is nil until the first anchor.
 	for _, s := range steps {

@@ -31,7 +31,8 @@ func (a *advisor) deliverPending() bool {
 	return a.offer(a.describeElectionDelivery(), anyOutcome, a.deliverAll())
 }
 
-// flushWrite suggests a flush on the first running node that has unflushed writes. It reports whether it has set the hint.
+// flushWrite suggests a flush on the first running node that has unflushed writes. It reports
+// whether it has set the hint.
 func (a *advisor) flushWrite() bool {
 	unflushed := a.selectNodes(a.running, func(n *trace.NodeState) bool { return n.Disk.Writes > 0 })
 	if unflushed == 0 {
@@ -144,7 +145,8 @@ func (a *advisor) useLeader() bool {
 	return a.suggestExperiment()
 }
 
-// abortTransfer suggests timing out the leader if that ends its leadership transfer. It reports whether it has set the hint.
+// abortTransfer suggests timing out the leader if that ends its leadership transfer. It reports
+// whether it has set the hint.
 func (a *advisor) abortTransfer() bool {
 	if a.leader.TransferTarget == raft.None {
 		return false
@@ -227,7 +229,8 @@ func (a *advisor) updateFollowers(heartbeat sim.Action) bool {
 	return a.offer(text, a.updatesAnyOf(lagging), sim.Action{Do: sim.Heal}, heartbeat, a.deliverAll())
 }
 
-// updatesAnyOf returns the goal that the leader keeps its quorum, and that one of followers reaches its present commit index.
+// updatesAnyOf returns the goal that the leader keeps its quorum, and that one of followers reaches
+// its present commit index.
 func (a *advisor) updatesAnyOf(followers raft.NodeSet) goal {
 	return func(after *sim.Cluster) bool {
 		isUpdated := func(id raft.NodeID) bool { return after.Observe(id).CommitIndex >= a.leader.CommitIndex }

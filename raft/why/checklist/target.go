@@ -156,7 +156,8 @@ func watchCommit(c *sim.Cluster, index raft.Index) func() raft.Term {
 	return func() raft.Term { return committed }
 }
 
-// settleTimeouts is how long the cluster gets to elect a leader or to catch up before an input, in multiples of the longest election timeout.
+// settleTimeouts is how long the cluster gets to elect a leader or to catch up before an input, in multiples of the
+// longest election timeout.
 const settleTimeouts = 5
 
 // settle returns the input that lets the cluster run by itself for a while.

@@ -34,8 +34,8 @@ var pastForms = map[string]string{
 // noteWord matches a possible key of pastForms. The word "votes" is a noun unless "for" follows it.
 var noteWord = regexp.MustCompile(`votes for|[\w-]+`)
 
-// toPastTense converts the text of a note to the past tense. A final clause about Raft itself keeps its tense, because it
-// is true at any time. testdata/past-notes.txt shows the result for every note.
+// toPastTense converts the text of a note to the past tense. A final clause about Raft itself keeps its tense, because
+// it is true at any time. testdata/past-notes.txt shows the result for every note.
 func toPastTense(text string) string {
 	event, _, _ := strings.Cut(text, " Raft ")
 	past := noteWord.ReplaceAllStringFunc(event, func(word string) string { return cmp.Or(pastForms[word], word) })

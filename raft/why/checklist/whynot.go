@@ -43,13 +43,15 @@ type Answer struct {
 	Fact string `json:"fact,omitempty"`
 	// Obstacle states the first condition that is not met, as a sentence without a final period.
 	Obstacle string `json:"obstacle,omitempty"`
-	// Cause holds sentences that name a rule, a setting or a link whose correction is the remedy. They are meant to precede Reasons.
+	// Cause holds sentences that name a rule, a setting or a link whose correction is the remedy. They are
+	// meant to precede Reasons.
 	Cause []string `json:"cause,omitempty"`
 	// Reasons are sentences that explain Obstacle, starting with the most important.
 	Reasons []string `json:"reasons,omitempty"`
 	Met     []string `json:"met,omitempty"`   // Met states the conditions that precede Obstacle, in the same form.
 	Round   *Round   `json:"round,omitempty"` // Round is a pattern that the run keeps repeating instead, or nil.
-	// Remedy is a way forward that worked on a copy of the cluster. If the only one does harm, Remedy says so and has no actions.
+	// Remedy is a way forward that worked on a copy of the cluster. If the only one does harm, Remedy
+	// says so and has no actions.
 	Remedy Hint `json:"remedy,omitzero"`
 }
 
@@ -292,7 +294,8 @@ func (a *advisor) describeLinks(from, to raft.NodeID) []string {
 	return a.describeLink(to, from)
 }
 
-// describeUnreachable is like describeLinks for several nodes. It returns at most one sentence, because a cluster may tolerate each fault alone.
+// describeUnreachable is like describeLinks for several nodes. It returns at most one sentence, because a cluster may
+// tolerate each fault alone.
 func (a *advisor) describeUnreachable(from raft.NodeID, nodes raft.NodeSet) []string {
 	var reasons []string
 	remaining := a.selectNodes(nodes, anyNode)

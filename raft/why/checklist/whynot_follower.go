@@ -31,7 +31,8 @@ func isAppend(m *raft.Message, leader *trace.NodeState) bool {
 	return isReplication && m.From == leader.ID && m.Term == leader.CurrentTerm
 }
 
-// isAppendReply reports whether m answers an AppendEntries or InstallSnapshot from leader, and is not from an earlier term.
+// isAppendReply reports whether m answers an AppendEntries or InstallSnapshot from leader, and is
+// not from an earlier term.
 func isAppendReply(m *raft.Message, leader *trace.NodeState) bool {
 	isReplication := m.Type == raft.AppendEntriesReply || m.Type == raft.InstallSnapshotReply
 	return isReplication && m.To == leader.ID && m.Term >= leader.CurrentTerm
@@ -173,7 +174,8 @@ func (a *advisor) describeUnsentEntry(leader *trace.NodeState, id raft.NodeID, i
 		leader.ID, index, id, next)}
 }
 
-// findLoss returns the latest event in which n lost an entry at index, or nil if there is none or if its log reaches index now.
+// findLoss returns the latest event in which n lost an entry at index, or nil if there is none or if
+// its log reaches index now.
 func (a *advisor) findLoss(n *trace.NodeState, index raft.Index) *trace.Event {
 	if n.Log.LastIndex() >= index {
 		return nil

@@ -172,7 +172,8 @@ func (c *checklist) explainProcessing(n *trace.NodeState, request delivery) {
 	}
 }
 
-// explainCommand explains why leader has not responded to a command or a membership change that it received in its current term.
+// explainCommand explains why leader has not responded to a command or a membership change that it
+// received in its current term.
 func (c *checklist) explainCommand(leader *trace.NodeState, request delivery) {
 	firstUncommitted := max(leader.CommitIndex+1, leader.Log.FirstIndex())
 	isRequested := func(e raft.Entry) bool { return e.Serial == request.message.Serial }
@@ -287,7 +288,8 @@ func (a *advisor) tallyReadRound(leader *trace.NodeState) tally {
 	}
 }
 
-// describeSnapshotInRound says that the follower id cannot confirm a heartbeat round, if the leader's latest request to it is a snapshot.
+// describeSnapshotInRound says that the follower id cannot confirm a heartbeat round, if the leader's latest
+// request to it is a snapshot.
 func (a *advisor) describeSnapshotInRound(leader *trace.NodeState, id raft.NodeID) []string {
 	isToFollower := func(m *raft.Message) bool { return isAppend(m, leader) && m.To == id }
 	sent := a.trackMessages(a.findElection(leader), isToFollower)

@@ -18,7 +18,8 @@ func (d Diagnosis) Steps() (steps []string) {
 	return steps
 }
 
-// Instruction returns the steps as one phrase for use inside a sentence, such as "heal the network and then restart N-2".
+// Instruction returns the steps as one phrase for use inside a sentence, such as "heal the
+// network and then restart N-2".
 func (d Diagnosis) Instruction() string { return english.WordSeries(d.Steps(), "and then") }
 
 // Facts returns the sentences that state what the changes correct, or "" if there are none.

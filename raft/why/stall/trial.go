@@ -33,7 +33,8 @@ type Trial struct {
 	isCutShort    bool // isCutShort is true if the budget ran out or an action failed.
 }
 
-// timeUnit returns the longest election timeout of the median node in milliseconds, so that one unusual node does not set the pace.
+// timeUnit returns the longest election timeout of the median node in milliseconds, so that one unusual
+// node does not set the pace.
 func timeUnit(c *sim.Cluster) int64 {
 	var timeouts []int64
 	for _, id := range raft.FirstNodes(c.Size()).IDs() {
@@ -187,7 +188,8 @@ func (t *Trial) canCommit(leader raft.NodeID) bool {
 		}
 		committed = index
 		advances++
-		// One advance within the backlog proves little, because the leader may have been trying for much longer than the probe.
+		// One advance within the backlog proves little, because the leader may have been trying for
+		// much longer than the probe.
 		return committed > backlogEnd || advances > 1
 	}
 	probe.runUntil(makesProgress, commitTimeouts)

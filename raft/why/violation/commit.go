@@ -52,7 +52,8 @@ func (a *analysis) findReplicas(c *commit) *commit {
 	return c
 }
 
-// hasStored reports whether, by the time of c, a node had held the entry in the leader's term or later, and had it on disk.
+// hasStored reports whether, by the time of c, a node had held the entry in the leader's term or
+// later, and had it on disk.
 func (a *analysis) hasStored(id raft.NodeID, c *commit) bool {
 	// The two conditions need not hold together, because a manual edit can lower the term while the write is pending.
 	holdsInTerm := func(_, s state) bool { return s.term >= c.leader.term && s.log.contains(c.entry) }
@@ -84,8 +85,9 @@ func (a *analysis) describeCommit(c *commit) Statement {
 	return a.say(c.seq, "%s reaches a majority (%s), which commits it.", subject, list(holders))
 }
 
-// isMajority reports whether nodes is a quorum of the leader's configuration. A leader that deviates from Raft can
-// append a configuration and step down in one event. That configuration then counts, although no state shows the leader with it.
+// isMajority reports whether nodes is a quorum of the leader's configuration. A leader that deviates from Raft
+// can append a configuration and step down in one event. That configuration then counts, although no state
+// shows the leader with it.
 func (c *commit) isMajority(nodes raft.NodeSet) bool {
 	if latest := c.entry.lastConfig; latest != nil && !c.leader.log.contains(latest) {
 		return raft.ConfigurationOf(latest.Entry).IsQuorum(nodes)
@@ -127,7 +129,8 @@ func (a *analysis) analyzeLeaderCompleteness(v invariant.Violation) diagnosis {
 	election := a.electionOf(v.Nodes[0], electedAt)
 	winnerLog := a.logWhenElected(election)
 
-	// The explanation describes the new leader's log as it was at the election, so omit the entries that it appended afterward.
+	// The explanation describes the new leader's log as it was at the election, so omit the entries
+	// that it appended afterward.
 	winner := election.state
 	if before := a.previous(winner); before.seq > 0 && before.log == winnerLog {
 		winner = before

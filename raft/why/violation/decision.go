@@ -25,8 +25,8 @@ type effect struct {
 	// objections lists the facts that speak against the effect, as clauses that can follow "although".
 	// They compare the effect with the state of the run, and do not depend on the rule settings.
 	objections []string
-	// broken lists the rules whose [raft.Rule.WhyUnsafe] is about this effect and its objections. A rule can also change
-	// an effect that does not break it, such as the rejection of a vote, and its reason then does not apply.
+	// broken lists the rules whose [raft.Rule.WhyUnsafe] is about this effect and its objections. A rule can also
+	// change an effect that does not break it, such as the rejection of a vote, and its reason then does not apply.
 	broken []raft.RuleID
 }
 

@@ -76,7 +76,8 @@ func (d *decision) addLease(corrected uint64) {
 	}
 }
 
-// addResponses adds the results and read indexes that the node sends. If there are none, it adds the start of a read, if any.
+// addResponses adds the results and read indexes that the node sends. If there are none, it adds the
+// start of a read, if any.
 func (d *decision) addResponses() {
 	isAnswered := false
 	for _, reply := range d.outgoing {

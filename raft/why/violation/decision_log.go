@@ -227,8 +227,8 @@ func (d *decision) objectToMembershipChange(e *effect) {
 	objectToUncommittedTerm(e, old).breaks(raft.RuleCommitsBeforeConfigChange)
 }
 
-// objectToUncommittedTerm adds an objection if the leader in state s has not committed an entry from its term. Its result
-// is that of objectIf.
+// objectToUncommittedTerm adds an objection if the leader in state s has not committed an entry from its term. Its
+// result is that of objectIf.
 func objectToUncommittedTerm(e *effect, s state) *effect {
 	committedTerm := s.log.prefix(s.commit).Term
 	return e.objectIf(committedTerm != s.term, "it has not yet committed an entry from its own term %d", s.term)
@@ -257,7 +257,8 @@ func (d *decision) addCommit() {
 
 // addLeaderCommit adds a leader's decision to commit its log through the entry last.
 func (d *decision) addLeaderCommit(last *entry) {
-	// A joint configuration must commit before the entries that follow it. If the new commit covers any, judge the earliest.
+	// A joint configuration must commit before the entries that follow it. If the new commit covers
+	// any, judge the earliest.
 	committed := last
 	config := d.new.config
 	for c := last.lastConfig; c != nil && c.index > d.old.commit; c = c.parent.lastConfig {

@@ -143,8 +143,8 @@ func (h *history) recordState(e *trace.Event) {
 }
 
 // reportedState returns the state of n, with the event number and the log of its previous state, old, and no durable
-// index. If the node did not report a value itself, the state keeps the previous value or gets a neutral one, so that no
-// statement is based on a guess.
+// index. If the node did not report a value itself, the state keeps the previous value or gets a neutral one, so that
+// no statement is based on a guess.
 func reportedState(n *trace.NodeState, old state) state {
 	s := state{
 		seq:     old.seq,

@@ -85,8 +85,8 @@ func (a *analysis) findNodeSettings(seq int) (settings []raft.Rules, drifting ra
 	return settings, drifting
 }
 
-// suspectRules returns a suspect for each rule that could prevent the violation and is set incorrectly in any of settings.
-// isStale reports whether the violation is one of linearizability.
+// suspectRules returns a suspect for each rule that could prevent the violation and is set incorrectly in any of
+// settings. isStale reports whether the violation is one of linearizability.
 func (a *analysis) suspectRules(settings []raft.Rules, isStale, usesLeases bool) (suspects []*suspect) {
 	mayRepeatRequests := isStale && !a.run.Config.Rules.Sessions
 	for _, rule := range raft.RuleList {

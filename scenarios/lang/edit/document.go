@@ -144,7 +144,8 @@ func (w *documentWriter) updateInline(old, next yaml.Value) {
 	w.replaceValue(yaml.Field{Value: old}, next.String())
 }
 
-// findDifference returns the index of the first item that differs between two lists, and the end of the differing items in each.
+// findDifference returns the index of the first item that differs between two lists, and the end of the
+// differing items in each.
 func findDifference(old, next []yaml.Value) (from, oldEnd, nextEnd int) {
 	oldEnd, nextEnd = len(old), len(next)
 	for from < min(oldEnd, nextEnd) && old[from].Equal(next[from]) {
@@ -182,7 +183,8 @@ func (w *documentWriter) updateFlowFields(old, next yaml.Value) bool {
 	return ok
 }
 
-// itemLines returns the lines of item i of a block list whose key ends at offset after, with the comments above the item.
+// itemLines returns the lines of item i of a block list whose key ends at offset after, with the
+// comments above the item.
 func (w *documentWriter) itemLines(list yaml.Value, i, after int) yaml.Span {
 	if i > 0 {
 		after = max(list.Dashes[i-1], list.Items[i-1].To)

@@ -153,7 +153,8 @@ func (d *textEditor) applyToStep(p sectionRef, e Edit) error {
 	return fmt.Errorf("unknown edit %.40q%s", e.Do, spelling.SuggestOrList(e.Do, kinds))
 }
 
-// cleanLine trims text, the value of the given key, and checks that it is a single line of at most [sim.MaxTitle] bytes.
+// cleanLine trims text, the value of the given key, and checks that it is a single line of at
+// most [sim.MaxTitle] bytes.
 func cleanLine(key, text string) (string, error) {
 	text = strings.TrimSpace(text)
 	isASCIIControl := func(c rune) bool { return c < ' ' || c == 0x7f }
@@ -332,7 +333,8 @@ func trimTrailingSpace(text string) string {
 	return strings.TrimRight(strings.Join(lines, "\n"), "\n")
 }
 
-// addSection inserts a section into the scenario's "sections" list at the given index. The section has a fix unless fix is nil.
+// addSection inserts a section into the scenario's "sections" list at the given index. The section has
+// a fix unless fix is nil.
 func (d *textEditor) addSection(at int, title string, steps []yaml.Value, fix *yaml.Field) error {
 	title, err := cleanLine("title", title)
 	if err != nil {
@@ -381,7 +383,8 @@ func (d *textEditor) splitSection(p sectionRef, step int, title string) error {
 	return d.addSection(p.index+1, title, moved, removeFix(p.want))
 }
 
-// removeFix removes the fix from a section of the intended tree, and returns it. It returns nil if the section has none.
+// removeFix removes the fix from a section of the intended tree, and returns it. It returns nil
+// if the section has none.
 func removeFix(section *yaml.Value) *yaml.Field {
 	field := section.FindField("fix")
 	if field == nil {

@@ -56,14 +56,37 @@ var Placeholders = []Placeholder{
 	{Name: "command", Kind: PlaceholderText, Label: "Command", Default: "set x 1"},
 	{Name: "key", Kind: PlaceholderText, Label: "Key", Default: "x"},
 	{Name: "answer", Kind: PlaceholderText, Label: "Response", Default: "result x = 1"},
-	{Name: "answers", Kind: PlaceholderList, Label: "Responses, separated by commas", Default: "result x = 1, result x = 2"},
+	{
+		Name:    "answers",
+		Kind:    PlaceholderList,
+		Label:   "Responses, separated by commas",
+		Default: "result x = 1, result x = 2",
+	},
 	{Name: "entries", Kind: PlaceholderList, Label: "Terms of the entries, separated by commas", Default: "1, 1"},
 	{Name: "voters", Kind: PlaceholderList, Label: "Voters, separated by commas", Default: "N-1, N-2, N-3"},
 	{Name: "client", Kind: PlaceholderNumber, Label: "Client", Default: "1"},
 	{Name: "note", Kind: PlaceholderChoice, Label: "Decision", Default: "already-voted", Choices: lang.NoteNames()},
-	{Name: "type", Kind: PlaceholderChoice, Label: "Message type", Default: "AppendEntries", Choices: lang.MessageNames()},
-	{Name: "role", Kind: PlaceholderChoice, Label: "Role", Default: "follower", Choices: []string{"follower", "candidate", "pre-candidate", "leader"}},
-	{Name: "invariant", Kind: PlaceholderChoice, Label: "Invariant", Default: "Election Safety", Choices: lang.InvariantNames()},
+	{
+		Name:    "type",
+		Kind:    PlaceholderChoice,
+		Label:   "Message type",
+		Default: "AppendEntries",
+		Choices: lang.MessageNames(),
+	},
+	{
+		Name:    "role",
+		Kind:    PlaceholderChoice,
+		Label:   "Role",
+		Default: "follower",
+		Choices: []string{"follower", "candidate", "pre-candidate", "leader"},
+	},
+	{
+		Name:    "invariant",
+		Kind:    PlaceholderChoice,
+		Label:   "Invariant",
+		Default: "Election Safety",
+		Choices: lang.InvariantNames(),
+	},
 }
 
 // StepTemplates lists the entries of the editor's "Add step" menu, with the most commonly used

@@ -19,8 +19,8 @@ func (s *store) runRead(read func(context.Context) error) error {
 	return s.withRetry(s.lifetime, read)
 }
 
-// runLookup is like runRead, for the first read of a session, a class or a short link. Anybody can cause such
-// reads with random IDs, so together they use at most half of the connections. The rest serve writes and loaded sessions.
+// runLookup is like runRead, for the first read of a session, a class or a short link. Anybody can cause such reads
+// with random IDs, so together they use at most half of the connections. The rest serve writes and loaded sessions.
 func (s *store) runLookup(read func(context.Context) error) error {
 	return s.runRead(func(ctx context.Context) error {
 		select {
@@ -145,8 +145,8 @@ type sessionReader struct {
 	entries  [][]byte
 }
 
-// addRow verifies the current row and adds its head or entry to the result.
-// After the first corrupt row, it only counts rows. It never fails, because [sessionReader.finalError] reports problems.
+// addRow verifies the current row and adds its head or entry to the result. After the first corrupt row, it only counts
+// rows. It never fails, because [sessionReader.finalError] reports problems.
 func (r *sessionReader) addRow() error {
 	if r.index == nil { // The query returns one row even if it finds no entries.
 		return nil

@@ -98,7 +98,8 @@ const (
 	// clients outside classes.
 	maxClassWorkers  = 20
 	maxPublicWorkers = 12
-	// requestCPU is the CPU time after which a request kills its worker. Opening the longest run takes about a tenth of it.
+	// requestCPU is the CPU time after which a request kills its worker. Opening the longest run
+	// takes about a tenth of it.
 	requestCPU = 10 * time.Second
 )
 

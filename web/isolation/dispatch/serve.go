@@ -49,7 +49,8 @@ func (d *Dispatcher) forward(w http.ResponseWriter, r *http.Request, call backen
 	}
 	defer finish(stream)
 
-	// The body is already in memory, so a slow client cannot hold a turn. A request that waits for a turn must not hold a second copy.
+	// The body is already in memory, so a slow client cannot hold a turn. A request that waits for a turn
+	// must not hold a second copy.
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
 		return err

@@ -17,11 +17,13 @@ const (
 	// OpJoin is [backend.Backend.Join]. The front sends a [backend.Hello], and the worker sends a [Joined]. If
 	// the client has joined, the welcome frame follows as a Value, and then messages of the other kinds.
 	OpJoin Operation = "join"
-	// OpAsk answers one frame of a read-only client. The front sends a [Request], and the worker sends a [backend.Response].
+	// OpAsk answers one frame of a read-only client. The front sends a [Request], and the worker
+	// sends a [backend.Response].
 	OpAsk Operation = "ask"
 	// OpGrade is [backend.Backend.Grade]. The front sends a [backend.Attempt], and the worker sends a [Graded].
 	OpGrade Operation = "grade"
-	// OpCheckLesson is [backend.Backend.CheckLesson]. The front sends the source as a string, and the worker sends a [CheckedLesson].
+	// OpCheckLesson is [backend.Backend.CheckLesson]. The front sends the source as a string, and the worker
+	// sends a [CheckedLesson].
 	OpCheckLesson Operation = "check-lesson"
 	// OpSync makes the worker apply the changes that another replica has stored for a session. The front
 	// sends nothing more, and the worker sends a boolean that reports success.
@@ -32,7 +34,8 @@ const (
 type Opening struct {
 	Operation Operation
 	Call      backend.Call
-	// LocalRevision is the front's revision of the [LocalFiles], or 0 if it has none. A worker that is behind fetches them first.
+	// LocalRevision is the front's revision of the [LocalFiles], or 0 if it has none. A worker that is
+	// behind fetches them first.
 	LocalRevision int
 }
 

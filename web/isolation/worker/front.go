@@ -64,7 +64,8 @@ type store struct {
 	reads chan struct{} // semaphore for calls of the front's Read
 }
 
-// maxReads limits this worker's concurrent reads, because the front must buffer each reply until the worker receives it.
+// maxReads limits this worker's concurrent reads, because the front must buffer each reply
+// until the worker receives it.
 const maxReads = 4
 
 // call calls a method of the front's store. If the front is gone, it returns [storage.ErrClosed] and a reply whose

@@ -103,7 +103,8 @@ func (w *worker) createBackend(settings wire.Settings, log *slog.Logger) (err er
 	return nil
 }
 
-// updateLocalFiles fetches the operator's scenario files, unless the worker already has the given revision or a later one.
+// updateLocalFiles fetches the operator's scenario files, unless the worker already has the given
+// revision or a later one.
 func (w *worker) updateLocalFiles(revision int) error {
 	w.localMu.Lock()
 	defer w.localMu.Unlock()

@@ -21,7 +21,8 @@ func checkReplication(c *cluster) {
 	c.commit(1)
 }
 
-// checkUnreliableNetwork checks that the nodes tolerate a stray timer, and old messages that arrive again in reverse order.
+// checkUnreliableNetwork checks that the nodes tolerate a stray timer, and old messages that
+// arrive again in reverse order.
 func checkUnreliableNetwork(c *cluster) {
 	c.electFirstNode()
 	c.propose(1)
@@ -61,8 +62,8 @@ func (c *cluster) restart(id int) {
 	}
 }
 
-// checkSnapshots checks that node 3 catches up after the others have compacted the entries that it missed, and that a node
-// can restart from its snapshot.
+// checkSnapshots checks that node 3 catches up after the others have compacted the entries that it missed, and that a
+// node can restart from its snapshot.
 func checkSnapshots(c *cluster) {
 	c.electFirstNode()
 	c.isolated = 3

@@ -100,7 +100,8 @@ func (m *member) replay(node nodeproto.Node, format string) *Problem {
 	return nil
 }
 
-// replayRequest sends request to node. It returns a Problem if the node fails or its reply differs from recorded, or nil.
+// replayRequest sends request to node. It returns a Problem if the node fails or its reply
+// differs from recorded, or nil.
 func replayRequest(node nodeproto.Node, request *nodeproto.Request, recorded *nodeproto.Reply) *Problem {
 	reply, err := node.Handle(request)
 	if err != nil {
@@ -197,7 +198,8 @@ func describeArrayDifference(path string, before, after []any) string {
 	return ""
 }
 
-// formatValue formats a JSON value for a message. It shortens a string, and omits the contents of an object or an array.
+// formatValue formats a JSON value for a message. It shortens a string, and omits the contents
+// of an object or an array.
 func formatValue(value any) string {
 	switch value := value.(type) {
 	case nil:

@@ -23,8 +23,8 @@ var (
 	}
 )
 
-// By default, an invalid reply counts as the adapter's mistake in a run without faults, and as a possible Raft bug in any other
-// run. These types mark the errors to which that default does not apply.
+// By default, an invalid reply counts as the adapter's mistake in a run without faults, and as a possible Raft bug in
+// any other run. These types mark the errors to which that default does not apply.
 type (
 	adapterError  struct{ error } // No Raft bug can cause the error.
 	behaviorError struct{ error } // A Raft bug can cause the error in any run.
@@ -207,7 +207,8 @@ func (c *cluster) validateAppliedSnapshot(i int, applied nodeproto.Applied) erro
 	return nil
 }
 
-// applyOrderError returns the error for element i of a reply's applied entries, whose index does not follow lastApplied.
+// applyOrderError returns the error for element i of a reply's applied entries, whose index
+// does not follow lastApplied.
 func (c *cluster) applyOrderError(i int, index, lastApplied uint64) error {
 	if index <= lastApplied {
 		return behaviorError{fmt.Errorf("applied[%d].index is %d, but the node has already applied index %d; "+
@@ -224,8 +225,8 @@ func (c *cluster) applyOrderError(i int, index, lastApplied uint64) error {
 	return err
 }
 
-// validateAppliedCommand checks that applied, which is element i of a reply's list, is a no-op or a proposed command, and
-// agrees with log, which may be nil.
+// validateAppliedCommand checks that applied, which is element i of a reply's list, is a no-op or a proposed command,
+// and agrees with log, which may be nil.
 func (c *cluster) validateAppliedCommand(i int, applied nodeproto.Applied, log *nodeproto.Log) error {
 	if applied.Command != "" && !c.proposed[applied.Command] {
 		return fmt.Errorf("applied[%d].command is %.80q, which was never proposed; "+

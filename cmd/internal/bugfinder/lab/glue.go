@@ -176,7 +176,8 @@ func parameterNames(list *ast.FieldList) (names []string) {
 	return names
 }
 
-// hasCallSignature reports whether f has a named receiver, at least three named parameters and one result, as labrpc's Call does.
+// hasCallSignature reports whether f has a named receiver, at least three named parameters and one
+// result, as labrpc's Call does.
 func hasCallSignature(f *ast.FuncDecl) bool {
 	hasNames := len(parameterNames(f.Recv)) == 1 && len(parameterNames(f.Type.Params)) >= 3
 	return hasNames && f.Type.Results.NumFields() == 1

@@ -10,8 +10,9 @@ import (
 
 // This file generates the code with which the host initializes the student's packages again for each node.
 
-// orderInitializers numbers the initializers of a package's variables, and then its init functions, in the order in which Go
-// runs them. It must be called right after the package has been type-checked, which happens after its dependencies.
+// orderInitializers numbers the initializers of a package's variables, and then its init functions, in the
+// order in which Go runs them. It must be called right after the package has been type-checked, which
+// happens after its dependencies.
 func (s *solution) orderInitializers(files []*ast.File) {
 	for _, initializer := range s.info.InitOrder {
 		s.initOrder[initializer.Rhs] = len(s.initOrder)
@@ -51,8 +52,8 @@ func (e *editor) registerInitializers() {
 	}
 }
 
-// registerInitFunction renames the init function f, because no code can refer to a function with that name. It returns the
-// statements that call f, which Go no longer does, and register it.
+// registerInitFunction renames the init function f, because no code can refer to a function with that name. It returns
+// the statements that call f, which Go no longer does, and register it.
 func (e *editor) registerInitFunction(f *ast.FuncDecl) []string {
 	name := fmt.Sprint("raftplayInit", e.initOrder[f])
 	e.replace(f.Name.Pos(), f.Name.End(), name)
@@ -100,7 +101,8 @@ func (e *editor) position(node ast.Node) string {
 	return fmt.Sprintf("%s:%d", e.file.name, e.fset.Position(node.Pos()).Line)
 }
 
-// instrumentedCopy returns the instrumented text of x. A line directive keeps the positions of any function literals in it.
+// instrumentedCopy returns the instrumented text of x. A line directive keeps the positions of any
+// function literals in it.
 func (e *editor) instrumentedCopy(x ast.Expr) string {
 	scratch := &editor{solution: e.solution, file: e.file}
 	ast.Inspect(x, scratch.visit)

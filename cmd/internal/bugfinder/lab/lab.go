@@ -74,7 +74,8 @@ func Build(ctx context.Context, dir string) (process.Command, error) {
 	return command, err
 }
 
-// checkSetup starts a node, and returns the host's advice if it cannot drive the solution. It leaves other failures to the first real start.
+// checkSetup starts a node, and returns the host's advice if it cannot drive the solution. It leaves other failures
+// to the first real start.
 func checkSetup(command process.Command) error {
 	node, err := process.Start(command)
 	if err != nil {

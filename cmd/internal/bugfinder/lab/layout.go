@@ -172,7 +172,8 @@ func (l *Layout) findModule() error {
 	return l.useGOPATH(messages)
 }
 
-// findGoMod parses the nearest go.mod file in or above start, and returns it with its directory. The file is nil if there is none.
+// findGoMod parses the nearest go.mod file in or above start, and returns it with its directory. The file
+// is nil if there is none.
 func findGoMod(start string) (string, *modfile.File, error) {
 	for dir := start; ; dir = filepath.Dir(dir) {
 		name := filepath.Join(dir, "go.mod")
@@ -186,7 +187,8 @@ func findGoMod(start string) (string, *modfile.File, error) {
 	}
 }
 
-// useGOPATH sets the root and the module for a tree without go.mod. messages is the path by which the solution imports labrpc.
+// useGOPATH sets the root and the module for a tree without go.mod. messages is the path by which the
+// solution imports labrpc.
 func (l *Layout) useGOPATH(messages string) error {
 	l.Root = filepath.Dir(l.RaftDir)
 	l.goMod = nil

@@ -45,8 +45,8 @@ type sourceFile struct {
 // coursePackages are the names of the course's directories, which are not instrumented.
 var coursePackages = []string{"labrpc", "labgob", "raftapi", "tester", "tester1"}
 
-// tinyKVDirs are TinyKV's top-level directories that are not instrumented. The logger's directory is not among them, because
-// its calls that end the process must be replaced.
+// tinyKVDirs are TinyKV's top-level directories that are not instrumented. The logger's directory is not among them,
+// because its calls that end the process must be replaced.
 var tinyKVDirs = []string{"kv", "proto", "scheduler"}
 
 // load parses the solution. If withTests is set, it includes the Raft package's test files.
@@ -116,8 +116,8 @@ func (s *solution) loadPackage(dir string, withTests bool) (*sourcePackage, erro
 	return p, nil
 }
 
-// parseFile reads and parses the named file in dir. It returns nil for a file of an external test package. A syntax error
-// only sets s.malformed, so that the compiler gets to report it.
+// parseFile reads and parses the named file in dir. It returns nil for a file of an external test package. A syntax
+// error only sets s.malformed, so that the compiler gets to report it.
 func (s *solution) parseFile(dir, name string) (*sourceFile, error) {
 	text, err := os.ReadFile(filepath.Join(dir, name))
 	if err != nil {

@@ -15,8 +15,8 @@ import (
 // maxSent limits the different messages that the report lists for one step.
 const maxSent = 4
 
-// describeMessages returns a line for the message that the last of the steps received, and one for each different message
-// that it sent.
+// describeMessages returns a line for the message that the last of the steps received, and one for each
+// different message that it sent.
 func describeMessages(steps []bugfinder.Step) (lines []string) {
 	s := &steps[len(steps)-1]
 	if s.Received != nil && s.Request != nil && s.Request.Op == nodeproto.Receive {

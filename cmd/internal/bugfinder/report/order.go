@@ -9,7 +9,8 @@ import (
 	"raftplay/cmd/internal/bugfinder"
 )
 
-// groupFindings returns the findings in the order in which to fix them. Each group has one cause, and begins with its most urgent finding.
+// groupFindings returns the findings in the order in which to fix them. Each group has one cause, and begins with
+// its most urgent finding.
 func groupFindings(findings []bugfinder.Finding) (groups [][]*bugfinder.Finding) {
 	var sorted []*bugfinder.Finding
 	for i := range findings {
@@ -58,7 +59,8 @@ func priority(f *bugfinder.Finding) int {
 // its receiver and the names that the compiler gives to function literals.
 var goPositionPattern = regexp.MustCompile(`^(\S+\.go:\d+) (?:\S*?\.)??(\w+)(?:\.func\d+|\.gowrap\d+|\.deferwrap\d+|\.\d+|-range\d+)*$`)
 
-// formatSource turns "raft.go:212 (*Raft).RequestVote" into "raft.go:212, RequestVote". It leaves other forms as they are.
+// formatSource turns "raft.go:212 (*Raft).RequestVote" into "raft.go:212, RequestVote". It leaves
+// other forms as they are.
 func formatSource(position string) string {
 	return goPositionPattern.ReplaceAllString(strings.TrimSpace(cleanLine(position)), "$1, $2")
 }

@@ -118,7 +118,8 @@ func (pp *ProgressPrinter) announce(f *bugfinder.Finding, elapsed time.Duration)
 	pp.printOutcome(fmt.Sprintf("Found after %.1fs", elapsed.Seconds()), f.Headline())
 }
 
-// printOutcome prints the title of a finding after outcome. It wraps the text, and indents all but the first line further.
+// printOutcome prints the title of a finding after outcome. It wraps the text, and indents all
+// but the first line further.
 func (pp *ProgressPrinter) printOutcome(outcome, title string) {
 	pp.eraseLine()
 	wrapped := Wrap("    ", outcome+": "+cleanLine(title), textWidth)

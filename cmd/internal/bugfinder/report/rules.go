@@ -90,7 +90,10 @@ var symptoms = map[bugfinder.Kind]explanation{
 
 // causes explains the causes that have no entry in [raft.RuleList].
 var causes = map[bugfinder.Cause]explanation{
-	bugfinder.ReturnsNewIndex: {lesson: "log-replication", rule: Rule{"§5.3", "A leader appends each command to its log, so each one gets a new index."}},
+	bugfinder.ReturnsNewIndex: {
+		lesson: "log-replication",
+		rule:   Rule{"§5.3", "A leader appends each command to its log, so each one gets a new index."},
+	},
 	bugfinder.SerializesApplies: {lesson: "compaction",
 		rule: Rule{"Figure 2, §7", "Commands and snapshots reach the state machine in log order. Two goroutines that deliver them can overtake each other."}},
 	bugfinder.RechecksState: {rule: Rule{"Figure 2, §5.1",

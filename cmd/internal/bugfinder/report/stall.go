@@ -72,8 +72,8 @@ func describeWait(w nodeproto.Wait) string {
 	return cleanLine(text)
 }
 
-// suspicion ranks a wait by how likely it is to explain a stall. A long wait to receive is normal for an idle goroutine, but a
-// long wait to send or for a lock is not.
+// suspicion ranks a wait by how likely it is to explain a stall. A long wait to receive is normal for an idle
+// goroutine, but a long wait to send or for a lock is not.
 func suspicion(w nodeproto.Wait) int {
 	isLong := w.WaitedMs >= time.Second.Milliseconds()
 	switch {
@@ -91,8 +91,8 @@ func suspicion(w nodeproto.Wait) int {
 
 func formatMs(ms int64) string { return (time.Duration(ms) * time.Millisecond).String() }
 
-// stall writes the messages of the exchange that repeats and the final state of each node, if f has them. Unless isVerbose
-// is set, it omits the final states if a step of the exchange explains the stall.
+// stall writes the messages of the exchange that repeats and the final state of each node, if f has them. Unless
+// isVerbose is set, it omits the final states if a step of the exchange explains the stall.
 func (w *textWriter) stall(f *Finding, isVerbose bool) {
 	w.repeatingExchange(f.Steps)
 

@@ -6,8 +6,9 @@ import (
 	"raftplay/raft/nodeproto"
 )
 
-// A call of GetState or Snapshot counts as blocked once it has waited for blockedLimit, and the node has meanwhile sent or received
-// blockedAnswers replies. Time alone proves nothing, because the call may wait for a goroutine whose RPC the schedule holds back.
+// A call of GetState or Snapshot counts as blocked once it has waited for blockedLimit, and the node has meanwhile sent
+// or received blockedAnswers replies. Time alone proves nothing, because the call may wait for a goroutine whose RPC
+// the schedule holds back.
 const (
 	blockedLimit   = 2 * callLimit
 	blockedAnswers = 20

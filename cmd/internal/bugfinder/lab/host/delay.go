@@ -161,7 +161,8 @@ func (s *instance) updatePause(tick *nodeproto.Request) {
 	}
 }
 
-// endPause lets the paused tasks continue, and makes the first of them the handler of the current request. The node must be paused.
+// endPause lets the paused tasks continue, and makes the first of them the handler of the current request.
+// The node must be paused.
 func (s *instance) endPause() {
 	isPause := func(d *delay) bool { return d.isPause }
 	first := s.delays[slices.IndexFunc(s.delays, isPause)]

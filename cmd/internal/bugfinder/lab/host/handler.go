@@ -7,7 +7,8 @@ import (
 	"sync"
 )
 
-// The functions in this file observe which of the solution's functions handles a request, for [nodeproto.Reply.Handler].
+// The functions in this file observe which of the solution's functions handles a request, for
+// [nodeproto.Reply.Handler].
 
 // callStack holds the program counters of a goroutine, innermost first.
 type callStack [32]uintptr
@@ -36,7 +37,8 @@ type handler struct {
 	function uintptr   // function is the entry of the function that the host called, or 0.
 	stack    callStack // stack belongs to the goroutine that reacted, if the host called no function.
 	isExact  bool      // isExact means that the innermost frame of stack is the handler.
-	// receiver is the task whose RPC returned at stack, until a task takes a lock. If that task is the receiver, locked is its stack then.
+	// receiver is the task whose RPC returned at stack, until a task takes a lock. If that task is the receiver,
+	// locked is its stack then.
 	receiver *task
 	locked   callStack
 }
@@ -82,7 +84,8 @@ type origin struct {
 	request int // request is the value of scheduler.requests at that time.
 }
 
-// currentOrigin returns the stack that started t if that happened during the current request, and otherwise the current stack.
+// currentOrigin returns the stack that started t if that happened during the current request, and
+// otherwise the current stack.
 func (t *task) currentOrigin() origin {
 	if t.origin.request == t.requests && t.origin.stack[0] != 0 {
 		return t.origin
@@ -90,7 +93,8 @@ func (t *task) currentOrigin() origin {
 	return origin{stack: currentStack(), request: t.requests}
 }
 
-// takeHandler returns the position of the current request's handler, or "" if none was observed, and begins the next request.
+// takeHandler returns the position of the current request's handler, or "" if none was observed, and
+// begins the next request.
 func (s *scheduler) takeHandler() string {
 	h := s.handler
 	s.handler = handler{}
@@ -114,8 +118,9 @@ func (h *handler) position() string {
 		return frames[0]
 	}
 
-	// A wrapper such as sendRequestVote has returned by the time the goroutine takes the lock to process the reply. The
-	// handler is therefore the innermost function that is on both stacks, or the goroutine's own function if it takes no lock.
+	// A wrapper such as sendRequestVote has returned by the time the goroutine takes the lock to process the
+	// reply. The handler is therefore the innermost function that is on both stacks, or the goroutine's own
+	// function if it takes no lock.
 	locked := h.locked.positions()
 	i, j := len(frames)-1, len(locked)-1
 	for i > 0 && j > 0 && frames[i] == locked[j] {
@@ -136,8 +141,8 @@ func Receive(messageType int) {
 	}
 }
 
-// Watch says that the caller is about to pass an input to the solution's function entry. The input's handler is the last
-// function that receives a message of one of the given types, or else entry.
+// Watch says that the caller is about to pass an input to the solution's function entry. The input's handler is the
+// last function that receives a message of one of the given types, or else entry.
 func (r Runner) Watch(entry any, messageTypes ...int) {
 	r.scheduler.handler = handler{isKnown: true, function: reflect.ValueOf(entry).Pointer()}
 	r.scheduler.inputTypes = messageTypes

@@ -88,8 +88,8 @@ func (s *instance) infer(reply *nodeproto.Reply) *nodeproto.State {
 	return state
 }
 
-// inferRole tells a follower from a candidate if the reported role is "notLeader". It returns "" for any other role, or if
-// the solution has no field for its role.
+// inferRole tells a follower from a candidate if the reported role is "notLeader". It returns "" for any other role, or
+// if the solution has no field for its role.
 func (s *instance) inferRole(reported string) string {
 	field := role.in(s.raft)
 	if !field.IsValid() || reported != "notLeader" {
@@ -101,7 +101,8 @@ func (s *instance) inferRole(reported string) string {
 	return "candidate"
 }
 
-// inferVote returns the ID of the node that has this node's vote, which is 0 for none. It returns nil if it cannot tell.
+// inferVote returns the ID of the node that has this node's vote, which is 0 for none. It
+// returns nil if it cannot tell.
 func (s *instance) inferVote() *int {
 	field := votedFor.in(s.raft)
 	if !field.IsValid() || s.guesser.wrongVote {
@@ -116,8 +117,8 @@ func (s *instance) inferVote() *int {
 	return &id
 }
 
-// inferCheckedLog returns the node's log, or nil if it has none or a reply in this run has contradicted the guess. It also
-// updates the indexes of the commands, which help to recognize a placeholder.
+// inferCheckedLog returns the node's log, or nil if it has none or a reply in this run has contradicted the guess. It
+// also updates the indexes of the commands, which help to recognize a placeholder.
 func (s *instance) inferCheckedLog(reply *nodeproto.Reply) *nodeproto.Log {
 	g := &s.guesser
 	for _, applied := range reply.Applied {
@@ -140,8 +141,8 @@ func (s *instance) inferCheckedLog(reply *nodeproto.Reply) *nodeproto.Log {
 	return log
 }
 
-// inferCommitIndex returns the node's commit index. It returns nil if it finds none, and for the rest of the run once the
-// node has applied a command beyond the guess.
+// inferCommitIndex returns the node's commit index. It returns nil if it finds none, and for the rest of the run once
+// the node has applied a command beyond the guess.
 func (s *instance) inferCommitIndex(applied []nodeproto.Applied) *uint64 {
 	commit := optionalUint(commitIndex.in(s.raft))
 	if commit == nil {
@@ -249,9 +250,9 @@ func lastEntryIndex(slice reflect.Value) uint64 {
 	return index
 }
 
-// startsWithPlaceholder reports whether the first element of log.Entries, which must exist, is not a real entry. A solution
-// whose log starts with a placeholder may drop it at its first snapshot. A solution without one may start to keep the
-// snapshot's last entry there.
+// startsWithPlaceholder reports whether the first element of log.Entries, which must exist, is not a real entry. A
+// solution whose log starts with a placeholder may drop it at its first snapshot. A solution without one may start to
+// keep the snapshot's last entry there.
 func (g *guesser) startsWithPlaceholder(log *nodeproto.Log) bool {
 	first := log.Entries[0].Command
 	if index, seen := g.indexes[first]; seen {

@@ -78,8 +78,8 @@ func (l *lock) acquire(exclusive, block bool) bool {
 	return true
 }
 
-// prepareFor ties l to the node of t, which is about to take it and may be nil. In half of the cases, it then gives other
-// tasks a chance to run first. The caller must hold mu.
+// prepareFor ties l to the node of t, which is about to take it and may be nil. In half of the cases, it then gives
+// other tasks a chance to run first. The caller must hold mu.
 func (l *lock) prepareFor(t *task) {
 	if l.scheduler != nil && l.scheduler.stopped {
 		*l = lock{} // A package-level lock outlives the node that held it.

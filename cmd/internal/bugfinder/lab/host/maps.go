@@ -8,8 +8,8 @@ import (
 	"sync"
 )
 
-// MapOrder makes a range loop visit a map in an order that depends only on the node's seed, because Go's
-// own random order would make a replay differ. It works without type parameters, which the student's Go version may lack.
+// MapOrder makes a range loop visit a map in an order that depends only on the node's seed, because Go's own random
+// order would make a replay differ. It works without type parameters, which the student's Go version may lack.
 type MapOrder struct {
 	original reflect.Value
 	keys     []reflect.Value

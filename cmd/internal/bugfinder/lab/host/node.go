@@ -73,8 +73,8 @@ func (h *host) endRun() {
 	}
 }
 
-// runBubble runs one node in a new synctest bubble. It sends a result for each request until requests is closed, and then
-// closes results.
+// runBubble runs one node in a new synctest bubble. It sends a result for each request until requests is closed,
+// and then closes results.
 func (h *host) runBubble(requests <-chan *nodeproto.Request, results chan<- result) {
 	defer close(results)
 	// Test panics if the solution leaves blocked goroutines behind, which the course allows.
@@ -255,8 +255,8 @@ type instance struct {
 	answers int // answers counts the replies that the node has sent or received.
 }
 
-// boot starts a new instance by calling Make. It returns an error if the solution has changed the lab's interface. If Make
-// fails or hangs, the instance has a fault instead.
+// boot starts a new instance by calling Make. It returns an error if the solution has changed the lab's interface. If
+// Make fails or hangs, the instance has a fault instead.
 func (n *node) boot() error {
 	n.boots++
 	s := &instance{node: n, scheduler: newScheduler(n.mixSeed()), reply: &nodeproto.Reply{}, callCounts: map[int]int{}}
@@ -342,8 +342,8 @@ func (s *instance) newEnds(sliceType reflect.Type) reflect.Value {
 	return ends
 }
 
-// findMethods sets s.getState and, if the solution has a method Snapshot(index, data), s.snapshot. It returns an error if a
-// required method is missing.
+// findMethods sets s.getState and, if the solution has a method Snapshot(index, data), s.snapshot. It returns an error
+// if a required method is missing.
 func (s *instance) findMethods() error {
 	hasMethod := func(name string) bool { return s.raft.IsValid() && s.raft.MethodByName(name).IsValid() }
 	if !hasMethod("GetState") || !hasMethod("Start") {
@@ -392,8 +392,8 @@ func (s *instance) handle(request *nodeproto.Request) error {
 	return nil
 }
 
-// awaitTimeout lets time pass until the node sends a message or the pause begins. That stands for a timeout, because the
-// host cannot tell the solution's timers apart.
+// awaitTimeout lets time pass until the node sends a message or the pause begins. That stands for a timeout, because
+// the host cannot tell the solution's timers apart.
 func (s *instance) awaitTimeout() {
 	s.advance(timeoutLimit, func() bool {
 		hasJustPaused := s.pause.isArmed && s.isPaused()
@@ -401,8 +401,8 @@ func (s *instance) awaitTimeout() {
 	})
 }
 
-// propose calls Start, and records a fault if it does not return even after the node's RPCs have failed. A call that waits
-// behind GetState, or for a lock that is held during an RPC, stays pending.
+// propose calls Start, and records a fault if it does not return even after the node's RPCs have failed. A call that
+// waits behind GetState, or for a lock that is held during an RPC, stays pending.
 func (s *instance) propose(command string) {
 	if s.isQueryBlocked() {
 		s.endDelays((*delay).isDue) // A delay that holds up GetState may hold up Start too.
@@ -444,8 +444,8 @@ func (s *instance) propose(command string) {
 	}
 }
 
-// callStart returns a new task that passes command to Start. If the node accepts the command during the current request,
-// the task records its position in the reply.
+// callStart returns a new task that passes command to Start. If the node accepts the command during the current
+// request, the task records its position in the reply.
 func (s *instance) callStart(command string) *task {
 	reply := s.reply
 	s.proposed = command
@@ -493,7 +493,8 @@ func (s *instance) finish(began time.Time) *nodeproto.Reply {
 	return reply
 }
 
-// storedHash returns a checksum of the Raft state in the persister, or "" if the persister lacks the course's field for it.
+// storedHash returns a checksum of the Raft state in the persister, or "" if the persister lacks
+// the course's field for it.
 func (n *node) storedHash() string {
 	state := n.persister.Elem().FieldByName("raftstate")
 	if !state.IsValid() || state.Type() != reflect.TypeFor[[]byte]() {
@@ -520,8 +521,8 @@ func (s *instance) reportVariables(reportedRole string) []nodeproto.Variable {
 
 func (s *instance) isQueryBlocked() bool { return s.query != nil && !s.query.exited }
 
-// readState sets the reply's state from GetState. If GetState is blocked, the reply keeps its last answer during this request.
-// The state is unknown if there was no such answer, or if the node has since answered an RPC or used applyCh.
+// readState sets the reply's state from GetState. If GetState is blocked, the reply keeps its last answer during this
+// request. The state is unknown if there was no such answer, or if the node has since answered an RPC or used applyCh.
 func (s *instance) readState() {
 	// A result that had to wait may be out of date, so GetState is then called again.
 	const maxAttempts = 3
@@ -550,8 +551,8 @@ func (s *instance) readState() {
 	}
 }
 
-// callGetState sets s.query to a new task that calls GetState, and lets the node become idle. When the call returns, the task
-// sets the state in the reply that is current by then.
+// callGetState sets s.query to a new task that calls GetState, and lets the node become idle. When the call returns,
+// the task sets the state in the reply that is current by then.
 func (s *instance) callGetState() {
 	s.query = s.spawn(func() {
 		out := s.getState.Call(nil) // GetState returns (term, isLeader).

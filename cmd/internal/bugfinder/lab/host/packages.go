@@ -56,16 +56,17 @@ func AddVariable(label string, pointer any, isZeroed bool) {
 	packageVariables = append(packageVariables, v)
 }
 
-// AddInitializer registers a function that repeats the initializer or the init function at position, such as "raft.go:61".
-// [ResetPackages] calls these functions by increasing order.
+// AddInitializer registers a function that repeats the initializer or the init function at position, such as
+// "raft.go:61". [ResetPackages] calls these functions by increasing order.
 func AddInitializer(order int, position string, run func()) {
 	initializers = append(initializers, initializer{order, position, run})
 	slices.SortFunc(initializers, func(a, b initializer) int { return cmp.Compare(a.order, b.order) })
 }
 
-// ResetPackages initializes the solution's packages again. A node must call it on one of its goroutines before it creates
-// the solution's Raft. If an initializer cannot run twice, the variables get their first values back instead, but the
-// maps and other data to which they refer keep their contents. [Leftovers] then names the variables that are affected.
+// ResetPackages initializes the solution's packages again. A node must call it on one of its goroutines before it
+// creates the solution's Raft. If an initializer cannot run twice, the variables get their first values back
+// instead, but the maps and other data to which they refer keep their contents. [Leftovers] then names the
+// variables that are affected.
 func ResetPackages() {
 	for _, v := range packageVariables {
 		if !v.original.IsValid() { // The first call saves the values from Go's own initialization.
@@ -136,8 +137,9 @@ func Leftovers() []nodeproto.Variable {
 	return []nodeproto.Variable{{Name: nodeproto.LeftoverState, Value: leftovers}}
 }
 
-// runInitGoroutine runs f, a goroutine that the solution started while Go initialized the process. Each node starts its own
-// copy of f. After that, this goroutine ends at its next hook, or it would use the node's variables outside the simulation.
+// runInitGoroutine runs f, a goroutine that the solution started while Go initialized the process. Each node
+// starts its own copy of f. After that, this goroutine ends at its next hook, or it would use the node's
+// variables outside the simulation.
 func runInitGoroutine(f func()) {
 	pprof.SetGoroutineLabels(initLabels)
 	mu.Lock()

@@ -143,7 +143,8 @@ func (s *instance) send(to int, e envelope, value any, args reflect.Value) {
 	s.reply.Messages = append(s.reply.Messages, message)
 }
 
-// annotateReply sets the name, the view and the detail of a message that carries the reply to a call of method with args.
+// annotateReply sets the name, the view and the detail of a message that carries the reply to a
+// call of method with args.
 func annotateReply(message *nodeproto.Message, method string, args, reply reflect.Value) {
 	view := viewReply(method, args, reply)
 	message.View = view

@@ -230,8 +230,8 @@ func (s *scheduler) runUntilIdle() {
 	}
 }
 
-// resumeNext resumes a random ready task and reports whether it did. If livelocked is true, it records a busy loop at that
-// task's position instead.
+// resumeNext resumes a random ready task and reports whether it did. If livelocked is true, it records a busy loop at
+// that task's position instead.
 func (s *scheduler) resumeNext(livelocked bool) bool {
 	mu.Lock()
 	defer mu.Unlock()

@@ -154,8 +154,8 @@ func (s *instance) applySnapshot(msg reflect.Value) {
 	s.install(snapshot)
 }
 
-// confirmSnapshot passes the snapshot in the ApplyMsg msg to CondInstallSnapshot, and returns the result. It returns true if
-// the tester does not use that method, or the solution lacks it.
+// confirmSnapshot passes the snapshot in the ApplyMsg msg to CondInstallSnapshot, and returns the result. It returns
+// true if the tester does not use that method, or the solution lacks it.
 func (s *instance) confirmSnapshot(msg reflect.Value) bool {
 	if !s.glue.CondInstallSnapshot || !s.raft.IsValid() {
 		return true
@@ -199,8 +199,8 @@ func (s *instance) takeSnapshot(snapshot nodeproto.Snapshot) {
 	}
 }
 
-// callSnapshot passes snapshot to the solution's Snapshot method, unless the service has moved on from its index. It must
-// run on the goroutine that reads applyCh.
+// callSnapshot passes snapshot to the solution's Snapshot method, unless the service has moved on from its index. It
+// must run on the goroutine that reads applyCh.
 func (s *instance) callSnapshot(snapshot nodeproto.Snapshot) {
 	if snapshot.Index != s.service.lastApplied {
 		return
@@ -219,8 +219,8 @@ func (s *instance) callSnapshot(snapshot nodeproto.Snapshot) {
 	s.watched.snapshot = nil
 }
 
-// encodeSnapshot returns snapshot in the tester's format, which is an index and a list of commands, because some solutions
-// decode it. The only command is the text that [decodeSnapshot] looks for.
+// encodeSnapshot returns snapshot in the tester's format, which is an index and a list of commands, because some
+// solutions decode it. The only command is the text that [decodeSnapshot] looks for.
 func (s *instance) encodeSnapshot(snapshot nodeproto.Snapshot) []byte {
 	text := fmt.Sprintf("%s%d:%d:%s", snapshotMarker, snapshot.Index, len(snapshot.Data), snapshot.Data)
 

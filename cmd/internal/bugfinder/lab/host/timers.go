@@ -11,8 +11,8 @@ import (
 )
 
 // In a bubble, Go fires timers that expire together in random order, and that order decides which case of a select
-// statement runs. The scheduler therefore keeps the solution's timers itself, and fires them in the order in which they were
-// set. Giving them different deadlines instead would split one round of heartbeats into several steps.
+// statement runs. The scheduler therefore keeps the solution's timers itself, and fires them in the order in which they
+// were set. Giving them different deadlines instead would split one round of heartbeats into several steps.
 
 // scheduledTimer is a timer or ticker of a node. It is guarded by mu.
 type scheduledTimer struct {
@@ -23,7 +23,8 @@ type scheduledTimer struct {
 	f         func()
 }
 
-// reset makes the timer expire after d, and then after every period unless that is 0. It reports whether the timer was active.
+// reset makes the timer expire after d, and then after every period unless that is 0. It reports
+// whether the timer was active.
 func (t *scheduledTimer) reset(d, period time.Duration) bool {
 	mu.Lock()
 	defer mu.Unlock()
@@ -40,7 +41,8 @@ func (t *scheduledTimer) reset(d, period time.Duration) bool {
 	return wasActive
 }
 
-// stop stops the timer and reports whether it was active. As in package time, it is active until its value has been received.
+// stop stops the timer and reports whether it was active. As in package time, it is active until its
+// value has been received.
 func (t *scheduledTimer) stop() bool {
 	mu.Lock()
 	defer mu.Unlock()
@@ -163,8 +165,8 @@ func waitToSetTimer(d time.Duration) *task {
 	return t
 }
 
-// looksMultipliedTwice reports whether d is long, and is either a multiple of 1000 seconds or a whole number of milliseconds
-// that is not a whole number of seconds.
+// looksMultipliedTwice reports whether d is long, and is either a multiple of 1000 seconds or a whole number of
+// milliseconds that is not a whole number of seconds.
 func looksMultipliedTwice(d time.Duration) bool {
 	if d < time.Minute || d%time.Millisecond != 0 {
 		return false
@@ -322,7 +324,8 @@ func WithDeadline(parent context.Context, deadline time.Time) (context.Context, 
 	}
 }
 
-// WithCancel replaces [context.WithCancel], whose result would report the expiry of a [deadlineContext] as a cancellation.
+// WithCancel replaces [context.WithCancel], whose result would report the expiry of a
+// [deadlineContext] as a cancellation.
 func WithCancel(parent context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(parent)
 	if deadline, ok := parent.Deadline(); ok {

@@ -40,8 +40,8 @@ func (s *instance) variables(reported string) []nodeproto.Variable {
 	})
 }
 
-// appendVariables appends the fields of the struct v that hold plain data to list, with prefix before their names. It flattens
-// the solution's own nested structs, and depth counts those that enclose v.
+// appendVariables appends the fields of the struct v that hold plain data to list, with prefix before their names. It
+// flattens the solution's own nested structs, and depth counts those that enclose v.
 func appendVariables(
 	list []nodeproto.Variable, prefix string, v reflect.Value, depth int, format func(reflect.Value) string,
 ) []nodeproto.Variable {
@@ -130,7 +130,8 @@ func appendValue(b []byte, v reflect.Value, depth int) []byte {
 // omittedValue stands for a value that holds no plain data, such as a channel.
 const omittedValue = '_'
 
-// appendString is like [appendValue] for a string. It removes the host's prefix from a command, and shortens a long text.
+// appendString is like [appendValue] for a string. It removes the host's prefix from a command,
+// and shortens a long text.
 func appendString(b []byte, text string, depth int) []byte {
 	text = strings.TrimPrefix(text, commandPrefix)
 	if len(text) > maxText {
@@ -169,7 +170,8 @@ func appendMap(b []byte, v reflect.Value, depth int) []byte {
 	return appendList(b, "{}", len(items), appendItem)
 }
 
-// appendStruct is like [appendValue] for a struct. It omits the types of package time and of the host, such as timers and locks.
+// appendStruct is like [appendValue] for a struct. It omits the types of package time and of the host,
+// such as timers and locks.
 func appendStruct(b []byte, v reflect.Value, depth int) []byte {
 	hostPackage := reflect.TypeFor[lock]().PkgPath()
 	if pkg := v.Type().PkgPath(); pkg == "time" || pkg == hostPackage {

@@ -51,7 +51,8 @@ func messageType(method string, args reflect.Value) string {
 	return ""
 }
 
-// viewCall describes a call in the paper's terms. It finds the fields of args by their names, and omits those that it cannot find.
+// viewCall describes a call in the paper's terms. It finds the fields of args by their names, and omits
+// those that it cannot find.
 func viewCall(method string, args reflect.Value) *nodeproto.View {
 	view := &nodeproto.View{Type: messageType(method, args), Term: optionalUint(messageTerm.in(args))}
 	switch view.Type {

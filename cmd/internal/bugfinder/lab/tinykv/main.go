@@ -99,7 +99,8 @@ func (n *node) replacePeer() {
 	n.peer = &peer{storage: n.storage, runner: n.runner}
 }
 
-// watchHandler tells the runner how the request enters the solution. For a message, [peer.handle] does that after decoding it.
+// watchHandler tells the runner how the request enters the solution. For a message, [peer.handle]
+// does that after decoding it.
 func (n *node) watchHandler(request *nodeproto.Request) {
 	switch request.Op {
 	case nodeproto.Start, nodeproto.Restart:

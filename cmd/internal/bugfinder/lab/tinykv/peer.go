@@ -153,7 +153,8 @@ func (p *peer) takeSnapshot(snapshot *nodeproto.Snapshot) {
 	p.handleReady(p.raw.Ready(), index-1)
 }
 
-// canCompactThrough reports whether p is running and has applied, but not yet compacted, the entry at the relative index.
+// canCompactThrough reports whether p is running and has applied, but not yet compacted, the
+// entry at the relative index.
 func (p *peer) canCompactThrough(index uint64) bool {
 	return p.isRunning() && relative(p.Base.Index) < index && index <= relative(p.Applied)
 }
@@ -173,7 +174,8 @@ func (p *peer) receive(from int, e envelope) {
 		return
 	}
 
-	// The course's server also requires the heartbeat's Commit to be 0. A solution that sends another value must change that.
+	// The course's server also requires the heartbeat's Commit to be 0. A solution that sends
+	// another value must change that.
 	isInitial := e.Message.MsgType == pb.MessageType_MsgRequestVote || e.Message.MsgType == pb.MessageType_MsgHeartbeat
 	if (isInitial || p.isRunning()) && !slices.Contains(p.senders, from) {
 		p.senders = append(p.senders, from) // A new member starts running when it has its first sender.
@@ -290,7 +292,8 @@ func (p *peer) handleReady(ready raft.Ready, compactTo uint64) {
 		return
 	}
 
-	// A new member learns the voters only from a snapshot. It gets one only if the leader lacks index 1, even if origin is 0.
+	// A new member learns the voters only from a snapshot. It gets one only if the leader lacks
+	// index 1, even if origin is 0.
 	hasChangedMembership := p.Epoch > 0
 	if hasChangedMembership {
 		compactTo = max(compactTo, 1)

@@ -15,7 +15,8 @@ import (
 // serverOrigin is the index and the term at which the course's server starts a founding member.
 const serverOrigin = 5
 
-// origin is the index and the term at which a founding member starts. It is serverOrigin, or 0 if the solution cannot start there yet.
+// origin is the index and the term at which a founding member starts. It is serverOrigin, or 0 if the
+// solution cannot start there yet.
 var origin uint64
 
 // relative converts an index or a term of the solution to one of the protocol, which counts from origin.

@@ -18,7 +18,8 @@ import (
 	"tinykv/raft"
 )
 
-// field returns a private field of the struct at pointer, which the student may have exported, or nil if it has another name or type.
+// field returns a private field of the struct at pointer, which the student may have exported, or nil if it
+// has another name or type.
 func field[T any](pointer any, name string) *T {
 	v := reflect.ValueOf(pointer).Elem()
 	if !v.IsValid() {
@@ -128,7 +129,8 @@ func listVariables(r *raft.Raft) (variables []nodeproto.Variable) {
 	return variables
 }
 
-// formatPosition shows an index or a term as a sum such as "5+2", which gives both the value in the solution (7) and the number in the report (2).
+// formatPosition shows an index or a term as a sum such as "5+2", which gives both the value in the solution (7) and
+// the number in the report (2).
 func formatPosition(n uint64) string {
 	if origin > 0 && n >= origin && n < maxIndex {
 		return fmt.Sprintf("%d+%d", origin, relative(n))
