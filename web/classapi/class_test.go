@@ -207,7 +207,7 @@ func TestSubmissionsAreGradedAndExported(t *testing.T) {
 		"short link not found":         `{"do":"submit","challenge":"two-leaders","run":"abc"}`,
 		"links start with":             `{"do":"submit","challenge":"two-leaders","link":"abc"}`,
 		"\"nothing\" is not assigned":  `{"do":"submit","challenge":"nothing","link":"` + payload + `"}`,
-		"see docs/api.md":              `{"do":"fly"}`,
+		"use one of adjust, admit":     `{"do":"fly"}`,
 		"only the teacher":             `{"do":"assign","name":"two-leaders"}`,
 	} {
 		if f := student.Call(request); !strings.Contains(f.Message, message) {
