@@ -224,7 +224,7 @@ class ClassDashboard extends ClassComponent {
    * @param {Group} group
    */
   #renderGroupTile({ key, status, students }) {
-    // Students who are following or offline are grouped regardless of their clusters.
+    // The first student's cluster stands for the group, except that following or offline students need not share one.
     const [first] = students
     const sharesCluster = status !== 'following' && status !== 'offline'
     const picture =

@@ -30,7 +30,10 @@ function ringPositions(count) {
 const thumbnailCache = new Map()
 const MAX_CACHED_THUMBNAILS = 500
 
-/** @param {ClusterSummary} summary */
+/**
+ * Returns a small picture of a cluster. Equal summaries share a cached virtual node, which patching can then skip.
+ * @param {ClusterSummary} summary
+ */
 export function clusterThumbnail(summary) {
   const key = JSON.stringify(summary)
   const cached = thumbnailCache.get(key)

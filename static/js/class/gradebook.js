@@ -362,7 +362,10 @@ class GradebookPage extends GradesPage {
     if (previous !== cell) previous?.removeAttribute('tabindex')
   }
 
-  /** @param {KeyboardEvent} event */
+  /**
+   * Activates the focused cell, or moves the focus to another one.
+   * @param {KeyboardEvent} event
+   */
   #handleKey(event) {
     const cell = /** @type {HTMLTableCellElement} */ (event.target)
     const { rows } = /** @type {HTMLTableElement} */ (event.currentTarget)
@@ -414,7 +417,7 @@ class GradebookPage extends GradesPage {
    */
   #openColumnMenu(column, opener) {
     const { classroom } = this
-    const counted = Boolean(column.excluded)
+    const counted = Boolean(column.excluded) // The toggle requests the opposite of the current state.
     const toggle = {
       label: column.excluded ? 'Include this column' : 'Exclude this column',
       note: 'affects the totals, the CSV file and students’ own scores',
