@@ -45,13 +45,8 @@ export function renderFields(settings, form, problem, onChange) {
     if (i === 0) {
       const legend = h('legend', null, label, kind === 'range' && ' ranges')
       const renderValues = choices ? renderChoices : renderList
-      return h(
-        'fieldset',
-        { class: 'field wide', key: name },
-        legend,
-        renderValues(setting, form, attributes, set),
-        error,
-      )
+      const values = renderValues(setting, form, attributes, set)
+      return h('fieldset', { class: 'field wide', key: name }, legend, values, error)
     }
 
     const isWide = label.length > 20

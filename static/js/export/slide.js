@@ -70,7 +70,7 @@ function drawLogsPart(journal, options) {
   const comparison = chooseComparison(model)
   const padding = HEADING_HEIGHT + 2 * margin + measureComparison(comparison)
 
-  // The canvas must hold the columns, and at 16:9 it must also be tall enough for the rows.
+  // The canvas widens with the columns, up to a limit. At 16:9 it must also be tall enough for the rows.
   const minRowHeight = 29
   const maxRowHeight = comparison ? 34 : 56
   const widthForColumns = clamp(90 + 70 * columns, 400, 720)
