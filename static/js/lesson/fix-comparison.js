@@ -116,7 +116,7 @@ class FixComparison extends Component {
         violations,
         comparison: { divergence: differences[side]?.seq ?? 0, isCurrent: side === 0, align: () => undefined },
         ...display,
-        // Null outlines the entries that decided the event at the cursor, and an empty list outlines none.
+        // Null lets the fix's own highlights be outlined, and an empty list outlines nothing.
         highlightedEntries: marksEntries ? null : [],
       }
       return h(

@@ -393,9 +393,8 @@ export class LessonPlan {
   }
 
   /**
-   * Returns the last event of a section, or undefined if the server has not played it all. Sections are numbered from
-   * 1.
-   * @param {number} section
+   * Returns the last event of a section, or undefined if the server has not played it all.
+   * @param {number} section  The section's number, from 1.
    * @returns {number|undefined}
    */
   #findSectionEnd(section) {

@@ -185,7 +185,7 @@ export class RepeatIndex {
 
     const isElected = changedValue(event, 'role') === LEADER
     if (isElected) this.#leaderTerm = node.term
-    // After a successful election or a fault, every node's failed elections are counted from the start again.
+    // After a win or a change in connectivity, every node's failed elections are counted from the start again.
     if (isElected || changesConnectivity(event)) {
       for (const other of this.nodes) Object.assign(other, { baseTerm: other.term, hasTimedOut: false })
     }
