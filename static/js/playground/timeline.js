@@ -192,7 +192,9 @@ defineComponent('rp-timeline', Timeline)
  * @param {string} kind
  * @param {number} position  A percentage of the timeline's width.
  */
-const renderMark = (kind, position) => h('span', { class: `timeline-mark ${kind}`, style: { left: `${position}%` } })
+function renderMark(kind, position) {
+  return h('span', { class: `timeline-mark ${kind}`, style: { left: `${position}%` } })
+}
 
 /**
  * Renders the bar of a period. The style sheet shows the longest of its labels that fits.
