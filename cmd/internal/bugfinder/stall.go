@@ -108,7 +108,7 @@ func (c *livenessCheck) reportStall() {
 	hasProposed := c.proposedAt > 0
 	stepsOfCheck := c.steps[c.move.ID-1:]
 
-	// The first two cases prove no stall, so they are only warnings.
+	// The first two cases do not prove a stall, so they are only warnings.
 	switch {
 	case !c.isStuck(): // A flood ended the check before its full wait.
 		p.severity = Warning

@@ -37,7 +37,7 @@ func isStudentFrame(function, file string) bool {
 	case !strings.HasSuffix(file, ".go") || isStandardLibrary(file):
 		return false
 	case path.Dir(file) == path.Dir(self) && !strings.HasSuffix(file, "_test.go"):
-		// The host's tests stand in for a solution.
+		// This is the host itself. Its tests are exempt, because they stand in for a solution.
 		return false
 	case path.Base(path.Dir(file)) == "labrpc":
 		return false
