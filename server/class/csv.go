@@ -33,7 +33,7 @@ func (g *Gradebook) WriteDetailedCSV(out io.Writer) error {
 }
 
 // listExportOrder returns the IDs of the students in the order of a file's rows. Students on a roster are
-// sorted by their name and ID in it, so that a row keeps its place when it moves to another device.
+// sorted by the roster's name and ID, so that a student's row stays in place when the student switches devices.
 func (g *Gradebook) listExportOrder() []int {
 	ids := g.listStudentIDs()
 	if g.state.Roster == nil {
