@@ -89,7 +89,10 @@ class NewClusterPopover extends Dialog {
     )
 
     const form = h('form', { onsubmit: (/** @type {SubmitEvent} */ event) => this.#start(event) }, header, body, footer)
-    const closeOnBackdrop = (/** @type {MouseEvent} */ event) => event.target === this.dialog && this.close()
+    // The handler must not return false, which would keep the mouse from focusing or opening a field.
+    const closeOnBackdrop = (/** @type {MouseEvent} */ event) => {
+      if (event.target === this.dialog) this.close()
+    }
     return [
       h('dialog', { class: 'new-cluster', 'aria-labelledby': 'new-cluster-title', onmousedown: closeOnBackdrop }, form),
     ]
