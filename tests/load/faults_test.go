@@ -56,8 +56,9 @@ func TestBackoffMatchesPage(t *testing.T) {
 	for _, want := range []string{
 		fmt.Sprintf("const MIN_BACKOFF_MS = %d\n", minBackoff.Milliseconds()),
 		fmt.Sprintf("const MAX_BACKOFF_MS = %d\n", maxBackoff.Milliseconds()),
-		fmt.Sprintf(" Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failedAttempts++) * (%g + this.#clock.random() / %g)\n",
-			1-backoffJitter, 1/(2*backoffJitter)),
+		"const backoff = Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failedAttempts)\n",
+		fmt.Sprintf("const jitter = %g + this.#clock.random() / %g ", 1-backoffJitter, 1/(2*backoffJitter)),
+		"const wait = backoff * jitter\n",
 	} {
 		if !strings.Contains(string(source), want) {
 			t.Errorf("live.js does not contain %q: make backoffRange agree with the page", want)
