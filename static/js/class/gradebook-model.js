@@ -78,7 +78,7 @@ export function computeAverages({ columns, rows }) {
 export const formatPercent = share => (share === null ? '–' : `${Math.round(100 * share)}%`)
 
 /**
- * Counts the students who have finished the assignment `name`. `late` counts those of them who have late work in it.
+ * Counts the students who have finished the assignment `name`. `late` counts those who did some of its work late.
  * @param {Gradebook} book
  * @param {string} name
  */
