@@ -190,19 +190,24 @@ func (db *database) Transact(do func(kv.Scanner) []kv.Write) error {
 
 // explain replaces a non-nil err with the reason that the connection ended, if it has ended.
 func (db *database) explain(err error) error {
-	switch {
-	case err == nil:
-		return nil
-	case db.lost != nil:
+	if err == nil || db.isConnected() {
+		return err
+	}
+	if db.lost != nil {
 		return db.lost
 	}
+	return errDeleted // The browser has closed the connection, but has not fired the close event yet.
+}
 
-	// A browser that closes a connection fails its transactions before it fires the close event.
-	probeErr := catch(func() { db.connection.Call("transaction", objectStore) })
-	if probeErr != nil {
-		return errDeleted
-	}
-	return err
+// isConnected reports whether the connection still accepts transactions.
+func (db *database) isConnected() bool {
+	begin := func() js.Value { return db.connection.Call("transaction", objectStore) }
+
+	// When the site's data is deleted, Chromium aborts the running transaction before it marks the connection as
+	// closed. A new request ends only after that, so wait for one. Its result does not matter.
+	_, _ = await(func() js.Value { return begin().Call("objectStore", objectStore).Call("getKey", "") })
+
+	return catch(func() { begin() }) == nil
 }
 
 // keyRange returns the IDBKeyRange of the keys that path selects.

@@ -45,6 +45,18 @@ func override(t *testing.T, object js.Value, property, descriptor string) {
 	})
 }
 
+// abortThenClose imitates Chromium when the user deletes the site's data during a call of the object store's method.
+// The transaction is aborted at once, but the connection closes only after the error has been delivered.
+func abortThenClose(t *testing.T, method string) {
+	override(t, js.Global().Get("IDBObjectStore").Get("prototype"), method, `value() {
+		const tx = this.transaction
+		const request = this.count()
+		tx.addEventListener('abort', () => tx.db.close())
+		tx.abort()
+		return request
+	}`)
+}
+
 func TestStoreContinuesInMemoryAfterLosingDatabase(t *testing.T) {
 	storePrototype := js.Global().Get("IDBObjectStore").Get("prototype")
 	for _, c := range []struct {
@@ -56,6 +68,8 @@ func TestStoreContinuesInMemoryAfterLosingDatabase(t *testing.T) {
 		{"closing", func(t *testing.T, _ string) {
 			override(t, js.Global().Get("IDBDatabase").Get("prototype"), "transaction", `value() { throw new DOMException('', 'InvalidStateError') }`)
 		}, errDeleted},
+		{"deleted during a write", func(t *testing.T, _ string) { abortThenClose(t, "put") }, errDeleted},
+		{"deleted during a read", func(t *testing.T, _ string) { abortThenClose(t, "get") }, errDeleted},
 		{"upgraded", func(t *testing.T, database string) {
 			callFactory(t, "open", database, schemaVersion+1).Call("close")
 		}, errUpgraded},
