@@ -33,9 +33,11 @@ type Row struct {
 // before the first section. It is much faster than [Tables].
 func Sections(j *Journal) (tables []Table) {
 	for e := range j.Events(0) {
-		if e.Kind == Section || len(tables) == 0 {
-			isOmitted := e.Kind == Section && e.Unrecorded
-			tables = append(tables, Table{Title: e.Text, First: e.Seq, Nodes: j.TotalNodes(), Omitted: isOmitted})
+		switch {
+		case e.Kind == Section:
+			tables = append(tables, Table{Title: e.Text, First: e.Seq, Nodes: j.TotalNodes(), Omitted: e.Unrecorded})
+		case len(tables) == 0:
+			tables = append(tables, Table{First: e.Seq, Nodes: j.TotalNodes()})
 		}
 	}
 	return tables

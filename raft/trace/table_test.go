@@ -17,3 +17,15 @@ func TestMinoritiesRequireTwoWayLinks(t *testing.T) {
 		t.Errorf("with all links open, minorities() = %v, want none", got)
 	}
 }
+
+// The text of a start event describes the node's overrides.
+func TestOnlyASectionGivesATableItsTitle(t *testing.T) {
+	j := NewJournal(1)
+	j.Append(&Event{Seq: 1, Kind: Start, Node: 1, Text: "preVote on"})
+	j.Append(&Event{Seq: 2, Kind: Section, Text: "Election"})
+
+	tables := Sections(j)
+	if len(tables) != 2 || tables[0].Title != "" || tables[1].Title != "Election" {
+		t.Errorf("got %+v, want an untitled table and then Election", tables)
+	}
+}

@@ -104,7 +104,7 @@ export class TraceTableBuilder {
    */
   startTable(event) {
     this.tables.push({
-      title: event.text ?? '',
+      title: event.kind === 'section' ? (event.text ?? '') : '',
       first: event.seq,
       nodes: this.state.nodes.length - 1,
       omitted: event.kind === 'section' && Boolean(event.unrecorded),
