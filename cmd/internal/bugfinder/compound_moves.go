@@ -119,6 +119,9 @@ func (r *run) deliverUntil(selected filter, limit int, done func() bool) {
 	}
 }
 
+// deliverAtMost is like [run.deliverUntil], but stops only at the limit or when no selected message is left.
+func (r *run) deliverAtMost(selected filter, limit int) { r.deliverUntil(selected, limit, nil) }
+
 // awaitReply gives a node a short tick if the last step delivered a request that the node has yet to answer, and
 // the nodes are known to answer late. It does not wait for a node that is busy or paused, which can take far longer.
 func (r *run) awaitReply() {
@@ -142,7 +145,7 @@ func (s *step) sendsReply() bool {
 
 // exchange delivers messages between hub and the peers until none is left.
 func (r *run) exchange(hub raft.NodeID, peers ...raft.NodeID) {
-	r.deliverUntil(between(hub, peers...), maxDeliveries, nil)
+	r.deliverAtMost(between(hub, peers...), maxDeliveries)
 }
 
 // These are the values of the parameter held of [onLink].
@@ -234,7 +237,7 @@ func (r *run) sendEntries(leader raft.NodeID, followers ...raft.NodeID) {
 		linked := r.resetLinks(leader, followers)
 		start := len(r.steps)
 		r.fireTimer(leader)
-		r.deliverUntil(linked, maxDeliveries, nil)
+		r.deliverAtMost(linked, maxDeliveries)
 
 		exchange := r.steps[start:]
 		isEndless := len(exchange) >= maxDeliveries

@@ -17,33 +17,41 @@ func (r *run) describeSteps(p *problem) []Step {
 	steps := r.stepsBefore(p)
 	normalized := newHistory(r.steps[:p.step], r.all).steps // The texts number entries from 1.
 
-	var described []Step
-	for i := 0; i < len(steps); i++ {
-		// Skip to the last of any consecutive commands.
-		first := &steps[i]
-		for i+1 < len(steps) && steps[i+1].continuesProposals(&steps[i]) {
-			i++
-		}
-		last := &steps[i]
-
-		next := last.export(describeStep(&normalized[i]))
-		next.Number = len(described) + 1
-		if last != first {
-			next.Before = first.before
-			next.Text = fmt.Sprintf("%s accepts %d commands, at indexes %d to %d.",
-				last.Node, last.ID-first.ID+1, first.after.Accepted.Index, last.after.Accepted.Index)
-		}
-		described = append(described, next)
-	}
-
+	described := exportSteps(steps, normalized)
 	if p.isLiveness() {
 		described = r.describeStall(p, described, normalized)
 	}
+
+	// Starting the nodes is not a step, so the first step also mentions any election that began then.
 	if candidates := r.candidatesAtStartup(); candidates != 0 && len(described) > 0 {
 		described[0].Text = fmt.Sprintf("At startup, %s began an election without waiting for a timeout. %s",
 			candidates, described[0].Text)
 	}
 	return described
+}
+
+// exportSteps returns steps as the numbered steps of a finding, and merges consecutive commands for one node. The
+// texts come from normalized, which holds the same steps with their entries numbered from 1.
+func exportSteps(steps, normalized []step) (exported []Step) {
+	for start := 0; start < len(steps); {
+		end := start + 1
+		for end < len(steps) && steps[end].continuesProposals(&steps[end-1]) {
+			end++
+		}
+		first, last := &steps[start], &steps[end-1]
+
+		next := last.export(describeStep(&normalized[end-1]))
+		next.Number = len(exported) + 1
+		if isMerged := last != first; isMerged {
+			next.Before = first.before
+			next.Text = fmt.Sprintf("%s accepts %d commands, at indexes %d to %d.",
+				last.Node, end-start, first.after.Accepted.Index, last.after.Accepted.Index)
+		}
+
+		exported = append(exported, next)
+		start = end
+	}
+	return exported
 }
 
 // export returns s as a step of a finding, without its number. It appends a description of any pauses to text.

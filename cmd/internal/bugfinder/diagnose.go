@@ -537,7 +537,7 @@ func (h *history) countVote(e *election, s *step) {
 	case reply.Type == "" || reply.OK == nil:
 		e.isUnclear = true
 	case !*reply.OK:
-		// The vote was refused.
+		// The vote was rejected.
 	case h.termOfExchange(s) < term:
 		e.miscounted = blame(s, raft.RuleCountsCurrentVotesOnly, "counted a vote from term %d in term %d.",
 			h.termOfExchange(s), term)

@@ -260,6 +260,8 @@ func (m *logModel) appendEntries(s *step, request *nodeproto.View) {
 	accepted, answered := s.answer()
 	_, isMissent := m.missent[m.sender(s).ID]
 	hasEntries := len(request.Entries) > 0
+
+	// To predict the effect of a request, the model needs the node's answer and the true position of the entries.
 	isEffectUnknown := !answered || request.PrevLogIndex == nil || isMissent
 	isLogUnreadable := m.isMisread || visibleState(s.after).Log == nil
 	if hasEntries && isEffectUnknown && isLogUnreadable {
@@ -275,6 +277,7 @@ func (m *logModel) appendEntries(s *step, request *nodeproto.View) {
 	}
 	m.checkAcceptedTerm(s, term)
 
+	// This is the consistency check that the node should have made (§5.3).
 	leaderLog := m.leaderLogs[term]
 	if m.logs[s.node].shares(leaderLog, *request.PrevLogIndex) {
 		m.storeEntries(s, request)
@@ -478,7 +481,7 @@ type logChange struct {
 func (m *logModel) compareLogs(s *step, before, after fullLog) logChange {
 	leaderLog := m.leaderLogs[termOf(s.after)]
 	common := before.commonPrefix(after)
-	stale := after.commonPrefix(leaderLog) + 1
+	stale := after.commonPrefix(leaderLog) + 1 // This is the first index at which the new log is not the leader's.
 	foreign := m.firstForeignIndex(s, before, after, common+1)
 
 	return logChange{
@@ -625,19 +628,12 @@ func (h *history) isSnapshotIndex(index uint64) bool {
 // applies one or requests votes. before is the model's log before s. A difference confirms the tentative
 // diagnosis in m.removed or m.kept.
 func (m *logModel) checkHiddenLog(s *step, before fullLog) {
-	checkEnd := func(lastIndex, lastTerm uint64) {
-		if lastIndex < before.lastIndex() {
-			m.conclude(m.removed[s.node])
-		} else if lastIndex > before.lastIndex() || lastTerm != before.lastTerm() {
-			m.conclude(m.kept[s.node])
-		}
-	}
-
 	// A new command follows the old end of the log.
 	if accepted := s.after.Accepted; accepted != nil {
-		checkEnd(accepted.Index-1, before.lastTerm())
+		m.checkEndOfLog(s.node, before, accepted.Index-1, before.lastTerm())
 	}
 
+	// A node that applies a command that should have been overwritten has kept a stale entry.
 	for _, applied := range s.after.Applied {
 		if m.kept[s.node].blamesStep() && m.isReplacedCommand(m.logs[s.node], applied) {
 			m.conclude(m.kept[s.node])
@@ -650,9 +646,19 @@ func (m *logModel) checkHiddenLog(s *step, before fullLog) {
 		// A candidate has no entry of its new term, so a request that names that term does not describe its log.
 		describesLog := v.Type == "RequestVote" && v.LastLogIndex != nil && lastTerm != termOf(s.after)
 		if describesLog && len(before) > 0 {
-			checkEnd(*v.LastLogIndex, cmp.Or(lastTerm, before.lastTerm()))
+			m.checkEndOfLog(s.node, before, *v.LastLogIndex, cmp.Or(lastTerm, before.lastTerm()))
 			m.removed[s.node] = diagnosis{} // The node still has its whole log, or the analysis has ended.
 		}
+	}
+}
+
+// checkEndOfLog ends the analysis if the last entry that a node has revealed is not the last one of expected. A shorter
+// log confirms that the node has removed entries, and any other difference that it has kept stale ones.
+func (m *logModel) checkEndOfLog(id raft.NodeID, expected fullLog, lastIndex, lastTerm uint64) {
+	if lastIndex < expected.lastIndex() {
+		m.conclude(m.removed[id])
+	} else if lastIndex > expected.lastIndex() || lastTerm != expected.lastTerm() {
+		m.conclude(m.kept[id])
 	}
 }
 
@@ -764,6 +770,7 @@ func (m *logModel) checkCommit(s *step) {
 		return // These entries are already known to be committed.
 	}
 
+	// A node must not apply entries beyond its own commit index.
 	if shown := visibleState(s.after).CommitIndex; shown != nil {
 		commitIndex := *shown + m.shift
 		if commitIndex < applied {
@@ -778,6 +785,7 @@ func (m *logModel) checkCommit(s *step) {
 		return
 	}
 
+	// A follower's entries must extend the committed ones, and a majority must store them.
 	contradictsCommitted := agreed < m.committed.lastIndex()
 	if contradictsCommitted || !m.isMajority(s, m.replicas(log, index)) {
 		m.conclude(m.blameFollowerCommit(s, index))

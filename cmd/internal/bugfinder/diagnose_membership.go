@@ -20,7 +20,9 @@ func diagnoseExtension(steps []step, p *problem) (d diagnosis, ok bool) {
 
 	changesMembership := func(s step) bool { return s.Do == doReconfigure }
 	isReconfigured := p.fault == nil && slices.ContainsFunc(steps, changesMembership)
-	// Majorities that do not overlap cannot explain these problems.
+
+	// A wrong configuration or a stall can result from a node that has the wrong voters in its state. Only a safety
+	// violation can also result from majorities that do not overlap.
 	onlyState := p.kind == WrongConfiguration || p.isLiveness()
 	if isReconfigured && (onlyState || p.kind.isSafetyViolation()) {
 		if mistake := findMembershipMistake(steps, onlyState); mistake.blamesStep() {
@@ -53,7 +55,7 @@ func blameDisruptiveTransfer(s *step) diagnosis {
 // effect when they are appended and those that take effect when they are applied. If onlyState is true, it
 // ignores the rules that only keep majorities overlapping.
 func findMembershipMistake(steps []step, onlyState bool) diagnosis {
-	var latest [raft.MaxNodes + 1]*nodeproto.Reply
+	var latest [raft.MaxNodes + 1]*nodeproto.Reply // latest holds each node's last reply so far.
 	// lostVoters holds each node's faulty restart, unless its voters have changed again since.
 	var lostVoters [raft.MaxNodes + 1]diagnosis
 	// keptVoters and badQuorum hold the first mistake of their kinds, and earlyChange holds the last one.
@@ -74,6 +76,7 @@ func findMembershipMistake(steps []step, onlyState bool) diagnosis {
 		}
 	}
 
+	// The kinds of mistake are listed in order of precedence.
 	anyLostVoters := cmp.Or(lostVoters[:]...)
 	if onlyState {
 		return cmp.Or(keptVoters, anyLostVoters)
@@ -187,6 +190,7 @@ func checkChange(s *step) diagnosis {
 		return diagnosis{}
 	}
 
+	// The previous change must be committed before the next one begins (diss. §4.1).
 	oldIndexes, _ := configurationEntries(s.before)
 	commitIndex := s.before.State.CommitIndex
 	hasPendingChange := commitIndex != nil && len(oldIndexes) > 0 && slices.Max(oldIndexes) > *commitIndex
@@ -195,10 +199,11 @@ func checkChange(s *step) diagnosis {
 			"accepted a membership change, although the one at index %d was not committed.", slices.Max(oldIndexes))
 	}
 
+	// Without a joint configuration, a change may add or remove only one voter.
 	indexes, entries := configurationEntries(s.after)
 	i := slices.Index(indexes, s.after.Accepted.Index)
 	if i < 0 {
-		return diagnosis{}
+		return diagnosis{} // The node does not show the new entry.
 	}
 	isJoint := entries[i].Old != 0
 	addedOrRemoved := entries[i].Voters ^ configurationOf(s.before).Voters

@@ -35,6 +35,7 @@ func (h *history) lastAppliedIn(reply *nodeproto.Reply) (int64, bool) {
 // tracePanic explains the panic in s. It blames an earlier step only if that step left a value that Figure 2
 // rules out and that fits the panic's message.
 func (h *history) tracePanic(s *step) diagnosis {
+	// The sender is at fault if the message itself is malformed.
 	v := s.received()
 	isEmptySnapshot := v.SnapshotBytes != nil && *v.SnapshotBytes == 0 && valueOf(v.LastLogIndex) > 0
 	if isEmptySnapshot {
@@ -132,6 +133,7 @@ func (s *step) isRequest() bool { return s.Do == doDeliver && !s.isReply() }
 // traceBadIndex looks for the step that wrote a nextIndex, a commit index or a lastApplied that explains the panic in
 // s. index is the position that was out of range, or 0 if hasIndex is false because the panic's message gives none.
 func (h *history) traceBadIndex(s *step, index int64, hasIndex bool) diagnosis {
+	// A negative position lies before the start of the log, and any other beyond its end. An unknown one can be either.
 	mayBeLow := !hasIndex || index < 0
 	mayBeHigh := index >= 0
 
@@ -197,7 +199,7 @@ func (h *history) traceLastApplied(s *step, index int64) diagnosis {
 // traceStorageGap looks for an already committed snapshot at which the stored log ends, although the node kept
 // later entries in memory.
 func (h *history) traceStorageGap(s *step) diagnosis {
-	var storedEnd uint64
+	var storedEnd uint64 // The fault's message gives the last index of the stored log.
 	if _, err := fmt.Sscanf(s.after.Fault.Message, nodeproto.StorageGap+" %d", &storedEnd); err != nil {
 		return diagnosis{}
 	}
@@ -210,7 +212,11 @@ func (h *history) traceStorageGap(s *step) diagnosis {
 		log := visibleState(e.after).Log
 		return log != nil && log.Snapshot.Index == storedEnd && endOf(log) > storedEnd
 	})
-	if install == nil || valueOf(visibleState(install.before).CommitIndex) < storedEnd {
+	if install == nil {
+		return diagnosis{}
+	}
+	wasCommitted := valueOf(visibleState(install.before).CommitIndex) >= storedEnd
+	if !wasCommitted {
 		return diagnosis{}
 	}
 
@@ -224,7 +230,7 @@ func (h *history) traceStorageGap(s *step) diagnosis {
 func (h *history) traceNextIndex(s *step, mayBeLow, mayBeHigh bool) diagnosis {
 	for _, follower := range h.nodes.IDs() {
 		final, _ := progressOf(s.before, follower)
-		next := final.NextIndex + h.shift
+		next := final.NextIndex + h.shift // This counts from 1, so 0 lies before the start of the log.
 
 		// hasBadValue reports whether reply shows the final nextIndex, and that value is outside the reply's log.
 		hasBadValue := func(reply *nodeproto.Reply) bool {
@@ -452,18 +458,20 @@ func (h *history) traceStaleSnapshot(s *step) diagnosis {
 		"passed a snapshot through index %d to its state machine after later entries had overtaken it.", snapshot.Index)
 }
 
-// blameLateApply blames s if a goroutine resumes in it and applies something that the state machine has
-// passed during the pause.
+// blameLateApply blames s if a goroutine resumes in it and applies an entry or a snapshot too late, because the state
+// machine has reached that index during the pause. The node must have applied something in s.
 func (h *history) blameLateApply(s *step) diagnosis {
 	previous := h.latest(s, func(e *step) bool { return e != s && len(e.after.Applied) > 0 })
 	if previous == nil || s.received().Type == "InstallSnapshot" {
 		return diagnosis{}
 	}
 	held := s.after.Applied[0]
-	if held.Index > h.appliedBefore(s) {
+	isOvertaken := held.Index <= h.appliedBefore(s)
+	if !isOvertaken {
 		return diagnosis{}
 	}
 
+	// The pause is to blame only if it spans the step that overtook the goroutine, and ends in s.
 	resumes := len(s.after.Paused) < len(s.before.Paused)
 	wasPausedDuringPrevious := slices.Equal(previous.before.Paused, s.before.Paused)
 	if !resumes || !wasPausedDuringPrevious {
@@ -497,6 +505,7 @@ func (h *history) traceApplyOrder(s *step) diagnosis {
 		return cmp.Or(h.traceLowLastApplied(s, first), h.traceLoweredCommitIndex(s, first), unexplained)
 	}
 
+	// The node has skipped an index. After a restart, it may have continued after a snapshot without restoring it.
 	restart := h.latest(s, func(e *step) bool { return e.Do == doRestart })
 	skipsSnapshot := reached == 0 && first > 1 && h.isSnapshotIndex(first-1)
 	if restart != nil && skipsSnapshot {
@@ -620,7 +629,8 @@ func (r *run) storedHashAfterVote(candidate raft.NodeID, s *step) string {
 		voter = n2
 	}
 
-	trial := r.search.start(3, 0)
+	const seed = 0 // All calls use one seed, so that their results can be compared.
+	trial := r.search.start(smallClusterSize, seed)
 	if trial == nil {
 		return candidate.String()
 	}

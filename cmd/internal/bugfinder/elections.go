@@ -17,7 +17,7 @@ const (
 
 // calibrateMoves learns what the compound moves must do to reach their outcomes with these nodes.
 func (s *search) calibrateMoves() {
-	r := s.start(3, s.opts.Seed)
+	r := s.startThreeNodes()
 	if r == nil {
 		return
 	}
@@ -30,19 +30,20 @@ func (s *search) calibrateMoves() {
 	showsEntries := func(e step) bool { return len(view(e.message.Message).Entries) > 0 }
 	s.hidesEntries = !slices.ContainsFunc(r.steps, showsEntries)
 
-	// N-2 has the whole log, so a voter's only reason to refuse it is that the voter knows a leader.
-	refusesVote := func(voter raft.NodeID) bool {
+	// N-2 has the whole log, so a voter's only reason to reject it is that the voter knows a leader.
+	rejectsVote := func(voter raft.NodeID) bool {
 		trial := r.clone()
 		trial.elect(n2, voter)
 		return trial.isActive() && !trial.isLeader(n2)
 	}
-	s.isSticky = refusesVote(n1) || refusesVote(n3)
+	s.isSticky = rejectsVote(n1) || rejectsVote(n3)
 }
 
 // campaign makes each node request votes for a new term, and leaves those requests in flight. It completes
 // a pre-vote round (diss. §9.6) if the node needs one.
 func (r *run) campaign(candidates ...raft.NodeID) {
 	for _, id := range candidates {
+		// The pre-vote round leaves out the peers that have a later term, if the others are enough to win it.
 		term := r.term(id)
 		isAhead := func(peer raft.NodeID) bool { return r.term(peer) > term }
 		peers := slices.DeleteFunc(r.all.Without(id).IDs(), isAhead)
@@ -68,22 +69,19 @@ func (r *run) elect(candidate raft.NodeID, voters ...raft.NodeID) {
 	}
 
 	// The first attempt may only teach the candidate the voters' term, and the second may find that they have
-	// voted. Voters that refuse because they know a leader get two more chances.
-	attempts := 3
+	// voted. Voters that reject because they know a leader get two more chances.
+	const usualAttempts = 3
+	const stickyAttempts = usualAttempts + 2
+	attempts := usualAttempts
 	if r.search.isSticky {
-		attempts += 2
+		attempts = stickyAttempts
 	}
 
 	hasWon := func() bool { return r.isLeader(candidate) }
 	for attempt := 0; attempt < attempts && !hasWon(); attempt++ {
-		// Before every second attempt, such voters forget their leader. The second time, they also wait out a lease.
-		if r.search.isSticky && attempt%2 == 1 {
-			waits := attempt > 1
-			for _, voter := range voters {
-				r.forgetLeader(voter, candidate, waits)
-			}
+		if r.search.isSticky {
+			r.prepareStickyVoters(candidate, voters, attempt)
 		}
-
 		if !r.keepDelayed {
 			r.dropBetween(candidate, voters...)
 		}
@@ -91,6 +89,18 @@ func (r *run) elect(candidate raft.NodeID, voters ...raft.NodeID) {
 		r.deliverUntil(newMessages, maxDeliveries, hasWon)
 	}
 	r.expect(hasWon() || !r.isMajority(voters), "%s was not elected by %s", candidate, raft.SetOf(voters...))
+}
+
+// prepareStickyVoters makes the voters forget their leader before every second attempt to elect candidate. The second
+// time, they also wait out a lease. attempt counts from 0.
+func (r *run) prepareStickyVoters(candidate raft.NodeID, voters []raft.NodeID, attempt int) {
+	if attempt%2 == 0 {
+		return
+	}
+	outwaitsLease := attempt > 1
+	for _, voter := range voters {
+		r.forgetLeader(voter, candidate, outwaitsLease)
+	}
 }
 
 // forgetLeader isolates a voter until it no longer believes in a leader, which may be the voter itself, so that

@@ -98,26 +98,36 @@ func (p *problem) faultShape() string {
 	})
 }
 
-// identify returns the ID of the finding for p. That is its cause, or else its kind. A panic that no earlier step
-// explains is instead identified by hashes of its function, of its message, and of the text of the failing line and of
-// its caller. Unlike line numbers, those survive edits elsewhere in the file.
+// identify returns the ID of the finding for p. That is its cause, or else its kind, unless p is a panic that no
+// earlier step explains.
 func (s *search) identify(r *run, p *problem, d diagnosis) string {
 	if p.site() == "" || d.precedes(p) {
 		return cmp.Or(string(d.cause), string(p.kind))
 	}
 
-	// The caller comes first, so the loop ends with the function that panicked.
-	innermostFrames := p.fault.Stack[:min(2, len(p.fault.Stack))]
-	var function, name, statement string
-	for _, position := range slices.Backward(innermostFrames) {
-		_, function, _ = strings.Cut(position, " ")
-		name = functionName(position)
-		statement += s.sourceLine(position)
+	return s.identifyPanic(r, p)
+}
+
+// identifyPanic returns an ID for the panic p, whose stack may be empty. The ID consists of hashes of the function, the
+// message, and the text of the failing line and of its caller. Unlike line numbers, those survive unrelated edits.
+func (s *search) identifyPanic(r *run, p *problem) string {
+	// A position has the form "raft.go:312 (*Raft).Start.func1", and the innermost comes first.
+	stack := p.fault.Stack
+	var site, statement string
+	if len(stack) > 0 {
+		site = stack[0]
+		statement = s.sourceLine(site)
 	}
+	if len(stack) > 1 {
+		caller := stack[1]
+		statement = s.sourceLine(caller) + statement
+	}
+
+	_, function, _ := strings.Cut(site, " ")
 	function = literalPattern.ReplaceAllString(function, "")
 
 	// Leave out the function's name, or the caller's line would change if the function were renamed.
-	statement = strings.ReplaceAll(statement, name+"(", "(")
+	statement = strings.ReplaceAll(statement, functionName(site)+"(", "(")
 	if statement == "" { // Without the source, the type of the message stands for the statement.
 		statement = r.steps[p.step-1].received().Type
 	}

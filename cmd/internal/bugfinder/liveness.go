@@ -19,6 +19,8 @@ const (
 	courseElectionLimitMs = 5_000
 	courseCommitLimitMs   = 10_000
 
+	msPerSecond = 1_000
+
 	retryMs = 2_000 // retryMs is the time after which a client proposes another command.
 
 	// A cluster is stuck after stuckMs without progress, or after half of that time if it has also taken
@@ -91,9 +93,11 @@ func (r *run) checkLiveness(absent raft.NodeID) bool { return r.checkRecovery(Mo
 
 // checkRecovery is like [run.checkLiveness], but leaves out all nodes that move makes unreachable.
 func (r *run) checkRecovery(move Move) bool {
+	// After calibration, a check may give up as soon as it recognizes a stall.
 	r.endsEarly = r.search.isCalibrated
 	r.knownStalls = r.search.stalls
-	retry := r.clone()
+
+	retry := r.clone() // A second attempt must start from the state before the first.
 	if recovered := r.heal(move); recovered {
 		return true
 	}
@@ -232,13 +236,11 @@ func (c *livenessCheck) recognizesStall() bool {
 
 // hasWaited reports whether the cluster has made no progress for the usual wait divided by impatience.
 func (c *livenessCheck) hasWaited(impatience int) bool {
-	const commitLimitsPerWait = 4
 	const roundsPerCommand = 3
 
 	s := c.search
 	divisor := int64(impatience)
-	usualWaitMs := max(stuckMs*s.slowness(), commitLimitsPerWait*s.opts.CommitLimit.Milliseconds())
-	waitMs := usualWaitMs / divisor
+	waitMs := s.usualWaitMs() / divisor
 
 	// A cluster that has taken many steps in vain gets half of the time.
 	minIdleMs := waitMs
@@ -256,10 +258,16 @@ func (c *livenessCheck) hasWaited(impatience int) bool {
 		minBusyRounds += roundsPerCommand * c.earlierCommands
 	}
 	minSilentMs := waitMs
-	if s.canTick && s.opts.Course != MIT {
+	if mayHaveLongTimeouts := s.canTick && s.opts.Course != MIT; mayHaveLongTimeouts {
 		minSilentMs = max(waitMs, silenceMs/divisor)
 	}
 	return c.busyRounds >= minBusyRounds || c.now-c.sentAt >= minSilentMs
+}
+
+// usualWaitMs returns the time without progress after which a full liveness check considers a cluster stuck.
+func (s *search) usualWaitMs() int64 {
+	const commitLimitsPerWait = 4
+	return max(stuckMs*s.slowness(), commitLimitsPerWait*s.opts.CommitLimit.Milliseconds())
 }
 
 func (c *livenessCheck) isFlooded() bool {
@@ -278,17 +286,12 @@ func (c *livenessCheck) playRound(ids []raft.NodeID) {
 	lastOldID := c.lastID
 	used := map[pattern]bool{} // used lets deliverAll throttle a loop of messages during this round.
 	for i, id := range ids {
-		// Nodes without clocks take turns to start an election.
 		hasTurn := c.rounds%len(ids) == i
-		switch {
-		case c.search.canTick:
-			c.tick(ms, id)
-		case c.isLeader(id), hasTurn && c.currentLeader(c.connected) == raft.None:
-			c.fireTimer(id)
-		}
+		c.advanceClock(id, ms, hasTurn)
 		c.deliverAll(used)
 	}
-	if c.lastID > lastOldID {
+
+	if hasSentMessages := c.lastID > lastOldID; hasSentMessages {
 		c.sentAt = c.now
 		c.busyRounds++
 	}
@@ -303,6 +306,17 @@ func (c *livenessCheck) playRound(ids []raft.NodeID) {
 	}
 }
 
+// advanceClock lets ms milliseconds pass for a node. If the nodes have no clocks, it fires a leader's heartbeat timer
+// instead. Such nodes take turns to start an election while there is no leader, and hasTurn says whether this one may.
+func (c *livenessCheck) advanceClock(id raft.NodeID, ms int64, hasTurn bool) {
+	switch {
+	case c.search.canTick:
+		c.tick(ms, id)
+	case c.isLeader(id), hasTurn && c.currentLeader(c.connected) == raft.None:
+		c.fireTimer(id)
+	}
+}
+
 // canDeliver reports whether both the sender and the receiver of m are connected.
 func (c *livenessCheck) canDeliver(m message) bool {
 	return c.connected.Has(m.ref.From) && c.connected.Has(m.to)
@@ -312,10 +326,12 @@ func (c *livenessCheck) canDeliver(m message) bool {
 func (c *livenessCheck) pickRoundMs() int64 {
 	ms := roundMs * c.search.slowness()
 	if c.move.Amount == fineOrder {
-		// Fine rounds take 2% of the time so far. They stay longer than a probe, and within 40% of a usual round.
+		// Fine rounds grow with the time so far. They stay longer than a probe, and well below a usual round.
+		const percentOfElapsed = 2
+		const maxPercentOfUsual = 40
 		const shortestMs = 2 * nodeproto.ProbeMs
-		longestMs := ms * 2 / 5
-		ms = min(max(c.now/50, shortestMs), longestMs)
+		longestMs := ms * maxPercentOfUsual / 100
+		ms = min(max(c.now*percentOfElapsed/100, shortestMs), longestMs)
 	}
 	if !c.search.canTick {
 		return ms
@@ -370,8 +386,10 @@ func (c *livenessCheck) proposeTo(leader raft.NodeID) {
 }
 
 // deliverAll delivers the messages between connected nodes in a random order, including those that the nodes send as
-// a result. In a livelock, timers must get their chance to end the loop, so a message of the loop waits for the next
-// round if one like it has been delivered in this round. used holds the patterns of those messages.
+// a result.
+//
+// In a livelock, timers must get their chance to end the loop. Each kind of message in the loop is therefore delivered
+// only once per round. used holds the patterns of those that this round has delivered, and deliverAll adds to it.
 func (c *livenessCheck) deliverAll(used map[pattern]bool) {
 	for c.isActive() && !c.isFlooded() {
 		if len(c.steps) > 0 {
@@ -455,7 +473,9 @@ func (c *livenessCheck) noteProgress(s *step) {
 // reachMilestone records the step s as the last progress if m is new, and its index precedes the check's first command.
 func (c *livenessCheck) reachMilestone(s *step, m milestone) {
 	// This bound allows for no-ops, and holds even if the leader reports wrong indexes.
-	bound := uint64(2*c.earlierCommands + 10)
+	const entriesPerCommand = 2
+	const spareEntries = 10
+	bound := uint64(entriesPerCommand*c.earlierCommands + spareEntries)
 	if c.firstIndex > 0 {
 		bound = min(bound, c.firstIndex)
 	}
@@ -466,6 +486,8 @@ func (c *livenessCheck) reachMilestone(s *step, m milestone) {
 	c.milestones[m] = true
 	c.progressAt = c.now
 	c.progressStep = s.ID
+
+	// The evidence of a stall counts only from the last progress.
 	c.busyRounds = 0
 	c.loopedSteps = 0
 	clear(c.depths)
@@ -487,6 +509,7 @@ func (s *search) recurs(schedule Schedule, p *problem) bool {
 	hasDelays := schedule.Seed&external.DelaysSeedBit != 0
 	isAsSevere := func(q problem) bool { return q.isLiveness() && rank(q.severity) >= rank(p.severity) }
 	for order := int64(fineOrder); order <= lastOrder; order++ {
+		// Vary the seed too, provided that it leads to the same situation.
 		r := base.clone()
 		if order != fineOrder && !hasDelays {
 			reseeded := playUntilCheck(schedule.Seed ^ uint64(order))
@@ -495,6 +518,7 @@ func (s *search) recurs(schedule Schedule, p *problem) bool {
 			}
 		}
 
+		// The last move is the liveness check, whose Amount selects the order.
 		check := schedule.Moves[last]
 		check.Amount = order
 		r.endsEarly = true
@@ -536,7 +560,7 @@ func (c *livenessCheck) checkSpeed() {
 		return // A removed node can delay an election (§6).
 	}
 
-	seconds := func(ms int64) float64 { return float64(ms) / 1000 }
+	seconds := func(ms int64) float64 { return float64(ms) / msPerSecond }
 	p := problem{kind: SlowProgress, severity: Warning, step: len(c.steps), livenessMove: c.move}
 	switch {
 	case c.electedAt > electionLimitMs:

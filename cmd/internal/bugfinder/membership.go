@@ -76,7 +76,7 @@ func (r *run) members(nodes raft.NodeSet) raft.NodeSet {
 	return members &^ r.awaitingSnapshot()
 }
 
-// awaitingSnapshot returns the new nodes that may need a snapshot from before they joined. Some libraries refuse
+// awaitingSnapshot returns the new nodes that may need a snapshot from before they joined. Some libraries reject
 // such a snapshot and rely on the service to take a newer one, which the liveness check does not do.
 func (r *run) awaitingSnapshot() (nodes raft.NodeSet) {
 	joined := r.all &^ raft.FirstNodes(r.cluster.Config().Nodes)

@@ -159,11 +159,12 @@ func (p probe) attackBelief(r *run) bool {
 		r.holdSentDuring(func() { r.deliver(leader, witness) })
 	}
 
-	isAccepted := r.tryPropose(leader, 2)
+	const newCommands = 2
+	isAccepted := r.tryPropose(leader, newCommands)
 	if !isAccepted {
 		return false
 	}
-	firstNewIndex := r.oracle.LastAccepted - 1
+	firstNewIndex := r.oracle.LastAccepted - newCommands + 1
 
 	p.deliverDelayed(r)
 	r.release(witness, leader)

@@ -14,7 +14,7 @@ const (
 	// send a snapshot or commit.
 	probeRounds = 4
 	// probeWaits is the number of times that a rival asks for a vote, leaseTickMs apart, if the nodes
-	// may refuse early requests.
+	// may reject early requests.
 	probeWaits = 4
 )
 
@@ -45,7 +45,7 @@ func (p probe) attackVote(r *run) bool {
 		r.deliverUntil(newMessages, maxDeliveries, func() bool { return r.term(rival) > oldTerm })
 	}
 
-	// The attack shows nothing if the voter would refuse the rival anyway.
+	// The attack shows nothing if the voter would reject the rival anyway.
 	isEligible := r.clone().askForVote(rival, voter, term)
 	if !isEligible {
 		return false
@@ -67,11 +67,11 @@ func (p probe) askForSecondVote(r *run, rival raft.NodeID, term uint64) {
 		asked := r.clone()
 		mayBeGranted := asked.askForVote(rival, voter, term)
 		if mayBeGranted {
-			asked.deliverUntil(involvesVoter, maxDeliveries, nil)
+			asked.deliverAtMost(involvesVoter, maxDeliveries)
 		}
 		p.collect(asked)
 
-		// A sticky node may refuse all requests for a while after it starts or hears from a leader (diss. §4.2.3).
+		// A sticky node may reject all requests for a while after it starts or hears from a leader (diss. §4.2.3).
 		if !p.isSticky {
 			return
 		}
@@ -207,6 +207,8 @@ func (p probe) attackCommit(r *run) bool {
 		r.replicate(leader, follower)
 		r.compact(follower) // From here on, the follower has the command only in its snapshot.
 		p.attackReceiver(r, exploit)
+
+		// The third node lacks the command, so it must not be able to overwrite it even after the follower restarts.
 		r.markAttack(func() { r.reboot(follower) })
 		r.electAndCommit(1, third, follower)
 	}

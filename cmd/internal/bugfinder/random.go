@@ -29,7 +29,7 @@ var randomMoves = []randomMove{
 	}},
 	{6, false, func(r *run, rng *rand.Rand, _ raft.NodeID) { // Part of an exchange follows a new heartbeat.
 		leader := r.pickLeader(rng)
-		r.deliverUntil(r.fireTimerAmong(leader, r.pickPeers(rng, leader, 1)...), 1+rng.IntN(5), nil)
+		r.deliverAtMost(r.fireTimerAmong(leader, r.pickPeers(rng, leader, 1)...), 1+rng.IntN(5))
 	}},
 	{8, true, func(r *run, rng *rand.Rand, _ raft.NodeID) {
 		for range 1 + rng.IntN(4) {
@@ -80,7 +80,8 @@ func (r *run) playRandomly(rng *rand.Rand, steps int) {
 
 	// An impossible move takes no step, so the attempts need a limit of their own.
 	end := len(r.steps) + steps
-	maxAttempts := 4 * steps
+	const attemptsPerStep = 4
+	maxAttempts := attemptsPerStep * steps
 	for attempt := 0; attempt < maxAttempts && len(r.steps) < end && r.isActive(); attempt++ {
 		move := choices[rng.IntN(len(choices))]
 		move.play(r, rng, r.pickNode(rng))

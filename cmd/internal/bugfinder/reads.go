@@ -68,7 +68,7 @@ func (s *search) calibrateReads() {
 	if !s.canRead {
 		return
 	}
-	r := s.start(3, s.opts.Seed)
+	r := s.startThreeNodes()
 	if r == nil {
 		return
 	}
@@ -103,12 +103,11 @@ func (s *step) servesReadAtOnce() bool {
 // outwaitLease lets maxLeaseSeconds pass for a leader that hears from no follower. If the leader has no clock,
 // heartbeats stand in for time.
 func (r *run) outwaitLease(leader raft.NodeID) {
-	const secondMs = 1000
 	const heartbeatsPerSecond = 10
 
 	if r.search.canTick {
 		for range maxLeaseSeconds {
-			r.tick(secondMs, leader)
+			r.tick(msPerSecond, leader)
 		}
 		return
 	}
@@ -126,7 +125,8 @@ func findReadMistake(steps []step, p *problem) diagnosis {
 
 	h := &history{steps: steps}
 	allowed := &steps[p.step-1]
-	if allowed.Do == doDeliver && !isLeader(allowed.before) && h.sender(allowed).ID > beginID {
+	isDeliveryToFollower := allowed.Do == doDeliver && !isLeader(allowed.before)
+	if isDeliveryToFollower && h.sender(allowed).ID > beginID {
 		allowed = h.sender(allowed) // A follower only passes on the leader's answer.
 	}
 	if allowed.node == raft.None {
@@ -138,11 +138,14 @@ func findReadMistake(steps []step, p *problem) diagnosis {
 		return blame(allowed, raft.RuleLeaseEndsWithTransfer,
 			"relied on its lease after it had started a leadership transfer.")
 	}
-	return h.blameStaleRead(allowed, &steps[p.related-1], beginID)
+
+	missedWrite := &steps[p.related-1]
+	return h.blameStaleRead(allowed, missedWrite, beginID)
 }
 
-// blameStaleRead explains why s allowed a read that misses the command that the step write completed (diss. §6.4).
-// beginID is the ID of the step in which the read began. The result is the zero value if the read followed the rules.
+// blameStaleRead explains why the step s allowed a stale read (diss. §6.4). write is the step that completed the
+// command that the read misses, and beginID is the ID of the step in which the read began. The result is the zero value
+// if the read followed the rules.
 func (h *history) blameStaleRead(s, write *step, beginID int) diagnosis {
 	isDeposed := termOf(s.after) < termOf(write.after)
 	deliversOldMessage := s.Do == doDeliver && h.sender(s).ID < beginID

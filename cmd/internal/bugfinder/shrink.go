@@ -47,7 +47,9 @@ func (s *search) shrink(r *run, p *problem) (shrunk, fallback Schedule) {
 	if p.kind != SlowProgress && p.kind != NeedlessDelay {
 		k.removeMoves()
 	}
-	k.report(1)
+
+	const finished = 1.0
+	k.report(finished)
 	return k.best, fallback
 }
 

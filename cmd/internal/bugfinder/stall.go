@@ -102,7 +102,7 @@ func (c *livenessCheck) reportStall() {
 
 	wait := fmt.Sprintf("in %d rounds of timeouts", c.rounds)
 	if c.search.canTick {
-		wait = fmt.Sprintf("within %d s", c.now/1000)
+		wait = fmt.Sprintf("within %d s", c.now/msPerSecond)
 	}
 	unobserved := c.unobservedNodes()
 	hasProposed := c.proposedAt > 0
@@ -266,7 +266,7 @@ func (c *livenessCheck) findCycle(e *stall) {
 	case len(e.cycle) > 0:
 		e.summary = c.summarizeCycle(e.cycle, recent)
 	case c.search.canTick && silentMs >= retryMs:
-		e.summary = fmt.Sprintf("No node sends a message in the last %d s.", silentMs/1000)
+		e.summary = fmt.Sprintf("No node sends a message in the last %d s.", silentMs/msPerSecond)
 	default:
 		e.summary = "The check ends without further progress."
 	}
@@ -294,8 +294,8 @@ func isAsleep(reply *nodeproto.Reply) bool {
 	return slices.ContainsFunc(reply.Waiting, func(w nodeproto.Wait) bool { return w.DurationMs >= longWaitMs })
 }
 
-// lastActivity returns the first of the steps of node id since it last reported its role, and the last step in which it
-// sent a request. Either may be nil.
+// lastActivity returns two steps of the node id. blocked is the step in which it stopped reporting its role, or nil if
+// it still reports it. sent is the last step in which it sent a request, or nil.
 func (c *livenessCheck) lastActivity(id raft.NodeID) (blocked, sent *step) {
 	isRequest := func(m nodeproto.Message) bool { return !m.Reply }
 	for i := range c.steps {
@@ -365,7 +365,8 @@ func (c *livenessCheck) blameTransfer(e *stall) diagnosis {
 	}
 
 	if len(rejected) > 1 && !hasAccepted {
-		// A correct leader may reject the first, and the later ones would follow the exchange that repeats.
+		// The finding shows the second rejected command. Even a correct leader may reject the first one, and a later
+		// one would be listed after the exchange that repeats.
 		e.rejection = rejected[1]
 		return blameCause(transfer, AbortsTransfer,
 			"never completed or aborted this transfer to %s, and rejected %d commands in a row.",
@@ -459,22 +460,27 @@ func (c *livenessCheck) explainSlowRepair() *stall {
 	h := newHistory(c.steps, c.all)
 	checkLength := len(h.steps) - c.move.ID
 	for _, id := range c.connected.IDs() {
-		var rejections []*step
-		for i := c.move.ID - 1; i < len(h.steps); i++ {
-			if s := &h.steps[i]; s.node == id && s.isMismatch() {
-				rejections = append(rejections, s)
-			}
-		}
+		rejections := findMismatches(h.steps[c.move.ID-1:], id)
 		if len(rejections) < stuckRounds {
 			continue
 		}
 
 		repairLength := rejections[len(rejections)-1].ID - rejections[0].ID
-		if 2*repairLength > checkLength {
+		if takesMostOfCheck := 2*repairLength > checkLength; takesMostOfCheck {
 			return h.explainRejections(rejections)
 		}
 	}
 	return nil
+}
+
+// findMismatches returns the steps in which follower rejects a request that does not match its log.
+func findMismatches(steps []step, follower raft.NodeID) (rejections []*step) {
+	for i := range steps {
+		if s := &steps[i]; s.node == follower && s.isMismatch() {
+			rejections = append(rejections, s)
+		}
+	}
+	return rejections
 }
 
 // explainRejections blames a slow repair on the leader's log backtracking. rejections holds at least two steps in which
@@ -513,17 +519,8 @@ func (r *run) describeStall(p *problem, described []Step, normalized []step) []S
 	add(start, p.livenessMove.ID)
 
 	for _, id := range p.stall.stepsToShow(p.livenessMove.ID) {
-		text := describeStep(&normalized[id-1])
 		followsStart := described[len(described)-1].Node == raft.None
-		startsCycle := len(p.stall.cycle) > 0 && id == p.stall.cycle[0]
-		rejectsCommand := id == p.stall.rejection
-		if followsStart || startsCycle || rejectsCommand {
-			text = "Later, " + text
-		}
-		if rejectsCommand {
-			text += " It rejects that command."
-		}
-
+		text := p.stall.describeShownStep(&normalized[id-1], followsStart)
 		next := r.steps[id-1].export(text)
 		next.Repeats = slices.Contains(p.stall.cycle, id)
 		add(next, id)
@@ -531,6 +528,22 @@ func (r *run) describeStall(p *problem, described []Step, normalized []step) []S
 
 	add(Step{Text: p.stall.summary}, p.step)
 	return described
+}
+
+// describeShownStep returns the text for one of the few steps of the stall that a finding shows. The word "Later" marks
+// the places at which steps are left out. followsStart is true if s is listed right after the start of the check.
+func (e *stall) describeShownStep(s *step, followsStart bool) string {
+	startsCycle := len(e.cycle) > 0 && s.ID == e.cycle[0]
+	rejectsCommand := s.ID == e.rejection
+
+	text := describeStep(s)
+	if followsStart || startsCycle || rejectsCommand {
+		text = "Later, " + text
+	}
+	if rejectsCommand {
+		text += " It rejects that command."
+	}
+	return text
 }
 
 // stepsToShow returns the distinct numbers, in order, of the steps after start that e refers to.

@@ -191,7 +191,9 @@ func (h *history) checkEarlierAck(e *stall, s *step) diagnosis {
 		return diagnosis{}
 	}
 
-	sentEntry := ack.received().Entries[prev-ack.prevLogIndex()-1]
+	// The follower has either never stored the entry, or may have lost it since.
+	firstSentIndex := ack.prevLogIndex() + 1
+	sentEntry := ack.received().Entries[prev-firstSentIndex]
 	storedTerm, isKnown := h.termAt(ack.after, prev)
 	if isKnown && storedTerm != sentEntry.Term {
 		return blameCause(ack, StoresAtIndex,
@@ -277,6 +279,8 @@ type backtracking struct {
 func (h *history) followBacktracking(s, reply *step) (b backtracking) {
 	rejected := s.prevLogIndex()
 	hasLoweredNextIndex := false
+
+	// Follow the leader's steps until it returns to the rejected index (a relapse) or its term ends.
 	for i := reply.ID - 1; i < len(h.steps) && b.relapse == nil; i++ {
 		current := &h.steps[i]
 		if current.node != reply.node {
@@ -333,6 +337,7 @@ func (c *livenessCheck) blameBacktracking(h *history, s *step) diagnosis {
 		}
 	}
 
+	// A leader cannot back up into the entries that it has compacted, so it must send its snapshot instead (§7).
 	snapshot := c.oracle.Nodes[reply.node].Snapshot
 	progress, isVisible := progressOf(b.last.after, s.node)
 	isNextCompacted := isVisible && progress.NextIndex+h.shift <= snapshot
@@ -446,8 +451,9 @@ type hint struct {
 func (h *history) hintIn(s *step) (found hint) {
 	for _, m := range s.after.Messages {
 		for _, field := range hintField.FindAllStringSubmatch(m.Detail, -1) {
-			name := field[1]
-			value, err := strconv.ParseUint(field[2], 10, 63)
+			name, digits := field[1], field[2]
+			const valueBits = 63 // Only a value that fits an int64 counts.
+			value, err := strconv.ParseUint(digits, 10, valueBits)
 			// A field that is named like prevLogIndex or a commit index is not a hint.
 			if err != nil || value == 0 || echoName.MatchString(name) {
 				continue
@@ -509,6 +515,7 @@ func (c *livenessCheck) checkRejectionOfSnapshot(h *history, e *stall, s *step) 
 		return diagnosis{}
 	}
 
+	// The rejection matters only if the follower had already reached the end of the snapshot.
 	ownSnapshot := valueOf(h.readableLog(rejection.before)).Snapshot.Index
 	reached := max(h.appliedBefore(rejection), ownSnapshot)
 	if reached != last {

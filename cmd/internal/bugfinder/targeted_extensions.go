@@ -162,7 +162,7 @@ var extensionSchedules = []targetedSchedule{
 		r.transfer(n1, n2)
 		r.performOnAll(doDuplicate, onLink(n1, n2, unheldMessages))
 		r.performOnAll(doDuplicate, onLink(n1, n2, unheldMessages))
-		r.deliverUntil(onLink(n1, n2, unheldMessages), 2, nil)
+		r.deliverAtMost(onLink(n1, n2, unheldMessages), 2)
 		r.exchange(n2, n3)
 		r.deliver(n1, n2)
 	}},
@@ -255,7 +255,7 @@ func confirmLate(r *run, first raft.NodeID, repeat func()) {
 	r.read(first)
 	if first != n1 { // A follower forwards the read, and a copy of that message is held for repeat.
 		r.performOnAll(doDuplicate, onLink(first, n1, unheldMessages))
-		r.deliverUntil(onLink(first, n1, unheldMessages), 1, nil)
+		r.deliverAtMost(onLink(first, n1, unheldMessages), 1)
 		r.hold(first, n1, readMessage)
 	}
 

@@ -64,40 +64,55 @@ var checks = []check{
 // Check runs every check on nodes from newNode, which it closes, and returns one result for each.
 // It returns an error only if a node cannot be created.
 func Check(newNode func() (nodeproto.Node, error)) ([]Result, error) {
+	var s suite
 	var results []Result
-	var passed []*cluster  // The first check is required, so passed[0] exists for every later check that runs.
-	var abortReason string // abortReason is set once a required check has failed.
 	for _, check := range checks {
-		result := Result{Name: check.name}
-		switch {
-		case abortReason != "":
-			result.SkipReason = abortReason
-		case check.capability != "" && !passed[0].can(check.capability):
-			result.SkipReason = fmt.Sprintf("the node does not declare the capability %q", check.capability)
-		default:
-			c, err := runCluster(newNode, check)
-			if err != nil {
-				return nil, err
-			}
-			result.Problem = c.problem
-			if c.problem == nil {
-				passed = append(passed, c)
-			} else if check.required {
-				abortReason = fmt.Sprintf("the check %q failed", check.name)
-			}
+		result, err := s.run(newNode, check)
+		if err != nil {
+			return nil, err
 		}
 		results = append(results, result)
 	}
 
 	// The last two checks replay the runs that have passed.
-	if abortReason != "" {
+	if s.abortReason != "" {
 		for _, name := range []string{determinismCheck, reuseCheck} {
-			results = append(results, Result{Name: name, SkipReason: abortReason})
+			results = append(results, Result{Name: name, SkipReason: s.abortReason})
 		}
 		return results, nil
 	}
-	replayed, err := checkReplays(newNode, passed)
+	replayed, err := checkReplays(newNode, s.passed)
 	return append(results, replayed...), err
+}
+
+// suite holds what later checks need to know about the earlier ones.
+type suite struct {
+	passed      []*cluster
+	abortReason string // abortReason is set once a required check has failed.
+}
+
+// run runs check on nodes from newNode, unless a required check has failed or the nodes lack the capability for it. It
+// returns an error only if a node cannot be created.
+func (s *suite) run(newNode func() (nodeproto.Node, error), check check) (Result, error) {
+	if s.abortReason != "" {
+		return Result{Name: check.name, SkipReason: s.abortReason}, nil
+	}
+	// The first check is required and needs no capability, so s.passed[0] exists for every check that needs one.
+	if check.capability != "" && !s.passed[0].can(check.capability) {
+		reason := fmt.Sprintf("the node does not declare the capability %q", check.capability)
+		return Result{Name: check.name, SkipReason: reason}, nil
+	}
+
+	c, err := runCluster(newNode, check)
+	if err != nil {
+		return Result{}, err
+	}
+	if c.problem == nil {
+		s.passed = append(s.passed, c)
+	} else if check.required {
+		s.abortReason = fmt.Sprintf("the check %q failed", check.name)
+	}
+	return Result{Name: check.name, Problem: c.problem}, nil
 }
 
 // CheckQuickly is like [Check], but reuses three nodes instead of creating dozens. It falls back on Check

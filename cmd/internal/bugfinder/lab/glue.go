@@ -134,11 +134,7 @@ func (e *editor) hookCall() {
 	call := e.messages.function("ClientEnd", "Call")
 	ast.Inspect(e.file.syntax, func(node ast.Node) bool {
 		if node == call {
-			// checkInterface has verified that the receiver and the method, args and reply parameters have names.
-			receiver := parameterNames(call.Recv)[0]
-			arguments := strings.Join(parameterNames(call.Type.Params)[:3], ", ")
-			hook := fmt.Sprintf("if hook := %s.RaftplayCall; hook != nil { return hook(%s) };", receiver, arguments)
-			e.insert(call.Body.Lbrace+1, hook)
+			e.delegateCall(call)
 		}
 
 		if spec, ok := node.(*ast.TypeSpec); ok && spec.Name.Name == "ClientEnd" {
@@ -148,6 +144,17 @@ func (e *editor) hookCall() {
 		}
 		return true
 	})
+}
+
+// delegateCall makes call, which declares ClientEnd.Call, pass its arguments to the field RaftplayCall if that is set.
+func (e *editor) delegateCall(call *ast.FuncDecl) {
+	// checkInterface has verified that the receiver and the method, args and reply parameters have names.
+	const callParameters = 3
+	receiver := parameterNames(call.Recv)[0]
+	arguments := strings.Join(parameterNames(call.Type.Params)[:callParameters], ", ")
+
+	hook := fmt.Sprintf("if hook := %s.RaftplayCall; hook != nil { return hook(%s) };", receiver, arguments)
+	e.insert(call.Body.Lbrace+1, hook)
 }
 
 // disableAnnotations makes the tester's functions that annotate its visualization return at once. From 2026, they
@@ -162,7 +169,9 @@ func (e *editor) disableAnnotations() {
 		case 0:
 			e.insert(f.Body.Lbrace+1, "return;")
 		case 1:
-			e.insert(f.Body.Lbrace+1, "return *new("+types.ExprString(f.Type.Results.List[0].Type)+");")
+			resultType := types.ExprString(f.Type.Results.List[0].Type)
+			zeroValue := "*new(" + resultType + ")"
+			e.insert(f.Body.Lbrace+1, "return "+zeroValue+";")
 		}
 	}
 }
@@ -207,8 +216,8 @@ func (s *solution) checkInterface() error {
 			"through which Raftplay intercepts RPCs; restore the course's labrpc", s.messages.dir)
 	}
 
-	constructor := s.raft.function("", "Make")
-	if constructor == nil || countRequiredParameters(constructor) != 4 || constructor.Type.Results.NumFields() != 1 {
+	constructor := s.raft.function(noReceiver, "Make")
+	if constructor == nil || !hasMakeSignature(constructor) {
 		return fmt.Errorf(
 			"%s must declare Make(peers, me, persister, applyCh) with one result, as the course's skeleton does",
 			s.RaftDir)
@@ -218,6 +227,12 @@ func (s *solution) checkInterface() error {
 		return errors.New("the solution is in package main, which Raftplay cannot import; move it to package raft")
 	}
 	return nil
+}
+
+// hasMakeSignature reports whether f can be called as Make(peers, me, persister, applyCh) and has one result.
+func hasMakeSignature(f *ast.FuncDecl) bool {
+	const makeParameters = 4
+	return countRequiredParameters(f) == makeParameters && f.Type.Results.NumFields() == 1
 }
 
 // addHost adds the host and a main package that connects it to the solution.
@@ -285,7 +300,7 @@ func (s *solution) roleNames() map[int64]string {
 		case !isTaken:
 			names[value] = name
 		case !strings.EqualFold(roleConstant.FindString(previous), role):
-			names[value] = "" // This matches no role, so it stays.
+			names[value] = "" // The value is ambiguous. "" matches no role, so no later name replaces it.
 		case len(name) <= len(previous):
 			names[value] = name
 		}
@@ -307,9 +322,9 @@ func (s *solution) encoderPath() string {
 // whether it loads the stored snapshot at a restart. Without a tester, it assumes the latest one
 // that fits the solution.
 func (s *solution) testerBehavior() (conditional, restores bool) {
-	applier := s.raft.function("*", "applierSnap")
+	applier := s.raft.function(anyReceiver, "applierSnap")
 	if applier == nil {
-		declaresMethod := s.raft.function("*", "CondInstallSnapshot") != nil
+		declaresMethod := s.raft.function(anyReceiver, "CondInstallSnapshot") != nil
 		return declaresMethod, true
 	}
 
@@ -319,7 +334,7 @@ func (s *solution) testerBehavior() (conditional, restores bool) {
 		}
 		return true
 	})
-	restores = s.raft.function("*", "ingestSnap") != nil
+	restores = s.raft.function(anyReceiver, "ingestSnap") != nil
 	return conditional, restores
 }
 
@@ -344,7 +359,7 @@ func (s *solution) testerAllowsGaps() bool {
 // than the course's index and list of commands.
 func (s *solution) testerExtendsSnapshots() bool {
 	values := 0
-	if applier := s.raft.function("*", "applierSnap"); applier != nil {
+	if applier := s.raft.function(anyReceiver, "applierSnap"); applier != nil {
 		for node := range ast.Preorder(applier) {
 			if selector, ok := node.(*ast.SelectorExpr); ok && selector.Sel.Name == "Encode" {
 				values++

@@ -53,13 +53,13 @@ func Build(ctx context.Context, dir string) (process.Command, error) {
 		return process.Command{}, err
 	}
 
-	command, err := buildSolution(ctx, layout, false)
+	command, err := buildSolution(ctx, layout, skipTestFiles)
 
 	// Students compile only with "go test", so their code may use a declaration in a test file. If including those
 	// files does not help, the first error stands.
 	failure, isCompileError := errors.AsType[*CompileError](err)
 	if isCompileError && strings.Contains(failure.Output, "undefined") {
-		withTests, retryErr := buildSolution(ctx, layout, true)
+		withTests, retryErr := buildSolution(ctx, layout, includeTestFiles)
 		if retryErr == nil {
 			return withTests, nil
 		}
@@ -140,7 +140,8 @@ func (s *solution) instrumentedTree() (tree, error) {
 		return nil, err
 	}
 
-	files, err := s.copyFiles(true)
+	const instrumented = true
+	files, err := s.copyFiles(instrumented)
 	if err != nil {
 		return nil, err
 	}

@@ -49,6 +49,12 @@ var coursePackages = []string{"labrpc", "labgob", "raftapi", "tester", "tester1"
 // because its calls that end the process must be replaced.
 var tinyKVDirs = []string{"kv", "proto", "scheduler"}
 
+// These are the values of the parameter withTests.
+const (
+	skipTestFiles    = false
+	includeTestFiles = true
+)
+
 // load parses the solution. If withTests is set, it includes the Raft package's test files.
 func load(l *Layout, withTests bool) (*solution, error) {
 	s := &solution{
@@ -70,7 +76,7 @@ func load(l *Layout, withTests bool) (*solution, error) {
 	}
 
 	messagesDir, _ := l.resolve(l.RaftDir, messagesImport(l.RaftDir)) // Detect has checked that the package exists.
-	s.messages, err = s.loadPackage(messagesDir, false)
+	s.messages, err = s.loadPackage(messagesDir, skipTestFiles)
 	if err != nil {
 		return nil, err
 	}
@@ -143,7 +149,7 @@ func (s *solution) loadImports(dir string, file *ast.File, imports importer) err
 			continue
 		}
 
-		dependency, err := s.loadPackage(importedDir, false)
+		dependency, err := s.loadPackage(importedDir, skipTestFiles)
 		if err != nil {
 			return err
 		}
@@ -214,8 +220,14 @@ func (s *solution) markStudent(p *sourcePackage) {
 	}
 }
 
+// These are the special receivers of [sourcePackage.function].
+const (
+	noReceiver  = ""
+	anyReceiver = "*"
+)
+
 // function returns the declaration of a function or method in p, or nil. receiver is the name of
-// the receiver's type, "" for a function, or "*" for any receiver.
+// the receiver's type, noReceiver or anyReceiver.
 func (p *sourcePackage) function(receiver, name string) *ast.FuncDecl {
 	for _, file := range p.files {
 		for _, declaration := range file.syntax.Decls {
@@ -223,7 +235,7 @@ func (p *sourcePackage) function(receiver, name string) *ast.FuncDecl {
 			if !ok || f.Name.Name != name || f.Body == nil {
 				continue
 			}
-			if receiver == "*" || receiverName(f) == receiver {
+			if receiver == anyReceiver || receiverName(f) == receiver {
 				return f
 			}
 		}

@@ -33,6 +33,7 @@ func startProcess(cmd *exec.Cmd) error {
 	reaper.Lock()
 	defer reaper.Unlock()
 	if len(reaper.started) == 0 && !reaper.isDisabled {
+		// Adopt orphaned descendants from now on, so that they can be killed. The existing children are exempt.
 		reaper.inherited = listChildren(os.Getpid())
 		unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
 		// An unprivileged child cannot write to Raftplay's output or memory through /proc.

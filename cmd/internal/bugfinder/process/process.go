@@ -83,11 +83,13 @@ func failuref(kind error, format string, args ...any) *Error {
 // fails, Handle returns an [*Error] for every request until a [nodeproto.Start] request, which
 // starts a new process.
 func Start(command Command) (nodeproto.Node, error) {
+	defaults := Limits{CPUTime: 10 * time.Second, WallTime: time.Minute, MemoryBytes: 2 << 30}
 	command.Limits = Limits{
-		CPUTime:     cmp.Or(command.Limits.CPUTime, 10*time.Second),
-		WallTime:    cmp.Or(command.Limits.WallTime, time.Minute),
-		MemoryBytes: cmp.Or(command.Limits.MemoryBytes, 2<<30),
+		CPUTime:     cmp.Or(command.Limits.CPUTime, defaults.CPUTime),
+		WallTime:    cmp.Or(command.Limits.WallTime, defaults.WallTime),
+		MemoryBytes: cmp.Or(command.Limits.MemoryBytes, defaults.MemoryBytes),
 	}
+
 	child, err := startChild(command)
 	if err != nil {
 		return nil, err

@@ -31,7 +31,9 @@ func addUsage(total *usage, pid int) {
 	}
 
 	const clockTick = 10 * time.Millisecond // Linux reports times in this unit on every architecture that Go supports.
-	total.cpuTime += time.Duration(int(stat.UTime+stat.STime)+stat.CUTime+stat.CSTime) * clockTick
+	ownTicks := int(stat.UTime + stat.STime)
+	reapedChildrenTicks := stat.CUTime + stat.CSTime
+	total.cpuTime += time.Duration(ownTicks+reapedChildrenTicks) * clockTick
 	total.memoryBytes += int64(stat.RSS) * int64(os.Getpagesize())
 
 	for _, child := range listChildren(pid) {

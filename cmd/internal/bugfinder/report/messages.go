@@ -101,7 +101,8 @@ func formatMessage(m *nodeproto.Message) string {
 	add("prevLogIndex", v.PrevLogIndex)
 	add("prevLogTerm", v.PrevLogTerm)
 	if v.PrevLogIndex != nil {
-		text += " entries=" + formatEntries(nodeproto.Position{Index: *v.PrevLogIndex}, v.Entries, false)
+		const isLog = false // The entries follow prevLogIndex, not a snapshot.
+		text += " entries=" + formatEntries(nodeproto.Position{Index: *v.PrevLogIndex}, v.Entries, isLog)
 	}
 	add("leaderCommit", v.LeaderCommit)
 	add("matchIndex", v.MatchIndex)

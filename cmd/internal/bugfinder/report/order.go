@@ -17,7 +17,9 @@ func groupFindings(findings []bugfinder.Finding) (groups [][]*bugfinder.Finding)
 		sorted = append(sorted, &findings[i])
 	}
 	slices.SortStableFunc(sorted, func(a, b *bugfinder.Finding) int {
-		return cmp.Or(priority(a)-priority(b), compareBools(len(a.BeyondCourse) > 0, len(b.BeyondCourse) > 0))
+		// Among equally urgent findings, those that the course's tests can trigger come first.
+		byCourse := compareBools(len(a.BeyondCourse) > 0, len(b.BeyondCourse) > 0)
+		return cmp.Or(priority(a)-priority(b), byCourse)
 	})
 
 	for _, f := range sorted {

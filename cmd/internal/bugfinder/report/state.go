@@ -226,13 +226,21 @@ func listVariables(reply *nodeproto.Reply) (variables []nodeproto.Variable) {
 		variables = append(variables, nodeproto.Variable{Name: cleanLine(v.Name), Value: cleanLine(v.Value)})
 		covered[topicOf(v.Name)] = true
 	}
-	add := func(name string, value any) {
-		if !covered[topicOf(name)] {
-			variables = append(variables, nodeproto.Variable{Name: name, Value: cleanLine(fmt.Sprint(value))})
+
+	for _, v := range listPaperVariables(&reply.State) {
+		if !covered[topicOf(v.Name)] {
+			variables = append(variables, v)
 		}
 	}
+	return variables
+}
 
-	s := reply.State
+// listPaperVariables returns the known parts of s under their names in Figure 2.
+func listPaperVariables(s *nodeproto.State) (variables []nodeproto.Variable) {
+	add := func(name string, value any) {
+		variables = append(variables, nodeproto.Variable{Name: name, Value: cleanLine(fmt.Sprint(value))})
+	}
+
 	if s.Role != "" {
 		add("role", s.Role)
 	}
@@ -246,7 +254,8 @@ func listVariables(reply *nodeproto.Reply) (variables []nodeproto.Variable) {
 		add("commitIndex", *s.CommitIndex)
 	}
 	if s.Log != nil {
-		add("log", formatEntries(s.Log.Snapshot, s.Log.Entries, true))
+		const isLog = true
+		add("log", formatEntries(s.Log.Snapshot, s.Log.Entries, isLog))
 	}
 	for _, p := range s.Progress {
 		add(fmt.Sprintf("nextIndex[N-%d]", p.ID), p.NextIndex)

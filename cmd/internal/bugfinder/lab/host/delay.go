@@ -19,6 +19,7 @@ const (
 	// One in lockDelayOdds calls of Lock is delayed, and one in applyDelayOdds reads of applyCh.
 	lockDelayOdds  = 8
 	applyDelayOdds = 2
+	noRandomDelay  = 0 // With these odds, only the pause can hold a task back.
 	betweenWrites  = "between two writes to the persister"
 )
 
@@ -134,13 +135,14 @@ func (t *task) waitOut(d *delay) {
 func Persist() {
 	if t := waitForTurn(); t != nil && t.pause.isArmed {
 		if t.hasWritten {
-			t.maybeDelay(betweenWrites, 0)
+			t.maybeDelay(betweenWrites, noRandomDelay)
 		}
 		t.hasWritten = true
 	}
 }
 
-// updatePause arms or ends the pause before a tick.
+// updatePause arms or ends the pause before a tick. The first probe, which is a tick of [nodeproto.ProbeMs], arms it.
+// Once a goroutine is paused, another probe or a total of [nodeproto.MaxPauseMs] lets it continue.
 func (s *instance) updatePause(tick *nodeproto.Request) {
 	if s.isPaused() {
 		s.pause.ticked += tick.Ms

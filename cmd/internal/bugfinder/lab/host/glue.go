@@ -66,7 +66,7 @@ type Glue struct {
 	// because the solution does not send no-op entries on applyCh. The host reports each gap as a no-op.
 	AllowsGaps bool
 	// ExtendsSnapshots means that the student's tester puts extra values in a snapshot, usually for
-	// Raft to decode. The host's snapshots lack them, so it refuses to take any.
+	// Raft to decode. The host's snapshots lack them, so it takes none.
 	ExtendsSnapshots bool
 	// Roles holds the names of the solution's constants for the roles, by their values.
 	Roles map[int64]string

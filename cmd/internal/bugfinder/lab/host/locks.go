@@ -45,10 +45,11 @@ func (l *lock) acquire(exclusive, block bool) bool {
 	noteLock()
 	if t := waitForTurn(); t != nil {
 		// Delaying the first lock of a handler or of Start would be the same as delaying the request.
+		const when = "before it takes a lock"
 		if t.background {
-			t.maybeDelay("before it takes a lock", lockDelayOdds)
+			t.maybeDelay(when, lockDelayOdds)
 		} else if t.hasLocked {
-			t.maybeDelay("before it takes a lock", 0)
+			t.maybeDelay(when, noRandomDelay)
 		}
 	}
 
@@ -65,13 +66,15 @@ func (l *lock) acquire(exclusive, block bool) bool {
 		l.wait(t, exclusive)
 	}
 
+	// Record when and where the lock was taken, so that a deadlock can be detected and explained.
 	h := holder{task: t}
 	if t != nil {
 		t.locks++
 		t.hasLocked = true
 		t.events++
 		h.event = t.events
-		runtime.Callers(3, h.pc[:]) // Skip runtime.Callers, acquire and Lock.
+		const hostFrames = 3 // Skip runtime.Callers, acquire and Lock.
+		runtime.Callers(hostFrames, h.pc[:])
 	}
 	l.holders = append(l.holders, h)
 	l.exclusive = exclusive
@@ -129,10 +132,12 @@ func (l *lock) unlock(exclusive bool) {
 	if t.awaitsCond {
 		return // The release is part of Cond.Wait, which blocks anyway.
 	}
+
+	// If the task is held back next, the report of a race points to this release; see [task.locateDelay].
 	if t.allowDelays || t.pause.isArmed {
 		t.released = release{stack: currentStack(), request: t.requests, at: time.Now()}
 	}
-	t.maybeDelay("after it releases a lock", 0)
+	t.maybeDelay("after it releases a lock", noRandomDelay)
 }
 
 // release releases the lock, which is a read lock unless exclusive is set. It returns the calling task, or nil if the

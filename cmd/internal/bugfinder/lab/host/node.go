@@ -319,7 +319,7 @@ func (s *instance) callMake(constructor reflect.Value) {
 		raft := constructor.Call([]reflect.Value{ends, me, s.persister, applyCh})[0]
 		waitForTurn()
 		s.raft = reflect.ValueOf(raft.Interface()) // Make may return an interface, which hides other methods.
-		if s.boots == 1 {
+		if hasEmptyDisk := s.boots == 1; hasEmptyDisk {
 			s.guesser.calibrate(s.raft)
 		}
 	})
@@ -352,10 +352,15 @@ func (s *instance) findMethods() error {
 	s.getState = s.raft.MethodByName("GetState")
 
 	snapshot := s.raft.MethodByName("Snapshot")
-	if snapshot.IsValid() && snapshot.Type().NumIn() == 2 && snapshot.Type().In(1) == reflect.TypeFor[[]byte]() {
+	if snapshot.IsValid() && hasSnapshotSignature(snapshot.Type()) {
 		s.snapshot = snapshot
 	}
 	return nil
+}
+
+// hasSnapshotSignature reports whether a method of type t can be called as Snapshot(index, data).
+func hasSnapshotSignature(t reflect.Type) bool {
+	return t.NumIn() == 2 && t.In(1) == reflect.TypeFor[[]byte]()
 }
 
 // handle passes a request to the running solution, whose outputs collect in s.reply. It does nothing after a fault.
@@ -415,6 +420,12 @@ func (s *instance) propose(command string) {
 		return
 	}
 
+	s.awaitSlowStart(t, isOver)
+}
+
+// awaitSlowStart gives the task t, whose call of Start is overdue, further chances to return, and then looks for the
+// fault that blocks it. isOver reports whether the call has returned or the node has been paused.
+func (s *instance) awaitSlowStart(t *task, isOver func() bool) {
 	// Start may be waiting for a goroutine that calls one peer after another.
 	for round := 0; round < failureRounds && !isOver(); round++ {
 		s.failCalls()
@@ -452,15 +463,15 @@ func (s *instance) callStart(command string) *task {
 	s.noteMethod("Start")
 
 	return s.spawn(func() {
-		// Start returns (index, term, isLeader).
+		const indexResult, termResult, isLeaderResult = 0, 1, 2
 		out := s.raft.MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(commandPrefix + command)})
 		waitForTurn()
 
-		isLeader := out[2].Bool()
-		isSameRequest := reply == s.reply
+		isLeader := out[isLeaderResult].Bool()
+		isSameRequest := reply == s.reply // Each request has a reply of its own.
 		if isLeader && isSameRequest {
-			index, _ := toUint(out[0])
-			term, _ := toUint(out[1])
+			index, _ := toUint(out[indexResult])
+			term, _ := toUint(out[termResult])
 			reply.Accepted = &nodeproto.Position{Index: index, Term: term}
 		}
 	})
@@ -527,16 +538,9 @@ func (s *instance) readState() {
 	// A result that had to wait may be out of date, so GetState is then called again.
 	const maxAttempts = 3
 	for attempt := 1; attempt <= maxAttempts && s.fault == nil; attempt++ {
-		if s.isQueryBlocked() {
-			// A delayed reader of applyCh may be the cause, and the next request may be its snapshot.
-			if !s.isDelayed(s.service.reader) {
-				s.detectDeadlock(s.query) // This lets time pass, in which the call may return.
-			}
-			if s.isQueryBlocked() || s.fault != nil {
-				return
-			}
+		if isFree := s.awaitEarlierQuery(); !isFree {
+			return
 		}
-
 		s.callGetState()
 
 		// In some solutions, GetState asks a goroutine that polls, so every call has to wait.
@@ -549,6 +553,20 @@ func (s *instance) readState() {
 			return
 		}
 	}
+}
+
+// awaitEarlierQuery gives a blocked call of GetState, if there is one, the chance to return. It returns false if the
+// call is still blocked or the node has failed meanwhile.
+func (s *instance) awaitEarlierQuery() bool {
+	if !s.isQueryBlocked() {
+		return true
+	}
+
+	// A delayed reader of applyCh may be the cause, and the next request may be its snapshot.
+	if !s.isDelayed(s.service.reader) {
+		s.detectDeadlock(s.query) // This lets time pass, in which the call may return.
+	}
+	return !s.isQueryBlocked() && s.fault == nil
 }
 
 // callGetState sets s.query to a new task that calls GetState, and lets the node become idle. When the call returns,

@@ -71,7 +71,8 @@ func (s *instance) call(to int, method string, args, reply any) bool {
 	}
 
 	c := s.beginCall(to)
-	s.send(to, envelope{id: c.id, method: method}, args, reflect.Value{})
+	var noCallArgs reflect.Value // Only a reply needs the arguments of the call that it answers.
+	s.send(to, envelope{id: c.id, method: method}, args, noCallArgs)
 
 	timeout := time.NewTimer(rpcTimeout)
 	defer timeout.Stop()
@@ -87,8 +88,9 @@ func (s *instance) call(to int, method string, args, reply any) bool {
 		return false
 	}
 
-	s.answers++
+	s.answers++ // This tells detectBlockedCall that the node is still working.
 	s.noteHandler(handler{stack: currentStack(), receiver: t})
+
 	// As in labrpc, the reply is decoded into the caller's value. That matters because gob does not
 	// overwrite a field with a zero value, which is a common source of bugs.
 	if err := s.glue.Decode(bytes.NewReader(answer.body), reply); err != nil {
@@ -188,14 +190,14 @@ func (s *instance) serveCall(from int, e envelope) {
 	}
 
 	// A handler takes its arguments by value or by pointer, and its reply by pointer.
-	argsType := handler.Type().In(0)
+	argsType, replyType := handler.Type().In(0), handler.Type().In(1)
 	args := reflect.New(argsType)
 	if argsType.Kind() == reflect.Pointer {
 		args.Elem().Set(reflect.New(argsType.Elem()))
 	}
 	// Like labrpc, the host ignores a decoding error, and the handler gets what was decoded.
 	_ = s.glue.Decode(bytes.NewReader(e.body), args.Interface())
-	reply := reflect.New(handler.Type().In(1).Elem())
+	reply := reflect.New(replyType.Elem())
 
 	s.noteMethod(e.name())
 	handler.Call([]reflect.Value{args.Elem(), reply})

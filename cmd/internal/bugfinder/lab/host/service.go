@@ -133,7 +133,7 @@ func (s *instance) applyCommand(indexField, command reflect.Value) {
 	s.reply.Applied = append(s.reply.Applied, nodeproto.Applied{Index: index, Command: text})
 }
 
-// applySnapshot installs the snapshot in the ApplyMsg msg, unless the solution's CondInstallSnapshot refuses it.
+// applySnapshot installs the snapshot in the ApplyMsg msg, unless the solution's CondInstallSnapshot rejects it.
 func (s *instance) applySnapshot(msg reflect.Value) {
 	data := msg.FieldByName("Snapshot")
 	index, _ := toUint(msg.FieldByName("SnapshotIndex"))
@@ -240,12 +240,13 @@ func decodeSnapshot(data []byte) (nodeproto.Snapshot, bool) {
 		return nodeproto.Snapshot{}, false
 	}
 
-	index, indexErr := strconv.ParseUint(parts[0], 10, 64)
-	length, lengthErr := strconv.ParseUint(parts[1], 10, 64)
-	if indexErr != nil || lengthErr != nil || length > uint64(len(parts[2])) {
+	indexText, lengthText, body := parts[0], parts[1], parts[2]
+	index, indexErr := strconv.ParseUint(indexText, 10, 64)
+	length, lengthErr := strconv.ParseUint(lengthText, 10, 64)
+	if indexErr != nil || lengthErr != nil || length > uint64(len(body)) {
 		return nodeproto.Snapshot{}, false
 	}
-	return nodeproto.Snapshot{Index: index, Data: parts[2][:length]}, true
+	return nodeproto.Snapshot{Index: index, Data: body[:length]}, true
 }
 
 // commandText returns the simulator's command that v holds, or "" if v holds anything else.

@@ -75,8 +75,14 @@ func positions(pcs []uintptr) []string {
 		frame, more = frames.Next()
 		if p, ok := position(frame.Function, frame.File, frame.Line); ok {
 			found = append(found, p)
-		} else if strings.HasSuffix(frame.Function, "/host.Go.func1") && len(found) > 1 {
-			return found[:len(found)-1] // The last one is the function literal in which a go statement was wrapped.
+			continue
+		}
+
+		// A goroutine that [Go] starts begins in a function literal that the instrumentation has wrapped around the
+		// call. The student did not write that literal, so leave it out, unless it is the only position.
+		isStartOfGoroutine := strings.HasSuffix(frame.Function, "/host.Go.func1")
+		if isStartOfGoroutine && len(found) > 1 {
+			return found[:len(found)-1]
 		}
 	}
 	return found

@@ -180,12 +180,15 @@ func After(d time.Duration) <-chan time.Time {
 	if t == nil {
 		return time.After(d)
 	}
-	t.timeout = d
+
+	t.timeout = d // The report of a stall shows how long each task waits.
 	if t.isPolling() {
 		// The loop can abandon millions of timers, which the scheduler would keep until they expire.
 		return time.After(d)
 	}
-	return t.startTimer(d, 0).c
+
+	const noPeriod = 0
+	return t.startTimer(d, noPeriod).c
 }
 
 // Timer replaces [time.Timer].

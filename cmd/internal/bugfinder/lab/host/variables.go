@@ -20,24 +20,36 @@ const (
 // variables returns the fields of the solution's Raft struct that hold plain data. It shows the role by
 // the name of its constant, unless that name contradicts the reported role.
 func (s *instance) variables(reported string) []nodeproto.Variable {
-	var roleName string
 	field := role.in(s.raft)
-	if n, ok := toInt(field); ok {
-		roleName = s.glue.Roles[n]
-	}
-	namesLeader := strings.Contains(strings.ToLower(roleName), "lead")
-	reportsLeader := reported == "leader"
-	if reported != "" && namesLeader != reportsLeader {
-		roleName = ""
-	}
-
-	return appendVariables(nil, "rf.", indirect(s.raft), 0, func(v reflect.Value) string {
+	roleName := s.nameRole(field, reported)
+	formatField := func(v reflect.Value) string {
+		// The role may be a plain int, so only its address tells it from the other fields.
 		isRoleField := v.CanAddr() && field.CanAddr() && v.UnsafeAddr() == field.UnsafeAddr()
 		if isRoleField && roleName != "" {
 			return roleName
 		}
 		return format(v)
-	})
+	}
+
+	const topLevel = 0
+	return appendVariables(nil, "rf.", indirect(s.raft), topLevel, formatField)
+}
+
+// nameRole returns the name of the solution's constant for the role in field. It returns "" if there is none, or if the
+// name contradicts the role that GetState has reported. reported is empty if GetState has not answered.
+func (s *instance) nameRole(field reflect.Value, reported string) string {
+	value, ok := toInt(field)
+	if !ok {
+		return ""
+	}
+
+	name := s.glue.Roles[value]
+	namesLeader := strings.Contains(strings.ToLower(name), "lead")
+	reportsLeader := reported == "leader"
+	if reported != "" && namesLeader != reportsLeader {
+		return ""
+	}
+	return name
 }
 
 // appendVariables appends the fields of the struct v that hold plain data to list, with prefix before their names. It

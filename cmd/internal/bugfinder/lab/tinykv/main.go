@@ -55,10 +55,16 @@ func (n *node) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 		return nil, fmt.Errorf("a crashed node cannot handle %q", request.Op)
 	}
 
+	return reply, n.runPeer(request, reply)
+}
+
+// runPeer passes request to the running peer, and fills in reply with the peer's outputs, state and any fault.
+func (n *node) runPeer(request *nodeproto.Request, reply *nodeproto.Reply) error {
 	n.peer.reply = reply
 	n.watchHandler(request)
+
 	var err error
-	maxSleep := 2 * time.Duration(request.Ms) * time.Millisecond
+	maxSleep := 2 * time.Duration(request.Ms) * time.Millisecond // With its jitter, a tick sleeps longer than Ms.
 	fault := n.runner.Run(maxSleep, func() { err = n.peer.handle(request) })
 	if fault != nil {
 		reply.Fault = fault
@@ -68,7 +74,7 @@ func (n *node) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 	reply.Handler = n.runner.TakeHandler()
 	n.peer.describeState()
 	reply.Variables = append(reply.Variables, host.Leftovers()...)
-	return reply, err
+	return err
 }
 
 // startRun gives the node a seed and an empty disk for a Start request, and describes the solution in reply.
@@ -81,8 +87,9 @@ func (n *node) startRun(request *nodeproto.Request, reply *nodeproto.Reply) erro
 	reply.Version = nodeproto.Version
 	reply.Name = "Your Raft"
 
-	// The low 20 bits of the seed count the node's boots.
-	n.seed = uint64(request.Seed)<<32 | uint64(request.ID)<<20
+	// From high to low, the seed's bits hold the request's seed, the node's ID and a count of the node's boots.
+	const seedShift, idShift = 32, 20
+	n.seed = uint64(request.Seed)<<seedShift | uint64(request.ID)<<idShift
 	n.storage = newStorage(request.ID, request.Peers)
 
 	// Some solutions derive their timeouts from the time of day, so that time must depend on the seed.
@@ -159,11 +166,16 @@ func detectCapabilities() ([]nodeproto.Capability, error) {
 // runProbe boots a temporary peer with ID 1 and calls probe with it. It returns the error of a failed boot.
 // A fault in the solution ends the probe early, but is not an error.
 func runProbe(probe func(*peer), otherVoters ...int) (err error) {
-	runner := host.NewRunner(0)
-	p := &peer{storage: newStorage(1, append(otherVoters, 1)), reply: &nodeproto.Reply{}}
+	const (
+		id       = 1
+		seed     = 0
+		maxSleep = 0
+	)
+	runner := host.NewRunner(seed)
+	p := &peer{storage: newStorage(id, append(otherVoters, id)), reply: &nodeproto.Reply{}}
 	defer runner.Stop()
 
-	runner.Run(0, func() {
+	runner.Run(maxSleep, func() {
 		err = p.boot()
 		if err == nil {
 			probe(p)
@@ -193,7 +205,9 @@ func checkRawNode() error {
 			problem = errors.New("a candidate's messages do not appear in HasReady and Ready; " + needsRawNode)
 		}
 	}
-	if err := runProbe(campaign, 2, 3); err != nil {
+
+	otherVoters := []int{2, 3}
+	if err := runProbe(campaign, otherVoters...); err != nil {
 		return err
 	}
 	return problem

@@ -44,15 +44,21 @@ type envelope struct {
 }
 
 // boot creates the solution's RawNode from the disk, and adds the stored state machine to the reply.
-func (p *peer) boot() (err error) {
+func (p *peer) boot() error {
 	host.ResetPackages()
 	isNewFounder := p.Applied < origin && len(p.Voters) > 0
 	if isNewFounder {
 		p.bootstrap()
 	}
 	p.bootApplied = p.Applied
-	p.reply.Applied = p.replay(0)
 
+	const nothingApplied = 0
+	p.reply.Applied = p.replay(nothingApplied)
+	return p.createRawNode()
+}
+
+// createRawNode sets p.raw to a new RawNode on p's storage. It returns an error if the solution cannot create one.
+func (p *peer) createRawNode() (err error) {
 	config := raft.Config{
 		ID:            uint64(p.id),
 		ElectionTick:  electionTicks,
@@ -174,8 +180,8 @@ func (p *peer) receive(from int, e envelope) {
 		return
 	}
 
-	// The course's server also requires the heartbeat's Commit to be 0. A solution that sends
-	// another value must change that.
+	// Only a vote request or a heartbeat can start a new member. Unlike the course's server, the host does not require
+	// the heartbeat's Commit to be 0, because a solution that sends another value must have changed its server.
 	isInitial := e.Message.MsgType == pb.MessageType_MsgRequestVote || e.Message.MsgType == pb.MessageType_MsgHeartbeat
 	if (isInitial || p.isRunning()) && !slices.Contains(p.senders, from) {
 		p.senders = append(p.senders, from) // A new member starts running when it has its first sender.
@@ -219,8 +225,8 @@ func (p *peer) propose(entry nodeproto.Entry, submit func() error) {
 	}
 }
 
-// reconfigure proposes to add or remove one voter. It refuses the changes that a solution may leave
-// to its server to refuse: a second change before the first is applied, and the removal of the leader
+// reconfigure proposes to add or remove one voter. It rejects the changes that a solution may leave
+// to its server to reject: a second change before the first is applied, and the removal of the leader
 // of two nodes, which the other node might never learn about.
 func (p *peer) reconfigure(target *nodeproto.Configuration) {
 	isPending := func(e pb.Entry) bool { return e.Index > p.Applied && e.EntryType == pb.EntryType_EntryConfChange }
@@ -250,12 +256,13 @@ func (p *peer) reconfigure(target *nodeproto.Configuration) {
 // handleReadies processes the solution's Readies, and stops at one that brings nothing new. The server takes only
 // one Ready for each batch of inputs, so it tolerates a HasReady that stays true.
 func (p *peer) handleReadies() {
+	const noCompaction = 0
 	var previous raft.Ready
 	// idle counts the Readies since the first one, or since the last one that applied something.
 	for idle := 0; p.isRunning() && p.raw.HasReady(); idle++ {
 		appliedBefore := p.Applied
 		ready := p.raw.Ready()
-		p.handleReady(ready, 0)
+		p.handleReady(ready, noCompaction)
 		if p.Applied > appliedBefore {
 			idle = 0
 		}
@@ -263,11 +270,7 @@ func (p *peer) handleReadies() {
 		isRepeated := idle > 0 && len(ready.Messages) == 0 && reflect.DeepEqual(ready, previous)
 		switch {
 		case isRepeated && len(ready.Entries) > 0 && p.describeLog() == nil:
-			message := "Ready keeps returning the same entries, and the indexes in the log are not consecutive:"
-			for _, e := range p.logEntries() {
-				message += fmt.Sprint(" ", relative(e.Index))
-			}
-			host.Fail(nodeproto.BusyLoop, message)
+			host.Fail(nodeproto.BusyLoop, p.describeBrokenLog())
 		case isRepeated:
 			return
 		case idle > maxReadies:
@@ -276,6 +279,15 @@ func (p *peer) handleReadies() {
 		}
 		previous = ready
 	}
+}
+
+// describeBrokenLog returns the message of the fault for a log whose indexes are not consecutive.
+func (p *peer) describeBrokenLog() string {
+	message := "Ready keeps returning the same entries, and the indexes in the log are not consecutive:"
+	for _, e := range p.logEntries() {
+		message += fmt.Sprint(" ", relative(e.Index))
+	}
+	return message
 }
 
 // handleReady persists, sends and applies the contents of one Ready, and nothing else. It also

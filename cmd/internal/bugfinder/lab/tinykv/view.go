@@ -120,8 +120,10 @@ func listVariables(r *raft.Raft) (variables []nodeproto.Variable) {
 		variables = append(variables, host.Variables(prefix, r.Prs[id])...)
 	}
 
+	// Show the indexes and terms in relation to the origin.
 	for i, v := range variables {
-		n, err := strconv.ParseUint(v.Value, 10, 31) // This fails above maxIndex.
+		const maxIndexBits = 31
+		n, err := strconv.ParseUint(v.Value, 10, maxIndexBits)
 		if err == nil && positionPattern.MatchString(v.Name) {
 			variables[i].Value = formatPosition(n)
 		}
