@@ -40,7 +40,7 @@ func generateOpenAPISchemas() []byte {
 	w.writeFields()
 	w.writeMessage()
 	w.writeMessageTypes()
-	w.writeEnum("ResponseStatus", statusDescription, raft.ResponseStatuses[1:])
+	w.writeEnum("ResponseStatus", statusDescription, raft.ResponseStatuses[1:]) // The zero status has no name.
 	w.writeEntryKinds()
 	w.writeNoteNames()
 	return w.Bytes()

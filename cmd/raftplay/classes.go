@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"text/tabwriter"
 
 	"github.com/urfave/cli/v3"
 
@@ -76,14 +75,14 @@ func (c operatorClient) listClasses(ctx context.Context, w io.Writer) error {
 	}
 
 	const secondsPerDay = 24 * 60 * 60
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	table := newTableWriter(w)
 	fmt.Fprintln(table, "CODE\tSTUDENTS\tSIZE\tDAYS UNUSED\tTITLE")
 	for _, s := range summaries {
 		title := fmt.Sprintf("%q", s.Title) // Quoting keeps a title from controlling the terminal.
 		if s.Error != "" {
 			title = "(" + s.Error + ")"
 		}
-		kilobytes := (s.Bytes + 1023) >> 10 // Round up.
+		kilobytes := roundUpToKilobytes(s.Bytes)
 		fmt.Fprintf(table, "%s\t%d\t%d KB\t%d\t%s\n",
 			s.Class, s.Students, kilobytes, s.IdleSeconds/secondsPerDay, title)
 	}

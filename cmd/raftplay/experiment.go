@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"text/tabwriter"
 
 	"github.com/dustin/go-humanize/english"
 	"github.com/urfave/cli/v3"
@@ -73,28 +72,39 @@ func settingFlags() (flags []cli.Flag) {
 // describeDefaults returns the defaults of the named setting, and names their experiments unless all experiments have
 // the same default. An example is "3 for failover and latency; 5 for availability".
 func describeDefaults(name string) string {
-	var text, lastDefault string
-	sharing := 0 // The number of consecutive experiments that have lastDefault.
+	groups := groupByDefault(name)
+	if len(groups) == 1 && len(groups[0].experiments) == len(experiment.List) {
+		return groups[0].value
+	}
+
+	var phrases []string
+	for _, group := range groups {
+		phrases = append(phrases, group.value+" for "+strings.Join(group.experiments, " and "))
+	}
+	return strings.Join(phrases, "; ")
+}
+
+// defaultGroup names consecutive experiments that have the same default value for a setting.
+type defaultGroup struct {
+	value       string
+	experiments []string
+}
+
+// groupByDefault groups the experiments that have the named setting, in the order of [experiment.List].
+func groupByDefault(name string) (groups []defaultGroup) {
 	for _, e := range experiment.List {
 		for _, setting := range e.Settings {
 			if setting.Name != name {
 				continue
 			}
-			if setting.Default == lastDefault {
-				text += " and " + e.Name
-				sharing++
-			} else {
-				text += "; " + setting.Default + " for " + e.Name
-				lastDefault = setting.Default
-				sharing = 1
+			if len(groups) == 0 || groups[len(groups)-1].value != setting.Default {
+				groups = append(groups, defaultGroup{value: setting.Default})
 			}
+			last := &groups[len(groups)-1]
+			last.experiments = append(last.experiments, e.Name)
 		}
 	}
-
-	if sharing == len(experiment.List) {
-		return lastDefault
-	}
-	return strings.TrimPrefix(text, "; ")
+	return groups
 }
 
 // parsePlan combines the command's argument and flags. It also returns the share link of the experiment.
@@ -229,14 +239,16 @@ func measureAll(
 	batches := make([][]experiment.Result, total)
 	errs := make([]error, total)
 
-	jobs := make(chan int, 4*workers)
+	const queuedJobsPerWorker = 4
+	const runsPerJob = 1
+	jobs := make(chan int, queuedJobsPerWorker*workers)
 	var wg sync.WaitGroup
 	for range workers {
 		wg.Go(func() {
 			for job := range jobs {
 				value := job % valueCount
 				seed := 1 + job/valueCount
-				batches[job], errs[job] = plan.Play(value, seed, 1, nil)
+				batches[job], errs[job] = plan.Play(value, seed, runsPerJob, nil)
 				if errs[job] != nil {
 					cancel()
 				}
@@ -281,15 +293,11 @@ func eraseRunProgress(progress io.Writer, total int) {
 func formatDistribution(plan *experiment.Plan, results [][]experiment.Result) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "%s (simulated time)\n\n", plan.Measure)
-	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	table := newTableWriter(&text)
 
-	// The last column counts the runs that reached the time limit or the event limit. The plan's heading for it
-	// covers only the former, and is empty if no run can reach that limit.
-	headings := append([]string{plan.Settings[0].Label, "Runs"}, plan.Headings()...)
-	unfinishedHeading := plan.Unfinished
-	if countRuns(slices.Concat(results...), experiment.Aborted) > 0 {
-		unfinishedHeading = "Unfinished"
-	}
+	comparedSetting := plan.Settings[0]
+	headings := append([]string{comparedSetting.Label, "Runs"}, plan.Headings()...)
+	unfinishedHeading := chooseUnfinishedHeading(plan, results)
 	if unfinishedHeading != "" {
 		headings = append(headings, unfinishedHeading)
 	}
@@ -313,6 +321,15 @@ func formatDistribution(plan *experiment.Plan, results [][]experiment.Result) st
 	}
 	table.Flush()
 	return text.String() + describeAbortedRuns(plan, results)
+}
+
+// chooseUnfinishedHeading returns the heading of the column that counts the runs that reached the time limit or the
+// event limit. It returns "" if the table needs no such column.
+func chooseUnfinishedHeading(plan *experiment.Plan, results [][]experiment.Result) string {
+	if countRuns(slices.Concat(results...), experiment.Aborted) > 0 {
+		return "Unfinished" // The plan's own heading covers only the time limit.
+	}
+	return plan.Unfinished
 }
 
 // describeAbortedRuns returns a paragraph for each value that has runs that reached the event limit.

@@ -64,7 +64,7 @@ func (a exploreAnswer) writeText(w io.Writer, journal *trace.Journal, rootCause 
 	}
 
 	fmt.Fprintln(w)
-	if err := writeTranscript(w, journal, 0); err != nil {
+	if err := writeTranscript(w, journal, wholeRun); err != nil {
 		return err
 	}
 	if rootCause == "" {
@@ -130,7 +130,8 @@ func describeRootCause(run *sim.Run, found modelcheck.Counterexample, start int)
 		return ""
 	}
 
-	explanation := violation.Explain(violation.RunOf(run), violations[:i+1], nil)[i]
+	explanations := violation.Explain(violation.RunOf(run), violations[:i+1], nil)
+	explanation := explanations[i]
 	text := formatRootCause(explanation.Cause)
 	if why.IsEdited(run.Journal(), explanation.Event) {
 		text += " " + why.EditWarning

@@ -62,11 +62,21 @@ func (o *exploreOptions) search(
 		return result, nil
 	}
 
+	return o.continueRandomly(query, result, progress)
+}
+
+// continueRandomly announces and runs a random search after the breadth-first search has stopped early. It returns
+// result, which describes the latter, with the outcome of the random search added.
+func (o *exploreOptions) continueRandomly(
+	query modelcheck.Options, result searchResult, progress io.Writer,
+) (searchResult, error) {
+	bfs := result.exhaustive
 	searched := "within " + formatSteps(bfs.Depth)
 	if result.scope.Exhausted != "" {
 		searched = "in the exhausted budgets"
 	}
 	fmt.Fprintf(progress, "No trace found %s. Switching to random search for %v.\n", searched, o.randomTime)
+
 	// Each random attempt starts again at depth 0, so its progress would contradict the line above.
 	query.OnProgress = nil
 	random, err := o.searchRandomly(query, bfs.Depth)
@@ -75,6 +85,7 @@ func (o *exploreOptions) search(
 		return result, err
 	}
 
+	// A redundant step shows that the time for shrinking has run out.
 	explained, err := modelcheck.Explain(query.Start, random.Counterexamples[0])
 	result.shrinkIncomplete = explained.HasRedundantStep
 	return result, err
@@ -146,7 +157,7 @@ func (o *exploreOptions) searchRandomly(query modelcheck.Options, exhaustedDepth
 		if err != nil {
 			return attempt, err
 		}
-		attempt.States += best.States
+		attempt.States += best.States // The result counts the states of all successful attempts.
 		best = attempt
 
 		// Try for a shorter trace, unless there is none. A search for particular logs already heads straight for them.

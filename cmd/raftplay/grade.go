@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/urfave/cli/v3"
@@ -158,7 +157,7 @@ func (h *homework) formatScores(scenario *lang.Scenario, format string) []byte {
 
 	var out bytes.Buffer // Writes to it cannot fail.
 	if format == textFormat {
-		w := tabwriter.NewWriter(&out, 0, 0, 2, ' ', 0)
+		w := newTableWriter(&out)
 		for _, row := range rows {
 			fmt.Fprintln(w, strings.Join(row, "\t"))
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"text/tabwriter"
 
 	"github.com/urfave/cli/v3"
 
@@ -27,7 +26,7 @@ func newListCommand() *cli.Command {
 
 // listScenarios prints the name and title of each library scenario under the heading of its unit or category.
 func listScenarios(_ context.Context, cmd *cli.Command) error {
-	table := tabwriter.NewWriter(cmd.Writer, 0, 0, 2, ' ', 0)
+	table := newTableWriter(cmd.Writer)
 	previous := ""
 	for _, row := range orderScenarios() {
 		scenario, err := lang.Load(row.name)

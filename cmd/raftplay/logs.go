@@ -202,7 +202,8 @@ func (o *logsOptions) loadPuzzles(cmd *cli.Command) ([]puzzle.Puzzle, error) {
 
 // saveExam writes the exam and its answer key. It checks both file names before it writes either file.
 func (o *logsOptions) saveExam(cmd *cli.Command, puzzles []puzzle.Puzzle) error {
-	exam, err := encodeWorksheet(o.worksheet, puzzles, false)
+	const withoutAnswers, withAnswers = false, true
+	exam, err := encodeWorksheet(o.worksheet, puzzles, withoutAnswers)
 	if err != nil {
 		return err
 	}
@@ -213,7 +214,7 @@ func (o *logsOptions) saveExam(cmd *cli.Command, puzzles []puzzle.Puzzle) error 
 
 	extension := filepath.Ext(o.worksheet)
 	keyFile := cmp.Or(o.key, strings.TrimSuffix(o.worksheet, extension)+"-key"+extension)
-	key, err := encodeWorksheet(keyFile, puzzles, true)
+	key, err := encodeWorksheet(keyFile, puzzles, withAnswers)
 	if err != nil {
 		return err
 	}

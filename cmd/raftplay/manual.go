@@ -67,7 +67,9 @@ func renderManPage(root *cli.Command) (string, error) {
 		described := &cli.Command{Name: cmd.Name, Usage: describeInMarkdown(cmd), Flags: flags}
 		page.Commands = append(page.Commands, described)
 	}
-	return docs.ToManWithSection(page, 1)
+
+	const userCommandsSection = 1
+	return docs.ToManWithSection(page, userCommandsSection)
 }
 
 // referenceMarker separates the handwritten part of docs/cli.md from the

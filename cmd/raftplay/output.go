@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"text/tabwriter"
 
 	"github.com/urfave/cli/v3"
 
@@ -96,6 +97,17 @@ var formatsByExtension = map[string]string{
 	"png":   "png",
 	"html":  "html",
 	"htm":   "html",
+}
+
+// newTableWriter returns a writer that aligns tab-separated cells in columns. The caller must flush it.
+func newTableWriter(w io.Writer) *tabwriter.Writer {
+	const columnGap = 2
+	return tabwriter.NewWriter(w, 0, 0, columnGap, ' ', 0)
+}
+
+func roundUpToKilobytes(bytes int64) int64 {
+	const kilobyte = 1024
+	return (bytes + kilobyte - 1) / kilobyte
 }
 
 // formatForFile returns the format that the extension of file implies, or "" if the extension is unknown.

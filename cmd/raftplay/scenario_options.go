@@ -121,7 +121,7 @@ var sequentialFormats = []string{textFormat, "table", "rst", "markdown", "puml"}
 func writeRuns(
 	w, stderr io.Writer, result runResult, format string, section int, write func(int, runResult) error,
 ) error {
-	if section != 0 || !slices.Contains(sequentialFormats, format) {
+	if section != wholeRun || !slices.Contains(sequentialFormats, format) {
 		result.warnAboutLaterRuns(stderr)
 		return write(0, result)
 	}
@@ -130,9 +130,9 @@ func writeRuns(
 		if i > 0 {
 			fmt.Fprintln(w)
 			run.heading.Title = export.LaterRunTitle(cmp.Or(result.heading.Title, result.scenario.Title), i+1)
-		}
-		if i > 0 && (format == textFormat || format == "table") {
-			fmt.Fprintf(w, "Run %d starts over with a new cluster.\n\n", i+1)
+			if format == textFormat || format == "table" {
+				fmt.Fprintf(w, "Run %d starts over with a new cluster.\n\n", i+1)
+			}
 		}
 		if err := write(i, run); err != nil {
 			return err

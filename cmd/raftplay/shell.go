@@ -86,7 +86,7 @@ func expandHome(path string) string {
 		return path
 	}
 	if rest != "" && !os.IsPathSeparator(rest[0]) {
-		return path
+		return path // The tilde only begins a longer name, such as ~alice.
 	}
 	home, err := os.UserHomeDir()
 	if err != nil {
@@ -112,11 +112,12 @@ func splitCommand(goos, text string) ([]string, error) {
 
 	var words []string
 	for _, match := range windowsWordPattern.FindAllStringSubmatchIndex(text, -1) {
-		// match[0:2] is the range of the whole word, and match[2:4] that of the text in single quotes, or -1.
-		if isSingleQuoted := match[2] >= 0; isSingleQuoted {
-			words = append(words, text[match[2]:match[3]])
+		wordStart, wordEnd := match[0], match[1]
+		quotedStart, quotedEnd := match[2], match[3] // These are -1 unless the word is in single quotes.
+		if quotedStart >= 0 {
+			words = append(words, text[quotedStart:quotedEnd])
 		} else {
-			words = append(words, strings.ReplaceAll(text[match[0]:match[1]], `"`, ""))
+			words = append(words, strings.ReplaceAll(text[wordStart:wordEnd], `"`, ""))
 		}
 	}
 	return words, nil

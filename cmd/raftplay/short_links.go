@@ -25,7 +25,7 @@ func (c operatorClient) listLinks(ctx context.Context, w io.Writer) error {
 
 	fmt.Fprintf(w, "%-16s  SIZE\n", "ID")
 	for _, link := range links {
-		kilobytes := (link.Bytes + 1023) >> 10 // Round up.
+		kilobytes := roundUpToKilobytes(link.Bytes)
 		fmt.Fprintf(w, "%-16s  %d KB\n", link.ID, kilobytes)
 	}
 	return nil

@@ -82,6 +82,9 @@ func mergeViolations(lines, violations []transcriptLine) (merged, remaining []tr
 	return merged, violations
 }
 
+// wholeRun is the section number that selects all sections.
+const wholeRun = 0
+
 // writeTranscript writes the text format of a run: its numbered events under the headings of their
 // sections. Sections are numbered from 1, and section 0 selects the whole run.
 func writeTranscript(w io.Writer, journal *trace.Journal, section int) error {
@@ -96,6 +99,7 @@ func writeTranscript(w io.Writer, journal *trace.Journal, section int) error {
 		return fmt.Errorf("there is no section %d: the run has %d (use 0 for the whole run)", section, count)
 	}
 
+	// A section extends from its heading to the event before the next heading.
 	from := 1
 	if section > 0 && len(starts) > 0 {
 		from = starts[section-1]

@@ -299,7 +299,7 @@ func verifyResult(src scenarioSource, result runResult, update bool) ([]string, 
 	return append(failures, src.compareTable(table)...), nil
 }
 
-// updateTable saves table as the expected trace table of s. It returns a failure if it refuses to replace the
+// updateTable saves table as the expected trace table of s. It returns a failure if it must not replace the
 // file, and an error if the write fails.
 func (s scenarioSource) updateTable(table string) (failures []string, err error) {
 	file := tablePath(s.file)
@@ -343,11 +343,12 @@ func (r runResult) eventsBeforeFailure() []string {
 
 	// Describing all events of a long run would be slow.
 	const describedEvents = 1000
+	const noWrapping = 0
 	journal := r.run.Journal().Prefix(r.failedAt)
 	var lines []string
 	err := describeEvents(journal, max(1, r.failedAt-describedEvents), func(batch []transcriptLine) error {
 		for _, line := range batch {
-			lines = append(lines, line.format(journal, 0))
+			lines = append(lines, line.format(journal, noWrapping))
 		}
 		return nil
 	})

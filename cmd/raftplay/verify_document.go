@@ -75,7 +75,7 @@ func compareRuns(name string, parts []*export.ReferenceDocument, originals, runs
 
 	var summaries, differences []string
 	for i, part := range parts {
-		report, equal := part.Compare(runs[i].run.Journal())
+		report, equal := part.Compare(runs[i].run.Journal()) // If they are equal, report[0] is the summary.
 		if len(parts) > 1 {
 			report[0] = fmt.Sprintf("run %d: %s", i+1, report[0])
 		}

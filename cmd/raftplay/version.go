@@ -63,7 +63,9 @@ func describeBuild() (moduleVersion, commit string) {
 	}
 
 	if revision := settings["vcs.revision"]; revision != "" {
-		commit = fmt.Sprintf("%.12s (%.10s)", revision, settings["vcs.time"])
+		const hashLength = 12
+		const dateLength = len("2006-01-02")
+		commit = fmt.Sprintf("%.*s (%.*s)", hashLength, revision, dateLength, settings["vcs.time"])
 		if settings["vcs.modified"] == "true" {
 			commit += ", with uncommitted changes"
 		}

@@ -167,6 +167,12 @@ func explainFact(w io.Writer, run *sim.Run, args []string, event int) error {
 	}
 
 	printEditWarning(w, journal, cmp.Or(target["event"], event))
+	return printFact(w, cause, question, whyNot, event)
+}
+
+// printFact prints the cause of a fact after event, the answer whyNot to question, or both. If both are empty, it says
+// so and returns an error that sets the exit status to exitFailure.
+func printFact(w io.Writer, cause explanation, question checklist.Question, whyNot checklist.Answer, event int) error {
 	hasCause := len(cause.Steps) > 0
 	switch {
 	case hasCause && whyNot.Obstacle != "":

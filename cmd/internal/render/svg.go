@@ -115,6 +115,7 @@ func (v View) describeBranches() []api.BranchInfo {
 		return []api.BranchInfo{describeBranch(v.Run)}
 	}
 
+	// Either run can be the older one. The newer branch is its child, and holds the details of the comparison.
 	branches := []api.BranchInfo{describeBranch(v.Run), describeBranch(v.Compared)}
 	older, newer := &branches[0], &branches[1]
 	olderRun, newerRun := v.Run, v.Compared
