@@ -213,15 +213,15 @@ func (m *logModel) checkVote(s *step, request *nodeproto.View) {
 	}
 
 	// The candidate is at fault if it has overstated its log.
-	claimedTerm := valueOf(request.LastLogTerm)
+	claimedTerm := valueOf(request.LastLogTerm) // This is 0 if the view omits the term.
 	switch {
 	case len(candidateLog) > 0 && claimedTerm > candidateLog.lastTerm():
 		falseClaim := blame(sender, raft.RuleSendsLastEntryTerm,
 			"claimed that its log ends in term %d, but it ends in term %d.", claimedTerm, candidateLog.lastTerm())
 		m.conclude(cmp.Or(m.kept[sender.node], falseClaim)) // Wrongly kept entries could make the claim true.
-	case len(candidateLog) == 0 && claimedTerm >= voterLog.lastTerm():
+	case len(candidateLog) == 0 && claimedTerm > 0 && claimedTerm >= voterLog.lastTerm():
 		m.conclude(blame(sender, raft.RuleSendsLastEntryTerm, "claimed that its log ends in term %d, but it is empty.",
-			*request.LastLogTerm))
+			claimedTerm))
 	default:
 		m.conclude(m.blameVoter(s, sender.node, candidateLog))
 	}

@@ -400,3 +400,25 @@ func TestIndexesFromZeroAreDescribedFromOne(t *testing.T) {
 		}
 	}
 }
+
+// A node need not show its terms, and its entries then have term 0 in the log model.
+func TestCandidateThatShowsNoTermIsNotBlamedForAWrongVote(t *testing.T) {
+	node := labNode()
+	node.Rules = without("voteComparesLogs", node.Rules)
+	hideTerms := func(_ *nodeproto.Request, _, reply *nodeproto.Reply) {
+		reply.State.Term = nil
+		for i := range reply.Messages {
+			v := view(&reply.Messages[i])
+			v.Term, v.LastLogTerm = nil, nil
+		}
+	}
+
+	r := searchOf(t, mutant(node, hideTerms)).start(3, 0)
+	r.elect(n1, n2)
+	r.propose(n1, 1)
+	r.fireTimer(n2)
+	r.deliver(n2, n1)
+	if d := newHistory(r.steps, r.all).findLogMistake(); d.cause != ruleCause(raft.RuleVoteComparesLogs) {
+		t.Error(narrate(r, d))
+	}
+}
