@@ -53,15 +53,16 @@ func (s *search) shrink(r *run, p *problem) (shrunk, fallback Schedule) {
 	return k.best, fallback
 }
 
-// removeMoves repeats all ways to remove moves for as long as they shorten the schedule. It does nothing if the
-// schedule has grown beyond its initial size.
+// removeMoves repeats all ways to remove moves for as long as they shorten the schedule.
 func (k *shrinker) removeMoves() {
-	previousSize := k.initial + 1
-	for len(k.best.Moves) < previousSize {
-		previousSize = len(k.best.Moves)
+	for {
+		previousSize := len(k.best.Moves)
 		k.removeGroups()
 		k.removeChunks()
 		k.removeSingles()
+		if len(k.best.Moves) >= previousSize {
+			return
+		}
 	}
 }
 

@@ -50,3 +50,20 @@ func TestAFloodShrinksToAShortRunAtLittleCost(t *testing.T) {
 		t.Errorf("%q was reduced from %d to %d steps in %d actions", f.Title, f.OriginalSteps, len(f.Steps), cost)
 	}
 }
+
+func TestAStallShrinksAfterItsElectionHasJoinedTheSchedule(t *testing.T) {
+	s := newCalibrated(t, externaltest.Factory(intercepted(func(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) {
+		reply.Applied = nil
+	})))
+	r := s.start(3, 1)
+	r.reboot(n1) // The stall does not need this.
+	r.checkLiveness(raft.None)
+	p := r.findStall()
+	if p == nil || p.stall.election == 0 || r.steps[0].Do != doCrash {
+		t.Fatalf("got %+v, want a crash and a stall that follows an election", r.oracle.problems)
+	}
+
+	if shrunk, _ := s.shrink(r, p); countMoves(shrunk.Moves, doCrash) > 0 {
+		t.Errorf("the schedule still has its needless crash: %+v", shrunk.Moves)
+	}
+}
