@@ -139,6 +139,7 @@ func TestUsageErrorsPrintOneLine(t *testing.T) {
 		{[]string{"verify", "--against", "x.rst"}, "--against requires exactly one scenario, got 0"},
 		{[]string{"verify", "--against", "x.rst", "--update", "first-election"}, "--against cannot be combined with --update"},
 		{[]string{"verify", "--rules", "preVote=true", "first-election"}, "--profile and --rules require --against"},
+		{[]string{"verify", "--run", "2", "first-election"}, "--run requires --against"},
 		{[]string{"verify", "--against", "/no/such.rst", "first-election"}, "/no/such.rst"},
 		{[]string{"verify", "--against", "main_test.go", "first-election"}, "main_test.go: no trace table found"},
 	} {

@@ -89,6 +89,8 @@ func (o *verifyOptions) validate(argCount int) error {
 	case o.referenceFile == "" && o.scenario.describeChanges() != "":
 		return errors.New("--profile and --rules require --against, " +
 			"because a scenario's expectations describe its own rules")
+	case o.referenceFile == "" && o.scenario.run != 0:
+		return errors.New("--run requires --against, because verify otherwise checks every run of a scenario")
 	case o.referenceFile != "" && o.output.format != textFormat:
 		return fmt.Errorf("--against cannot be combined with --format %s", o.output.format)
 	case o.referenceFile != "" && o.update:
