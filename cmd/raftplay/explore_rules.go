@@ -76,7 +76,7 @@ func printRuleRow(w io.Writer, rule string, result searchResult, elapsed time.Du
 // to random search.
 func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query modelcheck.Options) (searchResult, error) {
 	config := query.Start.Config()
-	rule.Set(&config.Rules, !rule.IsEnabled(config.Rules))
+	rule.Set(&config.Rules, false)
 	exhaustiveOnly := *o
 	exhaustiveOnly.randomTime = 0
 	result, err := exhaustiveOnly.searchNewCluster(config, query)

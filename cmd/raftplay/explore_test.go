@@ -190,6 +190,18 @@ func TestExploreAllRulesCoversEverySafetyRule(t *testing.T) {
 	}
 }
 
+func TestExploreAllRulesKeepsADisabledRuleOff(t *testing.T) {
+	testenv.SkipIfShort(t)
+	out, stderr, status := raftplay("", "explore", "--all-rules", "--rules", "electionNeedsMajority=false",
+		"--nodes", "2", "--budget", "timeouts=7", "--max-states", "500", "--random-time", "0s")
+
+	// With the rule on, the search would find nothing and fall back on the budget of the rule's scenario.
+	row := regexp.MustCompile(`\nelectionNeedsMajority +Election Safety .*\n +Bounds: 2 nodes, 7 election timeouts`)
+	if status != exitOK || !row.MatchString(out) {
+		t.Errorf("status %d, %s, no row matches %s:\n%s", status, stderr, row, out)
+	}
+}
+
 func TestExploreRejectsInvalidFlags(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for want, args := range map[string][]string{
