@@ -19,14 +19,14 @@ import (
 // module of cmd/wasm/etcd. The first use of either one waits until the page has supplied that module.
 func registerEtcd(b *bridge) {
 	loadModule := sync.OnceFunc(func() { _, _ = b.fetchFile("etcd") }) // The page answers only when it succeeds.
+
+	// Both implementations share the module, so their nodes need distinct IDs.
 	lastID := 0
 	for _, name := range []string{"etcd", "etcd-prevote"} {
 		newNode := func() (nodeproto.Node, error) {
 			lastID++
-			n := &etcdNode{host: b.host, id: lastID, preVote: name != "etcd"}
-			// Built-in nodes are not closed, and the other module cannot see that they are garbage.
-			runtime.AddCleanup(n, func(n etcdNode) { _ = n.Close() }, *n)
-			return n, nil
+			preVote := name == "etcd-prevote"
+			return newEtcdNode(b.host, lastID, preVote), nil
 		}
 
 		load := sync.OnceValue(func() engine.Implementation {
@@ -57,6 +57,14 @@ type etcdNode struct {
 	id      int
 	preVote bool
 	entries []nodeproto.Entry // the last log that the node reported
+}
+
+// newEtcdNode returns a node that frees its state in the other module once it is garbage. Nothing else would,
+// because built-in nodes are never closed.
+func newEtcdNode(host js.Value, id int, preVote bool) *etcdNode {
+	n := &etcdNode{host: host, id: id, preVote: preVote}
+	runtime.AddCleanup(n, func(n etcdNode) { _ = n.Close() }, *n) // The cleanup gets a copy, so n can be freed.
+	return n
 }
 
 // Handle passes request to the node in the other module, and returns its reply with the complete log.

@@ -22,6 +22,7 @@ import (
 	"raftplay/scenarios/watch"
 	"raftplay/server/api"
 	"raftplay/server/session"
+	"raftplay/server/storage"
 	"raftplay/server/storage/indexeddb"
 	"raftplay/server/storage/kv"
 	"raftplay/web/library"
@@ -55,6 +56,20 @@ func main() {
 	select {}
 }
 
+// openStore opens the named IndexedDB database, or else returns a store in memory. It adds any failure to
+// ready, the message that the caller posts later. It also posts a failure that occurs after opening.
+func openStore(b *bridge, database string, ready message) storage.Store {
+	store, err := indexeddb.Open(database, func(err error) {
+		ready["storageError"] = err.Error() // The failure can precede the ready message.
+		b.post(message{"type": "storageFailed", "storageError": err.Error()})
+	})
+	if err != nil {
+		ready["storageError"] = err.Error()
+		return kv.NewMemory(indexeddb.MaxBytes)
+	}
+	return store
+}
+
 // start connects a new [standalone.Server] to host and posts the ready message.
 func start(host js.Value, log *slog.Logger) error {
 	debug.SetMemoryLimit(heapBytes)
@@ -62,15 +77,7 @@ func start(host js.Value, log *slog.Logger) error {
 	registerEtcd(b)
 
 	ready := message{"type": "ready"}
-	store, err := indexeddb.Open(stringField(host, "database"), func(err error) {
-		ready["storageError"] = err.Error() // The failure can precede the ready message.
-		b.post(message{"type": "storageFailed", "storageError": err.Error()})
-	})
-	if err != nil {
-		// Without IndexedDB, the program still works, but keeps its data only in memory.
-		store = kv.NewMemory(indexeddb.MaxBytes)
-		ready["storageError"] = err.Error()
-	}
+	store := openStore(b, stringField(host, "database"), ready)
 
 	limits := browserLimits()
 	hub := session.NewHub(session.Options{Limits: limits, Log: log, Store: store})
@@ -79,7 +86,7 @@ func start(host js.Value, log *slog.Logger) error {
 		Local:     localScenarios(host.Get("scenarios"), log),
 		NoLibrary: host.Get("noLibrary").Truthy(),
 	})
-	b.server, err = standalone.New(standalone.Options{
+	server, err := standalone.New(standalone.Options{
 		Hub:         hub,
 		Store:       store,
 		Log:         log,
@@ -89,6 +96,7 @@ func start(host js.Value, log *slog.Logger) error {
 	if err != nil {
 		return err
 	}
+	b.server = server
 
 	host.Set("receive", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		b.receive(args[0])

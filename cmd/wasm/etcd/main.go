@@ -56,9 +56,9 @@ func newNode(preVote bool) *node {
 	return &node{Node: etcd.New()}
 }
 
-// handleJSON handles one request and returns the encoded reply. The reply's log omits its first kept entries, which
-// have not changed, because encoding the whole log would dominate the cost of a step.
-func (n *node) handleJSON(text string) (_ []byte, kept int, _ error) {
+// handleJSON handles one request and returns the encoded reply. Encoding the whole log would dominate the cost of a
+// step, so the reply omits the leading entries that have not changed. kept is their number.
+func (n *node) handleJSON(text string) (encoded []byte, kept int, err error) {
 	var request nodeproto.Request
 	if err := json.Unmarshal([]byte(text), &request); err != nil {
 		return nil, 0, err
@@ -76,7 +76,7 @@ func (n *node) handleJSON(text string) (_ []byte, kept int, _ error) {
 		reply.State.Log = &nodeproto.Log{Snapshot: log.Snapshot, Entries: log.Entries[kept:]}
 	}
 
-	encoded, err := json.Marshal(reply)
+	encoded, err = json.Marshal(reply)
 	return encoded, kept, err
 }
 
