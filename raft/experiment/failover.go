@@ -40,8 +40,8 @@ func replaceLeader(t *trial) Time {
 		t.do(sim.Action{Do: sim.Heal})
 	}
 
-	// If heartbeats are too rare or too slow, the first leader may already have been deposed. If no
-	// other is elected, there is no crash, and this mark remains.
+	// If heartbeats are too rare or too slow, the first leader may already have been deposed, so wait for a
+	// leader to crash. The fault is marked now in case none is elected, and again at the crash.
 	t.markFault()
 	const anyTerm = 0
 	if waited := t.awaitLeader(anyTerm); waited == Unfinished {
