@@ -13,23 +13,27 @@ import (
 
 // eventSentence describes e with the page's sentence for its kind, without reasons or a final period.
 func eventSentence(j *trace.Journal, e *trace.Event) string {
-	// Some kinds need another template, or derive the value of its {text} placeholder from the event.
-	template := e.Kind.Info().Sentence
-	text := e.Text
+	if e.Kind == trace.Network && e.Text != "" {
+		return e.Text // The event brings its own description.
+	}
+
+	replacements := append(eventPlaceholders(j, e), "{text}", eventDetail(e))
+	text := strings.NewReplacer(replacements...).Replace(eventTemplate(e))
+	return sentence.Capitalize(text)
+}
+
+// eventTemplate returns the sentence for e with its placeholders. Most events use the one of their kind.
+func eventTemplate(e *trace.Event) string {
+	standard := e.Kind.Info().Sentence
 	switch e.Kind {
 	case trace.Timeout:
 		if isForcedElection(e) {
-			template = "{at} is told to start an election"
+			return "{at} is told to start an election"
 		}
 	case trace.Delay:
 		if due, timed := e.Value(trace.Due); timed {
-			template += fmt.Sprintf(" until %d ms", due)
+			return fmt.Sprintf("%s until %d ms", standard, due)
 		}
-	case trace.Network:
-		if e.Text != "" {
-			return e.Text
-		}
-		text = describeLinks(e.Links)
 	case trace.Clock:
 		if running, changed := e.Value(trace.Timers); changed {
 			if running == 0 {
@@ -37,19 +41,28 @@ func eventSentence(j *trace.Journal, e *trace.Event) string {
 			}
 			return "The timers start running"
 		}
-		text = fmt.Sprintf("%d ms", e.Time)
-	case trace.Fault:
-		text = "fails (" + e.Text + ")"
 	case trace.Configure, trace.ConfigureLink:
 		followsFromOtherEvent := e.Cause != 0
 		if followsFromOtherEvent {
-			template = "{at} adapts its leases to the new election timeout"
+			return "{at} adapts its leases to the new election timeout"
 		}
-		text = cmp.Or(e.Text, "none")
 	}
+	return standard
+}
 
-	replacements := append(eventPlaceholders(j, e), "{text}", text)
-	return sentence.Capitalize(strings.NewReplacer(replacements...).Replace(template))
+// eventDetail returns the value of the placeholder {text} in the sentence for e.
+func eventDetail(e *trace.Event) string {
+	switch e.Kind {
+	case trace.Network:
+		return describeLinks(e.Links)
+	case trace.Clock:
+		return fmt.Sprintf("%d ms", e.Time)
+	case trace.Fault:
+		return "fails (" + e.Text + ")"
+	case trace.Configure, trace.ConfigureLink:
+		return cmp.Or(e.Text, "none")
+	}
+	return e.Text
 }
 
 // eventPlaceholders returns the placeholders for e's node and message, each followed by its value.

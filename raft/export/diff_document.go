@@ -92,33 +92,32 @@ type sectionPair struct {
 	got  *runSection
 }
 
-// pairSections matches the sections of the document with those of the run, in order. If one side
-// has more sections, the section numbers determine which of them have no counterpart.
+// pairSections matches the sections of the document with those of the run, in order. A section that has no
+// counterpart gets a pair of its own.
 func (r *ReferenceDocument) pairSections(inRun []runSection) (pairs []sectionPair) {
 	inDocument := r.sections
-	for len(inDocument) > 0 || len(inRun) > 0 {
-		var onlyInRun, onlyInDocument bool
-		switch {
-		case len(inDocument) == 0:
-			onlyInRun = true
-		case len(inRun) == 0:
-			onlyInDocument = true
-		case r.numbered:
-			// The side with more sections left skips one that precedes the other side's next section.
-			onlyInRun = len(inRun) > len(inDocument) && inRun[0].number < inDocument[0].number
-			onlyInDocument = len(inDocument) > len(inRun) && inDocument[0].number < inRun[0].number
-		}
+	for len(inDocument) > 0 && len(inRun) > 0 {
+		want, got := &inDocument[0], &inRun[0]
 
-		var pair sectionPair
-		if !onlyInRun {
-			pair.want = &inDocument[0]
-			inDocument = inDocument[1:]
-		}
-		if !onlyInDocument {
-			pair.got = &inRun[0]
+		// If one side has more sections left, the section numbers show which of them are extra.
+		switch {
+		case r.numbered && len(inRun) > len(inDocument) && got.number < want.number:
+			pairs = append(pairs, sectionPair{got: got})
 			inRun = inRun[1:]
+		case r.numbered && len(inDocument) > len(inRun) && want.number < got.number:
+			pairs = append(pairs, sectionPair{want: want})
+			inDocument = inDocument[1:]
+		default:
+			pairs = append(pairs, sectionPair{want: want, got: got})
+			inDocument, inRun = inDocument[1:], inRun[1:]
 		}
-		pairs = append(pairs, pair)
+	}
+
+	for i := range inDocument {
+		pairs = append(pairs, sectionPair{want: &inDocument[i]})
+	}
+	for i := range inRun {
+		pairs = append(pairs, sectionPair{got: &inRun[i]})
 	}
 	return pairs
 }
@@ -179,13 +178,16 @@ func (r *ReferenceDocument) describeChange(
 	section *referenceSection, want []referenceRow, got [][]string, change lcs.Diff,
 ) string {
 	title := quoteTitle(section.title)
-	if change.Start == len(want) {
+	isAfterLastRow := change.Start == len(want)
+	if isAfterLastRow {
 		rowCount := english.Plural(len(want), "row", "rows")
 		return fmt.Sprintf("%s:%d: %s has %s, but the run has more", r.file, section.line, title, rowCount)
 	}
 
 	row := want[change.Start]
 	position := fmt.Sprintf("%s:%d: %s, row %d of %d: ", r.file, row.line, title, change.Start+1, len(want))
+
+	// The change replaces want[Start:End] with got[ReplStart:ReplEnd].
 	removed := change.End - change.Start
 	added := change.ReplEnd - change.ReplStart
 	if removed == 0 {
@@ -221,12 +223,6 @@ func formatDiff(want []referenceRow, got [][]string, changes []lcs.Diff, nodes i
 
 	header := append([]string{"  Line", "Node", "Op"}, nodeNames(nodes)...)
 	table := [][]string{header}
-	addDocumentRows := func(marker string, rows []referenceRow) {
-		for _, row := range rows {
-			table = append(table, compactRow(marker+strconv.Itoa(row.line), row.cells))
-		}
-	}
-
 	previousEnd := 0
 	for i, change := range changes {
 		// The context overlaps neither the rows that are already shown nor the next change.
@@ -239,15 +235,23 @@ func formatDiff(want []referenceRow, got [][]string, changes []lcs.Diff, nodes i
 		if i > 0 && contextStart > previousEnd {
 			table = append(table, []string{"  ..."})
 		}
-		addDocumentRows("  ", want[contextStart:change.Start])
-		addDocumentRows("- ", want[change.Start:change.End])
+		table = appendDocumentRows(table, "  ", want[contextStart:change.Start])
+		table = appendDocumentRows(table, "- ", want[change.Start:change.End])
 		for _, cells := range got[change.ReplStart:change.ReplEnd] {
 			table = append(table, compactRow("+", cells))
 		}
-		addDocumentRows("  ", want[change.End:contextEnd])
+		table = appendDocumentRows(table, "  ", want[change.End:contextEnd])
 		previousEnd = contextEnd
 	}
 	return alignDiffRows(table)
+}
+
+// appendDocumentRows appends rows to the table of a diff, each labeled with marker and its line in the document.
+func appendDocumentRows(table [][]string, marker string, rows []referenceRow) [][]string {
+	for _, row := range rows {
+		table = append(table, compactRow(marker+strconv.Itoa(row.line), row.cells))
+	}
+	return table
 }
 
 // alignDiffRows returns one line for each row, with aligned columns and without trailing empty cells.

@@ -95,8 +95,10 @@ func writeSection(m markup, j *trace.Journal, section *runSection, sequence diag
 	writeList(m, "Raft features tested:", describeFeatures(section.Tests))
 	writeWarnings(m, section.warnings)
 
-	// The table starts closed. The diagram starts open, unless it would give away an answer.
-	m.collapse("Trace table", false, func() { writeTraceTable(m, j, section) })
+	const tableStartsOpen = false
+	m.collapse("Trace table", tableStartsOpen, func() { writeTraceTable(m, j, section) })
+
+	// The diagram starts open, unless it would give away an answer.
 	givesAwayAnswer := len(section.Questions) > 0 || len(section.Tasks) > 0
 	m.collapse("Sequence diagram", !givesAwayAnswer, func() {
 		sequence.title = "" // The section's heading is just above.
@@ -194,6 +196,7 @@ func writeLegend(m markup) {
 		for _, entry := range column.Entries {
 			rows = append(rows, []string{entry.Short, entry.Meaning})
 		}
-		m.table(rows, 1)
+		const headerRows = 1
+		m.table(rows, headerRows)
 	}
 }

@@ -65,29 +65,36 @@ func (p *runSection) usedFeatures(j *trace.Journal) []string {
 		return p.Uses
 	}
 
-	var used []string
-	add := func(name string) { // The name is empty if a lookup below finds no feature.
-		isListed := slices.Contains(used, name) || slices.Contains(p.Tests, name)
-		if name != "" && !isListed {
-			used = append(used, name)
-		}
-	}
-
+	var used, shown []string
 	for seq := p.table.First; seq <= p.last; seq++ {
-		e := j.Event(seq)
-		add(featuresByKind[e.Kind])
-		if e.Kind == trace.Handle {
-			add(featureOfMessage(j.Message(e.Message).Message))
-		}
-		cutsLink := slices.ContainsFunc(e.Links, func(l trace.Link) bool { return l.State != trace.Open })
-		if cutsLink {
-			add("network partition")
-		}
-		for note := range e.Notes.All() {
-			add(featuresByNote[note.Code])
+		shown = appendEventFeatures(shown[:0], j, j.Event(seq))
+		for _, name := range shown {
+			isListed := slices.Contains(used, name) || slices.Contains(p.Tests, name)
+			if name != "" && !isListed {
+				used = append(used, name)
+			}
 		}
 	}
 	return used
+}
+
+// appendEventFeatures appends the features that e shows to names. A kind, message or note that stands for no
+// feature adds an empty name.
+func appendEventFeatures(names []string, j *trace.Journal, e *trace.Event) []string {
+	names = append(names, featuresByKind[e.Kind])
+	if e.Kind == trace.Handle {
+		handled := j.Message(e.Message)
+		names = append(names, featureOfMessage(handled.Message))
+	}
+
+	cutsLink := slices.ContainsFunc(e.Links, func(l trace.Link) bool { return l.State != trace.Open })
+	if cutsLink {
+		names = append(names, "network partition")
+	}
+	for note := range e.Notes.All() {
+		names = append(names, featuresByNote[note.Code])
+	}
+	return names
 }
 
 // featureOfMessage returns the feature that m belongs to, or "" if there is none.

@@ -126,7 +126,8 @@ func (r *documentParser) parseRSTBlock() error {
 	case isTableBorder(line):
 		return r.addTable(r.parseGridRows())
 	default:
-		r.parseText(".. ")
+		const commentMarker = ".. "
+		r.parseText(commentMarker)
 	}
 	return nil
 }
@@ -168,7 +169,8 @@ func (r *documentParser) parseMarkdownBlock() error {
 	case r.inDetails && strings.HasPrefix(line, "|"): // A table outside of the element is part of the author's text.
 		return r.addTable(r.parsePipeRows())
 	default:
-		r.parseText("<!-- ")
+		const commentMarker = "<!-- "
+		r.parseText(commentMarker)
 	}
 	return nil
 }

@@ -69,8 +69,10 @@ func noteCitations(parts, all []runSection) {
 // recordCitation marks the event in citation, a match of citationPattern, as cited in its section. It
 // returns the citation with that section's number, as in "at event 7 in section 2".
 func recordCitation(sections []runSection, citation string) string {
-	digits := citationPattern.FindStringSubmatch(citation)[1]
-	event, _ := strconv.Atoi(digits) // A quoted command yields 0, which no section has.
+	// The pattern also matches a quoted command, without digits. That yields event 0, which no section has.
+	const eventGroup = 1
+	digits := citationPattern.FindStringSubmatch(citation)[eventGroup]
+	event, _ := strconv.Atoi(digits)
 	i := slices.IndexFunc(sections, func(s runSection) bool { return s.table.First <= event && event <= s.last })
 	if i < 0 {
 		return citation

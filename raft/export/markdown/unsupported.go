@@ -76,18 +76,27 @@ func FindUnsupported(source string, inline bool) (found []Unsupported) {
 		}
 	}
 
+	if markup, advice := findUnsupportedBlock(source, prose, inline, hasTable); markup != nil {
+		add(string(markup), advice)
+	}
+	return found
+}
+
+// findUnsupportedBlock returns the markup of a block that is not displayed, or nil if there is none. Inline text
+// can hold no blocks at all, and other text can hold a malformed table. prose and hasTable come from [inspectTree].
+func findUnsupportedBlock(source string, prose []byte, inline, hasTable bool) (markup []byte, advice string) {
 	tableMarkup := tableRule.Find(prose)
 	blockMarkup := blockMarker.Find(prose)
 	isMultiline := strings.Contains(strings.TrimSpace(source), "\n")
 	switch {
 	case inline && tableMarkup != nil:
-		add(string(tableMarkup), inlineBlockAdvice)
+		return tableMarkup, inlineBlockAdvice
 	case inline && blockMarkup != nil && isMultiline: // On a single line, "1. Yes" is meant as text.
-		add(string(blockMarkup), inlineBlockAdvice)
+		return blockMarkup, inlineBlockAdvice
 	case tableMarkup != nil && !hasTable:
-		add(string(tableMarkup), brokenTableAdvice)
+		return tableMarkup, brokenTableAdvice
 	}
-	return found
+	return nil, ""
 }
 
 // inspectTree parses source and calls add for each code block and link that is not displayed as intended. It returns
