@@ -75,7 +75,8 @@ func New(name string, newNode func() (nodeproto.Node, error), options Options) (
 	}
 
 	if options.BuiltIn {
-		// Links to these runs hold only actions, and rely on a follower redirecting a read.
+		// A link to a built-in run stores only its actions, so the run must always unfold in the same way.
+		// Existing links expect a follower to redirect a read instead of forwarding it.
 		impl.capabilities = slices.DeleteFunc(capabilities, func(c nodeproto.Capability) bool {
 			return c == nodeproto.CanForwardReads
 		})

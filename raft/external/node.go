@@ -69,13 +69,14 @@ func (n *node) Step(in *engine.Input) *engine.Output {
 	before := *n
 	n.beginStep(in)
 
+	// A fault that is already in the output comes from the node's Start request.
 	var dispatchErr error
 	failedAtStart := n.out.Diagnostics != nil && n.out.Diagnostics.Fault != nil
 	if failedAtStart {
 		n.reply = before.reply // The node cannot process the input, so the step reports that fault.
 	} else {
 		n.request = nil
-		n.yield = in.Yield
+		n.yield = in.Yield // send uses it while earlier requests are replayed.
 		dispatchErr = n.dispatch(in)
 		n.yield = nil
 	}
@@ -84,14 +85,19 @@ func (n *node) Step(in *engine.Input) *engine.Output {
 		return &engine.Output{Diagnostics: &raft.Diagnostics{Err: err}}
 	}
 
+	n.finishStep(in, before.at.reply.State)
+	return &n.out
+}
+
+// finishStep completes the output for the input in. before is the state that the node reported before that input.
+func (n *node) finishStep(in *engine.Input, before nodeproto.State) {
 	if n.reply == nil { // The input needed no request to the protocol node.
 		n.reply = withoutEffects(n.at.reply)
 	}
 	n.settleRequests()
-	n.updateTimers(in, before.at.reply.State)
+	n.updateTimers(in, before)
 	n.machine.share()
 	n.out.Role = n.visible.Role
-	return &n.out
 }
 
 // beginStep prepares the node for the input in, by clearing the record of the previous one.
@@ -160,13 +166,16 @@ func (n *node) dispatch(in *engine.Input) error {
 	return fmt.Errorf("the node protocol has no request for input kind %d", in.Kind)
 }
 
-// wipe erases the disk of a node that is down. The node protocol needs no request for that, because
-// Start discards all state. The new node crashes before any of its effects can be seen.
+// wipe erases the disk of a node that is down. The node protocol has no such request, so wipe sends Start,
+// which discards all state, and then Crash.
 func (n *node) wipe() error {
-	n.down = false // Otherwise the view would keep the old values of the parts that the node does not report.
+	// The node must count as running, or its view would keep any old term, vote and log that it does not report.
+	n.down = false
 	if err := n.send(n.start); err != nil {
 		return err
 	}
+
+	// To the rest of the cluster, the node has stayed down, so the effects of Start are discarded.
 	n.out = engine.Output{}
 	n.reply = nil
 

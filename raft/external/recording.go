@@ -296,6 +296,7 @@ func (p *player) expandLog(which int, log *nodeproto.Log, kept uint32) error {
 	}
 
 	// Rewriting the reported log can make the invariant checker copy every entry that the snapshot covers.
+	// A recording is untrusted, so the total of that work is limited.
 	isRewritten := log.Snapshot != previous.Snapshot || int(kept) < len(old)
 	if which == reportedLog && isRewritten {
 		p.covered += min(log.Snapshot.Index, maxNumber)

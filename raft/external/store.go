@@ -65,8 +65,9 @@ func (s *step) setReply(reply *nodeproto.Reply, t *tree) error {
 		s.bytes = s.parent.bytes + s.lastingBytes(newEntries)
 	}
 	if s.bytes > t.maxBytes {
+		const bytesPerKB = 1024
 		return fmt.Errorf("the node's replies in this run exceed the limit of %d kB: "+
-			"go back and start a shorter branch", t.maxBytes>>10)
+			"go back and start a shorter branch", t.maxBytes/bytesPerKB)
 	}
 	return nil
 }
@@ -98,17 +99,27 @@ func (s *step) cleanDiagnostics() {
 		reply.Fault = &nodeproto.Fault{Kind: fault.Kind, Message: cleanText(fault.Message), Stack: stack}
 	}
 
+	s.bytes += cleanVariables(reply) + cleanGoroutines(reply)
+}
+
+// cleanVariables replaces the variables of reply with short, printable copies, and estimates their size.
+func cleanVariables(reply *nodeproto.Reply) (bytes int) {
 	reply.Variables = truncatedCopy(reply.Variables)
 	for i, variable := range reply.Variables {
 		reply.Variables[i] = nodeproto.Variable{Name: cleanText(variable.Name), Value: cleanText(variable.Value)}
-		s.bytes += elementBytes + len(variable.Name) + len(variable.Value)
+		bytes += elementBytes + len(variable.Name) + len(variable.Value)
 	}
+	return bytes
+}
 
+// cleanGoroutines replaces the lists of waiting and paused goroutines in reply with short, printable copies, and
+// estimates their size.
+func cleanGoroutines(reply *nodeproto.Reply) (bytes int) {
 	reply.Waiting = truncatedCopy(reply.Waiting)
 	for i, wait := range reply.Waiting {
 		reply.Waiting[i].Position = cleanText(wait.Position)
 		reply.Waiting[i].On = cleanText(wait.On)
-		s.bytes += elementBytes + len(wait.Position) + len(wait.On)
+		bytes += elementBytes + len(wait.Position) + len(wait.On)
 	}
 
 	reply.Paused = truncatedCopy(reply.Paused)
@@ -118,8 +129,9 @@ func (s *step) cleanDiagnostics() {
 			Where:     cleanText(pause.Where),
 			Since:     cleanText(pause.Since),
 		}
-		s.bytes += elementBytes + len(pause.Goroutine) + len(pause.Where)
+		bytes += elementBytes + len(pause.Goroutine) + len(pause.Where)
 	}
+	return bytes
 }
 
 // truncatedCopy returns a copy of at most the first maxLines elements of list.
@@ -189,10 +201,7 @@ func (s *step) shareLog(buffer *logBuffer, log *nodeproto.Log) (shared *nodeprot
 	if len(added) > 0 {
 		canAppendInPlace := buffer.claimSpare(entries, len(added))
 		if !canAppendInPlace {
-			// Clip forces Grow to allocate a new array, which needs its own count of spare elements.
-			entries = slices.Grow(slices.Clip(entries), len(added))
-			buffer.spare = new(atomic.Int64)
-			buffer.spare.Store(int64(cap(entries) - len(log.Entries)))
+			entries = buffer.reallocate(entries, len(added))
 			s.bytes += elementBytes * common
 		}
 		entries = append(entries, added...)
@@ -201,6 +210,16 @@ func (s *step) shareLog(buffer *logBuffer, log *nodeproto.Log) (shared *nodeprot
 
 	buffer.log = &nodeproto.Log{Snapshot: log.Snapshot, Entries: entries}
 	return buffer.log, added
+}
+
+// reallocate copies entries to a new array, and reserves the n elements that follow them there.
+func (b *logBuffer) reallocate(entries []nodeproto.Entry, n int) []nodeproto.Entry {
+	entries = slices.Grow(slices.Clip(entries), n) // Clip forces Grow to allocate.
+
+	// Other steps still use the old array and its counter.
+	b.spare = new(atomic.Int64)
+	b.spare.Store(int64(cap(entries) - len(entries) - n))
+	return entries
 }
 
 // claimSpare reserves the n elements that follow entries in their array, and reports whether it succeeded. It fails if

@@ -69,28 +69,34 @@ func newTree(newNode func() (nodeproto.Node, error), maxWorkers, maxBytes int) *
 func (t *tree) next(parent *step, request *nodeproto.Request, yield func()) (*step, error) {
 	history := hashRequest(parent.history, request)
 	child := &step{parent: parent, request: request, number: parent.number + 1, history: history}
-
-	// A node that can be cloned never replays requests, so its steps need neither the cache nor the pool.
-	if parent.node != nil {
-		w := &worker{node: parent.node.Clone()}
-		child.node = w.node.(cloner)
-		err := t.execute(w, parent, child, nil)
-		child.parent = nil // The earlier steps can now be freed.
-		return child, err
+	if parent.node == nil {
+		return t.executeInPool(child, yield)
 	}
 
+	// A node that can be cloned never replays requests, so its steps need neither the cache nor the pool.
+	w := &worker{node: parent.node.Clone()}
+	child.node = w.node.(cloner)
+	err := t.execute(w, parent, child, nil)
+	child.parent = nil // The earlier steps can now be freed.
+	return child, err
+}
+
+// executeInPool executes child on a pooled worker, and then caches and returns it. If an equivalent step is
+// already cached, it returns that step instead.
+func (t *tree) executeInPool(child *step, yield func()) (*step, error) {
 	t.mu.Lock()
 	cached, err := t.awaitStepOrWorker(child)
 	if cached != nil || err != nil {
 		t.mu.Unlock()
 		return cached, err
 	}
-	w, at := t.acquireWorker(parent)
+	w, at := t.acquireWorker(child.parent)
 	t.mu.Unlock()
 
 	// The mutex is not held here, so that other workers can run in parallel.
 	err = t.execute(w, at, child, yield)
 
+	// Release the worker, and wake the goroutines that are waiting for one.
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	defer t.released.Broadcast()
@@ -99,7 +105,7 @@ func (t *tree) next(parent *step, request *nodeproto.Request, yield func()) (*st
 		return nil, err // The worker has no open node, so it does not return to the pool.
 	}
 	t.idle = append(t.idle, w)
-	return parent.addChild(child, w)
+	return child.parent.addChild(child, w)
 }
 
 // awaitStepOrWorker waits until the tree has a step that is equivalent to wanted, and returns that

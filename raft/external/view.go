@@ -35,13 +35,8 @@ func (n *node) updateView(r *nodeproto.Reply) {
 		n.guessPersistentState(&guess)
 	}
 
-	// If a part is not reported, choose also marks it in v as inferred or unknown.
 	v := raft.Visible{ID: n.visible.ID, Role: raft.Follower, LastApplied: n.machine.lastApplied}
-	v.CurrentTerm = raft.Term(valueOf(choose(&v, raft.TermPart, reported.Term, guess.Term)))
-	v.VotedFor = raft.NodeID(valueOf(choose(&v, raft.VotePart, reported.VotedFor, guess.VotedFor)))
-	v.Leader = raft.NodeID(valueOf(choose(&v, raft.LeaderPart, reported.Leader, guess.Leader)))
-	v.CommitIndex = raft.Index(valueOf(choose(&v, raft.CommitPart, reported.CommitIndex, guess.CommitIndex)))
-
+	setScalars(&v, reported, &guess)
 	if !n.down {
 		setRole(&v, reported.Role, guess.Role)
 	}
@@ -75,6 +70,20 @@ func (n *node) guessPersistentState(guess *nodeproto.State) {
 	if guess.Log == nil {
 		guess.Log = n.log.source
 	}
+}
+
+// setScalars sets the term, vote, leader and commit index of v. Each one that is not reported comes from the
+// guess and is marked as inferred, or else is zero and marked as unknown.
+func setScalars(v *raft.Visible, reported, guess *nodeproto.State) {
+	term := choose(v, raft.TermPart, reported.Term, guess.Term)
+	vote := choose(v, raft.VotePart, reported.VotedFor, guess.VotedFor)
+	leader := choose(v, raft.LeaderPart, reported.Leader, guess.Leader)
+	commit := choose(v, raft.CommitPart, reported.CommitIndex, guess.CommitIndex)
+
+	v.CurrentTerm = raft.Term(valueOf(term))
+	v.VotedFor = raft.NodeID(valueOf(vote))
+	v.Leader = raft.NodeID(valueOf(leader))
+	v.CommitIndex = raft.Index(valueOf(commit))
 }
 
 // setRole sets v.Role to the reported role, or else to the guess. It marks the role as inferred or
@@ -227,8 +236,8 @@ func (l *logView) prefixOfSnapshot(last nodeproto.Position, latest *snapshot, in
 	return logPrefix{Configuration: l.prefix.Configuration} // Without a digest, the entries are unknown.
 }
 
-// replaceSnapshot gives the view a snapshot that ends at last and that prefix summarizes, or none if
-// last.Index is 0. Only the final keptEntries entries of the view remain.
+// replaceSnapshot gives the view a snapshot that ends at last, or none if last.Index is 0. prefix summarizes
+// the entries that the snapshot covers. Only the final keptEntries entries of the view remain.
 func (l *logView) replaceSnapshot(last nodeproto.Position, prefix logPrefix, keptEntries int) {
 	index := raft.Index(last.Index)
 	if index < l.SnapshotIndex { // Compacting entries is no change to the log, but losing them is.

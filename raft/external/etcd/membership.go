@@ -71,7 +71,8 @@ func (n *node) configuration() *nodeproto.Configuration {
 		LearnersNext:   slices.Collect(maps.Keys(tracked.LearnersNext)),
 	})
 
-	// The library may list this node as a learner only because of admitReceiver, which the disk does not see.
+	// admitReceiver can add this node to a received snapshot as a learner. The disk stores the real
+	// configuration, so the node counts as a learner only if the disk agrees.
 	self := int(n.id)
 	if i := slices.Index(config.Learners, self); i >= 0 {
 		onDisk := n.disk.configurationAt(n.raft.BasicStatus().Applied)
