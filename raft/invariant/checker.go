@@ -143,7 +143,8 @@ func (c *Checker) Check(e *trace.Event) {
 	}
 }
 
-// checkNodeEvent applies e to n, the checker's copy of the event's node, and checks the result.
+// checkNodeEvent applies e to n, the checker's copy of the event's node, and checks the result. The nodes of
+// another implementation (c.foreign) get fewer checks here, because package monitor also watches them.
 func (c *Checker) checkNodeEvent(e *trace.Event, n *node) {
 	old := *n
 	c.checkSnapshot(e, n)
@@ -160,20 +161,7 @@ func (c *Checker) checkNodeEvent(e *trace.Event, n *node) {
 		c.recordVotes(e, &old, n)
 	}
 
-	// So far, the log reflects the event's truncation, but not its new entries.
-	c.recordAppendTerms(e)
-	alreadyStored := min(old.durableIndex(), raft.Index(n.log.len))
-	if len(e.Entries) > 0 {
-		c.appendEntries(e, old.log, n)
-	}
-
-	// A new leader is recorded first, because its configuration decides what counts as a majority.
-	c.trackLeader(e, &old, n)
-	c.trackReplication(e, n, alreadyStored)
-	c.trackCommitIndex(e, &old, n)
-	if n.applied > old.applied {
-		c.checkApplied(e, n, old.applied)
-	}
+	c.trackEntries(e, &old, n)
 	c.history.trackEditedCommands(e, n)
 
 	if !c.foreign {
@@ -184,6 +172,24 @@ func (c *Checker) checkNodeEvent(e *trace.Event, n *node) {
 	}
 	if c.foreign {
 		c.reportProblems(e) // This comes last, because a violation that cites the logs has the fuller explanation.
+	}
+}
+
+// trackEntries records and checks the entries that the event appends, commits and applies, and any new leader.
+// The log of n must already reflect the event's truncation, but not its new entries. old is n before the event.
+func (c *Checker) trackEntries(e *trace.Event, old, n *node) {
+	c.recordAppendTerms(e)
+	alreadyStored := min(old.durableIndex(), raft.Index(n.log.len))
+	if len(e.Entries) > 0 {
+		c.appendEntries(e, old.log, n)
+	}
+
+	// A new leader is recorded first, because its configuration decides what counts as a majority.
+	c.trackLeader(e, old, n)
+	c.trackReplication(e, n, alreadyStored)
+	c.trackCommitIndex(e, old, n)
+	if n.applied > old.applied {
+		c.checkApplied(e, n, old.applied)
 	}
 }
 
@@ -286,6 +292,7 @@ func (c *Checker) trackCommitIndex(e *trace.Event, old, n *node) {
 // checkLocalInvariants checks the invariants that compare one node before and after an event. They
 // are Terms Never Go Back, Commit Never Goes Back, State Never Goes Back and Leader Append-Only.
 func (c *Checker) checkLocalInvariants(e *trace.Event, old, n *node) {
+	// A crash may take the node back to the term on its disk.
 	losesUnflushedTerm := e.Kind == trace.Crash && old.disk.Writes > 0 && n.term >= old.disk.Term
 	if n.term < old.term && !losesUnflushedTerm {
 		c.reportViolation(TermsNeverGoBack, e, func(f *Finding) {
@@ -301,6 +308,7 @@ func (c *Checker) checkLocalInvariants(e *trace.Event, old, n *node) {
 		})
 	}
 
+	// A running node may change a key of its state machine only by applying an entry.
 	mayApply := e.Kind == trace.Handle || e.Kind == trace.Timeout || e.Kind == trace.Heartbeat
 	writesKey := len(e.Writes) > 0 && e.Writes[0].Request == 0
 	if mayApply && writesKey && n.applied == old.applied {
@@ -452,6 +460,7 @@ func (c *Checker) directReplicas(index raft.Index, entry *logEntry) raft.NodeSet
 func (c *Checker) checkApplied(e *trace.Event, n *node, before raft.Index) {
 	// Position i of the log and of c.applied holds the entry with index i+1.
 	for i := before; i < n.applied && int(i) < n.log.len; i++ {
+		index := i + 1
 		entry := n.log.at(int(i))
 		if int(i) > len(c.applied) {
 			return // The node skipped entries that no node has applied.
@@ -470,10 +479,12 @@ func (c *Checker) checkApplied(e *trace.Event, n *node, before raft.Index) {
 			if first.node != e.Node {
 				f.Nodes = append(f.Nodes, first.node)
 			}
-			f.Entries = []EntryID{{Index: i + 1, Term: entry.term}, {Index: i + 1, Term: first.term}}
+			appliedNow := EntryID{Index: index, Term: entry.term}
+			appliedFirst := EntryID{Index: index, Term: first.term}
+			f.Entries = []EntryID{appliedNow, appliedFirst}
 			f.Related = []int{first.event}
 			f.Text = fmt.Sprintf("%s applies entry %s, but %s applied entry %s at event %d",
-				e.Node, f.Entries[0], first.node, f.Entries[1], first.event)
+				e.Node, appliedNow, first.node, appliedFirst, first.event)
 		})
 	}
 }

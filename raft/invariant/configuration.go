@@ -10,8 +10,7 @@ import (
 
 // checkConfiguration checks Configuration Agreement for the event's node. It compares the node with
 // its own log, because State Machine Safety already requires the applied part of that log to be the
-// committed one. The evidence is the entry that holds the expected configuration, unless that is
-// the initial configuration, followed by the snapshot's last entry if the snapshot is wrong.
+// committed one.
 func (c *Checker) checkConfiguration(e *trace.Event, old, n *node) {
 	sameLog := len(e.Entries) == 0 && old.log.len == n.log.len && old.applied == n.applied
 	sameSnapshot := old.snapshotIndex == n.snapshotIndex && old.snapshotConfig == n.snapshotConfig
@@ -29,6 +28,7 @@ func (c *Checker) checkConfiguration(e *trace.Event, old, n *node) {
 }
 
 // checkSnapshotConfig checks that the snapshot of n stores the configuration as of its last entry.
+// A violation cites the entry with the expected configuration, if any, and then the snapshot's last entry.
 func (c *Checker) checkSnapshotConfig(e *trace.Event, n *node) {
 	want := n.configsFrom(n.snapshotIndex)[0]
 	if want.config == n.snapshotConfig {

@@ -222,36 +222,41 @@ func (c *Checker) checkCommit(e *trace.Event, n *node, index raft.Index) {
 }
 
 // isQuorumAt reports whether replicas is a quorum of any configuration that could have committed
-// the entry at index. Those are n's current configuration, the configurations in effect at or
-// after index in any node's log, and the last configuration of n's leader, which a crash may have
-// erased from every log. Another implementation may switch to a configuration only when it applies
-// the entry, as etcd's library does, so there the preceding configuration counts too.
+// the entry at index in the log of n.
 func (c *Checker) isQuorumAt(n *node, index raft.Index, replicas raft.NodeSet) bool {
 	if n.config.IsQuorum(replicas) {
 		return true
 	}
+
+	// A crash may have erased the leader's last configuration from every log.
 	if leader := c.leaderOf(n.term); leader != nil && leader.config.IsQuorum(replicas) {
 		return true
 	}
 
 	for id := raft.NodeID(1); id <= c.maxID; id++ {
-		// Go back to the configuration that is in effect at index, or one further for another implementation.
-		configs := c.nodes[id].configEntries
-		oldest := len(configs) - 1
-		for oldest > 0 && configs[oldest].index > index {
-			oldest--
-		}
-		if c.foreign {
-			oldest--
-		}
-
-		for _, entry := range configs[max(oldest, 0):] {
+		for _, entry := range c.configsThatMayCommit(c.nodes[id].configEntries, index) {
 			if entry.config.IsQuorum(replicas) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// configsThatMayCommit returns those of a log's configurations that can be in effect when the entry at index is
+// committed. They start with the last configuration at or before index.
+func (c *Checker) configsThatMayCommit(configs []configEntry, index raft.Index) []configEntry {
+	oldest := len(configs) - 1
+	for oldest > 0 && configs[oldest].index > index {
+		oldest--
+	}
+
+	// Another implementation may switch configurations only when it applies the entry, as etcd's library
+	// does, so the preceding configuration counts too.
+	if c.foreign {
+		oldest--
+	}
+	return configs[max(oldest, 0):]
 }
 
 // checkProgress rechecks a leader's nextIndex and matchIndex after an event that changes them or

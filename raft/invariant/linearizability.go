@@ -308,17 +308,18 @@ func (c *Checker) completeOperation(e *trace.Event, response reply) {
 
 // collapseOperations discards the register's operations and stores only the resulting value. It
 // does so only if operations[at] began after all other operations had returned, because the value
-// is then certain.
-func (r *register) collapseOperations(at int) {
+// is then certain. It reports whether it did.
+func (r *register) collapseOperations(at int) (collapsed bool) {
 	o := r.operations[at]
 	for i, other := range r.operations {
 		returnedEarlier := other.returned != 0 && other.returned <= o.invoked
 		if i != at && !returnedEarlier {
-			return
+			return false
 		}
 	}
 
-	// Two kinds of result from [raft.ApplyToKey] quote the value. After any other, the key counts as unset.
+	// [raft.ApplyToKey] reveals the value in results such as "x = 1" and "x holds no number: a". After any
+	// other result, the key counts as unset.
 	value, found := strings.CutPrefix(o.result, r.key+" = ")
 	if !found {
 		_, value, _ = strings.Cut(o.result, " holds no number: ")
@@ -328,6 +329,7 @@ func (r *register) collapseOperations(at int) {
 	r.sequentialValue = value
 	r.operations = nil
 	r.needsSearch = false
+	return true
 }
 
 // checkResult reports whether the key's history is still linearizable after the operation o
@@ -362,6 +364,13 @@ func (r *register) isLinearizable(operations []operation) (holds, known bool) {
 		},
 	}
 
+	holds = porcupine.CheckOperations(model, toPorcupine(operations))
+	known = holds || steps <= maxSteps
+	return holds, known
+}
+
+// toPorcupine converts operations to a history whose inputs point to them and whose outputs are their results.
+func toPorcupine(operations []operation) []porcupine.Operation {
 	history := make([]porcupine.Operation, len(operations))
 	for i, o := range operations {
 		returned := int64(math.MaxInt64) // A pending operation may take effect at any later time.
@@ -375,9 +384,7 @@ func (r *register) isLinearizable(operations []operation) (holds, known bool) {
 			Return: returned,
 		}
 	}
-
-	holds = porcupine.CheckOperations(model, history)
-	return holds, holds || steps <= maxSteps
+	return history
 }
 
 // shrinkViolation returns a copy of the register's non-linearizable history in which every operation is
@@ -402,7 +409,7 @@ func (r *register) describeViolation() (text string, events []int) {
 	for _, o := range operations {
 		invocation := fmt.Sprintf("%s sent %q at event %d", clientName(o.request), o.command, o.invoked)
 		switch {
-		case o.request == 0:
+		case o.request == 0: // No client sent the operation.
 			commands := append([]string{o.command}, o.laterCommands...)
 			parts = append(parts, fmt.Sprintf("a manual edit added %.80q, which took effect by event %d",
 				strings.Join(commands, ", "), o.invoked))
@@ -490,25 +497,16 @@ func extractRegister(operations []Operation, key string) (r register, others []O
 	return r, others
 }
 
-// reducedOperations returns the register's history as a single "set" operation if the key's final
-// value is certain, in which case it also collapses r. Otherwise it returns all of the register's operations.
+// reducedOperations returns a history that is equivalent to the register's. If the key's final value is
+// certain, it collapses r and returns at most one operation. Otherwise it returns all operations.
 func (r *register) reducedOperations() []Operation {
 	var all []Operation
 	for i, o := range r.operations {
-		if o.returned > 0 && o.result != "" { // An edited command has no result that would give the value.
-			r.collapseOperations(i)
-		}
-
-		if isCollapsed := r.operations == nil; isCollapsed {
-			if r.value == "" {
-				return nil // The key is unset, as in the initial state.
+		hasResult := o.returned > 0 && o.result != "" // An edited command returns without a result.
+		if hasResult {
+			if collapsed := r.collapseOperations(i); collapsed {
+				return r.valueAsHistory(o.invoked, o.returned)
 			}
-			return []Operation{{
-				Command:  "set " + r.key + " " + r.value,
-				Result:   r.key + " = " + r.value,
-				Invoked:  o.invoked,
-				Returned: o.returned,
-			}}
 		}
 
 		all = append(all, Operation{
@@ -520,4 +518,17 @@ func (r *register) reducedOperations() []Operation {
 		})
 	}
 	return all
+}
+
+// valueAsHistory returns a history that sets the key to r.value between the given times.
+func (r *register) valueAsHistory(invoked, returned int) []Operation {
+	if r.value == "" {
+		return nil // The key is unset, as in the initial state.
+	}
+	return []Operation{{
+		Command:  "set " + r.key + " " + r.value,
+		Result:   r.key + " = " + r.value,
+		Invoked:  invoked,
+		Returned: returned,
+	}}
 }

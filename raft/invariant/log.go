@@ -61,9 +61,11 @@ func (l entryLog) with(e logEntry) entryLog {
 	e.jump = prev
 
 	// Two jumps of equal length merge into one, which keeps lookups logarithmic (see [entryLog]).
-	hasTwoJumps := prev != nil && prev.jump != nil && prev.jump.jump != nil
-	if hasTwoJumps && prev.position-prev.jump.position == prev.jump.position-prev.jump.jump.position {
-		e.jump = prev.jump.jump
+	if prev != nil && prev.jump != nil && prev.jump.jump != nil {
+		near, far := prev.jump, prev.jump.jump
+		if prev.position-near.position == near.position-far.position {
+			e.jump = far
+		}
 	}
 	return entryLog{last: &e, len: l.len + 1}
 }

@@ -211,15 +211,21 @@ func findViolationInLogs(a, b NodeFact) (invariant Invariant, reason string) {
 		}
 	}
 
-	// The other two violations need an entry that a has committed and b lacks.
-	if min(int(a.MinCommit), len(a.Log)) <= prefixLen {
+	return findViolationInCommits(a, b, firstDifference)
+}
+
+// findViolationInCommits is like [Requirements.FindViolation] for an entry that a has committed and b lacks.
+// firstDifference is the index that follows the common prefix of their logs.
+func findViolationInCommits(a, b NodeFact, firstDifference int) (invariant Invariant, reason string) {
+	commitsDifference := func(n NodeFact) bool { return min(int(n.MinCommit), len(n.Log)) >= firstDifference }
+	if !commitsDifference(a) {
 		return 0, ""
 	}
-	if prefixLen < overlap && int(b.MinCommit) > prefixLen {
+	if commitsDifference(b) {
 		return StateMachineSafety, fmt.Sprintf("two nodes that commit different entries at index %d", firstDifference)
 	}
 
-	// A node's current term is at least the term in which its entries were committed.
+	// The entry was committed in a.MaxTerm at the latest, and the term of b is at least that of its last entry.
 	leadsLaterTerm := b.isLeader() && a.MaxTerm > 0 && a.MaxTerm < max(b.MinTerm, b.Log[len(b.Log)-1])
 	if leadsLaterTerm {
 		reason = fmt.Sprintf("a leader that lacks entry %d, which was committed in an earlier term", firstDifference)
