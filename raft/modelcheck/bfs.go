@@ -183,6 +183,8 @@ type search struct {
 	frontier []packedStates    // frontier holds the states to expand next, in chunks.
 	pool     chunkPool         // pool holds the buffers of already expanded chunks for reuse.
 	batches  []*successorBatch // reusable output buffers, one per chunk in a round
+
+	poolSearch *poolSearch // poolSearch is nil until the PooledMessages reduction starts.
 }
 
 // Search runs an exhaustive breadth-first search. It returns an error if the options are invalid or
@@ -221,22 +223,11 @@ func (s *search) run(opts Options) Result {
 	initial := slices.Clone(s.frontier[0]) // The frontier's buffers are reused once they have been expanded.
 
 	// A state predicate may hold before the first step.
-	if goals := s.goalsReachedBy(0, s.startRun.Journal().Last(), opts.startProgress); goals != 0 {
+	if goals := s.goalsReachedBy(noOutcomes, s.startRun.Journal().Last(), opts.startProgress); goals != 0 {
 		s.recordGoals(goals, &result, Counterexample{})
 	}
 
-	// The PooledMessages reduction advances between rounds, once the search has grown large.
-	var pools *poolSearch
-	afterRound := func() (endsSearch bool) {
-		if pools == nil && result.States >= minStatesForPools {
-			pools = s.newPoolSearch(opts, initial)
-		}
-		if s.unreachedGoals == 0 {
-			return false // The rest of this depth may still supply alternative traces.
-		}
-		return s.endsWithoutGoal(pools, &result)
-	}
-
+	afterRound := func() bool { return s.endsAfterRound(opts, initial, &result) }
 	for result.Depth < s.bounds.Depth && s.hasWorkLeft() {
 		completed := s.expandDepth(workers, opts.OnProgress, &result, afterRound)
 		if !completed {
@@ -312,13 +303,26 @@ func (s *search) expandDepth(workers []*worker, onProgress func(Result), result 
 	return true
 }
 
+// endsAfterRound reports whether the search must end after the latest round, and records the reason in result.
+// Once the search has grown large, it also starts the PooledMessages reduction from the state initial.
+func (s *search) endsAfterRound(opts Options, initial packedStates, result *Result) bool {
+	if s.poolSearch == nil && result.States >= minStatesForPools {
+		s.poolSearch = s.newPoolSearch(opts, initial)
+	}
+	if s.unreachedGoals == 0 {
+		return false // The rest of this depth may still supply alternative traces.
+	}
+	return s.endsWithoutGoal(s.poolSearch, result)
+}
+
 // endsWithoutGoal advances pools, which may be nil. It reports whether the search must end, because pools has
 // shown the remaining goals to be unreachable or the state limit is reached, and records the reason in result.
 func (s *search) endsWithoutGoal(pools *poolSearch, result *Result) bool {
 	if pools != nil {
 		// The reduction may never finish, so limit it to a fraction of the breadth-first
 		// search's transitions and states.
-		proved := pools.advance(result.Transitions/2, result.States/4)
+		const transitionsPerStep, statesPerCore = 2, 4
+		proved := pools.advance(result.Transitions/transitionsPerStep, result.States/statesPerCore)
 		if proved {
 			result.States += len(pools.cores)
 			result.Transitions += pools.stepsTried
@@ -334,6 +338,9 @@ func (s *search) endsWithoutGoal(pools *poolSearch, result *Result) bool {
 	}
 	return false
 }
+
+// noOutcomes makes goalsReachedBy evaluate only the state predicates.
+const noOutcomes outcomeSet = 0
 
 // goalsReachedBy returns a bit mask of the goals that are reached by a step's outcomes or hold in
 // state, which may be nil, with the given progress.

@@ -169,6 +169,9 @@ type step uint32
 // afterWait marks a step that happens only after the clock has advanced to the step's deadline.
 const afterWait step = 1 << 23
 
+// noArg is the argument of a step whose kind needs none.
+const noArg = 0
+
 func (k stepKind) newStep(node raft.NodeID, arg uint32) step {
 	return step(k)<<28 | step(min(node, 15))<<24 | step(arg)
 }

@@ -55,37 +55,47 @@ type cachedClientEffect struct {
 // state at the start of the search. It returns nil if the search need not track the clients.
 func (s *search) configureClients(cluster *sim.Cluster, operations operationHistory) *clientState {
 	c := &clientState{clients: cluster.DetachClients()}
-	s.clientsReact = c.clients.MayReact()
+	commands := s.sendableCommands(c.clients)
 
-	// The clients can send the budget's commands, and retry those of the starting run.
-	commands := slices.Clone(s.commands)
-	for _, id := range c.clients.Retryable() {
-		commands = append(commands, c.clients.Command(id))
-	}
+	// A response can affect later requests, by causing one or by changing the acknowledgment that it carries.
 	rules := cluster.Config().Rules
 	retriesInSession := s.budget[stepRetry] > 0 && slices.ContainsFunc(commands, rules.NeedsSession)
+	s.clientsReact = c.clients.MayReact()
 	s.acknowledges = slices.Contains(s.needsSession, true) || retriesInSession
 	s.repeatsCommand = hasRepeatedCommand(commands)
 
-	// Linearizability also depends on the operations that are already in the history.
-	for _, o := range operations.operations {
-		commands = append(commands, o.Command)
-	}
-	checksLinearizability := s.goalOutcomes&(1<<invariant.Linearizability) != 0
-	mayReadState := s.clientsReact || slices.ContainsFunc(commands, dependsOnState)
-	s.tracksOperations = checksLinearizability && mayReadState
-	if s.tracksOperations {
-		c.operations = operations
-	}
-
+	// A response can also decide whether a goal is reached.
+	s.tracksOperations = s.mustCheckLinearizability(commands, operations.operations)
 	responsesAffectGoals := s.tracksOperations || s.goalsReadResponses
 	s.table.keepsAttemptFlags = responsesAffectGoals
+
 	s.tracksClient = responsesAffectGoals || s.acknowledges || s.clientsReact
 	if !s.tracksClient {
 		return nil
 	}
+	if s.tracksOperations {
+		c.operations = operations
+	}
 	s.updateClientHash(c)
 	return c
+}
+
+// sendableCommands returns the budget's commands, and those of the starting run that the clients can retry.
+func (s *search) sendableCommands(clients sim.DetachedClients) []string {
+	commands := slices.Clone(s.commands)
+	for _, id := range clients.Retryable() {
+		commands = append(commands, clients.Command(id))
+	}
+	return commands
+}
+
+// mustCheckLinearizability reports whether a violation of linearizability is both a goal and possible, given the
+// commands that the clients can send and their past operations. s.clientsReact must be set.
+func (s *search) mustCheckLinearizability(commands []string, past []invariant.Operation) bool {
+	isGoal := s.goalOutcomes&(1<<invariant.Linearizability) != 0
+	hasRead := slices.ContainsFunc(past, func(o invariant.Operation) bool { return dependsOnState(o.Command) })
+	mayRead := s.clientsReact || slices.ContainsFunc(commands, dependsOnState)
+	return isGoal && (hasRead || mayRead)
 }
 
 // hasRepeatedCommand reports whether a command occurs more than once.
@@ -153,7 +163,8 @@ func (w *worker) tryClientRequests() {
 		if isYieldDue(k) && !w.mayContinue() {
 			return
 		}
-		w.tryRequest(stepRetry, k, 0)
+		const joining raft.NodeSet = 0 // The original request has already started any new nodes.
+		w.tryRequest(stepRetry, k, joining)
 	}
 }
 
@@ -220,15 +231,17 @@ func (w *worker) tryClientStep(st step, k int) {
 	}
 }
 
-// respond applies the clients' part of a step in which a node takes the transition tr. The argument
-// hist is the history without that part. It returns the updated history and all messages that the
-// step sends. Unless delivery is FIFO, it also adds the clients' messages to the successor's
-// fingerprints.
+// respond lets the clients react to a step in which a node takes the transition tr. It returns hist with
+// that reaction added, and all messages that the step sends.
+//
+// It also adds the clients' messages to the successor's fingerprints. With FIFO delivery, the caller must do
+// that instead, because a message's fingerprint then depends on its place in the queue.
 func (w *worker) respond(st step, tr *transition, hist *history, usage budgetUsage) (*history, []*message) {
 	effect := w.clientEffectOf(clientInput{before: hist, step: st, transition: tr})
 	w.recordOutcomes(st, violationIf(effect.violated, invariant.Linearizability))
 
-	// The transition's delta subtracts the delivered message. An automatic request was never in flight, so add it back.
+	// The caller will subtract the delivered message from the fingerprints. A request that is delivered
+	// automatically was never in flight, so it is added here to cancel that out.
 	if st.isAutomatic() && !w.inOrder {
 		addFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(w.history.automaticRequest()))
 	}
@@ -406,18 +419,8 @@ func (w *worker) isDeadResponse(msg *message, hist *history, usage budgetUsage) 
 	mayRetry := usage.count(stepRetry) < w.budget[stepRetry]
 	maySend := mayRetry || usage.count(stepRequest) < w.budget[stepRequest]
 
-	operations := &hist.client.operations
-	if at, found := operations.findUnfinished(response.Serial); found {
-		// The response to a set command carries no value. It only orders the command before the
-		// operations that start later.
-		command := operations.unfinished[at].command
-		mayBeginOperation := maySend || len(operations.edited) > 0
-		if response.Status == raft.Result && (mayBeginOperation || dependsOnState(command)) {
-			return false
-		}
-		if response.NotApplied && !raft.IsRead(command) {
-			return false // The response claims that the write has no effect.
-		}
+	if hist.client.operations.isConstrainedBy(response, maySend) {
+		return false
 	}
 	if mayRetry && w.tracksOperations {
 		return false // The response may decide whether a retry is a new operation.
@@ -431,6 +434,25 @@ func (w *worker) isDeadResponse(msg *message, hist *history, usage budgetUsage) 
 	// After a response that is not final, a client gives up on the request only if it sends the same command again.
 	isFinal := response.Status == raft.Result || response.Status == raft.Rejected
 	return !isFinal && !w.repeatsCommand
+}
+
+// isConstrainedBy reports whether receiving response could rule out an order of the operations. maySend is
+// whether a client can still send a request.
+func (h *operationHistory) isConstrainedBy(response *raft.Message, maySend bool) bool {
+	at, found := h.findUnfinished(response.Serial)
+	if !found {
+		return false
+	}
+	command := h.unfinished[at].command
+
+	// The result of a set command carries no value. It only orders the command before later operations.
+	mayBeginOperation := maySend || len(h.edited) > 0
+	if response.Status == raft.Result && (mayBeginOperation || dependsOnState(command)) {
+		return true
+	}
+
+	// No result may depend on a write that was not applied.
+	return response.NotApplied && !raft.IsRead(command)
 }
 
 // dropDeadResponses finds the in-flight responses that are dead after a step, skipping the message at

@@ -117,7 +117,7 @@ func (w *worker) tryWaits() {
 	}
 	if w.hasBudget(stepWait) {
 		w.wait(w.table.waitDuration)
-		w.tryNetworkStep(stepWait.newStep(raft.None, 0), noMessage, w.usage.increment(stepWait))
+		w.tryNetworkStep(stepWait.newStep(raft.None, noArg), noMessage, w.usage.increment(stepWait))
 		w.undoWait()
 	}
 }
@@ -130,7 +130,7 @@ func (w *worker) tryTimeoutsAfterWait() {
 	for i, s := range w.nodes {
 		if w.isRunning(s) && s.timeUntilTimeout > 0 && s.canTimeOut() {
 			w.wait(int64(s.timeUntilTimeout))
-			st := stepTimeout.newStep(s.id, 0) | afterWait
+			st := stepTimeout.newStep(s.id, noArg) | afterWait
 			tr := w.transitionFor(i, inputElectionTimeout)
 			w.tryTransition(st, i, tr, noMessage, w.usage.increment(stepTimeout))
 			w.undoWait()
@@ -161,41 +161,54 @@ func (w *worker) tryVotesAfterWait() {
 }
 
 // tryLeasesAfterWait tries each step that starts a lease, at the time when every deadline has passed.
-// Unless onlyMessage is noMessage, it tries just the delivery of the in-flight message at that position.
+// If onlyMessage is the position of an in-flight message instead of noMessage, it tries just that delivery.
 func (w *worker) tryLeasesAfterWait(onlyMessage int) {
 	ms, leaseholders := w.findLeaseWait()
 	if ms == 0 {
 		return
 	}
-	triesAll := onlyMessage == noMessage
+
 	w.wait(ms)
-
-	for k, msg := range w.inFlight {
-		if !triesAll && k != onlyMessage {
-			continue
+	if onlyMessage == noMessage {
+		for k := range w.inFlight {
+			w.tryLeaseDelivery(k, leaseholders)
 		}
-		// A follower resends ReadIndex in every heartbeat round. If each copy could wait for the lease to
-		// expire and start another round, the state space would be infinite, so that delay needs a wait
-		// step from the budget.
-		if msg.raw.Type == raft.ReadIndex && leaseholders.Has(msg.to) {
-			continue
-		}
-		mayStartLease := !isVoteRequest(msg.raw) && w.canDeliver(k) && w.nodes[msg.to-1].role != raft.Follower
-		if mayStartLease {
-			w.tryLeaseStep(stepDeliver.newStep(msg.to, msg.internID), msg.input(), k, w.usage)
-		}
+		w.tryLeaseHeartbeats()
+	} else {
+		w.tryLeaseDelivery(onlyMessage, leaseholders)
 	}
-
-	if triesAll && w.hasBudget(stepHeartbeat) {
-		usage := w.usage.increment(stepHeartbeat)
-		for _, s := range w.nodes {
-			if w.isRunning(s) && s.role == raft.Leader {
-				w.tryLeaseStep(stepHeartbeat.newStep(s.id, 0), inputHeartbeat, noMessage, usage)
-			}
-		}
-	}
-
 	w.undoWait()
+}
+
+// tryLeaseDelivery tries delivering the k-th in-flight message after a wait, if that starts a lease.
+// leaseholders holds the nodes that had a lease before the wait.
+func (w *worker) tryLeaseDelivery(k int, leaseholders raft.NodeSet) {
+	msg := w.inFlight[k]
+
+	// A follower resends ReadIndex in every heartbeat round. If each copy could wait for the lease to
+	// expire and start another round, the state space would be infinite, so that delay needs a wait
+	// step from the budget.
+	if msg.raw.Type == raft.ReadIndex && leaseholders.Has(msg.to) {
+		return
+	}
+
+	mayStartLease := !isVoteRequest(msg.raw) && w.canDeliver(k) && w.nodes[msg.to-1].role != raft.Follower
+	if mayStartLease {
+		w.tryLeaseStep(stepDeliver.newStep(msg.to, msg.internID), msg.input(), k, w.usage)
+	}
+}
+
+// tryLeaseHeartbeats tries each leader's heartbeat after a wait, if that starts a lease.
+func (w *worker) tryLeaseHeartbeats() {
+	if !w.hasBudget(stepHeartbeat) {
+		return
+	}
+	usage := w.usage.increment(stepHeartbeat)
+	for _, s := range w.nodes {
+		if w.isRunning(s) && s.role == raft.Leader {
+			w.tryLeaseStep(stepHeartbeat.newStep(s.id, noArg), inputHeartbeat, noMessage, usage)
+		}
+	}
 }
 
 // tryLeaseStep tries st as a step after a wait, provided that the input makes the step's node start a lease.
@@ -304,15 +317,28 @@ func (s *search) waitBefore(st step, cluster *sim.Cluster) (ms int64) {
 }
 
 // waitActions returns actions that advance the clock at the end of run by ms milliseconds and
-// change nothing else. The simulator advances its clock by running nodes, which would also deliver
-// their messages and flush their writes. If any are pending, the actions therefore run only one
-// node that has no write to flush, after holding the messages in its inbox. They choose the node
-// with the fewest such messages.
+// change nothing else.
 func waitActions(run *sim.Run, ms int64) []sim.Action {
 	state := run.Journal().Last()
-	var chosen raft.NodeSet
-	var chosenDelays []sim.Action
-	isIdle := true
+	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}}
+
+	// The simulator advances its clock by running nodes, which also delivers their messages and flushes their
+	// writes. If any are pending, the wait runs only one node, whose messages are delayed first.
+	var nodeDelays []sim.Action
+	if slices.ContainsFunc(state.Nodes[1:], wouldActInWait) { // Node IDs start at 1.
+		wait.Nodes, nodeDelays = chooseNodeForWait(state)
+	}
+	return slices.Concat(nodeDelays, delayActions(&state.Client), []sim.Action{wait})
+}
+
+// wouldActInWait reports whether running n would flush a write or deliver a message.
+func wouldActInWait(n trace.NodeState) bool {
+	return n.Paused == trace.NotPaused && (n.Disk.Writes > 0 || len(delayActions(&n.Inbox)) > 0)
+}
+
+// chooseNodeForWait returns the node that needs the fewest delay actions to stay idle while it runs, and those
+// actions. The set is empty if every node would flush a write.
+func chooseNodeForWait(state *trace.State) (chosen raft.NodeSet, chosenDelays []sim.Action) {
 	for id := 1; id < len(state.Nodes); id++ {
 		n := &state.Nodes[id]
 
@@ -320,13 +346,9 @@ func waitActions(run *sim.Run, ms int64) []sim.Action {
 		var delays []sim.Action
 		if n.Paused == trace.NotPaused {
 			if n.Disk.Writes > 0 {
-				isIdle = false
 				continue
 			}
 			delays = delayActions(&n.Inbox)
-		}
-		if len(delays) > 0 {
-			isIdle = false
 		}
 
 		if chosen == 0 || len(delays) < len(chosenDelays) {
@@ -334,12 +356,7 @@ func waitActions(run *sim.Run, ms int64) []sim.Action {
 			chosenDelays = delays
 		}
 	}
-
-	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}}
-	if !isIdle {
-		wait.Nodes = chosen // Without this field, the action runs every node.
-	}
-	return slices.Concat(chosenDelays, delayActions(&state.Client), []sim.Action{wait})
+	return chosen, chosenDelays
 }
 
 // delayActions returns the actions that hold every message in an inbox.

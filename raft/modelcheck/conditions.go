@@ -66,7 +66,6 @@ func (w *worker) withProgress(hist *history, progress invariant.Progress) *histo
 func (w *worker) toTraceState(encoded packedStates) *trace.State {
 	w.viewState.unpack(encoded, w.nodeCount)
 	nodes := w.table.nodes.get()
-	messages := w.table.messages.get()
 
 	// The view is indexed by node ID, which starts at 1. Overwriting a node also empties its inbox.
 	w.view.Nodes = w.view.Nodes[:1+w.nodeCount]
@@ -87,6 +86,14 @@ func (w *worker) toTraceState(encoded packedStates) *trace.State {
 		}
 	}
 
+	w.fillViewInboxes()
+	w.view.Nodes = w.view.Nodes[:1+lastJoined]
+	return w.view
+}
+
+// fillViewInboxes puts each message of w.viewState in its receiver's inbox in w.view. The nodes' inboxes must be empty.
+func (w *worker) fillViewInboxes() {
+	messages := w.table.messages.get()
 	w.view.Client = trace.Queue[trace.Packet]{}
 	for _, internID := range w.viewState.messages {
 		msg := messages[internID].raw
@@ -96,7 +103,4 @@ func (w *worker) toTraceState(encoded packedStates) *trace.State {
 		}
 		inbox.Push(trace.Packet{Message: trace.Message{Message: msg}})
 	}
-
-	w.view.Nodes = w.view.Nodes[:1+lastJoined]
-	return w.view
 }

@@ -98,11 +98,14 @@ const (
 // recurs in many states.
 func (w *worker) reactionTo(to *nodeState, msg *message) messageReaction {
 	// The cache is direct-mapped. The top bits of a multiplicative hash select the slot.
-	hash := to.internID*0x9e3779b1 ^ msg.internID*0x85ebca6b
-	slot := &w.reactionCache[hash>>(32-reactionCacheBits)]
+	const nodeMultiplier, messageMultiplier = 0x9e3779b1, 0x85ebca6b
+	const hashBits = 32
+	hash := to.internID*nodeMultiplier ^ msg.internID*messageMultiplier
+	slot := &w.reactionCache[hash>>(hashBits-reactionCacheBits)]
 
-	// An entry consists of its key and the flags of the reaction, which fit in the key's lowest byte.
-	key := messageReaction(to.internID)<<32 | messageReaction(msg.internID)<<8 | reactionValid
+	// From its top bit down, an entry holds the node's intern ID, the message's intern ID and the flags.
+	const nodeShift, messageShift = 32, 8
+	key := messageReaction(to.internID)<<nodeShift | messageReaction(msg.internID)<<messageShift | reactionValid
 	cachedKey := *slot &^ (reactionIgnores | reactionRejects)
 	if cachedKey == key {
 		return *slot
@@ -156,7 +159,7 @@ func (w *worker) dropDeadMessages(i int, cur *nodeState, consumed int, maxTerm r
 	case maxTerm != w.maxReachableTerm(i, prev, w.usage):
 		candidates = 1<<len(w.inFlight) - 1 // The new limit applies to every message.
 	case prev.term == cur.term && prev.role == cur.role:
-		return 0
+		return 0 // Messages become obsolete through a change of term or role.
 	case cur.term >= maxTerm:
 		candidates |= w.masks[cur.id].from // A rejection can no longer tell the node about a higher term.
 	}

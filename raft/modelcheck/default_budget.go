@@ -53,10 +53,12 @@ func (s *startSummary) fitGoal(b Budget, needs goalNeeds) Budget {
 	}
 	requests := min(s.countNeededRequests(needs), limit)
 	if s.rules.Sessions && needs.Logs != nil && len(commands) == 0 {
-		// Only the terms matter, and any other write would first have to wait for a committed session.
+		// A required log specifies only the terms of its entries, so any command will do. Unlike a write, a
+		// registration does not have to wait for a committed session.
 		b.Commands = slices.Repeat([]string{raft.Register}, requests)
 	}
 
+	// Plain writes make up for any requests that are still missing.
 	for len(b.Commands) < requests {
 		write := fmt.Sprintf("set x %d", len(b.Commands)+1)
 		b.Commands = append(slices.Clip(b.Commands), write)

@@ -54,10 +54,10 @@ func ExplainYielding(from *sim.Run, ce Counterexample, yield func()) (Explanatio
 // action can complete several steps. isShortest is true if an exhaustive search has found no shorter trace.
 func (r *replayer) explainRecords(records []stepRecord, isShortest bool) Explanation {
 	explanation := Explanation{Phases: splitIntoPhases(records), Reasons: []string{}, StepEnds: []int{}}
-	var sentences []string // the sentences about the current step so far
+	var preparation []string // the sentences about the actions that lead up to the next step
 	for i := range records {
 		if records[i].steps == 0 {
-			sentences = append(sentences, r.explainPreparation(records, i)...)
+			preparation = append(preparation, r.explainPreparation(records, i)...)
 			continue
 		}
 
@@ -70,17 +70,23 @@ func (r *replayer) explainRecords(records []stepRecord, isShortest bool) Explana
 			explanation.HasRedundantStep = true
 		}
 
-		// The reason is about the action with all of its automatic steps, so it belongs to the last of them.
-		for n := range records[i].steps {
-			if n == records[i].steps-1 {
-				sentences = append(sentences, reason)
-			}
-			explanation.Reasons = append(explanation.Reasons, strings.TrimSpace(strings.Join(sentences, " ")))
-			explanation.StepEnds = append(explanation.StepEnds, i+1)
-			sentences = nil
-		}
+		explanation.addSteps(records[i].steps, i+1, preparation, reason)
+		preparation = nil
 	}
 	return explanation
+}
+
+// addSteps adds the count steps that one action completes. end is the number of actions applied by then. The
+// sentences in preparation go to the first step. The reason is about all of the steps, so it goes to the last.
+func (e *Explanation) addSteps(count, end int, preparation []string, reason string) {
+	sentences := make([][]string, count)
+	sentences[0] = preparation
+	sentences[count-1] = append(sentences[count-1], reason)
+
+	for _, ofStep := range sentences {
+		e.Reasons = append(e.Reasons, strings.TrimSpace(strings.Join(ofStep, " ")))
+		e.StepEnds = append(e.StepEnds, end)
+	}
 }
 
 // splitIntoPhases groups consecutive steps that have the same purpose.
@@ -138,10 +144,8 @@ func (r *replayer) explainPreparation(records []stepRecord, i int) []string {
 	return sentences
 }
 
-// explainAction returns why records[i], which the reason calls subject, is necessary. It replays the trace
-// without that action, and reports the first later step that becomes impossible or loses one of its effects. The
-// reason is "" if that later step lacks its message, because a reader of the trace can already see that, and if
-// the action is not needed.
+// explainAction replays the trace without records[i], and reports whether the goal needs that action and why.
+// The reason refers to the action as subject, such as "this step". It is empty if there is nothing to explain.
 func (r *replayer) explainAction(records []stepRecord, i int, subject string) (reason string, isNeeded bool) {
 	if i == len(records)-1 {
 		return r.goal.describeFinalStep(), true
@@ -153,7 +157,7 @@ func (r *replayer) explainAction(records []stepRecord, i int, subject string) (r
 	case omission.reachesGoal:
 		return "", false
 	case omission.lacksMessage:
-		return "", true
+		return "", true // A reader of the trace can see that a later step delivers this action's message.
 	case omission.missingEffect != "" && omission.step == ownStep: // The action prepares the step that needs it.
 		return fmt.Sprintf("Without %s, %s.", subject, omission.missingEffect), true
 	case omission.missingEffect != "":
@@ -194,22 +198,29 @@ func (r *replayer) replayOmitting(records []stepRecord, omitted int) omissionRes
 			continue
 		}
 
-		switch {
-		case err == nil:
-			after := variant.run.Journal().Last().Nodes
-			result.missingEffect = describeMissingEffect(record.before, record.after, before, after)
-		case errors.Is(err, errMessageMissing):
-			result.lacksMessage = true
-		case record.msg != nil || firesEarly(variant.run, record.Action):
-			// Report only failed message steps and early timeouts. Another step can fail harmlessly, such as
-			// restarting a node that never crashed.
-			result.missingEffect = err.Error()
-		}
+		result = variant.compareWithRecord(record, before, err)
 		if result.missingEffect != "" {
 			result.step = sumSteps(records[:i]) + 1
 		}
 	}
 	return result
+}
+
+// compareWithRecord returns how the step that p has just tried falls short of its original record, or the zero
+// value if it does not. before holds the nodes of p before that step, and err is the step's error.
+func (p *replay) compareWithRecord(record *stepRecord, before []trace.NodeState, err error) omissionResult {
+	switch {
+	case err == nil:
+		after := p.run.Journal().Last().Nodes
+		return omissionResult{missingEffect: describeMissingEffect(record.before, record.after, before, after)}
+	case errors.Is(err, errMessageMissing):
+		return omissionResult{lacksMessage: true}
+	case record.msg != nil || firesEarly(p.run, record.Action):
+		return omissionResult{missingEffect: err.Error()}
+	}
+
+	// Any other step can fail harmlessly, such as restarting a node that never crashed.
+	return omissionResult{}
 }
 
 // describeFinalStep returns the reason for the last step of a trace, which reaches the goal.

@@ -130,8 +130,7 @@ func groupStepsByPhase(from *sim.Run, yield func(), ce Counterexample) Counterex
 const maxPartialOrders = 1000
 
 // groupedOrder returns the indexes of the steps in the order that has the fewest phases, preferring
-// earlier terms first. It searches breadth-first, extending each partial ordering by the longest
-// possible run of one phase.
+// earlier terms first. It searches breadth-first, adding one phase at a time.
 func groupedOrder(records []stepRecord) []int {
 	deps := stepDependencies(records)
 	byTerm := indexesByTerm(records)
@@ -139,27 +138,36 @@ func groupedOrder(records []stepRecord) []int {
 	// The loop ends because a step depends only on earlier ones, so every partial ordering can be extended.
 	orders := [][]int{{}}
 	for {
-		var longer [][]int
-		seen := map[string]bool{} // Orderings of the same set of steps are equivalent, so only the first is kept.
-		for _, order := range orders[:min(maxPartialOrders, len(orders))] {
-			done := markPlaced(order, len(records))
-			for _, i := range byTerm {
-				if !canPlaceStep(deps, done, i) {
-					continue
-				}
+		longer, complete := extendOrders(orders, records, deps, byTerm)
+		if complete != nil {
+			return complete
+		}
+		orders = longer[:min(maxPartialOrders, len(longer))]
+	}
+}
 
-				phase, placed := longestPhase(records, deps, done, phaseKeyOf(&records[i]))
-				if len(order)+len(phase) == len(records) {
-					return slices.Concat(order, phase)
-				}
-				if !seen[string(placed)] {
-					seen[string(placed)] = true
-					longer = append(longer, slices.Concat(order, phase))
-				}
+// extendOrders returns every way to add one phase to the partial orderings of records. It tries the steps in
+// starts as the beginning of that phase. As soon as an ordering has all steps, it returns only that one.
+func extendOrders(orders [][]int, records []stepRecord, deps [][]int, starts []int) (longer [][]int, complete []int) {
+	seen := map[string]bool{} // Orderings of the same set of steps are equivalent, so only the first is kept.
+	for _, order := range orders {
+		done := markPlaced(order, len(records))
+		for _, i := range starts {
+			if !canPlaceStep(deps, done, i) {
+				continue
+			}
+
+			phase, placed := longestPhase(records, deps, done, phaseKeyOf(&records[i]))
+			if len(order)+len(phase) == len(records) {
+				return nil, slices.Concat(order, phase)
+			}
+			if !seen[string(placed)] {
+				seen[string(placed)] = true
+				longer = append(longer, slices.Concat(order, phase))
 			}
 		}
-		orders = longer
 	}
+	return longer, nil
 }
 
 // indexesByTerm returns the indexes of the records, stably sorted by the term of the acting node.

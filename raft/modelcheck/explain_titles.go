@@ -83,7 +83,7 @@ func victoryTitle(record *stepRecord, winner raft.NodeID) string {
 	}
 	missingVotes := cur.Configuration.Voters &^ granted
 
-	var ahead raft.NodeSet
+	var ahead raft.NodeSet // the voters in missingVotes whose last entry the winner lacks
 	for _, id := range missingVotes.IDs() {
 		if log := &record.before[id].Log; log.LastIndex() > 0 && !hasLastEntryOf(&prev.Log, log) {
 			ahead = ahead.With(id)

@@ -322,38 +322,42 @@ func (s *startSummary) maxRequests(b Budget) int {
 // findBudgetShortfalls calls add for each part of the budget that is too small for the goal. The budget must
 // satisfy hasOnlyCountedEffects, so it has no membership change.
 func (s *startSummary) findBudgetShortfalls(needs goalNeeds, b Budget, add func(reason, fix string)) {
-	shortfall := func(need, have int, noun, fix string) {
-		if need > maxBudget {
-			limit := english.Plural(maxBudget, noun, "")
-			fix = fmt.Sprintf("A budget allows at most %s, so start the search from a later state.", limit)
-		}
-		needed := english.Plural(need, noun, "")
-		add(fmt.Sprintf("The goal needs at least %s, but the budget allows %d.", needed, have), fix)
-	}
-
 	timeouts := s.minTimeouts(needs)
 	if timeouts > b.Timeouts {
 		fix := fmt.Sprintf("Raise the budget for timeouts to %d.", timeouts)
-		shortfall(timeouts, b.Timeouts, "election timeout", fix)
+		add(describeShortfall(timeouts, "election timeout", b.Timeouts, fix))
 	}
 
 	requests := s.minRequests(needs, max(timeouts, b.Timeouts))
 	if allowed := s.maxRequests(b); requests > allowed {
-		fix := fmt.Sprintf(`Add %s, such as "set x 1".`, english.Plural(requests-allowed, "client request", ""))
-		shortfall(requests, allowed, "client request", fix)
+		missing := english.Plural(requests-allowed, "client request", "client requests")
+		fix := fmt.Sprintf(`Add %s, such as "set x 1".`, missing)
+		add(describeShortfall(requests, "client request", allowed, fix))
 	}
 
 	mayHaveSnapshot := b.Snapshots != 0 || s.hasSnapshot || s.rules.SnapshotAfter != 0
 	if needs.Snapshot && !mayHaveSnapshot && s.followsRaft {
-		shortfall(1, 0, "snapshot", "Raise the budget for snapshots to 1.")
+		add(describeShortfall(1, "snapshot", b.Snapshots, "Raise the budget for snapshots to 1."))
 	}
 	if needs.Down && b.Crashes == 0 && !s.hasDown {
-		shortfall(1, 0, "crash", "Raise the budget for crashes to 1.")
+		add(describeShortfall(1, "crash", b.Crashes, "Raise the budget for crashes to 1."))
 	}
 	if needs.membership {
 		add("The goal needs a membership change, but the budget has no such request.",
 			fmt.Sprintf("Add a client request such as %q.", s.membershipCommand()))
 	}
+}
+
+// describeShortfall explains that a goal needs more steps of the kind noun than the budget allows. The fix is
+// usualFix, unless no budget can be large enough.
+func describeShortfall(needed int, noun string, allowed int, usualFix string) (reason, fix string) {
+	count := func(n int) string { return english.Plural(n, noun, "") }
+
+	reason = fmt.Sprintf("The goal needs at least %s, but the budget allows %d.", count(needed), allowed)
+	if needed <= maxBudget {
+		return reason, usualFix
+	}
+	return reason, fmt.Sprintf("A budget allows at most %s, so start the search from a later state.", count(maxBudget))
 }
 
 // findBoundShortfalls calls add for each of the absolute bounds that is too low for the goal. The fixes

@@ -34,6 +34,14 @@ func subtractFingerprints(dst, src []fingerprint) {
 	}
 }
 
+// These are the widths in bits of small values that share a word before they are hashed.
+const (
+	nodeIDBits  = 8
+	nodeSetBits = 16
+	statusBits  = 8 // a node ID or a role, followed by a flag
+	halfBits    = 32
+)
+
 // canonicalFingerprint returns the fingerprint that identifies a state up to symmetry. It takes the
 // minimum of fingerprints[i]+delta[i] over all node permutations i, and mixes in the budget usage.
 func canonicalFingerprint(fingerprints, delta []fingerprint, usage budgetUsage) fingerprint {

@@ -49,6 +49,10 @@ type successor struct {
 	lengthAndShard uint32
 }
 
+func newSuccessor(edge parentEdge, length, shard int) successor {
+	return successor{parentEdge: edge, lengthAndShard: uint32(length*shardCount + shard)}
+}
+
 // length returns the length of the packed state in 16-bit words.
 func (s successor) length() uint32 { return s.lengthAndShard / shardCount }
 
@@ -86,11 +90,7 @@ func (s *search) expandRound(workers []*worker, chunks []packedStates, result *R
 	}
 	s.pool = append(s.pool, chunks...) // The chunks have been read, so their buffers can be reused.
 
-	for _, w := range workers {
-		result.Transitions += w.stepsTried
-		result.Truncated = result.Truncated || w.truncated
-		w.stepsTried = 0
-	}
+	collectStatistics(workers, result)
 	for _, batch := range batches {
 		s.recordGoalHits(batch.hits, result)
 	}
@@ -113,6 +113,15 @@ func (s *search) deduplicate(batches []*successorBatch, workerCount int) {
 		}
 		s.charge(s.visited[shard].bytes() - before)
 	})
+}
+
+// collectStatistics adds what the workers have counted since the last call to result.
+func collectStatistics(workers []*worker, result *Result) {
+	for _, w := range workers {
+		result.Transitions += w.stepsTried
+		result.Truncated = result.Truncated || w.truncated
+		w.stepsTried = 0
+	}
 }
 
 // enqueueBatches appends the new states of deduplicated batches to the frontier, and counts them in result.
@@ -181,7 +190,8 @@ func (s *search) recordGoalHits(hits []goalHit, result *Result) {
 // enqueueUnvisited appends the batch's unvisited successors to the frontier and records their parents.
 // It returns false if the search was stopped first.
 func (s *search) enqueueUnvisited(batch *successorBatch) bool {
-	// The packed states are in the order of the successors, but the fingerprints are grouped by shard.
+	// The loop reads each successor's state and fingerprint from separate lists. The states are in order,
+	// but can span several buffers. The fingerprints are grouped by shard, so each shard has its own cursor.
 	var nextInShard [shardCount]int
 	var states packedStates // the unread part of the current buffer
 	buffers := append(batch.full, batch.states)

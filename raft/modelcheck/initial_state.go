@@ -50,8 +50,8 @@ func newSearch(ctx context.Context, opts Options) (*search, error) {
 	return s, nil
 }
 
-// newEmptySearch returns a search that has no goals, budget or states yet. opts.Start must be the caller's
-// run, original, with manual timers, and initial must be the state at its end.
+// newEmptySearch returns a search that has no goals, budget or states yet. original is the caller's run.
+// opts.Start must be the same run with manual timers, and initial must be its final state.
 func newEmptySearch(ctx context.Context, opts Options, original *sim.Run, initial *trace.State) *search {
 	// The search forks the run to stop its timers, to build a trace and to reorder the trace.
 	const forks = 3
@@ -148,7 +148,7 @@ func (s *search) addInitialNodes(joined nodeStates, expanded *sim.Cluster) []uin
 	for id := raft.NodeID(1); int(id) <= s.nodeCount; id++ {
 		if int(id) <= len(joined) {
 			interned := s.table.addInitialNode(s.startRun.Cluster(), joined[id-1])
-			refs = append(refs, interned.internID+1)
+			refs = append(refs, interned.internID+1) // 0 is reserved for notJoined.
 		} else {
 			s.table.addInitialNode(expanded, &nodeState{id: id, up: true, log: s.table.logs.empty})
 			refs = append(refs, notJoined)
@@ -378,13 +378,7 @@ func (t *journalTracker) trackOperations(e *trace.Event, handled *raft.Message) 
 // advanceNode updates the event's node in t.nodes from t.state, and returns its states before and after the event.
 // handled is the message that the event delivers, or nil.
 func (t *journalTracker) advanceNode(e *trace.Event, handled *raft.Message) (prev, cur *nodeState) {
-	for len(t.nodes) < int(e.Node) { // The node joined after the start of the run.
-		t.nodes = append(t.nodes, nil)
-	}
-	prev = t.nodes[e.Node-1]
-	if prev == nil { // This is the node's first event.
-		prev = &nodeState{id: e.Node, log: t.logs.empty, observed: engine.Observation{Visible: &raft.Visible{}}}
-	}
+	prev = t.lastStateOf(e.Node)
 
 	n := &t.state.Nodes[e.Node]
 	visible := n.Visible // Later events modify t.state in place.
@@ -407,6 +401,17 @@ func (t *journalTracker) advanceNode(e *trace.Event, handled *raft.Message) (pre
 
 	t.nodes[e.Node-1] = cur
 	return prev, cur
+}
+
+// lastStateOf makes room for the node id in t.nodes and returns its state, which is empty before its first event.
+func (t *journalTracker) lastStateOf(id raft.NodeID) *nodeState {
+	for len(t.nodes) < int(id) { // The node joined after the start of the run.
+		t.nodes = append(t.nodes, nil)
+	}
+	if s := t.nodes[id-1]; s != nil {
+		return s
+	}
+	return &nodeState{id: id, log: t.logs.empty, observed: engine.Observation{Visible: &raft.Visible{}}}
 }
 
 // trackVotes records the votes that the event's node casts, and returns the voting lemmas that it violates.

@@ -186,15 +186,7 @@ func (t *internTable) addInitialNode(cluster *sim.Cluster, tracked *nodeState) *
 // internNodeLocked returns the interned node state that equals s, adding s if there is none. The
 // caller must hold the lock.
 func (t *internTable) internNodeLocked(s *nodeState) *nodeState {
-	// The node's own fingerprint leaves out what the search tracks for it. The two words of the hash
-	// mix those values in different orders.
-	const salt = 0x51ed270b
-	status := uint64(s.timeUntilTimeout)<<8 | uint64(s.id)<<1 | boolToBit(s.up)
-	nodeHash := raft.Mix(s.node.Fingerprint(), status)
-	s.hash = hash128{
-		raft.Mix(nodeHash, s.fromLeaderMask),
-		raft.Mix(s.fromLeaderMask+salt, raft.Mix(nodeHash, s.log.chainDigest)),
-	}
+	s.hash = s.computeHash()
 	if existing := t.nodesByHash[s.hash]; existing != nil {
 		return existing
 	}
@@ -204,12 +196,23 @@ func (t *internTable) internNodeLocked(s *nodeState) *nodeState {
 	s.term = s.observed.CurrentTerm
 	s.pendingWrites = packedInput(min(s.observed.Disk.Writes, maxPendingWrites))
 	entriesHash := raft.Mix(s.log.chainDigest, s.fromLeaderMask)
-	s.logHash = raft.Mix(entriesHash, uint64(s.durableLength())<<8|uint64(s.id))
+	s.logHash = raft.Mix(entriesHash, uint64(s.durableLength())<<nodeIDBits|uint64(s.id))
 
 	s.internID = t.nodes.add(s)
 	t.nodesByHash[s.hash] = s
 	t.monitor.chargeObjects(sizeOf[nodeState]() + indexBytes)
 	return s
+}
+
+// computeHash combines the node's own fingerprint with the state that only the search tracks.
+func (s *nodeState) computeHash() hash128 {
+	status := uint64(s.id)<<1 | boolToBit(s.up)
+	nodeHash := raft.Mix(s.node.Fingerprint(), uint64(s.timeUntilTimeout)<<statusBits|status)
+
+	// The two words mix the values differently, so that a collision in one does not imply one in the other.
+	const salt = 0x51ed270b
+	withLog := raft.Mix(nodeHash, s.log.chainDigest)
+	return hash128{raft.Mix(nodeHash, s.fromLeaderMask), raft.Mix(s.fromLeaderMask+salt, withLog)}
 }
 
 // internMessageLocked is like internMessage, but the caller must hold the lock.
@@ -221,8 +224,8 @@ func (t *internTable) internMessageLocked(m *raft.Message) *message {
 	// The two words of the hash mix the content and the link in different orders.
 	const salt = 0x2545f491
 	content := messageDigest(m)
-	link := uint64(m.From)<<8 | uint64(m.To)
-	reverseLink := uint64(m.To)<<8 | uint64(m.From)
+	link := uint64(m.From)<<nodeIDBits | uint64(m.To)
+	reverseLink := uint64(m.To)<<nodeIDBits | uint64(m.From)
 	hash := hash128{raft.Mix(content, link), raft.Mix(reverseLink, content^salt)}
 	if existing := t.messagesByHash[hash]; existing != nil {
 		return existing
@@ -300,7 +303,7 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 		return existing
 	}
 
-	if in >= inputElapse {
+	if in >= inputElapse { // The passage of time moves the node's deadlines, but does not step the node.
 		t.transitions[key] = &transition{next: t.elapseLocked(s, in)}
 		t.monitor.chargeObjects(sizeOf[transition]() + indexBytes)
 		return t.transitions[key]
@@ -316,7 +319,8 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 	tr := t.newTransitionLocked(s, next, decoded.Message, out)
 	t.transitions[key] = tr
 
-	// A new state retains the stepped node, and a new message retains the buffers of its sender.
+	// Count the new memory toward the search's limit. The stepped node stays alive only if its state or one
+	// of its messages is new to the table.
 	bytes := sizeOf[transition]() + indexBytes + sliceBytes(tr.sent) + sliceBytes(tr.votes) + sliceBytes(tr.responses)
 	isNewState := tr.next == next
 	hasNewMessage := len(t.messagesByHash) > knownMessages

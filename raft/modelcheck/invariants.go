@@ -30,9 +30,11 @@ func localViolations(prev, cur *nodeState, in packedInput) outcomeSet {
 	losesUnflushedTerm := crashes && before.Disk.Writes > 0 && after.CurrentTerm >= before.Disk.Term
 	termDecreased := after.CurrentTerm < before.CurrentTerm && !losesUnflushedTerm
 
+	// commitIndex is volatile (Figure 2), so it need not survive a crash.
 	keepsRunning := prev.up && !crashes
 	commitDecreased := keepsRunning && after.Knows(raft.CommitPart) && after.CommitIndex < before.CommitIndex
 
+	// On a timeout or a message, the state machine may change only by applying an entry.
 	mayApply := in == inputElectionTimeout || in == inputHeartbeat || in >= inputMessage
 	appliedNothing := mayApply && after.LastApplied == before.LastApplied
 	changedWithoutApplying := appliedNothing && len(after.Pairs) > 0 && !slices.Equal(before.Pairs, after.Pairs)
@@ -312,18 +314,22 @@ func (h *history) recordLeader(s *nodeState) (violations outcomeSet) {
 	}
 	h.leaders = slices.Insert(slices.Clip(h.leaders), at, record)
 
+	return violations | violationIf(h.lacksEarlierCommit(s.log, term), invariant.LeaderCompleteness)
+}
+
+// lacksEarlierCommit reports whether log lacks an entry that was committed before term.
+func (h *history) lacksEarlierCommit(log *logPrefix, term raft.Term) bool {
 	// Each record in h.commits extends the one before it, so only the last from an earlier term needs a check.
 	earlier := len(h.commits)
 	for earlier > 0 && h.commits[earlier-1].term >= term {
 		earlier--
 	}
-	if earlier > 0 {
-		violations |= violationIf(!record.log.hasPrefix(h.commits[earlier-1].log), invariant.LeaderCompleteness)
+	if earlier > 0 && !log.hasPrefix(h.commits[earlier-1].log) {
+		return true
 	}
-	if h.conflict.log != nil && h.conflict.term < term {
-		violations |= violationIf(!record.log.hasPrefix(h.conflict.log), invariant.LeaderCompleteness)
-	}
-	return violations
+
+	hasEarlierConflict := h.conflict.log != nil && h.conflict.term < term
+	return hasEarlierConflict && !log.hasPrefix(h.conflict.log)
 }
 
 // leaderOf returns the first leader of term t, or nil if the term has had no leader.
@@ -367,32 +373,22 @@ func (h *history) majorityStoredIndex(nodes nodeStates, s *nodeState, floor int)
 // recordCommit records a committed log prefix, and checks that every known leader of a later term
 // has it.
 func (h *history) recordCommit(commit commitRecord) (violations outcomeSet) {
-	// h.commits[:from] holds the commits of this term and earlier ones, of which the last is the longest.
-	from := 0
-	for from < len(h.commits) && h.commits[from].term <= commit.term {
-		from++
+	// The commits are sorted by term, and each extends the one before it.
+	position := 0
+	for position < len(h.commits) && h.commits[position].term <= commit.term {
+		position++
+	}
+	isCovered := position > 0 && h.commits[position-1].log.hasPrefix(commit.log)
+	if isCovered {
+		return 0
 	}
 
-	switch {
-	case from > 0 && h.commits[from-1].log.hasPrefix(commit.log):
-		return 0 // An earlier commit already covers this prefix.
-
-	case from > 0 && !commit.log.hasPrefix(h.commits[from-1].log):
+	extendsPrevious := position == 0 || commit.log.hasPrefix(h.commits[position-1].log)
+	if extendsPrevious {
+		h.insertCommit(position, commit)
+	} else if h.conflict.log == nil || h.conflict.term > commit.term {
 		// The two logs diverge. Keep the conflict with the lowest term, which constrains the most leaders.
-		if h.conflict.log == nil || h.conflict.term > commit.term {
-			h.conflict = commit
-		}
-
-	default:
-		// The new record supersedes the later records that it covers, and the previous one of its own term.
-		to := from
-		for to < len(h.commits) && commit.log.hasPrefix(h.commits[to].log) {
-			to++
-		}
-		if from > 0 && h.commits[from-1].term == commit.term {
-			from--
-		}
-		h.commits = slices.Concat(h.commits[:from], []commitRecord{commit}, h.commits[to:])
+		h.conflict = commit
 	}
 
 	for _, leader := range h.leaders {
@@ -401,6 +397,19 @@ func (h *history) recordCommit(commit commitRecord) (violations outcomeSet) {
 		}
 	}
 	return violations
+}
+
+// insertCommit inserts commit at position into a copy of h.commits, which other histories share. It replaces the
+// previous record if that has the same term, and any later records whose logs it covers.
+func (h *history) insertCommit(position int, commit commitRecord) {
+	start, end := position, position
+	if start > 0 && h.commits[start-1].term == commit.term {
+		start--
+	}
+	for end < len(h.commits) && commit.log.hasPrefix(h.commits[end].log) {
+		end++
+	}
+	h.commits = slices.Concat(h.commits[:start], []commitRecord{commit}, h.commits[end:])
 }
 
 // recordEditedCommit records that an edit has committed the log of s through index. As in package
@@ -441,18 +450,19 @@ func (h *history) permutedHash(perm []raft.NodeID) hash128 {
 		hash[1] = raft.Mix(v^salt, bits.RotateLeft64(hash[1], rotation))
 	}
 
-	// The shifts pack small values into one word.
 	for _, leader := range h.leaders {
-		add(uint64(leader.term)<<8 | uint64(perm[leader.node]))
+		voters := permuteSet(leader.config.Voters, perm)
+		oldVoters := permuteSet(leader.config.Old, perm)
+		add(uint64(leader.term)<<nodeIDBits | uint64(perm[leader.node]))
 		add(leader.log.chainDigest)
-		add(uint64(permuteSet(leader.config.Voters, perm))<<16 | uint64(permuteSet(leader.config.Old, perm)))
+		add(uint64(voters)<<nodeSetBits | uint64(oldVoters))
 	}
 	for _, commit := range h.commits {
 		add(uint64(commit.term))
 		add(commit.log.chainDigest)
 	}
 	if h.conflict.log != nil {
-		add(uint64(h.conflict.term) << 32)
+		add(uint64(h.conflict.term) << halfBits) // The shift tells the conflict from an ordinary commit.
 		add(h.conflict.log.chainDigest)
 	}
 	for _, digest := range h.applied {
@@ -487,7 +497,7 @@ func packProgress(progress invariant.Progress) uint64 {
 // because permuting node IDs changes their order and a sum ignores order.
 func hashVotes(votes []vote, perm []raft.NodeID) (sum uint64) {
 	for _, v := range votes {
-		sum += raft.Mix(uint64(v.term), uint64(perm[v.voter])<<8|uint64(perm[v.candidate]))
+		sum += raft.Mix(uint64(v.term), uint64(perm[v.voter])<<nodeIDBits|uint64(perm[v.candidate]))
 	}
 	return sum
 }
@@ -577,7 +587,7 @@ func (w *worker) internHistory(h history) *history {
 	}
 
 	// A hit in the worker's direct-mapped cache avoids the shared table's lock.
-	h.hash = h.permutedHash(w.table.permutations[0])
+	h.hash = h.permutedHash(w.table.permutations[0]) // The first permutation is the identity.
 	slot := &w.historyCache[h.hash[0]%uint64(len(w.historyCache))]
 	if *slot == nil || (*slot).hash != h.hash {
 		*slot = w.table.internHistory(h, w.history)

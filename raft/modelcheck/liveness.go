@@ -92,15 +92,11 @@ type livenessChecker struct {
 }
 
 // checkFrontier checks the states at one depth. It returns the frontier unchanged, or nil to end
-// the search once it finds a stuck state.
+// the search once a state is confirmed as stuck, which sets c.stuck.
 func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []packedStates {
 	// The first call gets the frontier at depth 1, so it also checks the initial state.
 	if c.Checked == 0 {
-		c.cluster = s.startRun.Cluster()
-		root := s.table.initialNodes[:c.cluster.Size()]
-		if c.isStuck(s, root) {
-			c.confirm(s, Counterexample{Goal: stuckGoal(root)})
-		}
+		c.checkInitialState(s)
 		if c.stuck != nil {
 			return nil
 		}
@@ -108,22 +104,34 @@ func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []pa
 
 	knownNodes := s.table.nodes.get()
 	s.forEachState(frontier, func(st *globalState, _ packedStates) {
-		if c.stuck != nil || !s.mayContinue() {
-			return
-		}
-		nodes := st.joinedNodes(knownNodes)
-		if c.isStuck(s, nodes) {
-			path := s.buildCounterexample(s.parents.get(st.id))
-			path.Goal = stuckGoal(nodes)
-			path.isShortest = true
-			c.confirm(s, path)
+		if c.stuck == nil && s.mayContinue() {
+			c.checkState(s, st.id, st.joinedNodes(knownNodes))
 		}
 	})
-
 	if c.stuck != nil {
 		return nil
 	}
 	return frontier
+}
+
+// checkInitialState stores the starting cluster for all later recoveries, and sets c.stuck if it is already stuck.
+func (c *livenessChecker) checkInitialState(s *search) {
+	c.cluster = s.startRun.Cluster()
+	nodes := s.table.initialNodes[:c.cluster.Size()]
+	if c.isStuck(s, nodes) {
+		c.confirm(s, Counterexample{Goal: stuckGoal(nodes)})
+	}
+}
+
+// checkState sets c.stuck to the trace that leads to the state id, if that state's nodes are stuck.
+func (c *livenessChecker) checkState(s *search, id stateID, nodes nodeStates) {
+	if !c.isStuck(s, nodes) {
+		return
+	}
+	path := s.buildCounterexample(s.parents.get(id))
+	path.Goal = stuckGoal(nodes)
+	path.isShortest = true
+	c.confirm(s, path)
 }
 
 // joinedNodes returns the states of the nodes that have joined. knownNodes is indexed by intern ID.
@@ -155,9 +163,10 @@ func (c *livenessChecker) isStuck(s *search, nodes nodeStates) bool {
 	return c.failsEveryRecovery(s, nodes)
 }
 
-// failsEveryRecovery runs one recovery for each node, in which that node has the shortest election timeout, and reports
-// whether none commits the command. If they disagree or one is inconclusive, it counts the states as unknown and
-// returns false.
+// failsEveryRecovery reports whether no recovery from nodes commits the command. It runs one recovery for each
+// node, in which that node has the shortest election timeout.
+//
+// If only some recoveries commit or one is inconclusive, it increments c.Unknown and returns false.
 func (c *livenessChecker) failsEveryRecovery(s *search, nodes nodeStates) bool {
 	commits := 0
 	for first := range nodes {
@@ -190,17 +199,7 @@ func (c *livenessChecker) confirm(s *search, stuck Counterexample) {
 		_ = cluster.Apply(action) // The search has already replayed these actions.
 	}
 
-	// A recovery begins with no messages in flight and every node up.
-	state := cluster.State()
-	for p := range inFlightPackets(state) {
-		_ = cluster.Apply(sim.Action{Do: sim.Drop, Message: p.ID}) // Any pending message can be dropped.
-	}
-	for _, n := range state.Nodes[1:] {
-		if !n.Up {
-			_ = cluster.Apply(sim.Action{Do: sim.Restart, Node: n.ID}) // Any node that is down can restart.
-		}
-	}
-
+	beginRecovery(cluster)
 	opts := stall.Options{Goal: stall.StableLeader, MaxEvents: maxDiagnosisEvents, Yield: s.yield}
 	diagnosis := stall.Diagnose(cluster, opts)
 	if !diagnosis.MissesGoal() {
@@ -213,6 +212,19 @@ func (c *livenessChecker) confirm(s *search, stuck Counterexample) {
 	if diagnosis.Outcome == stall.Confirmed {
 		remedy := "The cluster recovers if you " + diagnosis.Instruction() + "."
 		c.Reason = strings.TrimSpace(diagnosis.Facts() + " " + remedy)
+	}
+}
+
+// beginRecovery drops every message in flight and restarts every node that is down.
+func beginRecovery(cluster *sim.Cluster) {
+	state := cluster.State()
+	for p := range inFlightPackets(state) {
+		_ = cluster.Apply(sim.Action{Do: sim.Drop, Message: p.ID}) // Any pending message can be dropped.
+	}
+	for _, n := range state.Nodes[1:] { // Node IDs start at 1.
+		if !n.Up {
+			_ = cluster.Apply(sim.Action{Do: sim.Restart, Node: n.ID}) // Any node that is down can restart.
+		}
 	}
 }
 

@@ -98,7 +98,7 @@ func (h *operationHistory) addAttempt(m *raft.Message) {
 		}
 		h.unfinished = slices.Insert(slices.Clip(h.unfinished), at, attemptCount{request: m.Serial, command: m.Text})
 	} else if !isUnfinished {
-		return
+		return // The request already has its result, or is not checked.
 	}
 
 	h.unfinished = slices.Clone(h.unfinished) // Copies of the history share the slice.
@@ -155,6 +155,12 @@ func (h *operationHistory) receive(m *raft.Message) (violated bool) {
 		}
 	}
 
+	return h.checkAndReduce(key)
+}
+
+// checkAndReduce reports whether the latest response, which concerns key, has made the history non-linearizable.
+// It also replaces the operations with an equivalent history that may be shorter.
+func (h *operationHistory) checkAndReduce(key string) (violated bool) {
 	reduced, holds := invariant.CheckHistory(h.operations)
 	h.operations = reduced
 	if !holds { // Stop checking the key, so that later responses do not report the same violation.
@@ -169,11 +175,11 @@ func (h *operationHistory) fingerprint() uint64 {
 	hash := uint64(h.round)<<1 | boolToBit(h.responded)
 	for _, o := range h.operations {
 		hash = raft.Mix(hash, uint64(o.Request))
-		hash = raft.Mix(hash, uint64(o.Invoked)<<32|uint64(o.Returned))
+		hash = raft.Mix(hash, uint64(o.Invoked)<<halfBits|uint64(o.Returned))
 		hash = raft.MixString(hash, o.Command+o.Result)
 	}
 	for _, a := range h.unfinished {
-		hash = raft.Mix(hash, uint64(a.request)<<32|uint64(a.attempts))
+		hash = raft.Mix(hash, uint64(a.request)<<halfBits|uint64(a.attempts))
 	}
 	hash = raft.Mix(hash, uint64(len(h.edited))) // A search only removes commands from the front.
 	for _, key := range h.violated {

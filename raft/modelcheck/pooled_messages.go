@@ -152,7 +152,8 @@ func (p *poolSearch) isPooled(id uint32) bool {
 	return !p.knownMessages[id].from.IsClient() && !p.knownMessages[id].to.IsClient()
 }
 
-// merge adds the state p.unpacked to its core, and queues that core if it is new or its pool has grown.
+// merge records the state p.unpacked. It splits the state into its messages between nodes and the rest, called
+// the core, and adds the messages to that core's pool. It queues the core if it is new or its pool has grown.
 func (p *poolSearch) merge() {
 	p.separatePooledMessages()
 	key, permutation := p.loadCore()
@@ -180,7 +181,7 @@ func (p *poolSearch) merge() {
 	}
 
 	bytes += sliceBytes(c.pool) - sliceBytes(oldPool)
-	p.bytes += bytes
+	p.bytes += bytes // giveUp releases this total.
 	p.charge(bytes)
 }
 

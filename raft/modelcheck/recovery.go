@@ -24,6 +24,11 @@ const probeCommand = "set liveness 1"
 
 var probeSerial = raft.NewRequestID(raft.Client, 1<<20)
 
+// warmUpCommand and warmUpSerial replace the probe during the warm-up, so that an early commit does not count.
+const warmUpCommand = "set liveness 0"
+
+var warmUpSerial = probeSerial - 1
+
 // recovery is a fair, timed execution that starts with no messages in flight. Unlike a simulated run,
 // it can start from any combination of node states, and it reuses the search's memoized transitions.
 type recovery struct {
@@ -63,7 +68,7 @@ func newRecovery(s *search, cluster *sim.Cluster, states nodeStates, first int) 
 	count := len(states)
 	for i, state := range states {
 		config := &s.table.nodeConfigs[state.id]
-		rank := (i + count - first) % count
+		rank := (i + count - first) % count // The nodes take turns, starting with rank 0 for states[first].
 		position := maxTimeoutPosition * rank / max(1, count-1)
 		r.nodes = append(r.nodes, recoveryNode{nodeState: state, config: config, position: int64(position)})
 
@@ -157,7 +162,7 @@ func (r *recovery) findRunning(id raft.NodeID) *recoveryNode {
 func (r *recovery) flushAndProbe(n *recoveryNode) {
 	serial, command := probeSerial, probeCommand
 	if r.now < r.warmUp {
-		serial, command = probeSerial-1, "set liveness 0"
+		serial, command = warmUpSerial, warmUpCommand
 	}
 
 	// Each step may cause further writes, so repeat until the node has nothing left to do.

@@ -64,9 +64,11 @@ func (s *search) selectReductions(opts Options, c sim.Config, operations *operat
 
 // selectNodeReductions decides on NoOpSteps, DeadFields, and DeadMessages for the messages to nodes.
 func (s *search) selectNodeReductions(opts *Options, c sim.Config) {
+	// Even a delivery that changes no node can unblock a FIFO link or reach a goal.
 	everyDeliveryMatters := opts.InOrder || s.observes(invariant.PendingMessages) || s.goalsDependOnNoOps
 	s.skipsNoOps = opts.allowsReduction(NoOpSteps) && !everyDeliveryMatters
 
+	// A field is dead, and can be cleared, only if neither the cluster nor a goal reads it.
 	hasOverrides := c.Overrides != sim.Config{}.Overrides || hasOverrideAction(opts.Start)
 	clusterReadsDeadFields := hasOverrides || c.Clients.Timeout != 0
 	goalsReadDeadFields := s.observes(invariant.Notes) || s.tracksVotes

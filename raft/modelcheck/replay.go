@@ -146,6 +146,7 @@ func (p *replay) applyToVariant(st replayStep) (reached bool, err error) {
 		return p.applyStep(st)
 	}
 
+	// A wait that names no nodes runs all of them. With pending writes, that means that none could stay idle.
 	actions := waitActions(p.run, st.Until.Ms)
 	runsEveryNode := actions[len(actions)-1].Nodes == 0
 	wouldFlush := func(n trace.NodeState) bool { return n.Disk.Writes > 0 && n.Paused == trace.NotPaused }

@@ -21,7 +21,8 @@ import (
 // It returns an error if an action cannot be applied or the trace does not reach its goal.
 func Shrink(ctx context.Context, opts Options, ce Counterexample, maxStates int) (Counterexample, error) {
 	m := newMonitor(ctx, opts)
-	held := 4 * forkBytes(opts.Start) // the replayer, the best replay, a candidate and the start of a shortcut
+	const forks = 4 // the replayer, the best replay, a candidate and the start of a shortcut
+	held := forks * forkBytes(opts.Start)
 	m.charge(held)
 	if !m.mayContinue() {
 		return ce, nil
@@ -83,10 +84,12 @@ func (r *replayer) deltaDebug(ctx context.Context, best *replay) *replay {
 
 	// Any removal can make another step unnecessary. There are many more pairs than steps, so pairs come last.
 	for {
-		shorter := r.removeRanges(ctx, best, 1)
-		if shorter == best {
-			shorter = r.removeAnyPair(ctx, best)
+		const singleStep = 1
+		if shorter := r.removeRanges(ctx, best, singleStep); shorter != best {
+			best = shorter
+			continue
 		}
+		shorter := r.removeAnyPair(ctx, best)
 		if shorter == nil {
 			return best
 		}
@@ -150,7 +153,8 @@ func (r *replayer) isShorter(a, b *replay) bool {
 // findShortcut searches for a shorter ending from each point of the trace. It starts near the end,
 // where the searches are smallest. It returns the first shorter trace that it finds, or nil.
 func (r *replayer) findShortcut(ctx context.Context, opts Options, best *replay, maxStates int) *replay {
-	for at := len(best.steps) - 2; at >= 0 && ctx.Err() == nil; at-- {
+	const minEnding = 2 // An ending of one step cannot get shorter.
+	for at := len(best.steps) - minEnding; at >= 0 && ctx.Err() == nil; at-- {
 		candidate := r.replayValidSteps(best.steps[:at])
 		ending := best.steps[at:]
 		depth := r.countSteps(ending) - 1 // A shortcut must save at least one step.

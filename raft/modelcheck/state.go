@@ -75,10 +75,13 @@ func (p packedStates) appendState(s *globalState) packedStates {
 // unpack decodes the first state of p, which has nodeCount nodes, and returns the remaining states.
 func (s *globalState) unpack(p packedStates, nodeCount int) (rest packedStates) {
 	// The layout is that of appendState. It begins with a 32-bit ID and the 64-bit usage.
-	const headerWords = 2 + 4
-	s.id = stateID(p.uint32At(0))
-	s.usage = budgetUsage(p.uint64At(1))
-	s.history, p = p[headerWords:].readVarint()
+	const idOffset, usageOffset = 0, 1 // in 32-bit units
+	const idWords, usageWords = 2, 4   // in 16-bit words
+	s.id = stateID(p.uint32At(idOffset))
+	s.usage = budgetUsage(p.uint64At(usageOffset))
+	p = p[idWords+usageWords:]
+
+	s.history, p = p.readVarint()
 	s.nodes, p = p.readVarints(s.nodes, nodeCount)
 
 	count, p := p.readVarint()

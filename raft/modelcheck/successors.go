@@ -87,13 +87,13 @@ func (w *worker) hasBudget(k stepKind) bool { return w.usage.count(k) < w.budget
 // crashes, flushes and snapshots.
 func (w *worker) tryNodeSteps(i int, s *nodeState) {
 	if !s.up {
-		w.tryTransition(stepRestart.newStep(s.id, 0), i, w.transitionFor(i, inputBoot), noMessage, w.usage)
+		w.tryTransition(stepRestart.newStep(s.id, noArg), i, w.transitionFor(i, inputBoot), noMessage, w.usage)
 		return
 	}
 
 	// The simulator can fire the timer of a node that has left.
 	if s.timeUntilTimeout == 0 && (s.canTimeOut() || s.shutDown) {
-		w.tryBudgetedInput(stepTimeout, i, inputElectionTimeout, 0)
+		w.tryBudgetedInput(stepTimeout, i, inputElectionTimeout, noArg)
 	}
 	if s.role == raft.Leader {
 		w.tryLeaderSteps(i, s)
@@ -113,13 +113,13 @@ func (w *worker) tryNodeSteps(i int, s *nodeState) {
 	}
 
 	if w.hasBudget(stepSnapshot) && s.canCompact() {
-		w.tryBudgetedInput(stepSnapshot, i, inputCompact, 0)
+		w.tryBudgetedInput(stepSnapshot, i, inputCompact, noArg)
 	}
 }
 
 // tryLeaderSteps tries a heartbeat of the leader, which is node i, and a leadership transfer to each other voter.
 func (w *worker) tryLeaderSteps(i int, leader *nodeState) {
-	w.tryBudgetedInput(stepHeartbeat, i, inputHeartbeat, 0)
+	w.tryBudgetedInput(stepHeartbeat, i, inputHeartbeat, noArg)
 
 	if !w.hasBudget(stepTransfer) {
 		return
@@ -271,15 +271,18 @@ func (w *worker) tryTransition(st step, i int, tr *cachedTransition, consumed in
 	if w.involvesClients(st, tr) {
 		hist, sent = w.respond(st, tr.transition, hist, usage)
 	}
+
+	// A swarm search favors states by their number of deviations from Raft, which is stored with the usage.
 	if w.countDeviations && tr.deviates && usage.count(deviationCounter) < maxBudget {
 		usage = usage.increment(deviationCounter)
 	}
 
-	// The delta is the same in every state. The order of messages and the dead messages are not, so the
-	// successor's fingerprints are adjusted for them separately.
+	// Most of the change to the fingerprints depends only on the transition, so it is computed once.
 	if tr.cachedDelta == nil {
 		tr.cachedDelta = w.fingerprintDelta(tr, w.nodes[i])
 	}
+
+	// The rest depends on the order of the messages in flight, or on which of them can no longer have an effect.
 	var dead, deadSent uint64
 	if w.inOrder {
 		w.replaceMessage(consumed, sent)
@@ -368,7 +371,7 @@ func (w *worker) finishStep(hist *history, delta []fingerprint, usage budgetUsag
 // state predicates on it.
 func (w *worker) emitSuccessor(fp fingerprint, c *stateChange) {
 	out := w.out
-	if len(out.states) >= maxBufferWords {
+	if len(out.states) >= maxBufferWords { // Check the memory and time limits before taking another buffer.
 		w.chargeBatch()
 		if !w.mayContinue() {
 			return
@@ -381,14 +384,13 @@ func (w *worker) emitSuccessor(fp fingerprint, c *stateChange) {
 	length := len(out.states) - start
 	shard := fp.shard()
 	edge := parentEdge{parent: w.state.id, step: c.step}
-	succ := successor{parentEdge: edge, lengthAndShard: uint32(length*shardCount + shard)}
-	out.successors = append(out.successors, succ)
+	out.successors = append(out.successors, newSuccessor(edge, length, shard))
 	out.fingerprints[shard] = append(out.fingerprints[shard], fp)
 
 	// A trace cannot end before an automatic step, and a visited state has already been evaluated.
 	if w.hasStateGoal && c.history.automaticRequest() == nil && !w.visited[shard].has(fp) {
 		state := w.toTraceState(out.states[start:])
-		if goals := w.goalsReachedBy(0, state, c.history.progress); goals != 0 {
+		if goals := w.goalsReachedBy(noOutcomes, state, c.history.progress); goals != 0 {
 			out.hits = append(out.hits, goalHit{goals: goals, parentEdge: edge, state: fp})
 		}
 	}

@@ -32,13 +32,7 @@ func Swarm(ctx context.Context, opts Options, seed uint64) (Result, error) {
 			attempt.Bounds.States = opts.Bounds.States - total.States
 		}
 		result, err := Search(ctx, attempt)
-
-		total.States += result.States
-		total.Transitions += result.Transitions
-		total.Depth = max(total.Depth, result.Depth)
-		total.Bytes = max(total.Bytes, result.Bytes)
-		total.Counterexamples = result.Counterexamples
-		total.StopReason = result.StopReason
+		total.addAttempt(result)
 
 		reachedLimit := total.StopReason == "time" || total.StopReason == "memory"
 		if err != nil || len(total.Counterexamples) > 0 || reachedLimit {
@@ -47,11 +41,22 @@ func Swarm(ctx context.Context, opts Options, seed uint64) (Result, error) {
 	}
 }
 
+// addAttempt adds the statistics of one attempt of [Swarm] to r, and adopts the attempt's outcome.
+func (r *Result) addAttempt(attempt Result) {
+	r.States += attempt.States
+	r.Transitions += attempt.Transitions
+	r.Depth = max(r.Depth, attempt.Depth)
+	r.Bytes = max(r.Bytes, attempt.Bytes)
+	r.Counterexamples = attempt.Counterexamples
+	r.StopReason = attempt.StopReason
+}
+
 // newSwarmAttempt returns the options for the n-th beam search of [Swarm], counting from 0.
 func newSwarmAttempt(opts Options, seed, n uint64) Options {
 	attempt := opts
 	random := raft.Mix(seed, n)
 
+	// If a goal requires particular logs, every other attempt steers toward them.
 	logs := requiredLogs(opts.Goals)
 	isGuided := logs != nil && n%2 == 0
 	if isGuided {
@@ -125,13 +130,7 @@ const deviationGroups = 4
 // states do not crowd out rare ones.
 func (c frontierSampler) sample(s *search, frontier []packedStates) (sampled []packedStates) {
 	knownNodes := s.table.nodes.get()
-	var classSizes [deviationGroups]map[uint64]int
-	for group := range classSizes {
-		classSizes[group] = map[uint64]int{}
-	}
-	s.forEachState(frontier, func(st *globalState, _ packedStates) {
-		classSizes[deviationGroup(st)][s.similarityClass(knownNodes, st)]++
-	})
+	classSizes := s.countClassSizes(knownNodes, frontier)
 
 	groupWidth := c.width / deviationGroups
 	var quotas [deviationGroups]int
@@ -166,6 +165,19 @@ func (c frontierSampler) sample(s *search, frontier []packedStates) (sampled []p
 // hash and the sampler's seed.
 func (c frontierSampler) shouldSample(hash uint64, quota, total int) bool {
 	return total <= quota || raft.Mix(hash, c.seed)%uint64(total) < uint64(quota)
+}
+
+// countClassSizes returns the number of states in each similarity class of each deviation group.
+func (s *search) countClassSizes(knownNodes []*nodeState, frontier []packedStates) [deviationGroups]map[uint64]int {
+	var sizes [deviationGroups]map[uint64]int
+	for group := range sizes {
+		sizes[group] = map[uint64]int{}
+	}
+	s.forEachState(frontier, func(st *globalState, _ packedStates) {
+		class := s.similarityClass(knownNodes, st)
+		sizes[deviationGroup(st)][class]++
+	})
+	return sizes
 }
 
 // classQuota returns the largest per-class quota that keeps at most width states in total. The
@@ -203,16 +215,17 @@ func (s *search) similarityClass(knownNodes []*nodeState, st *globalState) (clas
 		}
 		node := knownNodes[ref-1] // A state stores the intern ID plus one.
 
+		const bitsPerTerm = 8
 		var terms uint64
 		for p := node.log; p != nil; p = p.parent {
-			terms = bits.RotateLeft64(terms, 8) ^ uint64(p.term)
+			terms = bits.RotateLeft64(terms, bitsPerTerm) ^ uint64(p.term)
 		}
 		voters := node.observed.Configuration.Voters.Len()
-		status := uint64(voters)<<8 | uint64(node.observed.Role)<<1 | boolToBit(node.up)
+		status := uint64(voters)<<statusBits | uint64(node.observed.Role)<<1 | boolToBit(node.up)
 		class += raft.Mix(terms, status)
 
 		if node.observed.LeaseUntil > s.table.startTime {
-			class += raft.Mix(terms, uint64(node.observed.CommitIndex)<<32)
+			class += raft.Mix(terms, uint64(node.observed.CommitIndex)<<halfBits)
 		}
 	}
 	return class

@@ -111,7 +111,7 @@ func (s *search) startsAlike(a, b raft.NodeID) bool {
 			return false
 		}
 	}
-	return s.earlierRequests == 0
+	return s.earlierRequests == 0 // The retry of an earlier request could carry such a command.
 }
 
 // haveSameLinks reports whether swapping the IDs a and b leaves the state of every link unchanged.

@@ -126,7 +126,8 @@ func (c *transitionCache) add(entry cachedTransition) *cachedTransition {
 	// Double the table when it is three-quarters full, so that probing always finds an empty slot.
 	if 4*c.len >= 3*len(c.slots) {
 		old := c.slots
-		c.slots = make([]cachedTransition, max(4, 2*len(old)))
+		const minSlots = 4
+		c.slots = make([]cachedTransition, max(minSlots, 2*len(old)))
 		for i := range old {
 			if old[i].transition != nil {
 				c.slots[c.slotFor(old[i].in)] = old[i]

@@ -315,6 +315,7 @@ type vote struct {
 // the reply is sent, and a candidate's vote for itself counts once it is on disk. Package invariant
 // counts votes in the same way.
 func votesCast(prev, cur *nodeState, sent []raft.Message) (cast []vote) {
+	// On a slow disk, the node may have stopped campaigning by the time that its own vote is flushed.
 	durable := cur.durableVote()
 	oldDurable := prev.durableVote()
 	storesOwnVote := durable.candidate == cur.id && durable.term != oldDurable.term

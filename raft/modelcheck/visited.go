@@ -71,10 +71,13 @@ func (v *visitedShard) prefetch(fingerprints []fingerprint) {
 		return
 	}
 
+	// A probe may run into the next cache line, so each fingerprint loads both ends of a line's worth of slots.
+	const slotsPerCacheLine = 4
 	var slots [2 * prefetchBatch]*fingerprint
 	for i, fp := range fingerprints {
 		home := v.homeSlot(fp)
-		slots[2*i], slots[2*i+1] = v.slotAt(home), v.slotAt(home+3) // A cache line holds four fingerprints.
+		slots[2*i] = v.slotAt(home)
+		slots[2*i+1] = v.slotAt(home + slotsPerCacheLine - 1)
 	}
 
 	fetched := uint64(0)
@@ -134,11 +137,12 @@ func (v *visitedShard) isFull() bool {
 	return *v.slotAt(uint64(len(v.pages))*slotsPerPage - 1) != (fingerprint{})
 }
 
-// grow enlarges the table by about 40%. The fingerprints stay in order, so one pass is enough, and
+// grow enlarges the table. The fingerprints stay in order, so one pass is enough, and
 // each old page is reused as soon as it has been read.
 func (v *visitedShard) grow() {
+	const growthPercent = 40
 	old := v.pages
-	pageCount := len(old) + max(1, 2*len(old)/5)
+	pageCount := len(old) + max(1, len(old)*growthPercent/100)
 	v.pages = make([]fingerprintPage, 0, pageCount+1)
 	v.homeSlots = uint64(pageCount)*slotsPerPage - overflowSlots
 
@@ -157,6 +161,7 @@ func (v *visitedShard) grow() {
 			if fp == (fingerprint{}) {
 				continue
 			}
+			// Each fingerprint goes to its home slot, or else directly after the previous fingerprint.
 			nextSlot = max(nextSlot, v.homeSlot(fp))
 			for nextSlot >= uint64(len(v.pages))*slotsPerPage {
 				free = v.addPage(free)

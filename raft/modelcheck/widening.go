@@ -54,8 +54,8 @@ type wideningSearch struct {
 	err    error
 }
 
-// run searches with the initial budget, then runs the trials, and finally raises the common kinds of step together.
-// It leaves the outcome in s.last, s.result and s.err.
+// run searches in three stages: with the initial budget, with short trials of slightly larger budgets, and with
+// much larger budgets. Each search leaves its outcome in s.last, s.result and s.err.
 func (s *wideningSearch) run() {
 	// Violations and particular logs are usually too deep for a trial, and FitBudget knows what they need.
 	goal := s.opts.Goals[0]
@@ -72,7 +72,7 @@ func (s *wideningSearch) run() {
 	firstResult := s.result
 	isUnfinished := firstResult.StopReason == "memory"
 	if isUnfinished && isDeep {
-		return
+		return // Even the initial budget exceeds the caller's limit.
 	}
 
 	start := summarizeStart(s.opts.Start)

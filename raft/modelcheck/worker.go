@@ -159,6 +159,8 @@ func (w *worker) transitionFor(i int, in packedInput) *cachedTransition {
 
 	w.yield() // Yield the CPU here, because computing an uncached transition is slow.
 	tr := w.table.applyInput(w.nodes[i], in)
+
+	// The following checks depend only on the transition, so the cache stores their results too.
 	checksEveryStep := w.needsGlobalCheck || w.table.eventCondition != nil || w.tracksVotes
 	mayReachGoal := tr.outcomes&w.goalOutcomes != 0
 
