@@ -1,15 +1,17 @@
 package raft
 
-// handleAppendEntries implements the receiver side of AppendEntries (Figure 2).
+// handleAppendEntries implements the receiver side of AppendEntries. The numbered comments are the steps of
+// Figure 2. The raftengine calls emulate that library, and do nothing under the standard rules.
 func (n *Node) handleAppendEntries(m *Message) {
 	n.raftengineClearLog(m)
 	n.maybeStepDown(m)
 
 	// 1. Reply false if term < currentTerm (§5.1).
-	if m.Term < n.CurrentTerm && n.Rules.RejectsStaleLeaders {
+	isStale := m.Term < n.CurrentTerm && n.Rules.RejectsStaleLeaders
+	if isStale {
 		n.recordNote(NoteAppendStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
 		n.maybeResetElectionTimer()
-		n.rejectAppend(m, true)
+		n.rejectAppend(m, isStale)
 		return
 	}
 	if !n.followSender(m) {
@@ -21,7 +23,7 @@ func (n *Node) handleAppendEntries(m *Message) {
 	if !n.logMatchesAt(m.PrevLogIndex, m.PrevLogTerm) && n.Rules.ChecksPrevLog {
 		n.notePrevLogMismatch(m)
 		n.raftengineTruncateAtMismatch(m)
-		n.rejectAppend(m, false)
+		n.rejectAppend(m, isStale)
 		return
 	}
 
@@ -32,22 +34,28 @@ func (n *Node) handleAppendEntries(m *Message) {
 	// 3. and 4. Delete any conflicting entries, and append the new ones (§5.3).
 	n.appendNewEntries(m)
 
-	// 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new
-	// entry). Later entries may be left over from an earlier leader (§5.3).
+	// 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
 	lastNew := m.PrevLogIndex + Index(len(m.Entries))
+	n.followLeaderCommit(m, lastNew)
+
+	n.acceptAppend(m, lastNew)
+}
+
+// followLeaderCommit commits and applies the entries that the AppendEntries m reports as committed. lastNew is
+// the index through which m has shown the log to match the leader's.
+func (n *Node) followLeaderCommit(m *Message, lastNew Index) {
 	oldCommit := n.CommitIndex
 	newCommit := min(m.LeaderCommit, n.Log.LastIndex())
-	if n.Rules.ClampsCommit {
+	if n.Rules.ClampsCommit { // The entries after lastNew may be left over from an earlier leader (§5.3).
 		newCommit = min(newCommit, lastNew)
 	}
+
 	if newCommit > oldCommit && !n.raftengineDefersCommit(m) {
 		n.CommitIndex = newCommit
 		n.recordNote(NoteCommitLearned, uint64(newCommit), uint64(m.LeaderCommit))
 	}
 	n.applyCommitted()
 	n.checkRemoval(m, oldCommit)
-
-	n.acceptAppend(m, lastNew)
 }
 
 // acceptAppend replies true to the AppendEntries m. The log matches the leader's through the index

@@ -93,18 +93,16 @@ func (n *Node) respondToClient(request RequestID, m Message) {
 	n.send(m)
 }
 
-// failPendingRequests redirects the clients that are still waiting on this node after it steps down
-// as leader of leaderTerm. The argument change is the membership change that was waiting for
-// learners, if any. The outcome of every other request is unknown, because it is in the log and a
-// later leader may still commit it (§8). The inherited request gets no response; see [State.Inherited].
+// failPendingRequests redirects the clients that are still waiting on this node after it steps down as leader of
+// leaderTerm. change and inherited are the values that [State.Change] and [State.Inherited] had until then.
 func (n *Node) failPendingRequests(leaderTerm Term, change PendingMembershipChange, inherited RequestID) {
 	if !n.Rules.FailPendingOnStepDown {
 		return
 	}
 
 	fail := func(request RequestID, notApplied bool) {
-		hasWaitingClient := request != 0 && request != inherited
-		if hasWaitingClient {
+		// The client of the inherited request asked an earlier leader, and request 0 has no client.
+		if request != 0 && request != inherited {
 			n.recordNote(NoteDeposed, uint64(request))
 			n.redirectClient(request, notApplied)
 		}
@@ -113,17 +111,19 @@ func (n *Node) failPendingRequests(leaderTerm Term, change PendingMembershipChan
 	// The change is not in the log yet, so only an earlier attempt can have been applied.
 	fail(change.Request, !change.Resent)
 
-	// If the latest configuration is joint although it has been applied, then a leadership transfer
-	// kept the leader from finishing the change.
+	// Every other request is in the log, where a later leader may still commit it (§8).
+	const notApplied = false
+
+	// An applied configuration is still joint if a leadership transfer kept the change from finishing.
 	config, configIndex := n.Log.Configuration()
-	if config.Old != 0 && configIndex <= n.LastApplied {
-		fail(n.StateMachine.jointRequest, false)
+	if config.isJoint() && configIndex <= n.LastApplied {
+		fail(n.StateMachine.jointRequest, notApplied)
 	}
 
 	firstUnapplied := max(n.LastApplied+1, n.Log.FirstIndex())
 	for i := firstUnapplied; i <= n.Log.LastIndex(); i++ {
 		if e := n.Log.Entry(i); e.Term == leaderTerm {
-			fail(e.Serial, false)
+			fail(e.Serial, notApplied)
 		}
 	}
 }

@@ -23,6 +23,9 @@ func (c Configuration) AllVoters() NodeSet { return c.Voters | c.Old }
 // IsLearner reports whether id is a member that does not vote.
 func (c Configuration) IsLearner(id NodeID) bool { return (c.Learners &^ c.Old).Has(id) }
 
+// isJoint reports whether c is the transitional configuration of joint consensus (§6).
+func (c Configuration) isJoint() bool { return c.Old != 0 }
+
 // withVoters returns a configuration that has the given voters and is not joint. It retains the
 // learners of c that are not among those voters.
 func (c Configuration) withVoters(voters NodeSet) Configuration {
@@ -55,7 +58,7 @@ func (n *Node) quorumConfig() Configuration {
 // node's index, by node ID.
 func (c Configuration) QuorumIndex(reached *[MaxNodes + 1]Index) Index {
 	index := majorityIndex(c.Voters, reached)
-	if c.Old != 0 {
+	if c.isJoint() {
 		index = min(index, majorityIndex(c.Old, reached))
 	}
 	return index
@@ -93,7 +96,7 @@ const learnersSeparator = " learners "
 // "N-1 N-2 N-3 learners N-4".
 func (c Configuration) String() string {
 	text := formatNodes(c.Voters)
-	if c.Old != 0 {
+	if c.isJoint() {
 		text = formatNodes(c.Old) + jointSeparator + text
 	}
 	if c.Learners != 0 {

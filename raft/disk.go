@@ -63,7 +63,8 @@ func (n *Node) markPersisted() {
 // holdMessages moves the outgoing messages that depend on unflushed state from the output to the
 // last pending write. isNewWrite reports whether the current input has queued that write.
 func (n *Node) holdMessages(isNewWrite bool) {
-	// Filter in place. Abandoning the buffer would leave each message in the journal with a whole block.
+	// The output is filtered in place, so that later steps go on filling the same buffer. The journal retains
+	// every buffer that holds a message, so a new one for each step would waste memory.
 	ready := n.out.Messages[:0]
 	var held []Message
 	for i, m := range n.out.Messages {
@@ -213,7 +214,7 @@ func (n *Node) revertToDisk() {
 	firstChanged := n.durableIndex() + 1
 	losesSnapshot := n.disk.log.snapshot.LastIndex != n.Log.snapshot.LastIndex
 	if losesSnapshot {
-		firstChanged = 1
+		firstChanged = 1 // Compacted entries can reappear, so the whole log counts as changed.
 	}
 
 	n.Log = n.disk.log.Clone()

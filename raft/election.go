@@ -104,6 +104,8 @@ func (n *Node) requestVotes(kind MessageType, term Term) {
 	if !n.Rules.SendsLastEntryTerm {
 		lastTerm = n.CurrentTerm
 	}
+
+	// A pre-vote reply echoes this index, which lets the node discard replies from before a membership change.
 	var configIndex Index
 	if kind == PreVote {
 		configIndex = n.committedConfig.index
@@ -156,8 +158,7 @@ func (n *Node) noteVoteTally() {
 	counted := int(n.Votes) + 1 // Votes includes duplicates, but omits the node's own vote.
 
 	isMiscounted := !n.Rules.CountsVotersOnce && counted > granted
-	isJoint := n.Configuration.Old != 0
-	if isMiscounted && !isJoint {
+	if isMiscounted && !n.Configuration.isJoint() {
 		n.recordNote(NoteVotesMiscounted, uint64(counted), uint64(granted), uint64(voters.Len()))
 		return
 	}
@@ -169,7 +170,7 @@ func (n *Node) noteVoteTally() {
 func (n *Node) recordTally(simple, joint NoteCode, c Configuration, set NodeSet) {
 	count := uint64((set & c.Voters).Len())
 	total := uint64(c.Voters.Len())
-	if c.Old == 0 {
+	if !c.isJoint() {
 		n.recordNote(simple, count, total)
 		return
 	}
@@ -272,7 +273,8 @@ func (n *Node) handlePreVoteReply(m *Message) {
 	}
 }
 
-// handleRequestVote implements the receiver side of RequestVote (Figure 2).
+// handleRequestVote implements the receiver side of RequestVote. The numbered comments are the steps of
+// Figure 2. The raftengine calls emulate that library, and return false under the standard rules.
 func (n *Node) handleRequestVote(m *Message) {
 	// A node with an active leader neither updates its term nor grants its vote (§6, diss. §4.2.3).
 	if n.Rules.LeaderStickiness && !m.Forced && n.hasActiveLeader() {
@@ -367,9 +369,10 @@ func (n *Node) becomeLeader() {
 	n.Active = SetOf(n.ID)
 
 	n.out.Heartbeat = Restart
-	n.out.Election = Stop
 	if n.Rules.CheckQuorum { // The election timer schedules the quorum checks (diss. §6.2).
 		n.out.Election = Restart
+	} else {
+		n.out.Election = Stop
 	}
 
 	// Leader Append-Only: "a leader never overwrites or deletes entries in its log" (§5.3).
@@ -377,13 +380,8 @@ func (n *Node) becomeLeader() {
 		n.truncateUnsafely(n.CommitIndex + 1)
 	}
 
-	peers := n.peers()
-	for id := peers.Next(None); id != None; id = peers.Next(id) {
-		n.Progress[id] = Progress{NextIndex: n.Log.LastIndex() + 1}
-		n.Replication[id] = ReplicationState{}
-	}
+	n.initLeaderProgress()
 	n.inheritJointRequest()
-	n.raftengineRestoreProgress()
 
 	if n.Rules.LeaderNoOp {
 		n.propose(Entry{Term: n.CurrentTerm, Kind: NoOpEntry})
@@ -392,11 +390,20 @@ func (n *Node) becomeLeader() {
 	n.sendHeartbeats()
 }
 
+// initLeaderProgress makes a new leader start replicating to each peer after the end of its own log (Figure 2).
+func (n *Node) initLeaderProgress() {
+	peers := n.peers()
+	for id := peers.Next(None); id != None; id = peers.Next(id) {
+		n.Progress[id] = Progress{NextIndex: n.Log.LastIndex() + 1}
+		n.Replication[id] = ReplicationState{}
+	}
+	n.raftengineRestoreProgress()
+}
+
 // inheritJointRequest sets [State.Inherited] on a leader that was elected during joint consensus.
 func (n *Node) inheritJointRequest() {
 	config, configIndex := n.Log.Configuration()
-	isJoint := config.Old != 0
-	if !isJoint || !n.Rules.RespondsOnlyIfAsked {
+	if !config.isJoint() || !n.Rules.RespondsOnlyIfAsked {
 		return
 	}
 

@@ -202,38 +202,44 @@ func (e EditedEntry) Validate() error {
 }
 
 // ApplyEdit applies a manual change to the node's state, bypassing the protocol. An edit that
-// appends a configuration also makes the node a follower without a leader, because its role and its
-// leader stem from the previous configuration.
+// appends a configuration also makes the node a follower without a leader.
 func (n *Node) ApplyEdit(e Edit) {
 	n.beginStep(n.now)
 
-	forcesConfiguration := slices.ContainsFunc(e.Append, func(edited EditedEntry) bool {
-		return edited.Entry().Kind == ConfigurationEntry
-	})
-	if forcesConfiguration {
-		n.becomeFollower(n.CurrentTerm, None)
-		n.forgetLeader()
-		n.out.Election = Restart
+	isConfiguration := func(edited EditedEntry) bool { return edited.Entry().Kind == ConfigurationEntry }
+	if slices.ContainsFunc(e.Append, isConfiguration) {
+		n.forceConfiguration(e)
+		return
 	}
 
+	n.editState(e)
+	if len(n.writes) == 0 { // Otherwise the edit queues behind the pending writes.
+		n.markPersisted()
+	}
+	n.recordNote(NoteEdited)
+}
+
+// forceConfiguration applies an edit that appends a configuration.
+func (n *Node) forceConfiguration(e Edit) {
+	// The node's role and its leader stem from the previous configuration.
+	n.becomeFollower(n.CurrentTerm, None)
+	n.forgetLeader()
+	n.out.Election = Restart
+
+	n.editState(e)
+	n.markPersisted() // An operator writes straight to the disk, without waiting for the pending writes.
+
+	config, _ := n.Log.Configuration()
+	n.recordNote(NoteConfigurationForced, uint64(config.Voters))
+}
+
+// editState makes all the changes in e, and switches to the configuration of the edited log.
+func (n *Node) editState(e Edit) {
 	n.editPersistentState(e)
 	n.reconfigure()
 	if e.Commit > 0 {
 		n.commitSilently(e.Commit)
 	}
-
-	// An edit queues behind any pending writes, but an operator writes a forced configuration straight
-	// to the disk.
-	if len(n.writes) == 0 || forcesConfiguration {
-		n.markPersisted()
-	}
-
-	if forcesConfiguration {
-		config, _ := n.Log.Configuration()
-		n.recordNote(NoteConfigurationForced, uint64(config.Voters))
-		return
-	}
-	n.recordNote(NoteEdited)
 }
 
 // editPersistentState makes the changes in e to the term, the vote and the log.

@@ -119,9 +119,9 @@ func (n *Node) checkRemoval(m *Message, oldCommit Index) {
 // incarnationDigest folds the node's committed configuration, wipes and admission into the hash h.
 func (n *Node) incarnationDigest(h uint64) uint64 {
 	h = Mix(h, uint64(n.committedConfig.index))
-	h = Mix(h, uint64(n.wipedTerm)<<16|uint64(n.wipes))
+	h = mixPacked(h, packedWord(n.wipedTerm).withUint16(n.wipes))
 
-	// Only forgetDiscardedConfiguration reads the term, and only under this condition.
+	// The term affects the node only while its configuration is outdated; see forgetDiscardedConfiguration.
 	if n.hasOutdatedConfiguration() {
 		h = Mix(h, uint64(n.committedConfig.term))
 	}

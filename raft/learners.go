@@ -21,7 +21,7 @@ func (n *Node) notifyDemoted(at Index, config Configuration) {
 	if n.Role != Leader || config.Learners == 0 {
 		return
 	}
-	if config.Old != 0 || config != n.Configuration { // The change is incomplete, or a later one has replaced it.
+	if config.isJoint() || config != n.Configuration { // The change is incomplete, or a later one has replaced it.
 		return
 	}
 	previous, _ := n.Log.configurationAt(at - 1)

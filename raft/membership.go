@@ -46,7 +46,7 @@ func (n *Node) reconfigure() {
 // noteConfiguration adds a note that says that the node switches to config.
 func (n *Node) noteConfiguration(config Configuration) {
 	switch {
-	case config.Old != 0:
+	case config.isJoint():
 		n.recordNote(NoteJoint, uint64(config.Old), uint64(config.Voters))
 	case config.Learners != 0:
 		n.recordNote(NoteLearners, uint64(config.Voters), uint64(config.Learners))
@@ -98,8 +98,7 @@ func (n *Node) changeMembership(m *Message, change membershipRequest) {
 	request := m.Serial
 	_, configIndex := n.Log.Configuration()
 	isCatchingUp := n.Change.Voters != 0
-	isJoint := n.Configuration.Old != 0
-	inProgress := isCatchingUp || isJoint || configIndex > n.CommitIndex
+	inProgress := isCatchingUp || n.Configuration.isJoint() || configIndex > n.CommitIndex
 	changedVoters := change.target.Voters ^ n.Configuration.Voters
 
 	switch {
@@ -118,7 +117,7 @@ func (n *Node) changeMembership(m *Message, change membershipRequest) {
 		// The client gets its response when the change completes, even if an earlier leader started it.
 		n.recordNote(NoteDuplicateChange, uint64(request))
 		if request == n.Inherited {
-			n.Inherited = 0
+			n.Inherited = 0 // The client has now asked this leader too.
 		}
 
 	case inProgress && n.Rules.OneChangeAtATime:
@@ -214,7 +213,10 @@ func (n *Node) initProgress(nodes NodeSet) {
 	returning := nodes & n.Removed
 	n.Removed &^= returning
 	n.endIncarnation(returning)
-	if !n.Rules.LearnerCatchUp { // Otherwise the node has to reply again before it becomes a voter.
+
+	// A reply from before the removal must not count toward a quorum check. With catch-up, the node has to
+	// reply again anyway before it becomes a voter.
+	if !n.Rules.LearnerCatchUp {
 		n.Active &^= returning
 	}
 
@@ -329,8 +331,8 @@ func (n *Node) applyConfiguration(at Index, e Entry) {
 	}
 
 	// The change is complete only when the new configuration follows the joint one (§6).
-	if config.Old != 0 {
-		n.StateMachine.jointRequest = e.Serial
+	if config.isJoint() {
+		n.StateMachine.jointRequest = e.Serial // finishMembershipChange puts the request in the final entry.
 		return
 	}
 	n.StateMachine.jointRequest = 0
@@ -341,8 +343,8 @@ func (n *Node) applyConfiguration(at Index, e Entry) {
 	}
 }
 
-// completeMembershipCommand caches the result of the client request behind e, the final configuration
-// entry of a change, at index at. The leader that appended e also responds to the client.
+// completeMembershipCommand caches the result of a client's membership change. e is the change's final
+// configuration entry, and at is its index. The leader that appended e also responds to the client.
 func (n *Node) completeMembershipCommand(at Index, e Entry) {
 	detectsDuplicates := n.Rules.ExactlyOnce || n.Rules.Sessions // §8
 	if detectsDuplicates && !n.StateMachine.isAcknowledged(e.Serial) {
@@ -373,7 +375,7 @@ func (n *Node) finishMembershipChange() {
 		return
 	}
 
-	if isJoint := config.Old != 0; isJoint {
+	if config.isJoint() {
 		if n.isBlockedByTransfer() {
 			return // The next leader will finish the change.
 		}

@@ -15,9 +15,8 @@ type membershipRequest struct {
 	node    NodeID // node is the first node that the command names.
 }
 
-// parseMembershipCommand interprets a membership command in the configuration c. A command that has
-// already taken effect asks for c again, so that a client can retry it. ok is false for any other
-// command.
+// parseMembershipCommand interprets a membership command in the configuration c. ok is false for any other
+// command. Repeating a command that has taken effect is not a problem, so a client can safely retry it.
 func (c Configuration) parseMembershipCommand(command string) (request membershipRequest, ok bool) {
 	verb, arguments, _ := strings.Cut(command, " ")
 	if !isMembershipVerb(verb) {
@@ -39,18 +38,23 @@ func (c Configuration) parseMembershipCommand(command string) (request membershi
 		}
 	}
 
-	// Each of the verbs below takes exactly one node.
-	request.node = named.Next(None)
-	isMember := c.Members().Has(request.node)
+	request.node = named.Next(None) // The verbs that can have a problem name only one node.
+	request.problem = c.findMembershipProblem(verb, request.node)
+	return request, true
+}
+
+// findMembershipProblem returns the note that says why verb cannot apply to the node id, or 0 if it can.
+func (c Configuration) findMembershipProblem(verb string, id NodeID) NoteCode {
+	isMember := c.Members().Has(id)
 	switch {
 	case verb == "promote" && !isMember:
-		request.problem = NoteNotALearner
+		return NoteNotALearner
 	case verb == "demote" && !isMember:
-		request.problem = NoteNotDemotable
-	case verb == "learner" && c.Voters.Has(request.node):
-		request.problem = NoteAlreadyVoter
+		return NoteNotDemotable
+	case verb == "learner" && c.Voters.Has(id):
+		return NoteAlreadyVoter
 	}
-	return request, true
+	return 0
 }
 
 // MembershipTarget returns the configuration that a membership command asks for in the configuration

@@ -70,12 +70,13 @@ func (n *Node) LeaseRound() uint32 {
 	return n.ReadRound
 }
 
-// SymmetricFingerprint returns a fingerprint that ignores the node's own ID. It reports false if the
-// rest of the state may treat the nodes a and b differently. If it reports true for every node of a
-// cluster, and a and b have the same fingerprint, then swapping their IDs changes no node's state.
+// SymmetricFingerprint returns a fingerprint that ignores the node's own ID. ok is false if the
+// rest of the state may treat the nodes a and b differently.
+//
+// The IDs a and b can be swapped if ok is true on every node and the two nodes have the same fingerprint.
 func (n *Node) SymmetricFingerprint(a, b NodeID) (fingerprint uint64, ok bool) {
 	if n.hasPendingWork() || n.hasMembershipHistory() {
-		return 0, false
+		return 0, false // Such state can name nodes in places that the checks below do not cover.
 	}
 
 	sets := []NodeSet{
@@ -127,7 +128,7 @@ func (n *Node) Ignores(m *Message) bool {
 
 	case RequestVoteReply:
 		if !m.OK {
-			return true
+			return true // A rejection changes only the set Rejected, which decides nothing.
 		}
 		electionIsOver := isFromEarlierTerm || n.Role != Candidate
 		return electionIsOver && n.Rules.CountsCurrentVotesOnly

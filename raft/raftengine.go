@@ -57,9 +57,8 @@ func (n *Node) raftengineSendsEarly(to NodeID, at Index) bool {
 	return n.Rules.OptimisticNextIndex && n.Progress[to].NextIndex >= at
 }
 
-// raftengineHandleAccepted handles a successful AppendEntries. The leader tries to commit only if
-// nextIndex is past the end of its log. Unless the follower has also acknowledged the last entry,
-// the leader sends the entries after matchIndex, even if there are none.
+// raftengineHandleAccepted handles a successful AppendEntries as the raftengine library does. It returns false
+// if the caller must use the standard procedure instead.
 func (n *Node) raftengineHandleAccepted(m *Message) (handled bool) {
 	if !n.Rules.OptimisticNextIndex || n.overstatesMatchIndex(m) {
 		return false
@@ -70,6 +69,7 @@ func (n *Node) raftengineHandleAccepted(m *Message) (handled bool) {
 		n.checkCatchUp()
 	}
 
+	// Unlike Figure 2, the library tries to commit only once it has sent the follower its whole log.
 	progress := &n.Progress[m.From]
 	sentAll := progress.NextIndex > n.Log.LastIndex()
 	if sentAll {
@@ -82,7 +82,7 @@ func (n *Node) raftengineHandleAccepted(m *Message) (handled bool) {
 	switch last := n.Log.LastIndex(); {
 	case m.MatchIndex > last: // The follower's log is longer than the leader's, so no request can follow it.
 		progress.NextIndex = m.MatchIndex + 1
-	case m.MatchIndex < last || !sentAll:
+	case m.MatchIndex < last || !sentAll: // The library sends this request even if it has no entries.
 		n.sendOptimistically(m.From, m.MatchIndex+1)
 	}
 
@@ -399,15 +399,17 @@ type membershipRequestState struct {
 func (n *Node) RequestMembership(now int64, leader NodeID, leaves bool) {
 	n.beginStep(now)
 	n.membershipRequestState = membershipRequestState{leaving: leaves}
-	if leader == n.ID {
+	if leader == n.ID { // A leader can only be asking to leave, and needs no message for that.
 		n.removeRequester(n.ID)
 		return
 	}
+
 	if leaves {
 		n.recordNote(NoteLeaveRequested, uint64(leader))
 	} else {
 		n.recordNote(NoteJoinRequested, uint64(leader))
 	}
+	// ChangeMembers reuses the field Done to tell leaving from joining.
 	n.sendMembershipMessage(Message{Type: ChangeMembers, To: leader, Done: leaves}, n.ID)
 }
 
@@ -431,7 +433,7 @@ func (n *Node) handleChangeMembers(m *Message) {
 	_, configIndex := n.Log.Configuration()
 	inProgress := n.requester != None || n.Change.Voters != 0 || configIndex > n.CommitIndex
 
-	// A learner can both join the voters and leave the cluster.
+	// A learner's request always changes something, because it can either become a voter or leave.
 	isVoter := n.Configuration.Voters.Has(m.From)
 	hasJoined := !wantsToLeave && isVoter
 	hasLeft := wantsToLeave && !isVoter
@@ -617,13 +619,22 @@ func (n *Node) finishMembershipRequest() {
 	n.Leaving = 0
 
 	if id == n.ID {
-		n.sendHeartbeatsTo(n.peers())
-		n.TransferTarget = n.Configuration.Voters.Next(None)
-		n.sendTimeoutNow()
-		n.shutDown()
-		return
+		n.handOverAndShutDown()
+	} else {
+		n.announceRemoval(id)
 	}
+}
 
+// handOverAndShutDown makes a leader that has removed itself pass leadership to the voter with the lowest ID.
+func (n *Node) handOverAndShutDown() {
+	n.sendHeartbeatsTo(n.peers()) // The heartbeats tell the followers that the removal is committed.
+	n.TransferTarget = n.Configuration.Voters.Next(None)
+	n.sendTimeoutNow()
+	n.shutDown()
+}
+
+// announceRemoval tells all nodes that the removal of the node id is committed, and grants its request to leave.
+func (n *Node) announceRemoval(id NodeID) {
 	// If the request is from an earlier term, becomeLeader did not initialize the removed node's progress.
 	if n.Progress[id].NextIndex == 0 {
 		n.Progress[id].NextIndex = n.Log.LastIndex() + 1

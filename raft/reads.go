@@ -70,41 +70,47 @@ func (n *Node) resendReadIndex() {
 	}
 }
 
-// retryReadIndex resends each ReadIndex whose request or reply appears to be lost (§5.1), after the
-// follower has accepted the AppendEntries m. An idle heartbeat shows that the leader is not
-// confirming any read. With leases, a read round does not suggest otherwise, because every heartbeat
-// belongs to one. A busy leader may never send an idle heartbeat, so the follower also retries after
-// an election timeout.
+// retryReadIndex resends each ReadIndex whose request or reply appears to be lost (§5.1). A follower calls it
+// after it has accepted the AppendEntries m.
 func (n *Node) retryReadIndex(m *Message) {
 	if !n.Rules.RetriesRPCs {
 		return
 	}
 
+	// A plain heartbeat shows that the leader is not working on any read. With leases, every heartbeat
+	// carries a confirmation round, so that round is no sign of a read.
 	mayBeConfirmingRead := m.Confirm != 0 && !n.Rules.LeaseReads
 	isLeaderIdle := len(m.Entries) == 0 && !mayBeConfirmingRead
+
 	for i, read := range n.reads {
-		justSent := slices.ContainsFunc(n.out.Messages, func(sent Message) bool {
-			return sent.Type == ReadIndex && sent.Serial == read.request
-		})
-		if read.hasIndex || justSent {
+		if read.hasIndex || n.isSendingReadIndex(read.request) {
 			continue
 		}
+		// A busy leader may never send a plain heartbeat, so each read also has a deadline.
 		if isLeaderIdle || n.now >= read.resendAt {
 			n.sendReadIndex(i, NoteReadIndexResent)
 		}
 	}
 }
 
+// isSendingReadIndex reports whether the current step has already sent a ReadIndex for request.
+func (n *Node) isSendingReadIndex(request RequestID) bool {
+	return slices.ContainsFunc(n.out.Messages, func(m Message) bool {
+		return m.Type == ReadIndex && m.Serial == request
+	})
+}
+
 // expireReads gives up on a follower's pending reads when its election timer expires, because no
-// leader may ever contact the node again, for example after its removal. A node that had a leader and
-// has started an election keeps the reads for that election, so that the next leader can confirm them.
+// leader may ever contact the node again. hadLeader is whether the node knew a leader before the timeout.
 func (n *Node) expireReads(hadLeader bool) {
 	if !n.Rules.RetriesRPCs || n.Role == Leader {
 		return
 	}
-	if hadLeader && n.Role != Follower {
-		return
+	isFirstElection := hadLeader && n.Role != Follower
+	if isFirstElection {
+		return // The winner of the election can still confirm the reads.
 	}
+
 	for _, r := range n.reads {
 		n.recordNote(NoteReadExpired, uint64(r.request))
 		n.respondToClient(r.request, Message{Status: Retry, NotApplied: true})
@@ -211,7 +217,7 @@ func (n *Node) serveReads() {
 			needsRound = needsRound || read.awaitsRound()
 			waiting = append(waiting, read)
 		case read.follower != None:
-			n.grantReadIndex(read)
+			n.grantReadIndex(read) // The follower that forwarded the read serves it.
 		case n.LastApplied < read.index:
 			waiting = append(waiting, read)
 		default:
@@ -338,11 +344,12 @@ func (n *Node) failPendingReads() {
 	n.reads = nil
 	for _, r := range reads {
 		switch {
-		case r.follower != None:
+		case r.follower != None: // A reply without OK makes the follower redirect its client.
 			n.send(Message{Type: ReadIndexReply, To: r.follower, Term: n.CurrentTerm, Serial: r.request})
 		case n.Rules.FailPendingOnStepDown:
 			n.recordNote(NoteDeposed, uint64(r.request))
-			n.redirectClient(r.request, true)
+			const notApplied = true
+			n.redirectClient(r.request, notApplied)
 		}
 	}
 }

@@ -25,7 +25,8 @@ func (n *Node) broadcastAppend(index Index, recipients NodeSet) {
 		flow := &n.Replication[id]
 		switch {
 		case n.raftengineSendsEarly(id, index):
-			n.sendEntries(id, index, 1)
+			const batchSize = 1
+			n.sendEntries(id, index, batchSize)
 		case n.Rules.Pipelining && !flow.Probing:
 			// With pipelining, send without waiting for earlier acknowledgments (diss. §10.2.2).
 			firstUnsent := max(progress.NextIndex, flow.Sent+1)
@@ -243,9 +244,8 @@ func (n *Node) assumeLogReplicated(m *Message) {
 	n.recordNote(NoteMatchAssumed, uint64(m.From), uint64(n.Log.LastIndex()), uint64(m.MatchIndex))
 }
 
-// handleAppendRejected lowers nextIndex and retries (§5.3). While probing, it ignores rejections of all
-// but the latest attempt. With pipelining, the rejected request may have been ahead of nextIndex,
-// in which case the decrement is unnecessary and costs one extra message.
+// handleAppendRejected handles a failed AppendEntries. Unless the rejection is outdated, the leader lowers
+// nextIndex and retries (§5.3).
 func (n *Node) handleAppendRejected(m *Message) {
 	progress := &n.Progress[m.From]
 	flow := &n.Replication[m.From]
@@ -260,8 +260,8 @@ func (n *Node) handleAppendRejected(m *Message) {
 		return
 	}
 
-	// A request that is not a probe builds on an entry that the follower had already acknowledged. Its
-	// rejection reveals a loss, unless the leader has since started a new round for that loss.
+	// A follower that rejects an entry that it has acknowledged must have lost it. A probe proves nothing,
+	// because it may predate the acknowledgment. The loss in an earlier round has already been handled.
 	rejectsMatchedEntry := m.PrevLogIndex <= progress.MatchIndex
 	hasLostEntries := rejectsMatchedEntry && !m.Probe && m.Round == flow.Round
 	if hasLostEntries {
@@ -271,6 +271,7 @@ func (n *Node) handleAppendRejected(m *Message) {
 		return
 	}
 
+	// While the leader searches for the point where the logs match, only its latest probe counts.
 	answersEarlierProbe := flow.Probing && m.PrevLogIndex != progress.NextIndex-1
 	isOutdated := m.Round < flow.Round || rejectsMatchedEntry || answersEarlierProbe
 	if isOutdated && !hasLostEntries {
@@ -278,6 +279,7 @@ func (n *Node) handleAppendRejected(m *Message) {
 		return
 	}
 
+	// With pipelining, the request may just have overtaken another one. The retry then costs one extra message.
 	n.probeFollower(m.From, n.nextIndexAfterRejection(m), n.Rules.MaxEntries)
 }
 
@@ -350,6 +352,8 @@ func (n *Node) advanceCommit() {
 	reached[n.ID] = n.durableIndex() // The leader's own copy counts only once it is on disk.
 
 	index := n.quorumConfig().QuorumIndex(&reached)
+
+	// Neither of these overrides applies under the standard rules.
 	if override, handled := n.raftengineQuorumIndex(&reached); handled {
 		index = override
 	}

@@ -82,7 +82,11 @@ func (s *StateMachine) expireSessions(maxSessions int) (expired []NodeID) {
 // the most recently used.
 func (s *StateMachine) touchSession(request RequestID) bool {
 	i := s.sessionIndex(request.Client())
-	if i < 0 || !s.sessions[i].open || s.sessions[i].from > request.Number() {
+	if i < 0 || !s.sessions[i].open {
+		return false
+	}
+	predatesSession := request.Number() < s.sessions[i].from
+	if predatesSession {
 		return false
 	}
 
@@ -107,8 +111,8 @@ func (s *StateMachine) evictSessionResponses(client NodeID) {
 	})
 }
 
-// acknowledge discards the cached responses to the requests of client, which must have a session,
-// whose serial numbers are below ack (diss. §6.3).
+// acknowledge discards the client's cached responses whose serial numbers are below ack (diss. §6.3).
+// The client must have a session.
 func (s *StateMachine) acknowledge(client NodeID, ack uint32) {
 	i := s.sessionIndex(client)
 	if ack <= s.sessions[i].acked {

@@ -87,8 +87,7 @@ func (n *Node) stateMachineAt(to Index) StateMachine {
 func (n *Node) maybeCompact() {
 	threshold := n.Rules.SnapshotAfter // A threshold of 0 turns automatic snapshots off.
 	isDue := threshold != 0 && len(n.Log.entries) > threshold
-	isJoint := n.Configuration.Old != 0
-	if !isDue || isJoint {
+	if !isDue || n.Configuration.isJoint() {
 		return
 	}
 
@@ -143,7 +142,8 @@ func (n *Node) sendSnapshot(to NodeID, next Index) {
 	})
 }
 
-// handleInstallSnapshot implements the receiver side of InstallSnapshot (Figure 13).
+// handleInstallSnapshot implements the receiver side of InstallSnapshot. The numbered comments are the steps of
+// Figure 13.
 func (n *Node) handleInstallSnapshot(m *Message) {
 	n.maybeStepDown(m)
 	if handled := n.raftengineRejectSnapshot(m); handled {
@@ -168,23 +168,8 @@ func (n *Node) handleInstallSnapshot(m *Message) {
 		return
 	}
 
-	switch {
-	case m.Offset == 0:
-		// 2. Create new snapshot file if first chunk (offset is 0).
-		n.incomingSnapshot = m.snapshot()
-	case n.isNextChunk(m):
-		// 3. Write data into snapshot file at given offset.
-		n.incomingSnapshot.StateMachine.appendChunk(m.snapshot().StateMachine)
-	default:
-		// The offset in the reply tells the leader where to resume.
-		n.recordNote(NoteChunkOutOfOrder, uint64(m.Offset), uint64(n.keysReceived(m)))
-		n.replyToSnapshot(m, Message{Offset: n.keysReceived(m)})
-		return
-	}
-
-	// 4. Reply and wait for more data chunks if done is false.
-	if !m.Done {
-		n.recordNote(NoteChunkStored, uint64(n.keysReceived(m)))
+	// 2. to 4. Store the chunk. If more are needed, reply with the offset at which the leader must continue.
+	if isComplete := n.storeChunk(m); !isComplete {
 		n.replyToSnapshot(m, Message{Offset: n.keysReceived(m)})
 		return
 	}
@@ -195,6 +180,28 @@ func (n *Node) handleInstallSnapshot(m *Message) {
 	n.checkRemoval(m, oldCommit)
 	n.incomingSnapshot = Snapshot{}
 	n.replyToSnapshot(m, Message{OK: true, MatchIndex: m.LastLogIndex})
+}
+
+// storeChunk adds the chunk in m to the incoming snapshot, unless the chunk is out of order (Figure 13). It reports
+// whether the snapshot is now complete.
+func (n *Node) storeChunk(m *Message) (isComplete bool) {
+	switch {
+	case m.Offset == 0:
+		// 2. Create new snapshot file if first chunk (offset is 0).
+		n.incomingSnapshot = m.snapshot()
+	case n.isNextChunk(m):
+		// 3. Write data into snapshot file at given offset.
+		n.incomingSnapshot.StateMachine.appendChunk(m.snapshot().StateMachine)
+	default:
+		n.recordNote(NoteChunkOutOfOrder, uint64(m.Offset), uint64(n.keysReceived(m)))
+		return false
+	}
+
+	// 4. Wait for more data chunks if done is false.
+	if !m.Done {
+		n.recordNote(NoteChunkStored, uint64(n.keysReceived(m)))
+	}
+	return m.Done
 }
 
 // snapshot returns the snapshot or chunk that the message carries.
@@ -353,12 +360,13 @@ func (s *Snapshot) String() string {
 	for i, p := range s.StateMachine.pairs {
 		pairs[i] = p.Key + " = " + p.Value
 	}
-	parts := []string{strings.Join(pairs, ", ")}
-	if len(pairs) == 0 {
-		parts[0] = "no keys"
+
+	text := "no keys"
+	if len(pairs) > 0 {
+		text = strings.Join(pairs, ", ")
 	}
 	if n := len(s.StateMachine.responses); n > 0 {
-		parts = append(parts, strconv.Itoa(n)+" answers")
+		text += "; " + strconv.Itoa(n) + " answers"
 	}
-	return strings.Join(append(parts, "members "+s.Configuration.String()), "; ")
+	return text + "; members " + s.Configuration.String()
 }
