@@ -11,8 +11,8 @@ import (
 func (c *stepCheck) trackRestart() {
 	node := c.history
 
-	// The node may have restored its state machine without reporting that, and may resume where it stopped.
-	// A node that has a snapshot must report it, unless it is excused.
+	// A node may restore its state machine without reporting that, so it may resume applying where it stopped. A node
+	// that has a snapshot gets no such allowance, because it must report that snapshot, unless MayHideSnapshots is set.
 	node.resumeLimit = max(node.resumeLimit, node.Applied)
 	if !c.MayHideSnapshots && node.Snapshot > 0 {
 		node.resumeLimit = 0
@@ -33,7 +33,8 @@ func (c *stepCheck) checkProposal() {
 	proposal := Proposal{Observation: c.here(), Text: text, isRetried: isRetried}
 	accepted := c.Reply.Accepted
 	if accepted == nil {
-		mayAcceptLater := len(c.Reply.Paused) > 0 || c.Reply.State.Role == ""
+		hidesRole := c.Reply.State.Role == ""
+		mayAcceptLater := len(c.Reply.Paused) > 0 || hidesRole
 		if mayAcceptLater {
 			c.proposals.set(key, proposal) // The index stays 0, because it could be any.
 		}
@@ -104,7 +105,7 @@ func (c *stepCheck) checkCommand(entry nodeproto.Applied) {
 	}
 
 	proposal := c.Proposal(entry.Command)
-	hasOneIndex := proposal.Index != 0 && !proposal.isRetried
+	hasOneIndex := proposal.Index != 0 && !proposal.isRetried // Each retry can put the command at another index.
 	first, wasApplied := c.applied.lookUp(entry.Index)
 	switch {
 	case wasApplied && first.Command != entry.Command:
@@ -114,7 +115,7 @@ func (c *stepCheck) checkCommand(entry nodeproto.Applied) {
 	case !wasApplied:
 		record := AppliedEntry{Observation: c.here(), Command: entry.Command}
 		if c.Reply.State.Term != nil {
-			record.term = c.history.MaxTerm
+			record.term = c.history.MaxTerm // The entry was committed in this term or an earlier one.
 		}
 		c.applied.set(entry.Index, record)
 	}
@@ -179,6 +180,7 @@ func (c *stepCheck) checkReads() {
 	case nodeproto.ElectionTimeout, nodeproto.Tick, nodeproto.Restart:
 		c.lastExpiry = c.ID // The step may end a follower's promise not to vote, on which a lease depends.
 	case nodeproto.Read:
+		// Remember the last write that had completed when the read was first attempted.
 		key := textKey(c.Request.ReadID)
 		if _, isRepeated := c.reads.lookUp(key); !isRepeated {
 			c.reads.set(key, c.Acknowledged)
@@ -200,7 +202,8 @@ func (c *stepCheck) reportStaleRead(readID string, write Proposal) {
 	isDeposed := !c.isLeader || c.term < c.Applied(write.Index).term
 	underLease := c.HasLease && isDeposed
 
-	// A schedule lets a follower's timer expire while the leader's clock stands still, which no lease survives.
+	// The simulator can expire a follower's timer while the leader's clock stands still, which breaks even a correct
+	// lease. The node is therefore to blame only if no timer can have expired since its election.
 	isLeaseIntact := c.isLeader && c.lastExpiry <= c.Leader(c.term).Step
 	if underLease && !isLeaseIntact {
 		return

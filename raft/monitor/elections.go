@@ -54,8 +54,8 @@ func (c *stepCheck) recordVoteRequests() {
 	}
 }
 
-// findVotes sets c.Votes. It ignores the term in a reply, which some nodes leave unset or fill in
-// before they update their own.
+// findVotes sets c.Votes to the candidates for which the node votes in this step, judging by the messages that it
+// sends. It ignores the term in a reply, which some nodes leave unset or fill in before they update their own.
 func (c *stepCheck) findVotes() {
 	isNewTerm := c.term > c.history.replyTerm
 	for _, m := range c.Reply.Messages {
