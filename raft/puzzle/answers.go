@@ -139,7 +139,10 @@ func (p Puzzle) assumeCurrentLeader(yield func()) (Puzzle, string) {
 	if slices.Max(completed.Terms) > min(completed.leaderTerm(), MaxTerm) {
 		return p, "" // A node is past the leader's term, or the terms exceed a puzzle's limit.
 	}
-	if checkNecessaryConditions(completed) != nil || findHistory(completed, newSideWork(yield), nil) == nil {
+	if checkNecessaryConditions(completed) != nil {
+		return p, ""
+	}
+	if history := findHistory(completed, newSideWork(yield), noShortfall); history == nil {
 		return p, ""
 	}
 

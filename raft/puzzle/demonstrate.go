@@ -162,7 +162,7 @@ func showRepair(p Puzzle, leader raft.NodeID) (Run, error) {
 		} else {
 			s.section("%s finds nothing to repair on %s", leader, f.Node)
 		}
-		s.restartNodes(before.Crashed & raft.SetOf(f.Node))
+		s.restartNodes(before.Crashed & raft.SetOf(f.Node)) // The set is empty if the follower is running.
 		for range f.Rounds {
 			s.exchange(leader, f.Node)
 		}
@@ -221,6 +221,7 @@ func (s *script) playMoves(planner *lossPlanner, moves []lossMove) lossState {
 	state := planner.start
 	elected := raft.None
 	for _, m := range moves {
+		// Consecutive moves of one leader share an election, and the puzzle's own leader needs none.
 		if !m.isIncumbent && m.leader != elected {
 			elected = m.leader
 			s.section("%s wins an election", m.leader)
@@ -285,7 +286,7 @@ func setUp(p Puzzle, terms []raft.Term, maxEntries int) *script {
 		id := raft.NodeID(i + 1)
 		edit := raft.Edit{Term: &terms[i], Commit: p.givenCommit(i)}
 		if voters.Has(id) && terms[i] != terms[p.Leader-1] {
-			edit.Vote = new(raft.None) // The node's vote belongs to the leader's term, which the edit leaves.
+			edit.Vote = new(raft.None) // The edit moves the node out of the term in which it voted.
 		}
 		s.editNode(id, edit, log)
 	}
@@ -304,14 +305,15 @@ func setUp(p Puzzle, terms []raft.Term, maxEntries int) *script {
 func (s *script) electGivenLeader(p Puzzle, terms []raft.Term) raft.NodeSet {
 	term := terms[p.Leader-1]
 	log := p.Logs[p.Leader-1]
-	earlier, _ := slices.BinarySearch(log, term)
-	s.editNode(p.Leader, raft.Edit{Term: new(term - 1)}, log[:earlier])
+	olderEntries, _ := slices.BinarySearch(log, term) // The terms in a log never decrease.
+	s.editNode(p.Leader, raft.Edit{Term: new(term - 1)}, log[:olderEntries])
 
 	// Voting takes a node to the leader's term, so prefer the nodes that reach that term anyway.
 	termsBehind := func(id raft.NodeID) int { return max(0, int(term)-int(terms[id-1])) }
 	others := raft.FirstNodes(len(p.Logs)).Without(p.Leader).IDs()
 	slices.SortStableFunc(others, func(a, b raft.NodeID) int { return termsBehind(a) - termsBehind(b) })
-	voters := raft.SetOf(others[:p.votesNeeded()-1]...).With(p.Leader)
+	otherVotes := p.votesNeeded() - 1 // The leader votes for itself.
+	voters := raft.SetOf(others[:otherVotes]...).With(p.Leader)
 
 	s.elect(p.Leader, term, voters)
 	s.dropMessages()

@@ -183,8 +183,9 @@ func (p Puzzle) explainCandidacy(id raft.NodeID) string {
 	}
 
 	text := p.describeVotes(id)
-	if refusers := p.givenNodes() &^ p.votersFor(id) &^ p.Crashed; refusers != 0 {
-		text += " " + p.explainRefusals(id, refusers)
+	runningWithGivenLog := p.givenNodes() &^ p.Crashed
+	if rejecters := runningWithGivenLog &^ p.votersFor(id); rejecters != 0 {
+		text += " " + p.explainRejections(id, rejecters)
 	}
 	if p.Crashed != 0 {
 		text += fmt.Sprintf(" %s and cannot vote.", p.describeCrashed())
@@ -217,8 +218,8 @@ func (p Puzzle) describeVotes(id raft.NodeID) string {
 	return fmt.Sprintf("%s needs %d votes and can get %d, from %s.", id, needed, certain, nameNodes(voters))
 }
 
-// explainRefusals says why the nodes in refusers do not vote for candidate.
-func (p Puzzle) explainRefusals(candidate raft.NodeID, refusers raft.NodeSet) string {
+// explainRejections says why the nodes in rejecters do not vote for candidate.
+func (p Puzzle) explainRejections(candidate raft.NodeID, rejecters raft.NodeSet) string {
 	own := tipOf(p.Logs[candidate-1])
 	endsInSameTerm := func(id raft.NodeID) bool { return tipOf(p.Logs[id-1]).term == own.term }
 
@@ -226,12 +227,12 @@ func (p Puzzle) explainRefusals(candidate raft.NodeID, refusers raft.NodeSet) st
 	switch {
 	case own.index == 0:
 		ending = "Its log is empty"
-	case slices.ContainsFunc(refusers.IDs(), endsInSameTerm): // The index matters only between equal terms (§5.4.1).
+	case slices.ContainsFunc(rejecters.IDs(), endsInSameTerm): // The index matters only between equal terms (§5.4.1).
 		ending = fmt.Sprintf("Its last entry is from term %d at index %d", own.term, own.index)
 	default:
 		ending = fmt.Sprintf("Its last entry is from term %d", own.term)
 	}
 
-	predicate := english.PluralWord(refusers.Len(), "has a more up-to-date log", "have more up-to-date logs")
-	return fmt.Sprintf("%s, so %s %s.", ending, nameNodes(refusers), predicate)
+	predicate := english.PluralWord(rejecters.Len(), "has a more up-to-date log", "have more up-to-date logs")
+	return fmt.Sprintf("%s, so %s %s.", ending, nameNodes(rejecters), predicate)
 }

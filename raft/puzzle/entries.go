@@ -45,25 +45,31 @@ func (p Puzzle) judgeEntries(leading Verdict, reason string, judge entryJudge) E
 	return EntryAnswers{Answer: summarizeRanges(ranges), Reason: reason, Ranges: ranges}
 }
 
-// judgeLog divides the log of node into ranges of entries with the same verdict. The parameter leading is the verdict
-// that extends backward: if an entry has that verdict, so do all earlier entries. If an entry has the opposite
-// verdict, so do all later entries.
+// judgeLog divides the log of node into ranges of entries with the same verdict.
+//
+// leading is the verdict, [Yes] or [No], that extends backward: if an entry has it, so do all earlier entries. The
+// opposite verdict extends forward. The result therefore has at most three ranges, which have the leading verdict,
+// [Unknown] and the opposite verdict, in that order.
 func judgeLog(node raft.NodeID, log []raft.Term, leading Verdict, judge entryJudge) []EntryRange {
 	var ranges []EntryRange
 	for index := 1; index <= len(log); {
 		verdict, predicate := judge(log[:index])
 		r := EntryRange{Node: node, First: index, Last: index, Verdict: verdict}
 
-		previous := len(ranges) - 1
-		switch {
-		case verdict == leading: // The range replaces all earlier ones.
+		switch verdict {
+		case leading:
+			// The verdict covers all earlier entries, so this range replaces theirs.
 			r.First = 1
 			ranges = nil
-		case verdict != Unknown:
+		case Unknown:
+			// Adjacent undecided entries form one range.
+			if previous := len(ranges) - 1; previous >= 0 && ranges[previous].Verdict == Unknown {
+				r.First = ranges[previous].First
+				ranges = ranges[:previous]
+			}
+		default:
+			// The verdict covers all later entries, so they need not be judged.
 			r.Last = len(log)
-		case previous >= 0 && ranges[previous].Verdict == Unknown: // Adjacent undecided entries form one range.
-			r.First = ranges[previous].First
-			ranges = ranges[:previous]
 		}
 
 		r.Reason = nameEntry(node, log[:index]) + " " + predicate
@@ -116,7 +122,7 @@ func solveCommitment(p Puzzle, occurrence Verdict, yield func()) EntryAnswers {
 	}
 
 	p, assumption := p.assumeCurrentLeader(yield)
-	tree := newLogTree(p.Logs, false)
+	tree := newLogTree(p.Logs)
 	commits, undecided := p.findCommits(tree, occurrence, newSideWork(yield))
 
 	const rule = "A leader commits an entry of its own term, and all earlier entries with it, " +
@@ -150,10 +156,13 @@ func (p Puzzle) findCommits(tree *logTree, occurrence Verdict, work *workLimit) 
 			continue
 		}
 
-		verdict, how := Unknown, ""
+		verdict := Unknown
+		var how string // how stays empty unless the verdict is Yes.
 		if occurrence == Yes {
 			verdict, how = p.findCommit(prefix, work)
 		}
+
+		// The result also applies to the earlier entries, except for those that already have a known commit.
 		for ancestor := id; ancestor != emptyLog && commits[ancestor] == ""; ancestor = tree.logs[ancestor].parent {
 			commits[ancestor] = how
 			if verdict == Unknown {
@@ -167,16 +176,14 @@ func (p Puzzle) findCommits(tree *logTree, occurrence Verdict, work *workLimit) 
 // explainMissedCommit says why the last entry of prefix was not committed in its own term, given that a search has
 // ruled that out. The result is the rest of a sentence that starts with the entry's name.
 func (p Puzzle) explainMissedCommit(tree *logTree, prefix []raft.Term) string {
-	id := tree.find(prefix)
 	ownTerm := tipOf(prefix).term
-	for _, term := range tree.terms {
-		logAtElection := tree.base[term]
-		if term > ownTerm && !tree.extends(logAtElection, id) {
-			first := p.cellsOfTerm(term)[0]
-			entry := nameEntry(first.Node, p.Logs[first.Node-1][:first.Index])
-			return fmt.Sprintf("was not committed in its own term, "+
-				"because the leader that created %s was elected without it (§5.4.3).", entry)
-		}
+
+	// Every later leader has a committed entry, so look for one that lacked it, first among those that left entries.
+	if term := tree.findTermElectedWithout(tree.find(prefix), ownTerm); term != 0 {
+		first := p.cellsOfTerm(term)[0]
+		entry := nameEntry(first.Node, p.Logs[first.Node-1][:first.Index])
+		return fmt.Sprintf("was not committed in its own term, "+
+			"because the leader that created %s was elected without it (§5.4.3).", entry)
 	}
 
 	if p.leaderTerm() > ownTerm && !startsWith(p.Logs[p.Leader-1], prefix) {
@@ -209,7 +216,8 @@ func (p Puzzle) ruleOutCommit(prefix []raft.Term) string {
 // verdict is [Yes], the returned sentence names that leader.
 func (p Puzzle) findCommit(prefix []raft.Term, work *workLimit) (Verdict, string) {
 	verdict := No
-	for _, id := range slices.Concat(p.holders(prefix).IDs(), p.Unspecified.IDs()) {
+	possibleHolders := slices.Concat(p.holders(prefix).IDs(), p.Unspecified.IDs())
+	for _, id := range possibleHolders {
 		if !work.hasSteps() {
 			return Unknown, ""
 		}
@@ -219,20 +227,27 @@ func (p Puzzle) findCommit(prefix []raft.Term, work *workLimit) (Verdict, string
 		}
 
 		occurrence := decide(variant, work)
-		for _, plan := range occurrence.history {
-			// A single node is its own majority, so it commits an entry by appending it.
-			commitsAlone := len(p.Logs) == 1 && int(plan.end) >= len(prefix)
-			if int(plan.committed) >= len(prefix) || commitsAlone {
-				index := max(int(plan.committed), len(prefix))
-				return Yes, fmt.Sprintf("%s replicated its entry %d to a majority as the leader of term %d.",
-					plan.leader, index, plan.term)
-			}
+		if how := p.describeCommit(occurrence.history, len(prefix)); how != "" {
+			return Yes, how
 		}
 		if occurrence.Verdict != No {
-			verdict = Unknown
+			verdict = Unknown // The verdict No requires that every node is ruled out.
 		}
 	}
 	return verdict, ""
+}
+
+// describeCommit returns a sentence that names the first leader in history that commits index, or "" if none does.
+func (p Puzzle) describeCommit(history []termPlan, index int) string {
+	for _, plan := range history {
+		// A single node is its own majority, so it commits an entry by appending it.
+		commitsAlone := len(p.Logs) == 1 && int(plan.end) >= index
+		if int(plan.committed) >= index || commitsAlone {
+			return fmt.Sprintf("%s replicated its entry %d to a majority as the leader of term %d.",
+				plan.leader, max(int(plan.committed), index), plan.term)
+		}
+	}
+	return ""
 }
 
 // withOnlyCommit returns a copy of p whose only given commit index is that of node id, at the end of prefix.
@@ -294,11 +309,11 @@ func (p Puzzle) explainDiscard(prefix []raft.Term) string {
 	best := slices.MaxFunc(holders.IDs(), func(a, b raft.NodeID) int {
 		return tipOf(p.Logs[a-1]).compare(tipOf(p.Logs[b-1]))
 	})
-	refusers := raft.FirstNodes(len(p.Logs)) &^ supporters(p.Logs, best)
+	rejecters := raft.FirstNodes(len(p.Logs)) &^ supporters(p.Logs, best)
 
 	return fmt.Sprintf("will be discarded. It is only on %s. "+
 		"%s would reject %s in an election, and no later election changes that outcome.",
-		nameNodes(holders), nameNodes(refusers), english.PluralWord(holders.Len(), "that node", "those nodes"))
+		nameNodes(holders), nameNodes(rejecters), english.PluralWord(holders.Len(), "that node", "those nodes"))
 }
 
 // conflicts reports whether two logs have different entries at some index.

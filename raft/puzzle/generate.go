@@ -171,10 +171,10 @@ func (g *generator) replicate(logs [][]raft.Term, leader, round int, flaw histor
 	)
 	reach := g.between(1, fullReach-1)
 	if flaw == staleWinner {
-		// Overwrite few logs, because the logs of the nodes that should have refused to vote reveal the flaw.
+		// Overwrite few logs, because the logs of the nodes that should have rejected the leader reveal the flaw.
 		reach = 1
 	} else if round == 0 {
-		reach = fullReach
+		reach = fullReach // The first leader reaches every node, so no log stays empty.
 	}
 
 	for i := range logs {
@@ -183,8 +183,9 @@ func (g *generator) replicate(logs [][]raft.Term, leader, round int, flaw histor
 			continue
 		}
 		withheld := g.between(0, maxWithheld)
-		sent := logs[leader][:max(1, len(logs[leader])-withheld)]
-		logs[i] = receiveEntries(logs[i], sent, flaw == uncheckedEntry)
+		sentLength := max(1, len(logs[leader])-withheld)
+		skipsCheck := flaw == uncheckedEntry
+		logs[i] = receiveEntries(logs[i], logs[leader][:sentLength], skipsCheck)
 	}
 }
 
@@ -214,34 +215,20 @@ func hasMajorityByLog(logs [][]raft.Term, candidate int) bool {
 // of them must conflict. At least two different logs must be able to win, and a node that cannot win
 // must have a longer log than one that can.
 func isInstructive(logs [][]raft.Term) bool {
-	const minDistinctLogs = 4 // A smaller cluster needs a different log on every node.
-
-	var winners, losers [][]raft.Term // Each distinct log is in one of these lists.
-	hasConflict := false
-	for i, log := range logs {
-		if len(log) == 0 || len(log) > maxGeneratedEntries || !slices.IsSorted(log) {
-			return false
-		}
-		isRepeat := slices.ContainsFunc(logs[:i], func(other []raft.Term) bool { return slices.Equal(log, other) })
-		if isRepeat {
-			continue
-		}
-
-		for _, other := range logs[:i] {
-			hasConflict = hasConflict || conflicts(log, other)
-		}
-		if hasMajorityByLog(logs, i) {
-			winners = append(winners, log)
-		} else {
-			losers = append(losers, log)
-		}
+	const (
+		minDistinctLogs = 4 // A smaller cluster needs a different log on every node.
+		minWinners      = 2
+	)
+	isUnsuitable := func(log []raft.Term) bool {
+		return len(log) == 0 || len(log) > maxGeneratedEntries || !slices.IsSorted(log)
 	}
-
-	isVaried := len(winners)+len(losers) >= min(len(logs), minDistinctLogs)
-	if !hasConflict || !isVaried {
+	if slices.ContainsFunc(logs, isUnsuitable) || !hasConflictingPair(logs) {
 		return false
 	}
-	if len(winners) < 2 || len(losers) == 0 {
+
+	winners, losers := splitByElectability(logs)
+	isVaried := len(winners)+len(losers) >= min(len(logs), minDistinctLogs)
+	if !isVaried || len(winners) < minWinners || len(losers) == 0 {
 		return false
 	}
 
@@ -249,4 +236,32 @@ func isInstructive(logs [][]raft.Term) bool {
 	longestLoser := slices.MaxFunc(losers, byLength)
 	shortestWinner := slices.MinFunc(winners, byLength)
 	return len(longestLoser) > len(shortestWinner)
+}
+
+// hasConflictingPair reports whether any two of the logs conflict.
+func hasConflictingPair(logs [][]raft.Term) bool {
+	for i, log := range logs {
+		for _, other := range logs[:i] {
+			if conflicts(log, other) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// splitByElectability returns the distinct logs with which a node can win an election, and those with which it cannot.
+func splitByElectability(logs [][]raft.Term) (winners, losers [][]raft.Term) {
+	for i, log := range logs {
+		isRepeat := slices.ContainsFunc(logs[:i], func(other []raft.Term) bool { return slices.Equal(log, other) })
+		if isRepeat {
+			continue
+		}
+		if hasMajorityByLog(logs, i) {
+			winners = append(winners, log)
+		} else {
+			losers = append(losers, log)
+		}
+	}
+	return winners, losers
 }

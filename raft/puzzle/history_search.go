@@ -134,7 +134,11 @@ func (a termBudget) afterTerm() termBudget {
 
 // newHistorySearch prepares a search. It returns nil if the puzzle is too large for the options.
 func newHistorySearch(p Puzzle, options searchOptions, work *workLimit) *historySearch {
-	tree := newLogTree(p.Logs, options.withLost)
+	buildTree := newLogTree
+	if options.withLost {
+		buildTree = newLogTreeWithLost
+	}
+	tree := buildTree(p.Logs)
 	if tree == nil {
 		return nil
 	}
@@ -159,7 +163,7 @@ func newHistorySearch(p Puzzle, options searchOptions, work *workLimit) *history
 	return s
 }
 
-// run searches backward from the puzzle's state.
+// run searches backward from the puzzle's state. If it finds a history, it stores that history in s.history.
 func (s *historySearch) run() {
 	var final requirements
 	for i, log := range s.puzzle.Logs {
@@ -171,10 +175,12 @@ func (s *historySearch) run() {
 			mustLead: s.puzzle.Leader == id,
 		}
 		if s.puzzle.Unspecified.Has(id) {
-			final[i].logs = s.logs[given].extensions
+			final[i].logs = s.logs[given].extensions // A log that is not given may have any further entries.
 		}
 	}
-	s.enterRange(0, final, s.extraTerms)
+
+	const latestRange = 0
+	s.enterRange(latestRange, final, s.extraTerms)
 }
 
 // mayLeadTo reports whether some history of the relaxed search s leads to state in range k. It also
@@ -206,9 +212,10 @@ func (s *historySearch) widen(r requirement, possible logSet) requirement {
 	return r
 }
 
-// divideTerms divides all terms into ranges, and stores them in s.ranges from the latest to the earliest.
+// divideTerms divides all terms into ranges, and stores them in s.ranges from the latest to the earliest. The search
+// treats the terms of a range alike, so a new range starts wherever the puzzle tells two consecutive terms apart.
 func (s *historySearch) divideTerms() {
-	last := raft.Term(unbounded)
+	last := raft.Term(unbounded) // The latest range has no end.
 	for term := s.puzzle.highestTerm() + 1; term >= 1; term-- {
 		startsGroup := term == 1 || s.groupOf(term) != s.groupOf(term-1)
 		followsGivenTerm := slices.Contains(s.puzzle.Terms, term-1) // A node takes no part from here on.
@@ -237,13 +244,24 @@ func (s *historySearch) newTermRange(first, last raft.Term) termRange {
 	return terms
 }
 
-// enterRange searches the terms of range k and the earlier ones. Like the other steps of the search,
-// it returns true to stop, because it has found a history or reached the work limit.
-func (s *historySearch) enterRange(k int, state requirements, extraTerms int) bool {
+// hasMissedGivenLeader reports whether the search, on entering range k with state, has passed every term in which it
+// could have elected the puzzle's leader.
+func (s *historySearch) hasMissedGivenLeader(k int, state *requirements) bool {
 	awaitsLeader := s.puzzle.Leader != raft.None && state[s.puzzle.Leader-1].mustLead
+	if !awaitsLeader || k == 0 {
+		return false
+	}
+	earliestSearchedTerm := s.ranges[k-1].first // The ranges are in descending order.
 	earliestLeaderTerm := max(1, s.minLeaderTerm, s.puzzle.leaderTerm())
-	if awaitsLeader && k > 0 && s.ranges[k-1].first <= earliestLeaderTerm {
-		return false // The search has passed the given leader's term without electing it.
+	return earliestSearchedTerm <= earliestLeaderTerm
+}
+
+// enterRange searches s.ranges[k] and all earlier terms for a history that ends in state. At most extraTerms of the
+// terms without entries may have a leader. It returns true to stop the search, because it has found a history or
+// reached the work limit.
+func (s *historySearch) enterRange(k int, state requirements, extraTerms int) bool {
+	if s.hasMissedGivenLeader(k, &state) {
+		return false
 	}
 
 	// Each node needs a log that can exist at this point. Before term 1, that is only the empty log.
@@ -266,10 +284,13 @@ func (s *historySearch) enterRange(k int, state requirements, extraTerms int) bo
 	if terms := &s.ranges[k]; terms.last != unbounded {
 		budget.inRange = int(terms.last-terms.first) + 1
 	}
+
+	// s.unsettled lists the states that may have failed only because they led back to the current path. If the whole
+	// range fails, its states have left that path, so their failures are final.
 	unsettledBefore := len(s.unsettled)
 	stop := s.visit(k, &state, budget)
 	if !stop {
-		s.unsettled = s.unsettled[:unsettledBefore] // No state of this range is on the path any more.
+		s.unsettled = s.unsettled[:unsettledBefore]
 	}
 	return stop
 }
@@ -281,16 +302,19 @@ func (s *historySearch) finishPath() (stop bool) {
 		return true // The relaxed search only asks whether there is a path.
 	}
 
-	s.hasCandidate = true
+	s.hasCandidate = true // Even if the plan fails, the search can no longer prove that there is no history.
 	s.history = s.planHistory()
 	if s.history != nil || s.isOptimistic {
 		return true
 	}
+
+	// The search goes on to other paths, and the failed plan counts against its work limit.
 	mayContinue := s.work.spend(planCost)
 	return !mayContinue
 }
 
-// visit calls expand, unless the result for state is already known. It returns true to stop the search.
+// visit searches for the terms that lead to state, starting in s.ranges[k], unless the result is already cached. left
+// is the remaining budget of terms without entries. It returns true to stop the search.
 func (s *historySearch) visit(k int, state *requirements, left termBudget) (stop bool) {
 	// A failure also holds for any smaller budget, and a success for any larger one.
 	key := hashState(k, &s.ranges[k], state[:len(s.puzzle.Logs)], s.puzzle)
@@ -312,7 +336,7 @@ func (s *historySearch) visit(k int, state *requirements, left termBudget) (stop
 		return true
 	}
 	s.visited[key] = left
-	s.unsettled = append(s.unsettled, key)
+	s.unsettled = append(s.unsettled, key) // mayLeadTo forgets this visit if the current query succeeds.
 	stop = s.expand(k, state, left)
 	if stop {
 		s.solved[key] = left
@@ -339,6 +363,7 @@ func (s *historySearch) expand(k int, state *requirements, left termBudget) bool
 		return false
 	}
 
+	// With an unlimited budget, a term that only loosens the requirements costs nothing, so it needs no alternatives.
 	if left.inRange == unbounded && left.overall == unbounded {
 		if stop, isDecided := s.tryLooseningTerm(k, state, left); isDecided {
 			return stop
@@ -390,7 +415,7 @@ func hashState(k int, tr *termRange, state []requirement, p Puzzle) (sum uint64)
 	for i, r := range state {
 		h := uint64(k)<<rangeShift | uint64(r.commit)<<commitShift | nonzeroBit
 		if !p.canReach(i, tr.first) {
-			h |= uint64(p.givenTerm(i))
+			h |= uint64(p.givenTerm(i)) // The given term matters only while it keeps the node from taking part.
 		}
 		if r.mustLead {
 			h |= mustLeadBit
@@ -399,7 +424,7 @@ func hashState(k int, tr *termRange, state []requirement, p Puzzle) (sum uint64)
 		for _, word := range r.logs {
 			h = mix64(mix64(h) ^ word)
 		}
-		sum += h
+		sum += h // Addition makes the result independent of the order.
 	}
 	return sum
 }
@@ -421,20 +446,11 @@ func (s *historySearch) chooseLeader(terms *termRange, state *requirements, next
 	}
 	choice := termChoice{termRange: terms, after: *state}
 
-	// With minLeaderTerm, no node leads after the given leader, and the search goes backward in time.
-	needsGivenLeader := s.minLeaderTerm != 0 && state[s.puzzle.Leader-1].mustLead
-
-	// Try the nodes whose logs cannot be empty first, because they are the most plausible leaders.
+	// The nodes whose logs cannot be empty are the most plausible leaders, so the first pass tries those.
 	for _, canBeEmpty := range []bool{false, true} {
 		for position, node := range terms.nodes {
-			isEligible := !needsGivenLeader || state[node].mustLead
-			if !isEligible || state[node].logs.has(emptyLog) != canBeEmpty {
-				continue
-			}
-
-			// Nodes with the same requirement are interchangeable, so only the first of them is tried.
-			isAlike := func(other int) bool { return state[other] == state[node] }
-			if slices.ContainsFunc(terms.nodes[:position], isAlike) {
+			isInThisPass := state[node].logs.has(emptyLog) == canBeEmpty
+			if !isInThisPass || !s.shouldTryLeader(state, node, terms.nodes[:position]) {
 				continue
 			}
 
@@ -445,6 +461,20 @@ func (s *historySearch) chooseLeader(terms *termRange, state *requirements, next
 		}
 	}
 	return false
+}
+
+// shouldTryLeader reports whether the search needs to try node as the leader of a term that ends in state, given that
+// it also considers earlierNodes.
+func (s *historySearch) shouldTryLeader(state *requirements, node int, earlierNodes []int) bool {
+	// With minLeaderTerm, the given leader is the last one. The search goes backward, so it must choose that one first.
+	needsGivenLeader := s.minLeaderTerm != 0 && state[s.puzzle.Leader-1].mustLead
+	if needsGivenLeader && !state[node].mustLead {
+		return false
+	}
+
+	// Nodes with the same requirement are interchangeable, so only the first of them is tried.
+	isAlike := func(other int) bool { return state[other] == state[node] }
+	return !slices.ContainsFunc(earlierNodes, isAlike)
 }
 
 // chooseLog tries each log that the chosen leader can have at the start and at the end of its term. It returns true to
@@ -466,7 +496,8 @@ func (s *historySearch) chooseLog(choice *termChoice, next continuation) bool {
 			continue
 		}
 		prefix := s.logs[end].parent
-		for base := range s.logs[prefix].lost.with(prefix).descending() {
+		withSamePrefix := s.logs[prefix].lost.with(prefix)
+		for base := range withSamePrefix.descending() {
 			if base >= end {
 				continue
 			}
@@ -514,7 +545,7 @@ func (s *historySearch) tryLog(choice *termChoice, base, end logID, next continu
 // the chosen leader.
 func (s *historySearch) hasBetterLeader(choice *termChoice) bool {
 	if !s.isRelaxed || s.puzzle.Commits != nil {
-		return false
+		return false // The argument assumes that nodes can discard entries, and it does not cover commit indexes.
 	}
 
 	// In a relaxed search, a node that may have the empty log is free to have any log.
@@ -531,7 +562,9 @@ func (s *historySearch) hasBetterLeader(choice *termChoice) bool {
 		if other.logs.has(choice.end) {
 			return true
 		}
-		return !end.isLost && !other.logs.and(end.extensions).isEmpty()
+		// The tree does not record the extensions of a log that has lost entries.
+		mayHaveLongerLog := !end.isLost && !other.logs.and(end.extensions).isEmpty()
+		return mayHaveLongerLog
 	})
 }
 
@@ -571,10 +604,22 @@ func (s *historySearch) listCommitOptions(choice *termChoice) (inherited, commit
 
 	// A leader's commit index changes only when it commits an entry of its own term (§5.4.2).
 	leaderCommit := choice.after[choice.leader].commit
-	if leaderCommit != emptyLog && s.extends(base, leaderCommit) {
+	mustInherit := leaderCommit != emptyLog && s.extends(base, leaderCommit)
+	if mustInherit {
 		return logSetOf(leaderCommit), logSetOf(emptyLog)
 	}
 
+	inherited, committed = s.listCommitsForFollowers(choice, base, end)
+	if leaderCommit != emptyLog {
+		committed = logSetOf(leaderCommit) // The entry is from this term, so the leader must commit exactly that far.
+	}
+	return inherited, committed
+}
+
+// listCommitsForFollowers returns the committed prefixes with which the chosen leader can give some follower the commit
+// index that it requires. The leader either inherits such a prefix from an earlier term, or commits it. Both sets also
+// contain emptyLog, which stands for none. base and end are the leader's log at the start and the end of its term.
+func (s *historySearch) listCommitsForFollowers(choice *termChoice, base, end logID) (inherited, committed logSet) {
 	inherited = logSetOf(emptyLog)
 	committed = logSetOf(emptyLog)
 	for _, i := range choice.termRange.nodes {
@@ -592,14 +637,10 @@ func (s *historySearch) listCommitOptions(choice *termChoice) (inherited, commit
 		for prefix := base; prefix != s.logs[wanted].parent; prefix = s.logs[prefix].parent {
 			inherited = inherited.with(prefix)
 		}
-		if end != base {
-			firstOwn := s.find(s.logs[end].terms[:s.length(base)+1])
-			committed = committed.with(firstOwn)
+		if hasOwnEntries := end != base; hasOwnEntries {
+			throughFirstOwn := s.logs[end].terms[:s.length(base)+1]
+			committed = committed.with(s.find(throughFirstOwn))
 		}
-	}
-
-	if leaderCommit != emptyLog {
-		committed = logSetOf(leaderCommit)
 	}
 	return inherited, committed
 }
@@ -654,17 +695,8 @@ func (s *historySearch) chooseFollowers(choice *termChoice, next continuation) b
 	choice.before[choice.leader] = s.widen(atElection, choice.termRange.before)
 
 	var followers followerAssignment
-	for _, i := range choice.termRange.nodes {
-		if i == choice.leader || choice.after[i].mustLead {
-			continue
-		}
-		options := s.listFollowerOptions(choice, choice.after[i])
-		if options[0].before.logs.isEmpty() {
-			return false // The follower has no way to meet its requirement.
-		}
-		followers.nodes[followers.count] = i
-		followers.options[followers.count] = options
-		followers.count++
+	if isPossible := s.collectFollowers(choice, &followers); !isPossible {
+		return false
 	}
 	if !s.isUsefulTerm(choice, &followers) {
 		return false
@@ -677,7 +709,28 @@ func (s *historySearch) chooseFollowers(choice *termChoice, next continuation) b
 	if choice.committed != emptyLog {
 		acks = s.quorum - 1
 	}
-	return s.assignFollowerOptions(choice, &followers, 0, votes, acks, next)
+	const firstFollower = 0
+	return s.assignFollowerOptions(choice, &followers, firstFollower, votes, acks, next)
+}
+
+// collectFollowers adds each follower of the chosen leader, with its options, to followers. It returns false if one of
+// them has no way to meet its requirement.
+func (s *historySearch) collectFollowers(choice *termChoice, followers *followerAssignment) bool {
+	for _, node := range choice.termRange.nodes {
+		// A node with mustLead has to remain the leader of an earlier term, so it takes no part in this one.
+		if node == choice.leader || choice.after[node].mustLead {
+			continue
+		}
+
+		options := s.listFollowerOptions(choice, choice.after[node])
+		if hasNoOption := options[0].before.logs.isEmpty(); hasNoOption {
+			return false
+		}
+		followers.nodes[followers.count] = node
+		followers.options[followers.count] = options
+		followers.count++
+	}
+	return true
 }
 
 // isUsefulTerm reports whether a history may need the chosen term. A term without entries can be left out unless it
@@ -697,15 +750,19 @@ func (s *historySearch) isUsefulTerm(choice *termChoice, followers *followerAssi
 	return false
 }
 
-// countPossibleVotes fills in followers.votesFrom and followers.freeFrom. Each element counts the followers from its
-// position on, so the loop runs backward.
+// countPossibleVotes computes the counts with which the search prunes its choice of voters. followers.votesFrom[k]
+// is the number of followers from position k on that can vote for the chosen leader. followers.freeFrom[k] is the
+// number that can do so without narrowing their requirements.
 func (s *historySearch) countPossibleVotes(choice *termChoice, followers *followerAssignment) {
 	voterLogs := s.votersOf(choice.base)
 	for k := followers.count - 1; k >= 0; k-- {
-		first, second := followers.options[k][0].before, followers.options[k][1].before
+		// A follower has at most two options. An unused one has no logs.
+		first := followers.options[k][0].before
+		second := followers.options[k][1].before
+		possibleLogs := first.logs.or(second.logs)
 
 		followers.votesFrom[k] = followers.votesFrom[k+1]
-		canVote := !first.logs.or(second.logs).and(voterLogs).isEmpty()
+		canVote := !possibleLogs.and(voterLogs).isEmpty()
 		if canVote {
 			followers.votesFrom[k]++
 		}
@@ -744,14 +801,16 @@ func (s *historySearch) votersOf(candidate logID) logSet {
 // the only reason to add a term without entries to a history.
 func (s *historySearch) loosens(before, after requirement) bool {
 	if before.logs.isEmpty() {
-		return false
+		return false // No node can meet this requirement.
 	}
 	if after.mustLead {
-		return true
+		return true // The term elects the given leader.
 	}
 	if after.commit != emptyLog && before.commit != after.commit {
-		return true
+		return true // The term gives the node its commit index.
 	}
+
+	// More logs rarely help a node for which the empty log already suffices, so only an exhaustive search counts that.
 	allowsMoreLogs := !before.logs.minus(after.logs).isEmpty()
 	return allowsMoreLogs && (s.isExhaustive || !after.logs.has(emptyLog))
 }
@@ -760,51 +819,78 @@ func (s *historySearch) loosens(before, after requirement) bool {
 // options are filled in from the front, and an unused one has no logs.
 func (s *historySearch) listFollowerOptions(choice *termChoice, after requirement) (options [2]followerOption) {
 	received, sources := s.findReceivedPrefix(choice, after.logs)
+
 	count := 0
-	add := func(before requirement, mayAck bool) {
-		before.logs = before.logs.and(choice.termRange.before)
-		if !before.logs.isEmpty() {
-			options[count] = s.newFollowerOption(choice, before, after, received, mayAck)
+	for _, start := range s.listFollowerStarts(choice, after, sources) {
+		start.logs = start.logs.and(choice.termRange.before) // Only these logs can exist before the term.
+		if !start.logs.isEmpty() {
+			options[count] = s.newFollowerOption(choice, start, after, received)
 			count++
 		}
 	}
+	return options
+}
 
+// A followerStart describes a state in which a follower can start a term. It is unused if it has no logs.
+type followerStart struct {
+	logs   logSet
+	commit logID // commit is the committed prefix that the follower keeps throughout the term, or emptyLog.
+	mayAck bool  // mayAck is false if the follower must not acknowledge the entry that the leader commits.
+}
+
+// listFollowerStarts returns the states from which a follower can meet the requirement after in the chosen term. It
+// needs no earlier commit index in the first state, and keeps one in the second. sources holds the logs that the leader
+// can replace with a log that after allows.
+func (s *historySearch) listFollowerStarts(choice *termChoice, after requirement, sources logSet) [2]followerStart {
 	// Before the term, the follower had either a log that it can keep or one that the leader replaces.
 	logs := after.logs.or(sources)
 	commit := after.commit
 	if commit == emptyLog {
-		add(requirement{logs: logs}, true)
-		return options
+		return [2]followerStart{{logs: logs, mayAck: true}}
 	}
 
-	// The follower can learn its commit index in this term, as min(leaderCommit, index of last new
-	// entry). Its earlier commit index is then irrelevant, because it can restart before the
-	// deciding request arrives.
-	holders := s.logs[commit].extensions
-	isInherited := s.extends(choice.inherited, commit)
-	if isInherited || s.extends(choice.committed, commit) {
-		switch {
-		case s.isOptimistic || !s.extends(choice.base, commit):
-			add(requirement{logs: logs}, true)
-			return options
-		case commit == choice.inherited:
-			// The request is the first heartbeat, or it carries a missing entry.
-			acceptsHeartbeat := after.logs.and(s.logs[s.withoutLost(choice.base)].extensions)
-			add(requirement{logs: sources.or(acceptsHeartbeat)}, true)
-		case !sources.isEmpty():
-			// The request ends at commit, so nextIndex must not pass that entry before the leader has committed it.
-			add(requirement{logs: s.all.minus(holders)}, isInherited)
+	// The follower can learn its commit index from a leader that knows it. Its earlier commit index is then irrelevant,
+	// because it can restart before the deciding request arrives.
+	var learning followerStart
+	isKnownToLeader := s.extends(choice.inherited, commit) || s.extends(choice.committed, commit)
+	if isKnownToLeader {
+		isFromThisTerm := !s.extends(choice.base, commit)
+		if isFromThisTerm || s.isOptimistic { // An optimistic search lets a request end at any entry.
+			return [2]followerStart{{logs: logs, mayAck: true}}
 		}
+		learning = s.findStartForOlderCommit(choice, after, sources)
 	}
 
-	// The follower can keep a commit index from an earlier term, unless it accepts later entries
-	// from a leader whose commit index is higher from the start.
-	if s.length(choice.inherited) > s.length(commit) {
-		add(requirement{logs: after.logs, commit: commit}, false)
-	} else {
-		add(requirement{logs: logs.and(holders), commit: commit}, true)
+	// The follower can also keep a commit index from an earlier term. If the leader starts with a higher one, the
+	// follower must then accept no entries.
+	keeping := followerStart{logs: after.logs, commit: commit}
+	if s.length(choice.inherited) <= s.length(commit) {
+		keeping.logs = logs.and(s.logs[commit].extensions)
+		keeping.mayAck = true
 	}
-	return options
+	return [2]followerStart{learning, keeping}
+}
+
+// findStartForOlderCommit returns the state from which a follower can learn from the chosen leader that exactly the
+// prefix after.commit is committed, which ends in an earlier term. It returns the zero value if there is none. sources
+// holds the logs that the leader can replace with a log that after allows.
+//
+// A follower sets its commit index to min(leaderCommit, index of last new entry), so one of the two must match.
+func (s *historySearch) findStartForOlderCommit(choice *termChoice, after requirement, sources logSet) followerStart {
+	if after.commit == choice.inherited {
+		// leaderCommit matches. The request is the first heartbeat, or it carries a missing entry.
+		leaderLog := s.withoutLost(choice.base)
+		acceptsHeartbeat := after.logs.and(s.logs[leaderLog].extensions)
+		return followerStart{logs: sources.or(acceptsHeartbeat), mayAck: true}
+	}
+	if sources.isEmpty() {
+		return followerStart{}
+	}
+
+	// The request must end at that entry, so nextIndex must not pass the entry before the leader has committed it.
+	withoutEntry := s.all.minus(s.logs[after.commit].extensions)
+	isInherited := s.extends(choice.inherited, after.commit)
+	return followerStart{logs: withoutEntry, mayAck: isInherited}
 }
 
 // findReceivedPrefix returns the longest prefix of the chosen leader's log, without lost entries, that a follower can
@@ -822,18 +908,20 @@ func (s *historySearch) findReceivedPrefix(choice *termChoice, allowed logSet) (
 	return prefix, s.all.minus(s.logs[prefix].extensions)
 }
 
-// newFollowerOption returns the option in which a follower goes from the requirement before to after, and can receive
-// the leader's log through received. mayAck is false if the option rules out acknowledging the committed entry.
+// newFollowerOption returns the option in which a follower goes from start to the requirement after, and can receive
+// the leader's log through received.
 func (s *historySearch) newFollowerOption(
-	choice *termChoice, before, after requirement, received logID, mayAck bool,
+	choice *termChoice, start followerStart, after requirement, received logID,
 ) followerOption {
+	before := requirement{logs: start.logs, commit: start.commit}
 	committed := choice.committed
 	option := followerOption{
 		before:        s.widen(before, choice.termRange.before),
-		acks:          mayAck && s.extends(received, committed),
+		acks:          start.mayAck && s.extends(received, committed),
 		stopsAtCommit: after.commit == committed && received == committed,
 	}
 
+	// A follower that keeps its old commit index may still need entries beyond the one that the leader commits.
 	keepsCommitIndex := before.commit != emptyLog
 	if keepsCommitIndex {
 		needsCommittedEntry := after.logs.minus(s.logs[committed].extensions).isEmpty()
@@ -854,8 +942,10 @@ func (s *historySearch) canReceiveLost(choice *termChoice, logs logSet) bool {
 		return logs.has(choice.end)
 	}
 
-	earlierLost := s.logs[end.parent].lost.and(s.logs[choice.base].voters)
-	return !earlierLost.with(choice.end).and(logs).isEmpty()
+	withSamePrefix := s.logs[end.parent].lost
+	noNewerThanAtElection := s.logs[choice.base].voters
+	receivable := withSamePrefix.and(noNewerThanAtElection).with(choice.end)
+	return !receivable.and(logs).isEmpty()
 }
 
 // assignFollowerOptions chooses what each follower from position k on did in the term. Those followers must supply the
@@ -864,7 +954,7 @@ func (s *historySearch) assignFollowerOptions(
 	choice *termChoice, followers *followerAssignment, k, votes, acks int, next continuation,
 ) bool {
 	if votes > followers.votesFrom[k] || acks > followers.count-k {
-		return false
+		return false // The remaining followers are too few.
 	}
 	if k == followers.count {
 		return s.finishTerm(choice, followers, next)
@@ -892,7 +982,7 @@ func (s *historySearch) assignFollowerOptions(
 			}
 		}
 
-		// Such a vote is worth trying only if the later followers have too few free votes.
+		// Then try with the vote. If it narrows the logs, it helps only if the later followers have too few free votes.
 		isVoteUseful := votes > followers.freeFrom[k+1] && !voter.logs.isEmpty()
 		if isVoteFree || isVoteUseful {
 			choice.before[node] = voter

@@ -48,11 +48,12 @@ func (s logSet) isEmpty() bool { return s[0]|s[1]|s[2]|s[3] == 0 }
 // descending yields the members from the most to the least up to date.
 func (s logSet) descending() iter.Seq[logID] {
 	return func(yield func(logID) bool) {
+		const bitsPerWord = 64
 		for i := len(s) - 1; i >= 0; i-- {
 			for word := s[i]; word != 0; {
-				bit := bits.Len64(word) - 1
-				word &^= 1 << bit
-				if !yield(logID(i*64 + bit)) {
+				highestBit := bits.Len64(word) - 1
+				word &^= 1 << highestBit
+				if !yield(logID(i*bitsPerWord + highestBit)) {
 					return
 				}
 			}
@@ -106,9 +107,32 @@ type logTree struct {
 	base, end [MaxTerm + 1]logID
 }
 
-// newLogTree returns the tree of logs, which must have passed [findInconsistency]. If withLost is
-// true, the tree includes the logs with lost entries, and it is nil if they do not fit in a logSet.
-func newLogTree(logs [][]raft.Term, withLost bool) *logTree {
+// newLogTree returns the tree of the prefixes of logs, which must have passed [findInconsistency].
+func newLogTree(logs [][]raft.Term) *logTree {
+	t := newUnlinkedTree(logs)
+	t.link()
+	return t
+}
+
+// newLogTreeWithLost is like [newLogTree], but the tree also includes the logs with lost entries. It returns nil if
+// they do not fit in a logSet.
+func newLogTreeWithLost(logs [][]raft.Term) *logTree {
+	t := newUnlinkedTree(logs)
+	t.logs = append(t.logs, t.listLostLogs()...)
+	if len(t.logs) > maxTreeLogs {
+		return nil
+	}
+
+	slices.SortStableFunc(t.logs, compareRanks)
+	t.link()
+	return t
+}
+
+func compareRanks(a, b treeLog) int { return cmp.Compare(a.rank(), b.rank()) }
+
+// newUnlinkedTree returns a tree that has the distinct prefixes and terms of logs in ascending order. The caller must
+// complete it with [logTree.link].
+func newUnlinkedTree(logs [][]raft.Term) *logTree {
 	t := &logTree{logs: []treeLog{emptyLog: {}}}
 	for _, log := range logs {
 		for i, term := range log {
@@ -120,23 +144,13 @@ func newLogTree(logs [][]raft.Term, withLost bool) *logTree {
 	t.terms = slices.Compact(t.terms)
 
 	// By Log Matching, the last term and the length identify a prefix, so logs of equal rank are duplicates.
-	byRank := func(a, b treeLog) int { return cmp.Compare(a.rank(), b.rank()) }
-	slices.SortFunc(t.logs, byRank)
+	slices.SortFunc(t.logs, compareRanks)
 	t.logs = slices.CompactFunc(t.logs, func(a, b treeLog) bool { return a.rank() == b.rank() })
-
-	if withLost {
-		t.logs = append(t.logs, t.listLostLogs()...)
-		if len(t.logs) > maxTreeLogs {
-			return nil
-		}
-		slices.SortStableFunc(t.logs, byRank)
-	}
-
-	t.link()
 	return t
 }
 
-// listLostLogs returns the logs with lost entries, given a tree that has only the prefixes.
+// listLostLogs returns the logs that end in lost entries, which a leader once appended but which are in none of the
+// puzzle's logs. The tree must contain only the sorted prefixes of the puzzle's logs.
 func (t *logTree) listLostLogs() (lost []treeLog) {
 	for i, last := range t.logs {
 		// The logs are sorted, and only the longest one of each term matters.
@@ -154,15 +168,17 @@ func (t *logTree) listLostLogs() (lost []treeLog) {
 		nextTerm := tipOf(last.terms).term + 1
 		nextTermHasEntries := !isFinal && t.logs[i+1].group == groupWithEntries(nextTerm)
 		if !nextTermHasEntries {
+			groupWithoutEntries := last.group + 1
 			for _, prefix := range t.logs[:i+1] {
-				lost = append(lost, treeLog{terms: prefix.terms, group: last.group + 1, isLost: true})
+				lost = append(lost, treeLog{terms: prefix.terms, group: groupWithoutEntries, isLost: true})
 			}
 		}
 	}
 	return lost
 }
 
-// link fills in the relations between the sorted logs.
+// link sets the parent, the extensions and the possible voters of each log. t.logs must be sorted from the least to the
+// most up to date, so that a parent precedes its children.
 func (t *logTree) link() {
 	for i := range t.logs {
 		id := logID(i)
@@ -177,6 +193,8 @@ func (t *logTree) link() {
 		if id != emptyLog {
 			t.linkToParent(id)
 		}
+
+		// A log extends itself and all of its ancestors. The root is handled once, after the loop.
 		for ancestor := id; ancestor != emptyLog; ancestor = t.logs[ancestor].parent {
 			t.logs[ancestor].extensions = t.logs[ancestor].extensions.with(id)
 		}
@@ -189,12 +207,14 @@ func (t *logTree) link() {
 func (t *logTree) linkToParent(id logID) {
 	log := &t.logs[id]
 	if log.isLost {
-		log.parent = t.find(log.terms)
+		log.parent = t.find(log.terms) // log.terms omits the lost entries.
 		t.logs[log.parent].lost = t.logs[log.parent].lost.with(id)
 		return
 	}
 
 	log.parent = t.find(log.terms[:len(log.terms)-1])
+
+	// t.base holds the log before a term's first entry, and t.end holds the log through its last entry.
 	term := tipOf(log.terms).term
 	isFirstOfTerm := t.end[term] == emptyLog
 	if isFirstOfTerm {

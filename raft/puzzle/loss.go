@@ -155,7 +155,8 @@ type lossLevel struct {
 // states whose logs are less up-to-date than those at the start of the current level, and
 // continues from those states on a new level. It returns to the previous level if that fails.
 func (l *lossPlanner) search(prefix []raft.Term) (lossPlan, Verdict) {
-	levels := []*lossLevel{{heuristic: l.start.heuristic(), queue: []lossPath{{state: l.start}}}}
+	firstLevel := &lossLevel{heuristic: l.start.heuristic(), queue: []lossPath{{state: l.start}}}
+	levels := []*lossLevel{firstLevel}
 	visited := map[string]bool{l.start.key(): true}
 	for len(levels) > 0 {
 		top := levels[len(levels)-1]
@@ -165,7 +166,7 @@ func (l *lossPlanner) search(prefix []raft.Term) (lossPlan, Verdict) {
 		}
 
 		if l.isExhausted || len(visited) > maxLossStates {
-			l.isExhausted = true
+			l.isExhausted = true // Later searches give up at once, which bounds the total work.
 			return lossPlan{}, Unknown
 		}
 		if l.yield != nil {
@@ -202,6 +203,7 @@ func (l *lossPlanner) expandNext(
 		}
 		visited[key] = true
 
+		// The successors share current.moves, so the append must copy it.
 		path := lossPath{state: next, moves: append(slices.Clip(current.moves), m)}
 		if l.findWinner(next, prefix) != raft.None {
 			return nil, path.moves
@@ -210,6 +212,7 @@ func (l *lossPlanner) expandNext(
 			continue
 		}
 
+		// A lower heuristic is better, because it means that the logs are less up-to-date.
 		if heuristic := next.heuristic(); heuristic < level.heuristic {
 			lower.heuristic = min(lower.heuristic, heuristic)
 			lower.queue = append(lower.queue, path)
@@ -331,38 +334,52 @@ func (l *lossPlanner) apply(s lossState, m lossMove) (lossState, bool) {
 		return s, false
 	}
 
-	// A move gives one node, the target, a new log that is derived from the leader's.
-	target := m.leader
-	log := s.logs[m.leader-1]
-	switch {
-	case m.follower != raft.None:
-		followerLog := s.logs[m.follower-1]
-		shared := sharedLength(log, followerLog)
-		if shared == len(log) || shared == len(followerLog) {
-			return s, false // The logs do not conflict, so the follower would delete nothing.
+	if m.follower == raft.None {
+		return l.applyAppend(s, m)
+	}
+	return l.applyOverwrite(s, m)
+}
+
+// applyAppend returns the state after the leader of m appends an entry. It reports false if the puzzle's leader already
+// has an entry of its term, or if future leaders have used up their entries.
+func (l *lossPlanner) applyAppend(s lossState, m lossMove) (lossState, bool) {
+	log := slices.Clip(s.logs[m.leader-1]) // States share their logs, so an append must copy.
+	if m.isIncumbent {
+		if tipOf(log).term >= l.leaderTerm {
+			return s, false
 		}
-		if m.isIncumbent && !l.followers.Has(m.follower) {
-			return s, false // The follower is in a later term.
-		}
-		target = m.follower
-		log = log[:shared+1]
-
-	case m.isIncumbent && tipOf(log).term < l.leaderTerm:
-		log = append(slices.Clip(log), l.leaderTerm)
-
-	case !m.isIncumbent && s.newEntries < maxNewEntries:
-		newTerm := l.freshTerm + raft.Term(s.newEntries)
-		log = append(slices.Clip(log), newTerm)
-		s.newEntries++
-
-	default:
-		return s, false
+		return s.afterMove(m, m.leader, append(log, l.leaderTerm)), true
 	}
 
+	if s.newEntries >= maxNewEntries {
+		return s, false
+	}
+	unusedTerm := l.freshTerm + raft.Term(s.newEntries)
+	s.newEntries++
+	return s.afterMove(m, m.leader, append(log, unusedTerm)), true
+}
+
+// applyOverwrite returns the state after the follower of m receives the leader's first entry that conflicts with its
+// log. It reports false if there is no such entry, or if the follower rejects the leader.
+func (l *lossPlanner) applyOverwrite(s lossState, m lossMove) (lossState, bool) {
+	leaderLog := s.logs[m.leader-1]
+	followerLog := s.logs[m.follower-1]
+	shared := sharedLength(leaderLog, followerLog)
+	if shared == len(leaderLog) || shared == len(followerLog) {
+		return s, false // The logs do not conflict, so the follower would delete nothing.
+	}
+	if m.isIncumbent && !l.followers.Has(m.follower) {
+		return s, false // The follower is in a later term.
+	}
+	return s.afterMove(m, m.follower, leaderLog[:shared+1]), true
+}
+
+// afterMove returns a copy of s in which the move m has given the node id a new log.
+func (s lossState) afterMove(m lossMove, id raft.NodeID, log []raft.Term) lossState {
 	s.hasIncumbent = m.isIncumbent // Any other leader's election deposes the puzzle's leader.
 	s.logs = slices.Clone(s.logs)
-	s.logs[target-1] = log
-	return s, true
+	s.logs[id-1] = log
+	return s
 }
 
 // shorten returns a plan without the moves that the loss of prefix does not need.

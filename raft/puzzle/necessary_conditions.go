@@ -23,7 +23,7 @@ func checkNecessaryConditions(p Puzzle) *Occurrence {
 	}
 
 	// The tree requires consistent logs. Each term that has entries must have had a successful election.
-	tree := newLogTree(p.Logs, false)
+	tree := newLogTree(p.Logs)
 	for _, term := range tree.terms {
 		if o := checkElection(p, tree, term, tree.base[term], p.cellsOfTerm(term)); o != nil {
 			return o
@@ -111,6 +111,7 @@ func checkLogPair(p Puzzle, i, j int) *Occurrence {
 		return newImpossibleOccurrence(cells, reason, idA, idB, logA[match-1], match, fork)
 	}
 
+	// After the fork, the logs cannot share a term at different indexes either.
 	for offsetA, term := range logA[shared:] {
 		if offsetB := slices.Index(logB[shared:], term); offsetB >= 0 {
 			const reason = "%s has an entry of term %d at index %d, and %s has one at index %d, " +
@@ -123,7 +124,8 @@ func checkLogPair(p Puzzle, i, j int) *Occurrence {
 		}
 	}
 
-	if int(min(p.givenCommit(i), p.givenCommit(j))) >= fork {
+	committedByBoth := min(p.givenCommit(i), p.givenCommit(j))
+	if int(committedByBoth) >= fork {
 		const reason = "%s and %s have committed different entries at index %d. " +
 			"That violates State Machine Safety (§5.4.3)."
 		return newImpossibleOccurrence([]Cell{cellAt(i, fork), cellAt(j, fork)}, reason, idA, idB, fork)
@@ -132,8 +134,8 @@ func checkLogPair(p Puzzle, i, j int) *Occurrence {
 }
 
 // checkElection checks that a candidate with the log base could have received a majority in term.
-// If not, the result highlights the given cells and the entries that would have made nodes refuse
-// their votes.
+// It returns nil if so. Otherwise it returns the verdict [No], which highlights the given cells and the entries that
+// would have made nodes reject the candidate.
 func checkElection(p Puzzle, tree *logTree, term raft.Term, base logID, cells []Cell) *Occurrence {
 	var absent raft.NodeSet
 	for i := range p.Logs {
@@ -141,8 +143,8 @@ func checkElection(p Puzzle, tree *logTree, term raft.Term, base logID, cells []
 			absent = absent.With(raft.NodeID(i + 1))
 		}
 	}
-	refusers, ahead := findRefusers(p, tree, term, base)
-	votes := len(p.Logs) - absent.Len() - refusers.Len()
+	rejecters, ahead := findRejecters(p, tree, term, base)
+	votes := len(p.Logs) - absent.Len() - rejecters.Len()
 	if votes >= p.votesNeeded() {
 		return nil
 	}
@@ -151,29 +153,31 @@ func checkElection(p Puzzle, tree *logTree, term raft.Term, base logID, cells []
 	if absent != 0 {
 		reason += fmt.Sprintf(" %s never reached that term.", nameNodes(absent))
 	}
-	if refusers != 0 {
+	if rejecters != 0 {
 		var entries []string
-		for _, id := range refusers.IDs() {
+		for _, id := range rejecters.IDs() {
 			log := tree.logs[ahead[id-1]].terms
 			cells = append(cells, Cell{Node: id, Index: raft.Index(len(log))})
 			entries = append(entries, nameEntry(id, log))
 		}
-		reason += describeRefusals(tipOf(tree.logs[base].terms), entries)
+		reason += describeRejections(tipOf(tree.logs[base].terms), entries)
 	}
 	return newImpossibleOccurrence(cells, "%s That leaves at most %d of the %d votes needed.",
 		reason, votes, p.votesNeeded())
 }
 
-// findRefusers returns one node for each vote that a candidate with the log base must have been refused in term.
+// findRejecters returns one node for each vote that a candidate with the log base cannot have received in term.
 // ahead[i] is the part of node i+1's log from before term if it is more up to date than base, and otherwise emptyLog.
 //
 // Entries of earlier terms are never created later, so if such an entry is in a log now, some node
-// held it during the election. That node refused its vote if the entry is more up to date than base.
-func findRefusers(p Puzzle, tree *logTree, term raft.Term, base logID) (refusers raft.NodeSet, ahead [MaxNodes]logID) {
+// held it during the election. That node rejected the candidate if the entry is more up to date than base.
+func findRejecters(
+	p Puzzle, tree *logTree, term raft.Term, base logID,
+) (rejecters raft.NodeSet, ahead [MaxNodes]logID) {
 	for i, log := range p.Logs {
-		older, _ := slices.BinarySearch(log, term)
-		prefix := tree.find(log[:older])
-		isMoreUpToDate := prefix > base
+		olderEntries, _ := slices.BinarySearch(log, term)
+		prefix := tree.find(log[:olderEntries])
+		isMoreUpToDate := prefix > base // IDs ascend from the least to the most up-to-date log.
 		if !p.canReach(i, term) || !isMoreUpToDate {
 			continue
 		}
@@ -181,29 +185,34 @@ func findRefusers(p Puzzle, tree *logTree, term raft.Term, base logID) (refusers
 
 		// If no leader of term or a later term can have sent the entry, this very node held it during the election.
 		if !canReceiveSince(p, tree, i, prefix, term, base) {
-			refusers = refusers.With(raft.NodeID(i + 1))
+			rejecters = rejecters.With(raft.NodeID(i + 1))
 		}
 	}
 
 	// Entries that conflict with each other must have been on different nodes, so each branch costs at least one vote.
-	for i, prefix := range ahead {
-		if prefix == emptyLog {
-			continue
-		}
-		isCounted := slices.ContainsFunc(refusers.IDs(), func(id raft.NodeID) bool { return ahead[id-1] == prefix })
-		hasExtension := slices.ContainsFunc(ahead[:], func(other logID) bool {
-			return other != prefix && tree.extends(other, prefix)
-		})
-		if !isCounted && !hasExtension {
-			refusers = refusers.With(raft.NodeID(i + 1))
-		}
-	}
-	return refusers, ahead
+	return tree.addNodePerBranch(rejecters, ahead[:]), ahead
 }
 
-// describeRefusals says that the named entries, each on a different node, defeated a candidate whose log had the given
-// tip. The sentence starts with a space.
-func describeRefusals(candidate logTip, entries []string) string {
+// addNodePerBranch returns nodes, extended so that it has a holder for the end of each branch of logs. The end of a
+// branch is a nonempty log that none of the others extends. Node i+1 holds logs[i].
+func (t *logTree) addNodePerBranch(nodes raft.NodeSet, logs []logID) raft.NodeSet {
+	for i, log := range logs {
+		isExtension := func(other logID) bool { return other != log && t.extends(other, log) }
+		if log == emptyLog || slices.ContainsFunc(logs, isExtension) {
+			continue
+		}
+
+		isHolder := func(id raft.NodeID) bool { return logs[id-1] == log }
+		if !slices.ContainsFunc(nodes.IDs(), isHolder) {
+			nodes = nodes.With(raft.NodeID(i + 1))
+		}
+	}
+	return nodes
+}
+
+// describeRejections says that the named entries, each on a different node, defeated a candidate whose log had the
+// given tip. The sentence starts with a space.
+func describeRejections(candidate logTip, entries []string) string {
 	opening := " The candidate's log was empty,"
 	if candidate.index > 0 {
 		opening = fmt.Sprintf(" The candidate's log ended at index %d with term %d,", candidate.index, candidate.term)
@@ -330,7 +339,7 @@ func checkCommit(p Puzzle, tree *logTree, i int) *Occurrence {
 // the leader's term.
 func canLearnCommit(p Puzzle, tree *logTree, i int, prefix []raft.Term) (ok bool, conflictingTerm raft.Term) {
 	if term := p.hiddenCommitTerm(); term != 0 && p.canReach(i, term) {
-		return true, 0
+		return true, 0 // The committing entry may be in the logs that are not given.
 	}
 
 	for _, term := range tree.terms {
@@ -341,20 +350,30 @@ func canLearnCommit(p Puzzle, tree *logTree, i int, prefix []raft.Term) (ok bool
 
 		firstOwnIndex := tree.length(tree.base[term]) + 1
 		replicated := leaderLog[:max(len(prefix), firstOwnIndex)]
-		firstLacking := slices.IndexFunc(tree.terms, func(later raft.Term) bool {
-			return later > term && !tree.extends(tree.base[later], tree.find(replicated))
-		})
-		if firstLacking < 0 && (p.holders(replicated)|p.Unspecified).Len() >= p.votesNeeded() {
+		lackingTerm := tree.findTermElectedWithout(tree.find(replicated), term)
+		possibleHolders := p.holders(replicated) | p.Unspecified
+		if lackingTerm == 0 && possibleHolders.Len() >= p.votesNeeded() {
 			return true, 0
 		}
 
-		// The first term to get here is that of the last entry of prefix. A majority may store that entry, so
-		// the failure is due to a later leader, and firstLacking is valid.
+		// Report the first failure, which is in the term of the last entry of prefix.
 		if conflictingTerm == 0 {
-			conflictingTerm = tree.terms[firstLacking]
+			conflictingTerm = lackingTerm
 		}
 	}
 	return false, conflictingTerm
+}
+
+// findTermElectedWithout returns the first term after the given one that has entries and whose leader was elected
+// without prefix. It returns 0 if there is none.
+func (t *logTree) findTermElectedWithout(prefix logID, after raft.Term) raft.Term {
+	for _, term := range t.terms {
+		logAtElection := t.base[term]
+		if term > after && !t.extends(logAtElection, prefix) {
+			return term
+		}
+	}
+	return 0
 }
 
 // explainFailure returns the reason for a puzzle that has no history although it meets all of the
@@ -369,6 +388,8 @@ func explainFailure(p Puzzle, work *workLimit) Occurrence {
 	if p.Commits != nil && isPossible(reduced) {
 		return explainCommitConflict(p, work)
 	}
+
+	// Both remaining reasons cite a failed election. It may be the leader's, so find it before removing the leader.
 	defeat, cells := explainDefeat(reduced, newSideWork(work.yield))
 
 	reduced.Leader = raft.None
@@ -401,6 +422,7 @@ func explainCommitConflict(p Puzzle, work *workLimit) Occurrence {
 			continue
 		}
 
+		// Remove the commit index for good if the state is impossible even without it.
 		reduced.Commits[i] = 0
 		isStillImpossible := decide(reduced, work).Verdict == No
 		if !isStillImpossible {
@@ -428,25 +450,33 @@ func explainDefeat(p Puzzle, work *workLimit) (text string, cells []Cell) {
 	return "", nil
 }
 
-// findClosestAttempt returns a history of p in which some leaders lack votes, or nil if it finds none. It prefers one
-// in which only one election fails, by as few votes as possible.
-func findClosestAttempt(p Puzzle, work *workLimit) []termPlan {
-	electsGivenLeader := func(choice *termChoice) bool { return choice.after[choice.leader].mustLead }
-	isRequired := func(choice *termChoice) bool { return choice.termRange.hasEntries() || electsGivenLeader(choice) }
+func electsGivenLeader(choice *termChoice) bool { return choice.after[choice.leader].mustLead }
 
-	// Each suspect selects the elections that may fail. Single elections come first, and then all of them together.
-	var suspects []func(*termChoice) bool
+// isRequiredElection reports whether every history of the puzzle needs the chosen election.
+func isRequiredElection(choice *termChoice) bool {
+	return choice.termRange.hasEntries() || electsGivenLeader(choice)
+}
+
+// listSuspectElections returns filters that each select the elections that may fail in one search. The single elections
+// that p requires come first, and then all of them together.
+func listSuspectElections(p Puzzle) (suspects []func(*termChoice) bool) {
 	if p.Leader != raft.None {
 		suspects = append(suspects, electsGivenLeader)
 	}
-	for _, term := range slices.Backward(newLogTree(p.Logs, false).terms) {
+	for _, term := range slices.Backward(newLogTree(p.Logs).terms) {
 		suspects = append(suspects, func(choice *termChoice) bool { return choice.termRange.first == term })
 	}
-	suspects = append(suspects, isRequired)
+	return append(suspects, isRequiredElection)
+}
+
+// findClosestAttempt returns a history of p in which some leaders lack votes, or nil if it finds none. It prefers one
+// in which only one election fails, by as few votes as possible.
+func findClosestAttempt(p Puzzle, work *workLimit) []termPlan {
+	suspects := listSuspectElections(p)
 
 	// The easiest search runs first, because the others may use up the work limit.
 	maxMissing := p.votesNeeded() - 1
-	fallback := findHistory(p, work, allowShortfall(isRequired, maxMissing))
+	fallback := findHistory(p, work, allowShortfall(isRequiredElection, maxMissing))
 
 	for missing := 1; missing <= maxMissing; missing++ {
 		for _, isSuspect := range suspects {

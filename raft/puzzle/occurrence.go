@@ -138,9 +138,13 @@ func (p Puzzle) hiddenCommitTerm() raft.Term {
 	return term
 }
 
+// noShortfall makes [findHistory] require a majority in every election.
+var noShortfall func(*termChoice) int
+
 // findHistory makes short searches for a history, starting with the simplest kinds. It returns nil if
 // they fail. See [searchOptions] for shortfall.
 func findHistory(p Puzzle, work *workLimit, shortfall func(*termChoice) int) []termPlan {
+	// A history is simpler if fewer of its leaders leave no entries (extraTerms), and if no entry is lost (withLost).
 	var passes []searchOptions
 	if p.Leader != raft.None && p.leaderTerm() == 0 { // Prefer a history in which the leader has not been deposed.
 		for _, extraTerms := range []int{0, 1, unbounded} {
@@ -156,7 +160,7 @@ func findHistory(p Puzzle, work *workLimit, shortfall func(*termChoice) int) []t
 		searchOptions{extraTerms: unbounded, withLost: true},
 	)
 
-	const stepsPerPass = maxSearchSteps / 50
+	const stepsPerPass = maxSearchSteps / 50 // This leaves most of the steps for an exhaustive search.
 	for _, options := range passes {
 		options.shortfall = shortfall
 		s := work.search(p, options, stepsPerPass)
@@ -170,7 +174,7 @@ func findHistory(p Puzzle, work *workLimit, shortfall func(*termChoice) int) []t
 // decide searches for a history of p, which must pass [checkNecessaryConditions]. If the verdict is [No], the
 // Reason field of the result is empty.
 func decide(p Puzzle, work *workLimit) Occurrence {
-	if history := findHistory(p, work, nil); history != nil {
+	if history := findHistory(p, work, noShortfall); history != nil {
 		return newPossibleOccurrence(p, history)
 	}
 	if _, committed := p.longestCommit(); committed != nil && p.hiddenCommitTerm() != 0 {
@@ -198,7 +202,7 @@ func decideWithHiddenCommit(p Puzzle, committed []raft.Term, work *workLimit) Oc
 		if !work.hasSteps() || findInconsistency(extended) != nil {
 			continue
 		}
-		if history := findHistory(extended, work, nil); history != nil {
+		if history := findHistory(extended, work, noShortfall); history != nil {
 			return newPossibleOccurrence(p, history)
 		}
 	}

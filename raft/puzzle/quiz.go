@@ -158,7 +158,8 @@ func (p Puzzle) pickPosition(n int) int {
 func askElection(p Puzzle) Quiz {
 	winners := p.winners()
 	sets := p.listWrongWinners(winners)
-	sets = slices.Insert(sets, p.pickPosition(len(sets)+1), winners)
+	correctPosition := p.pickPosition(len(sets) + 1)
+	sets = slices.Insert(sets, correctPosition, winners)
 
 	q := Quiz{Prompt: ElectionPrompt}
 	for _, set := range sets {
@@ -242,7 +243,7 @@ func explainSafeEntry(node raft.NodeID, prefix []raft.Term) string {
 	return fmt.Sprintf("Every node that can win, now or later, has %s.", nameEntry(node, prefix))
 }
 
-// askSafeEntry asks whether entry is safe. The quiz is valid only if the error is nil.
+// askSafeEntry asks whether entry is safe. It returns an error if the entry does not exist or the answer is unknown.
 func askSafeEntry(p Puzzle, entry Cell, yield func()) (Quiz, error) {
 	if err := p.validateEntry(entry); err != nil {
 		return Quiz{}, err
@@ -251,6 +252,10 @@ func askSafeEntry(p Puzzle, entry Cell, yield func()) (Quiz, error) {
 	index := int(entry.Index)
 	prefix := p.Logs[entry.Node-1][:index]
 	safe, reason, err := measureSafePrefix(p, entry.Node, prefix, yield)
+	if err != nil {
+		return Quiz{}, err
+	}
+
 	isSafe := safe == index
 	if isSafe {
 		reason = explainSafeEntry(entry.Node, prefix)
@@ -259,11 +264,11 @@ func askSafeEntry(p Puzzle, entry Cell, yield func()) (Quiz, error) {
 	}
 
 	prompt := fmt.Sprintf("Is entry %d in %v's log safe from being overwritten?", index, entry.Node)
-	return newYesNoQuiz(prompt, isSafe, reason), err
+	return newYesNoQuiz(prompt, isSafe, reason), nil
 }
 
 // askSafePrefix asks how many entries of the longest log are safe. The choices are consecutive
-// lengths. The quiz is valid only if the error is nil.
+// lengths. It returns an error if the logs are empty or the answer is unknown.
 func askSafePrefix(p Puzzle, yield func()) (Quiz, error) {
 	node := slices.MaxFunc(p.nodeIDs(), func(a, b raft.NodeID) int { return len(p.Logs[a-1]) - len(p.Logs[b-1]) })
 	log := p.Logs[node-1]
@@ -271,30 +276,42 @@ func askSafePrefix(p Puzzle, yield func()) (Quiz, error) {
 		return Quiz{}, errors.New("the logs have no entries to ask about; add one")
 	}
 	safe, loss, err := measureSafePrefix(p, node, log, yield)
+	if err != nil {
+		return Quiz{}, err
+	}
 
 	// Put the correct length at the picked position, as far as the lengths from 0 to len(log) allow.
 	possibleLengths := len(log) + 1
 	count := min(maxQuizChoices, possibleLengths)
-	first := safe - p.pickPosition(count)
-	first = max(0, min(first, possibleLengths-count))
+	shortest := safe - p.pickPosition(count)
+	shortest = max(0, min(shortest, possibleLengths-count))
 
 	q := Quiz{Prompt: fmt.Sprintf("Which entries in %v's log are safe from being overwritten?", node)}
-	for length := first; length < first+count; length++ {
-		c := Choice{Text: "No entries", Correct: length == safe, Explanation: loss}
-		if length > 0 {
-			c.Text = sentence.Capitalize(english.PluralWord(length, "only entry 1", nameEntries(1, length)))
-		}
-
-		switch {
-		case length < safe:
-			c.Explanation = explainSafeEntry(node, log[:length+1]) + " That entry is therefore safe."
-		case length > safe: // The student may try again, so the text must not name the first unsafe entry.
-			c.Explanation = fmt.Sprintf("%s's entry %d is not safe. "+
-				"Look for a node that can win without it, now or later.", node, length)
-		case safe > 0:
-			c.Explanation = strings.TrimSpace(explainSafeEntry(node, log[:safe]) + " " + loss)
-		}
-		q.Choices = append(q.Choices, c)
+	for length := shortest; length < shortest+count; length++ {
+		q.Choices = append(q.Choices, newSafePrefixChoice(node, log, length, safe, loss))
 	}
-	return q, err
+	return q, nil
+}
+
+// newSafePrefixChoice returns the choice that claims that the first length entries in the log of node are safe. safe is
+// the correct number, and loss says how the entry after those can be lost, if there is one.
+func newSafePrefixChoice(node raft.NodeID, log []raft.Term, length, safe int, loss string) Choice {
+	c := Choice{Text: "No entries", Correct: length == safe}
+	if length > 0 {
+		entries := english.PluralWord(length, "only entry 1", nameEntries(1, length))
+		c.Text = sentence.Capitalize(entries)
+	}
+
+	switch {
+	case length < safe:
+		c.Explanation = explainSafeEntry(node, log[:length+1]) + " That entry is therefore safe."
+	case length > safe: // The student may try again, so the text must not name the first unsafe entry.
+		c.Explanation = fmt.Sprintf("%s's entry %d is not safe. "+
+			"Look for a node that can win without it, now or later.", node, length)
+	case safe == 0:
+		c.Explanation = loss
+	default:
+		c.Explanation = strings.TrimSpace(explainSafeEntry(node, log[:safe]) + " " + loss)
+	}
+	return c
 }

@@ -115,7 +115,7 @@ func (p Puzzle) summarizeRepair(leader raft.NodeID, followers []FollowerRepair) 
 	var inLaterTerm, changed raft.NodeSet
 	rounds := 0
 	for _, f := range followers {
-		if len(f.Rounds) == 0 {
+		if len(f.Rounds) == 0 { // Any follower that accepts the leader's term needs at least one round.
 			inLaterTerm = inLaterTerm.With(f.Node)
 		}
 		if f.Appended > 0 {
@@ -148,7 +148,7 @@ func (p Puzzle) summarizeRepair(leader raft.NodeID, followers []FollowerRepair) 
 // repairFollower applies Figure 2's rules for AppendEntries to the log of the follower id.
 func repairFollower(leader, follower []raft.Term, id raft.NodeID) FollowerRepair {
 	f := FollowerRepair{Node: id, Rounds: listRounds(leader, follower)}
-	rejected := len(f.Rounds) - 1
+	rejected := len(f.Rounds) - 1 // Only the last round succeeds.
 	matched := int(f.Rounds[rejected].PrevLogIndex)
 	next := matched + 1
 
@@ -162,12 +162,12 @@ func repairFollower(leader, follower []raft.Term, id raft.NodeID) FollowerRepair
 		// The entry at next is missing or conflicts, because the previous round failed on it.
 		f.Appended = len(leader) - matched
 		f.Deleted = len(follower) - matched
-		f.Reason = fmt.Sprintf("%s rejects %s and accepts the one with nextIndex %d. It ",
-			id, english.Plural(rejected, "request", ""), next)
+		effect := "appends the leader's " + nameEntries(next, len(leader))
 		if f.Deleted > 0 {
-			f.Reason += fmt.Sprintf("deletes its %s and ", nameEntries(next, len(follower)))
+			effect = fmt.Sprintf("deletes its %s and %s", nameEntries(next, len(follower)), effect)
 		}
-		f.Reason += fmt.Sprintf("appends the leader's %s.", nameEntries(next, len(leader)))
+		f.Reason = fmt.Sprintf("%s rejects %s and accepts the one with nextIndex %d. It %s.",
+			id, english.Plural(rejected, "request", ""), next, effect)
 	}
 
 	if !slices.Equal(leader[:matched], follower[:matched]) {

@@ -60,14 +60,21 @@ func joinLines(text string) string {
 	hasLogPerLine := len(lines) > 1 && strings.IndexAny(strings.TrimSpace(lines[1]), logStarts) == 0
 	if hasLogPerLine && len(text) <= maxTextBytes {
 		for i, line := range lines {
-			if match := spacedLog.FindStringSubmatch(strings.TrimSpace(line)); match != nil {
-				log, settings := match[1], match[2]
-				terms := strings.Fields(strings.ReplaceAll(log, ",", ""))
-				lines[i] = strings.Join(terms, ",") + settings
-			}
+			lines[i] = joinTerms(line)
 		}
 	}
 	return strings.TrimSpace(strings.Join(lines, " "))
+}
+
+// joinTerms rewrites a line such as "1 1 2 leader=1" as "1,1,2 leader=1". It returns other lines unchanged.
+func joinTerms(line string) string {
+	match := spacedLog.FindStringSubmatch(strings.TrimSpace(line))
+	if match == nil {
+		return line
+	}
+	log, settings := match[1], match[2]
+	terms := strings.Fields(strings.ReplaceAll(log, ",", ""))
+	return strings.Join(terms, ",") + settings
 }
 
 // resolvePreset returns the preset's puzzle with the settings that follow its name.

@@ -64,16 +64,18 @@ func (s *historySearch) planTerm(choice *termChoice, term raft.Term, logs [][]ra
 	base := logs[choice.leader]
 	plan, logs[choice.leader] = s.planLeader(choice, term, base)
 
-	var refusals []string
+	var rejections []string
 	for _, i := range choice.termRange.nodes {
+		// A node with mustLead has to remain the leader of an earlier term, so it takes no part in this one.
 		if i == choice.leader || choice.after[i].mustLead {
 			continue
 		}
 
 		// The follower votes with the log that it has before it receives any entries.
 		id := raft.NodeID(i + 1)
-		if tipOf(logs[i]).compare(tipOf(base)) > 0 {
-			refusals = append(refusals, nameEntry(id, logs[i]))
+		isMoreUpToDate := tipOf(logs[i]).compare(tipOf(base)) > 0
+		if isMoreUpToDate {
+			rejections = append(rejections, nameEntry(id, logs[i]))
 		} else if plan.voters.Len() < s.quorum {
 			plan.voters = plan.voters.With(id)
 		}
@@ -88,8 +90,9 @@ func (s *historySearch) planTerm(choice *termChoice, term raft.Term, logs [][]ra
 		}
 	}
 
-	if plan.voters.Len() < s.quorum && refusals != nil {
-		plan.defeat = s.describeDefeat(plan, base, refusals)
+	// A search that explains an impossible state accepts a leader without a quorum, and reports why it lacks votes.
+	if plan.voters.Len() < s.quorum && rejections != nil {
+		plan.defeat = s.describeDefeat(plan, base, rejections)
 	}
 	return plan, plan.voters.Len() >= s.votesFor(choice)
 }
@@ -127,12 +130,16 @@ func (s *historySearch) planFollower(
 	choice *termChoice, plan *termPlan, i int, logs [][]raft.Term, base []raft.Term,
 ) (f followerPlan, ok bool) {
 	after := choice.after[i]
-	f = followerPlan{node: raft.NodeID(i + 1), keeps: raft.Index(s.length(choice.before[i].commit))}
+
+	// The follower either keeps a commit index from an earlier term or learns one in this term. 0 means neither.
+	f.node = raft.NodeID(i + 1)
+	f.keeps = raft.Index(s.length(choice.before[i].commit))
 	if f.keeps == 0 {
 		f.learns = raft.Index(s.length(after.commit))
 	}
 
-	// The follower receives as little as possible.
+	// The follower receives entries only if its log must change, or if a commit depends on them. A leader that starts
+	// with a higher commit index would raise the one that the follower keeps.
 	mayKeepLog := after.logs.has(s.classify(logs[i]))
 	wanted := plan.wantedLength(f, logs[i], base)
 	canKeepCommitIndex := f.keeps == 0 || f.keeps >= plan.inherited
@@ -173,17 +180,17 @@ func (s *historySearch) choosePrefix(log, leaderLog []raft.Term, allowed logSet,
 }
 
 // describeDefeat explains why the candidate of plan, which has the given log, gets too few votes.
-// refusals names the last entry of each node that rejects it.
-func (s *historySearch) describeDefeat(plan termPlan, log []raft.Term, refusals []string) string {
+// rejections names the last entry of each node that rejects it.
+func (s *historySearch) describeDefeat(plan termPlan, log []raft.Term, rejections []string) string {
 	ending := "with an empty log"
 	if len(log) > 0 {
 		ending = fmt.Sprintf("with a log that ends at index %d (term %d)", len(log), tipOf(log).term)
 	}
 
-	rejection := english.PluralWord(len(refusals), "makes that node reject", "make those nodes reject")
+	rejection := english.PluralWord(len(rejections), "makes that node reject", "make those nodes reject")
 	text := fmt.Sprintf("%s runs in term %d %s and gets only %d of the %d votes it needs, because %s %s it (§5.4.1).",
-		plan.leader, plan.term, ending, plan.voters.Len(), s.quorum, joinPhrases(refusals), rejection)
-	if plan.voters.Len()+len(refusals) < len(s.puzzle.Logs) {
+		plan.leader, plan.term, ending, plan.voters.Len(), s.quorum, joinPhrases(rejections), rejection)
+	if plan.voters.Len()+len(rejections) < len(s.puzzle.Logs) {
 		text += " The other nodes stay in earlier terms."
 	}
 	return text
@@ -288,8 +295,7 @@ func (s *script) playTerm(p Puzzle, plan termPlan) {
 		s.forgetCommitIndex(plan.leader)
 	}
 
-	// A node whose final term is this one learns the term from the RequestVote, even if it refuses to
-	// vote.
+	// A node whose final term is this one learns the term from the RequestVote, even if it rejects the candidate.
 	asked := plan.voters
 	for i := range p.Logs {
 		if p.givenTerm(i) == plan.term {

@@ -9,6 +9,9 @@ import (
 	"raftplay/raft/trace"
 )
 
+// defaultBatch is the cluster's own limit on the entries in one request.
+const defaultBatch = 1
+
 // commitScript plays the replication of a term in which commit indexes matter. It controls them by
 // choosing the number of entries in each request, by delaying requests and by losing replies.
 type commitScript struct {
@@ -21,10 +24,11 @@ type commitScript struct {
 	delayedAcks [MaxNodes + 1][MaxEntries + 1]trace.MessageID
 }
 
-// replicateWithCommits plays a term after its election.
+// replicateWithCommits plays the replication of a term whose leader has been elected. It orders the requests and the
+// replies so that each node ends with the log and the commit index that t plans for it.
 func (s *script) replicateWithCommits(t termPlan) {
-	c := commitScript{script: s, termPlan: t, batch: 1}
-	stops := c.prepareFollowers()
+	c := commitScript{script: s, termPlan: t, batch: defaultBatch}
+	stops := c.prepareFollowers() // The leader's commit index must take each of these values in turn.
 	c.replicateBeforeCommit(stops)
 
 	// An acknowledgment advances nextIndex, which makes it harder to send a follower its commit
@@ -39,12 +43,14 @@ func (s *script) replicateWithCommits(t termPlan) {
 	for _, f := range t.followers {
 		c.finishFollower(f)
 	}
-	c.setBatch(1) // Restore the limit with which the script started.
+	c.setBatch(defaultBatch)
 }
 
-// prepareFollowers finds where each follower's log matches the leader's, and sends the notices of the
-// commit indexes that the leader has inherited. It returns the values that the leader's commit index
-// must take, in increasing order.
+// prepareFollowers finds where each follower's log matches the leader's. If a follower must learn a commit index that
+// the leader already knows, it also sends the request that announces it, and saves that in c.notices for later
+// delivery. It returns the values that the leader's commit index must take, in increasing order.
+//
+// In a plan, an index of 0 means that there is nothing to commit, receive or learn.
 func (c *commitScript) prepareFollowers() (stops []raft.Index) {
 	if c.committed != 0 {
 		stops = append(stops, c.committed)
@@ -54,10 +60,11 @@ func (c *commitScript) prepareFollowers() (stops []raft.Index) {
 			c.findMatch(f.node)
 		}
 
-		// The leader commits an entry of its own term on its way, but can announce an inherited one at once.
-		if f.learns > c.base {
+		isFromThisTerm := f.learns > c.base
+		isAlreadyCommitted := f.learns != 0 && f.learns <= c.inherited
+		if isFromThisTerm {
 			stops = append(stops, f.learns)
-		} else if f.learns != 0 && f.learns <= c.inherited {
+		} else if isAlreadyCommitted {
 			c.notices[f.node] = c.send(f.node, f.learns)
 		}
 	}
@@ -85,8 +92,8 @@ func (c *commitScript) replicateBeforeCommit(stops []raft.Index) {
 	}
 }
 
-// commitThrough lets followers acknowledge stop, in order, until the leader commits it. It then sends
-// the notices that this commit index allows.
+// commitThrough lets followers acknowledge the index stop, in order, until the leader commits it. It then sends a
+// request to each follower that must learn a commit index up to stop, and saves it in c.notices for later delivery.
 func (c *commitScript) commitThrough(stop raft.Index, followers []followerPlan) {
 	for _, f := range followers {
 		if f.receives < stop || c.cluster.Observe(c.leader).CommitIndex >= stop {
@@ -101,7 +108,8 @@ func (c *commitScript) commitThrough(stop raft.Index, followers []followerPlan) 
 	c.appendThrough(c.leader, stop) // A single node commits without followers.
 
 	for _, f := range followers {
-		if f.learns != 0 && f.learns <= stop && c.notices[f.node] == 0 {
+		awaitsNotice := f.learns != 0 && c.notices[f.node] == 0
+		if awaitsNotice && f.learns <= stop {
 			c.notices[f.node] = c.send(f.node, f.learns)
 		}
 	}
@@ -197,9 +205,9 @@ func (c *commitScript) setBatch(entries int) {
 	}
 	c.batch = entries
 
-	// The cluster's own limit is 1, to which an override without settings returns.
+	// An override without settings restores the cluster's own limit.
 	action := sim.Action{Do: sim.Override, Node: c.leader}
-	if entries != 1 {
+	if entries != defaultBatch {
 		action.Overrides = &sim.NodeSettings{Params: sim.Params{MaxEntries: &entries}}
 	}
 	c.apply(action)
