@@ -42,6 +42,7 @@ func (a Action) MarshalJSON() ([]byte, error) {
 
 // UnmarshalJSON is the inverse of [Action.MarshalJSON]. It rejects unknown keys.
 func (a *Action) UnmarshalJSON(text []byte) (err error) {
+	// Fields has no methods, which prevents recursion. The outer fields hide the two that need their own decoders.
 	type Fields Action
 	encoded := struct {
 		*Fields
@@ -75,6 +76,7 @@ func (u StopCondition) MarshalJSON() ([]byte, error) {
 
 // UnmarshalJSON is the inverse of [StopCondition.MarshalJSON]. It rejects unknown keys.
 func (u *StopCondition) UnmarshalJSON(text []byte) (err error) {
+	// Fields has no methods, which prevents recursion. The outer Type hides the one that needs its own decoder.
 	type Fields StopCondition
 	encoded := struct {
 		*Fields

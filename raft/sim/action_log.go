@@ -34,16 +34,17 @@ func (p *actionLog) at(i int) *loggedAction {
 
 // add appends a copy of a and returns it. The caller must set its lastSeq.
 func (p *actionLog) add(a *Action) *loggedAction {
-	switch n := p.len() - p.released; {
-	case n == 0:
+	switch stored := p.len() - p.released; {
+	case stored == 0:
 		p.pages = append(p.pages, nil) // Grow the first page on demand, so that a short run stays small.
-	case n%actionsPerPage == 0:
+	case stored%actionsPerPage == 0: // The last page is full.
 		p.pages = append(p.pages, make([]loggedAction, 0, actionsPerPage))
 	}
 
-	last := &p.pages[len(p.pages)-1]
-	*last = append(*last, loggedAction{Action: *a})
-	return &(*last)[len(*last)-1]
+	last := len(p.pages) - 1
+	p.pages[last] = append(p.pages[last], loggedAction{Action: *a})
+	page := p.pages[last]
+	return &page[len(page)-1]
 }
 
 // prefix returns a log of the first n actions. Appending to the result does not affect p.

@@ -323,7 +323,7 @@ func (c *Cluster) sendOutbox(id raft.NodeID, limit int) error {
 		if limit != 0 && sent >= limit {
 			break
 		}
-		c.send(id, 0)
+		c.send(id, queueHead)
 	}
 	return nil
 }
@@ -422,7 +422,7 @@ func (c *Cluster) markDown(id raft.NodeID) {
 // loseOutbox discards the unsent messages of the node id, which stopped in the event cause.
 func (c *Cluster) loseOutbox(id raft.NodeID, cause int) {
 	for c.outbox[id].Len() > 0 {
-		c.discardMessage(outboxPos(id, 0), trace.Lose, cause)
+		c.discardMessage(outboxPos(id, queueHead), trace.Lose, cause)
 	}
 }
 
@@ -460,12 +460,12 @@ func (c *Cluster) editNode(a Action) error {
 func (c *Cluster) clearQueues(id raft.NodeID, queues Queues, cause int) {
 	if queues == OutboxOnly || queues == BothQueues {
 		for c.outbox[id].Len() > 0 {
-			c.discardMessage(outboxPos(id, 0), trace.Drop, cause)
+			c.discardMessage(outboxPos(id, queueHead), trace.Drop, cause)
 		}
 	}
 	if queues == InboxOnly || queues == BothQueues {
 		for c.inbox[id].Len() > 0 {
-			c.discardMessage(inboxPos(id, 0), trace.Drop, cause)
+			c.discardMessage(inboxPos(id, queueHead), trace.Drop, cause)
 		}
 	}
 }

@@ -77,11 +77,14 @@ func (s *clientState) mixFingerprint(h uint64) uint64 {
 	for _, requestID := range s.held {
 		h = raft.Mix(h, uint64(requestID))
 	}
-	for i := range s.pending {
-		h = raft.Mix(h, uint64(s.pending[i].id)<<8|uint64(s.pending[i].target))
+
+	const nodeIDBits = 8
+	for _, r := range s.pending {
+		h = raft.Mix(h, uint64(r.id)<<nodeIDBits|uint64(r.target))
 	}
+
 	for i := range s.sessions {
-		if s.sessions[i].registerRequest > 0 {
+		if usesSession := s.sessions[i].registerRequest > 0; usesSession {
 			h = raft.Mix(h, uint64(i))
 			h = s.sessions[i].mixFingerprint(h)
 			h = s.open[i].mixFingerprint(h)
@@ -254,12 +257,27 @@ func (c *Cluster) sendRequest(r pendingRequest, hold HoldMode, reason string) {
 	isHeld := hold == HoldRequest || hold == HoldBoth
 	c.lastMessageID++
 	m := c.beginAttempt(r.id, r.target)
-	if c.interceptedRequest != nil { // Detached clients have no network.
+	if c.interceptedRequest != nil { // [DetachedClients] have no network, so their caller gets the message.
 		*c.interceptedRequest = SentRequest{Message: m, Held: isHeld}
 		c.clients.addPending(r)
 		return
 	}
 
+	pos := c.enqueueRequest(r, m, reason)
+	switch {
+	case isHeld:
+		p := c.packetAt(pos)
+		p.hold = trace.HeldManually
+		c.recordEvent(event{kind: trace.Delay, node: r.target, message: p.id, cause: p.cause})
+	case !c.timers.Running && !c.paused.Has(r.target):
+		c.deliver(pos)
+	}
+}
+
+// enqueueRequest puts m, which is an attempt to send r, in its target's inbox and returns its position. It marks r as
+// pending, and records an event with the text reason. The caller must have reserved c.lastMessageID for m.
+func (c *Cluster) enqueueRequest(r pendingRequest, m *raft.Message, reason string) queuePos {
+	// Latency and timeouts apply only while the timers run.
 	p := packet{id: c.lastMessageID, from: m.From, due: c.now, cause: c.nextSeq(), msg: m}
 	if c.timers.Running {
 		p.due = c.pickFate(m.From, r.target).due
@@ -274,7 +292,8 @@ func (c *Cluster) sendRequest(r pendingRequest, hold HoldMode, reason string) {
 	cause := r.cause
 	r.cause = c.nextSeq()
 	c.clients.addPending(r)
-	c.created = append(c.created[:0], trace.Message{ID: p.id, Message: m})
+
+	c.created = append(c.created[:0], trace.Message{ID: p.id, Message: m}) // Reusing the buffer avoids an allocation.
 	c.recordEvent(event{
 		kind:    trace.ClientRequest,
 		node:    r.target,
@@ -283,14 +302,7 @@ func (c *Cluster) sendRequest(r pendingRequest, hold HoldMode, reason string) {
 		change:  dueChange(p.due),
 		extra:   &eventExtra{created: c.created, text: reason},
 	})
-
-	switch {
-	case isHeld:
-		c.packetAt(pos).hold = trace.HeldManually
-		c.recordEvent(event{kind: trace.Delay, node: r.target, message: p.id, cause: p.cause})
-	case !c.timers.Running && !c.paused.Has(r.target):
-		c.deliver(pos)
-	}
+	return pos
 }
 
 // beginAttempt counts an attempt to send the request id to the node target, and returns the message to send.

@@ -187,7 +187,7 @@ func (c *Cluster) nodeOptions(id raft.NodeID) engine.Options {
 	}
 
 	// A leader gives up its lease when LeaseTimeout changes. It must do so after a new cluster-wide timeout too,
-	// because its followers then refuse to vote for a different time.
+	// because its followers then reject candidates for a different length of time.
 	hasNewTimeout := c.timers.ElectionMin != c.config.Timers.ElectionMin
 	if c.shortestTimeout < n.ElectionMin || hasNewTimeout {
 		o.LeaseTimeout = n.ToClusterTime(c.shortestTimeout)
@@ -268,28 +268,43 @@ func (c *Cluster) Fingerprint() uint64 {
 		h = raft.Mix(h, l.msg.Digest())
 	}
 
-	const numLinkStates = 3 // Each link state is added as one digit in this base.
-	for id := 1; id <= c.size; id++ {
+	for id := raft.NodeID(1); int(id) <= c.size; id++ {
 		h = raft.Mix(h, c.nodes[id].Fingerprint())
-		for to := 1; to <= c.size; to++ {
-			// A node that is later added through the node id gets the link state ofNewNode.
-			ofNewNode := c.separation.linkState(raft.NodeID(to), c.separation.group[id])
-			h = h*numLinkStates + uint64(c.linkStates[id][to])
-			h = h*numLinkStates + uint64(ofNewNode)
-		}
+		h = c.mixLinkStates(h, id)
 		h = mixQueue(h, c.outbox[id].All())
 		h = mixQueue(h, c.inbox[id].All())
 	}
 	return mixQueue(h, c.inbox[raft.Client].All())
 }
 
+// mixLinkStates mixes the states of the links from a node into the hash h. It includes the links that a new node would
+// get if it joined that node's partition group.
+func (c *Cluster) mixLinkStates(h uint64, from raft.NodeID) uint64 {
+	const numLinkStates = 3 // Each link state is added as one digit in this base.
+	for to := raft.NodeID(1); int(to) <= c.size; to++ {
+		fromNewNode := c.separation.linkState(to, c.separation.group[from])
+		h = h*numLinkStates + uint64(c.linkStates[from][to])
+		h = h*numLinkStates + uint64(fromNewNode)
+	}
+	return h
+}
+
 // fingerprintSettings returns a hash of the network and timer settings, and of which nodes are up or paused.
-// The shifts pack small values into one word. A node set or a duration fits in 16 bits, and a node ID in 8.
 func (c *Cluster) fingerprintSettings() uint64 {
-	running := uint64(c.up)<<1 | boolToUint(c.timers.Running)
-	faults := uint64(c.network.Loss)<<32 | uint64(c.network.Duplicate)<<1 | boolToUint(c.network.Reorder)
-	durations := uint64(c.timers.ElectionMin<<32 | c.timers.ElectionMax<<16 | c.timers.Heartbeat)
-	pauses := uint64(c.paused)<<16 | uint64(c.frozenClocks)
+	// Related values are packed into one word, in fields of these widths.
+	const (
+		flagBits     = 1
+		nodeIDBits   = 8
+		nodeSetBits  = 16
+		durationBits = 16
+		halfWordBits = 32
+	)
+	running := uint64(c.up)<<flagBits | boolToUint(c.timers.Running)
+	faultRates := uint64(c.network.Loss)<<halfWordBits | uint64(c.network.Duplicate)<<flagBits
+	faults := faultRates | boolToUint(c.network.Reorder)
+	electionRange := c.timers.ElectionMin<<durationBits | c.timers.ElectionMax
+	durations := uint64(electionRange<<durationBits | c.timers.Heartbeat)
+	pauses := uint64(c.paused)<<nodeSetBits | uint64(c.frozenClocks)
 
 	h := raft.Mix(running, uint64(c.size))
 	h = raft.Mix(h, uint64(c.network.LatencyMin))
@@ -298,7 +313,7 @@ func (c *Cluster) fingerprintSettings() uint64 {
 	h = raft.Mix(h, durations)
 	h = raft.Mix(h, pauses)
 	for _, o := range c.linkOverrides {
-		h = raft.Mix(h, uint64(o.from)<<8|uint64(o.to))
+		h = raft.Mix(h, uint64(o.from)<<nodeIDBits|uint64(o.to))
 		h = raft.MixString(h, o.settings.describe())
 	}
 	return h

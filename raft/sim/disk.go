@@ -27,7 +27,10 @@ func (c *Cluster) applyFlush(a Action) error {
 	return nil
 }
 
-// flush makes one unflushed write of the node id durable. The oldest has the index 0.
+// oldestWrite is the index of a node's oldest unflushed write.
+const oldestWrite = 0
+
+// flush makes one unflushed write of the node id durable.
 func (c *Cluster) flush(id raft.NodeID, writeIndex int) {
 	c.diskDue[id] = 0
 	c.stepAndRecord(id, trace.Flush, engine.Input{Kind: engine.Flush, Writes: writeIndex})

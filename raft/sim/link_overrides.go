@@ -65,15 +65,15 @@ func (c *Cluster) setNetwork(a Action) error {
 	}
 
 	changesOnlyTimers := a.Timers != nil && *settings == NetworkSettings{}
-	if !changesOnlyTimers {
-		// An omitted network setting returns to its initial value.
-		c.changeSettings(c.config.Network.With(settings), timers)
-		return nil
-	}
-	if timers == c.timers {
+	if changesOnlyTimers && timers == c.timers {
 		return RejectNoChange.Errorf("the cluster already has these settings")
 	}
-	c.changeSettings(c.network, timers)
+
+	network := c.network
+	if !changesOnlyTimers {
+		network = c.config.Network.With(settings) // An omitted network setting returns to its initial value.
+	}
+	c.changeSettings(network, timers)
 	return nil
 }
 

@@ -85,13 +85,8 @@ func (c *Cluster) applyToNetwork(a Action) error {
 	// An action that changes no link can still affect the links of future nodes.
 	extra := &eventExtra{links: changed}
 	if len(changed) == 0 {
-		switch {
-		case separated.isolated == c.separation.isolated || a.Do == Partition:
-			return RejectNoChange.Errorf("the links are already in the requested state")
-		case a.Do == Isolate:
-			extra.text = fmt.Sprintf("%s is isolated from nodes that join later", a.Node)
-		default:
-			extra.text = "Nodes that join later are connected"
+		if extra.text, err = c.describeIsolationChange(a, separated); err != nil {
+			return err
 		}
 	}
 
@@ -100,6 +95,18 @@ func (c *Cluster) applyToNetwork(a Action) error {
 	seq := c.recordEvent(event{kind: trace.Network, node: a.Node, extra: extra})
 	c.applyLinkStates(seq, a.Keep)
 	return nil
+}
+
+// describeIsolationChange says how the action a, which changes no existing link, affects the nodes that join later.
+// planned is the separation after a. It returns an error if a counts as no change.
+func (c *Cluster) describeIsolationChange(a Action, planned separation) (string, error) {
+	if planned.isolated == c.separation.isolated || a.Do == Partition {
+		return "", RejectNoChange.Errorf("the links are already in the requested state")
+	}
+	if a.Do == Isolate {
+		return fmt.Sprintf("%s is isolated from nodes that join later", a.Node), nil
+	}
+	return "Nodes that join later are connected", nil
 }
 
 // diffLinkStates returns the links whose planned state differs from the current one, and the nodes whose planned links

@@ -92,7 +92,7 @@ func (c *Cluster) propagateTimers(cause int) {
 			extra := &eventExtra{notes: out.Notes, text: c.nodeOverrides[id].describe()}
 			c.recordEvent(event{kind: trace.Configure, node: id, cause: cause, extra: extra})
 		}
-		c.stepped = false // The next event must not be taken for this step.
+		c.stepped = false // Otherwise the next event would be recorded as if its node had taken a step.
 	}
 }
 

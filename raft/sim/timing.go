@@ -40,7 +40,7 @@ type linkTiming struct {
 	sender, receiver       *NodeConfig
 	latencyMin, latencyMax int64
 	interval               int64 // interval is the sender's heartbeat interval.
-	low, high              int64 // low and high bound the receiver's election timeout.
+	timeoutMin, timeoutMax int64 // These bound the receiver's election timeout.
 	trip                   int64 // trip is the longest round trip, including disk flushes.
 	// These phrases name the nodes and disks. They omit the nodes if all voters have the same settings.
 	ofSender, ofReceiver, direction, path, flushes string
@@ -57,8 +57,8 @@ func (c *Cluster) newLinkTiming(from, to raft.NodeID, isUniform bool) linkTiming
 		latencyMin: link.LatencyMin,
 		latencyMax: link.LatencyMax,
 		interval:   sender.ToClusterTime(sender.Heartbeat),
-		low:        receiver.ToClusterTime(receiver.ElectionMin),
-		high:       receiver.ToClusterTime(receiver.ElectionMax),
+		timeoutMin: receiver.ToClusterTime(receiver.ElectionMin),
+		timeoutMax: receiver.ToClusterTime(receiver.ElectionMax),
 		trip:       link.LatencyMax + c.MaxLatency(to, from),
 	}
 
@@ -69,7 +69,7 @@ func (c *Cluster) newLinkTiming(from, to raft.NodeID, isUniform bool) linkTiming
 		t.direction = fmt.Sprintf(" from %s to %s", from, to)
 	}
 	if c.config.Disk.Buffered { // A candidate and its voter each flush a vote.
-		t.trip += sender.DiskLatency[1] + receiver.DiskLatency[1]
+		t.trip += sender.longestFlush() + receiver.longestFlush()
 		t.flushes = c.describeFlushes(min(from, to), max(from, to))
 	}
 	return t
@@ -78,12 +78,15 @@ func (c *Cluster) newLinkTiming(from, to raft.NodeID, isUniform bool) linkTiming
 // describeFlushes returns a remark on the longest disk flushes of two nodes that can follow the
 // duration of their round trip.
 func (c *Cluster) describeFlushes(a, b raft.NodeID) string {
-	first, second := c.nodeConfigs[a].DiskLatency[1], c.nodeConfigs[b].DiskLatency[1]
+	first, second := c.nodeConfigs[a].longestFlush(), c.nodeConfigs[b].longestFlush()
 	if first == second {
 		return formatText(", including two disk flushes of %v ms", first)
 	}
 	return formatText(", including disk flushes of %v ms on %s and %v ms on %s", first, a, second, b)
 }
+
+// longestFlush returns the upper bound of the node's disk latency, in milliseconds.
+func (n *NodeConfig) longestFlush() int64 { return n.DiskLatency[1] }
 
 // toOwnTime converts a duration in cluster time to the value of a setting that lasts that long on the node's clock.
 func (n *NodeConfig) toOwnTime(ms int64) int64 { return max(ms*n.ClockPerMille/normalClockPerMille, 1) }
@@ -98,10 +101,11 @@ func (n *NodeConfig) describeClock() string {
 }
 
 func (t linkTiming) describeTimeout() string {
-	if t.low == t.high {
-		return formatText("the election timeout%s (fixed at %v ms%s)", t.ofReceiver, t.low, t.receiver.describeClock())
+	clock := t.receiver.describeClock()
+	if t.timeoutMin == t.timeoutMax {
+		return formatText("the election timeout%s (fixed at %v ms%s)", t.ofReceiver, t.timeoutMin, clock)
 	}
-	return formatText("the election timeout%s (%v–%v ms%s)", t.ofReceiver, t.low, t.high, t.receiver.describeClock())
+	return formatText("the election timeout%s (%v–%v ms%s)", t.ofReceiver, t.timeoutMin, t.timeoutMax, clock)
 }
 
 // adviseTimeout advises a range of election timeouts that starts at low milliseconds of cluster time.
@@ -109,8 +113,8 @@ func (t linkTiming) adviseTimeout(low int64) string {
 	return formatText("Lengthen the timeout to about %v–%v ms", t.receiver.toOwnTime(low), t.receiver.toOwnTime(2*low))
 }
 
-// considerHeartbeatGap considers the longest gap between two heartbeats, which is the interval plus the spread of the
-// latency. It blames the larger of the two.
+// considerHeartbeatGap reports to s if the longest gap between two heartbeats reaches the shortest election timeout.
+// That gap is the heartbeat interval plus the spread of the latency, and the report blames the larger of the two.
 func (t linkTiming) considerHeartbeatGap(s *timingSuspect) {
 	const heartbeatsPerTimeout = 3 // The advice fits this many heartbeats into the shortest timeout.
 	spread := t.latencyMax - t.latencyMin
@@ -121,20 +125,22 @@ func (t linkTiming) considerHeartbeatGap(s *timingSuspect) {
 		cause := formatText("The latency%s (%v–%v ms) varies too much for %s, "+
 			"so heartbeats can arrive %v ms apart and followers time out (§5.6).",
 			t.direction, t.latencyMin, t.latencyMax, t.describeTimeout(), gap)
-		s.consider(gap, t.low, cause, lengthenTimeout+", or make the latency vary less.")
+		s.consider(gap, t.timeoutMin, cause, lengthenTimeout+", or make the latency vary less.")
 		return
 	}
 
 	cause := formatText("The heartbeat interval%s (%v ms%s) is too long for %s, "+
 		"so followers time out between heartbeats (§5.6).",
 		t.ofSender, t.interval, t.sender.describeClock(), t.describeTimeout())
+
+	// Advise a shorter interval only if that alone would bring the gap below the timeout.
 	fix := lengthenTimeout + "."
-	advisedInterval := t.sender.toOwnTime(t.low / heartbeatsPerTimeout)
+	advisedInterval := t.sender.toOwnTime(t.timeoutMin / heartbeatsPerTimeout)
 	advisedGap := t.sender.ToClusterTime(advisedInterval) + spread
-	if advisedInterval < t.sender.Heartbeat && advisedGap < t.low {
+	if advisedInterval < t.sender.Heartbeat && advisedGap < t.timeoutMin {
 		fix = formatText("Shorten the interval to about %v ms, or lengthen the timeout.", advisedInterval)
 	}
-	s.consider(gap, t.low, cause, fix)
+	s.consider(gap, t.timeoutMin, cause, fix)
 }
 
 // advisedTrips is the number of round trips that an advised election timeout, or the width of its range, allows for.
@@ -151,20 +157,20 @@ func (t linkTiming) considerRoundTrip(s *timingSuspect) {
 	fix := t.adviseTimeout(advisedTrips*t.trip) + ", or reduce the latency."
 
 	// A node hears of a victory 3/2 round trips after the election has started.
-	s.consider(3*t.trip, 2*t.low, cause, fix)
+	s.consider(3*t.trip, 2*t.timeoutMin, cause, fix)
 }
 
 // considerTimeoutRange compares the round trip with the width of the range of election timeouts.
 func (t linkTiming) considerTimeoutRange(s *timingSuspect) {
 	cause := formatText("The range of %s is too narrow for the %s, so candidates split the vote (§5.2, §9.3).",
 		t.describeTimeout(), t.describeTrip())
-	advisedWidth := max(t.low, advisedTrips*t.trip)
-	advisedMax := t.receiver.toOwnTime(t.low + advisedWidth)
+	advisedWidth := max(t.timeoutMin, advisedTrips*t.trip)
+	advisedMax := t.receiver.toOwnTime(t.timeoutMin + advisedWidth)
 	fix := formatText("Use a range of timeouts such as %v–%v ms.", t.receiver.ElectionMin, advisedMax)
 
 	// Adding 1 to both sides keeps the ratio finite for a fixed timeout, whose width is 0.
-	const narrowTrips = 3
-	width := t.high - t.low
+	const narrowTrips = 3 // A range is suspicious if it spans at most this many round trips.
+	width := t.timeoutMax - t.timeoutMin
 	s.consider(narrowTrips*t.trip+1, width+1, cause, fix)
 }
 
@@ -190,10 +196,12 @@ func (c *Cluster) findTimingSuspects(voters []raft.NodeID) (s timingSuspects) {
 // findCulprit returns the suspect that best explains slow elections (if isSlow is true) or lost leaders (otherwise).
 // It returns the zero value if there is no suspect.
 func (s timingSuspects) findCulprit(isSlow bool) timingSuspect {
-	// A ratio is 0 if its setting is not suspicious. The round trip's ratio is that of a whole election to the timeout.
+	// Each ratio compares a duration with its limit, and is 0 if the setting is not suspicious. s.roundTrip.ratio
+	// compares a whole election with the timeout, so it is scaled down to a single round trip.
 	const tripsPerElection = 1.5
 	tripRatio := s.roundTrip.ratio / tripsPerElection
 
+	// Late heartbeats can depose a leader, but they cannot delay the first election.
 	isHeartbeatWorst := s.heartbeat.ratio > 0 && s.heartbeat.ratio >= tripRatio
 	if !isSlow && isHeartbeatWorst {
 		return s.heartbeat
@@ -251,8 +259,8 @@ func (c *Cluster) CheckTiming() string {
 }
 
 // runTimingTrials runs new clusters that have the settings of the voters, and describes how they lose their
-// leaders or are slow to elect one. It returns "" if they do neither. timeout is the unit of the trials'
-// durations, in milliseconds.
+// leaders or are slow to elect one. It returns "" if they do neither, and isSlow is true only for slow elections.
+// timeout is the unit of the trials' durations, in milliseconds.
 func (c *Cluster) runTimingTrials(voters []raft.NodeID, timeout int64) (effect string, isSlow bool) {
 	config, links := c.timingTrialSettings(voters)
 	maxTotalWaitMs := timingTrials * timingMaxWait * timeout
@@ -270,7 +278,8 @@ func (c *Cluster) runTimingTrials(voters []raft.NodeID, timeout int64) (effect s
 
 		if totalLosses > timingMaxLosses {
 			const format = "In %.1f simulated seconds without faults, a leader was lost %v times."
-			return formatText(format, float64(totalMs)/1000, totalLosses), false
+			seconds := float64(totalMs) / 1000
+			return formatText(format, seconds, totalLosses), false
 		}
 		if totalWaitMs > maxTotalWaitMs {
 			const format = "In %v simulated starts without faults, the first election took at least %v ms on average."
