@@ -11,11 +11,16 @@ import (
 // Suggest returns a hint to append to an error about a misspelled word, such as " (did you mean
 // preVote?)". It returns "" if none of names is similar to word.
 func Suggest(word string, names []string) string {
+	const (
+		lettersPerTypo = 3
+		lengthMargin   = 4 // A word may be this much longer than twice the name.
+	)
+
 	hint := ""
-	maxDistance := (len(word) + 1) / 3 // About a third of the letters may be wrong.
+	maxDistance := (len(word) + 1) / lettersPerTypo // Adding 1 rounds to the nearest number.
 	for _, name := range names {
 		// Such a word cannot be a misspelling of name, and is expensive to compare.
-		isTooLong := len(word) > 2*len(name)+4
+		isTooLong := len(word) > 2*len(name)+lengthMargin
 		if isTooLong {
 			continue
 		}
@@ -71,11 +76,11 @@ func editDistance(a, b string) int {
 	older := make([]int, len(b)+1)
 
 	for i := range len(a) + 1 {
-		older, previous, row = previous, row, older
+		older, previous, row = previous, row, older // The oldest row's buffer is reused.
 		for j := range row {
 			switch {
 			case i == 0 || j == 0:
-				row[j] = i + j
+				row[j] = i + j // One string is empty, so the distance is the length of the other.
 			case a[i-1] == b[j-1]:
 				row[j] = previous[j-1]
 			case endsWithSwap(a[:i], b[:j]):
