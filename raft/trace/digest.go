@@ -36,7 +36,7 @@ func (j *Journal) Digest(from, to int, pause func()) Digest {
 	interval := checkInterval(d.Events)
 	d.Sum = j.hashEvents(from, to, func(n int, sum func() []byte) bool {
 		if n%interval == 0 {
-			d.Checks = append(d.Checks, sum()[0])
+			d.Checks = append(d.Checks, sum()[0]) // One byte of the running hash helps to locate a divergence.
 		}
 		pause()
 		return true
@@ -62,44 +62,51 @@ func (j *Journal) hashEvents(from, to int, visit func(n int, sum func() []byte) 
 	return h.Sum(nil)[:sumSize]
 }
 
-// FindDivergence compares the events of j after event from with the digest. It returns the range of
-// event numbers that contains the first difference, or 0, 0
-// if all events match. The intermediate checksums are only one byte long, so with probability 1/256
-// the difference lies before the returned range.
+// FindDivergence compares the events of j after event from with the digest. It returns the range of event numbers that
+// contains the first difference, or 0, 0 if all events match. The intermediate checksums are only one byte long, so
+// with probability 1/256 the difference lies before the returned range.
 func (d Digest) FindDivergence(j *Journal, from int) (first, last int) {
 	available := j.Len() - from
-	compared := min(d.Events, available)
-	interval := checkInterval(d.Events)
+	end := from + min(d.Events, available)
+	lastPassed, failed, sum := d.verifyChecks(j, from, end)
 
-	// These are the positions of the last check that passed and of the one that failed, relative to from, or 0.
-	var passedAt, failedAt int
-	sum := j.hashEvents(from, from+compared, func(n int, runningSum func() []byte) bool {
+	first = lastPassed + 1
+	switch {
+	case failed != 0:
+		last = failed
+	case d.Events != available: // The first event that only one side has is certain to differ.
+		last = end + 1
+	case slices.Equal(sum, d.Sum):
+		return 0, 0
+	case lastPassed == end: // Every check matches but the sum does not, so the difference could be anywhere.
+		first, last = from+1, end
+	default: // The difference follows the last check.
+		last = end
+	}
+	return first, max(last, from+1) // The range has an event even if none was compared.
+}
+
+// verifyChecks hashes the events from+1 through to, until the running hash contradicts one of d.Checks. lastPassed is
+// the event of the last check that passed, or from. failed is the event of the check that failed, or 0. sum is the hash
+// of the events that were read.
+func (d Digest) verifyChecks(j *Journal, from, to int) (lastPassed, failed int, sum []byte) {
+	interval := checkInterval(d.Events)
+	lastPassed = from
+	sum = j.hashEvents(from, to, func(n int, runningSum func() []byte) (shouldContinue bool) {
 		if n%interval != 0 {
 			return true
 		}
+
+		// A check is the first byte of the running hash at the end of an interval.
 		check := n/interval - 1
 		if check >= len(d.Checks) || d.Checks[check] != runningSum()[0] {
-			failedAt = n
+			failed = from + n
 			return false
 		}
-		passedAt = n
+		lastPassed = from + n
 		return true
 	})
-
-	first = from + passedAt + 1
-	switch {
-	case failedAt != 0:
-		last = from + failedAt
-	case d.Events != available: // The first event that only one side has is certain to differ.
-		last = from + compared + 1
-	case string(sum) == string(d.Sum):
-		return 0, 0
-	case passedAt == compared: // Every check matches but the sum does not, so the difference could be anywhere.
-		first, last = from+1, from+compared
-	default:
-		last = from + compared
-	}
-	return first, max(last, from+1)
+	return lastPassed, failed, sum
 }
 
 // AppendBinary appends the binary encoding of d to b and returns the extended slice. The encoding
@@ -115,6 +122,7 @@ var errInvalidDigest = errors.New("the event digest is missing or malformed")
 // UnmarshalBinary decodes the output of [Digest.AppendBinary]. It returns an error unless b
 // contains exactly one digest.
 func (d *Digest) UnmarshalBinary(b []byte) error {
+	// The number of events is followed by the sum, and then by one byte for each check.
 	events, n := binary.Uvarint(b)
 	if n <= 0 || events > math.MaxInt32 {
 		return errInvalidDigest

@@ -155,7 +155,8 @@ func (j *Journal) StateAt(seq int) *State {
 		s = j.checkpoints[k-1].Clone()
 	}
 
-	// The replay shares the logs of a later state where it can. The next checkpoint may only repeat an earlier one.
+	// To avoid copying entries, the result shares the logs of a later state where it can. The next checkpoint is not
+	// always later, because a skipped checkpoint repeats the previous one.
 	later := j.last
 	if k < len(j.checkpoints) && j.checkpoints[k].Seq >= seq {
 		later = j.checkpoints[k].State
