@@ -55,7 +55,7 @@ func (a *advisor) hasWonNewTerm(after *sim.Cluster, n *trace.NodeState) bool {
 }
 
 // timeOutAfterContactExpires is like timeOutWinner, but first lets time pass until no node still
-// considers its leader active (diss. §4.2.3).
+// considers its leader active (diss. §4.2.3). It reports whether it has set the hint.
 func (a *advisor) timeOutAfterContactExpires() bool {
 	var ms int64
 	for _, n := range a.nodesByLog() {

@@ -31,7 +31,7 @@ func (all applications) add(state *trace.State, e *trace.Event) {
 		return
 	}
 
-	before := state.Nodes[e.Node]
+	before := state.Nodes[e.Node] // This is a copy, because Apply modifies the node in place.
 	state.Apply(e)
 	after := &state.Nodes[e.Node]
 
@@ -69,7 +69,8 @@ func findAppliedEntry(e *trace.Event, before, after *trace.Log, index raft.Index
 	}
 
 	// A leader is the first to apply an entry, and can compact it in the same event.
-	if !hasNote(e, withCode(raft.NoteCompacted, raft.NoteCompactedRetaining)) || index < before.FirstIndex() {
+	hasCompacted := hasNote(e, withCode(raft.NoteCompacted, raft.NoteCompactedRetaining))
+	if !hasCompacted || index < before.FirstIndex() {
 		return raft.Entry{}, false
 	}
 	entries := slices.Concat(before.EntriesFrom(before.FirstIndex()), e.Entries)

@@ -257,6 +257,8 @@ func (a *advisor) describeExchange(x exchange) []string {
 	}
 
 	request, reply := findLastSettled(x.requests), findLastSettled(x.replies)
+
+	// A reply that was handled and is no newer than the latest request says nothing about that request.
 	isReplySuperseded := reply.handled != 0 && reply.created <= request.created
 	if isReplySuperseded {
 		reply = delivery{}

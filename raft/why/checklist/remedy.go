@@ -99,7 +99,8 @@ func (a *advisor) describeLoad(t target, d stall.Diagnosis) []string {
 	if e := a.findLastEvent(isInterference); e != nil && e.Seq > start.Seq {
 		start = e
 	}
-	const minSlowdown = 2
+
+	const minSlowdown = 2 // The run must have waited this many times as long as expected.
 	ms := a.state.Time - start.Time
 	expectedMs := max(d.ReachedMs, a.cluster.Timers().ElectionMax)
 	if ms < minSlowdown*expectedMs {
@@ -117,40 +118,55 @@ func (a *advisor) describeLoad(t target, d stall.Diagnosis) []string {
 
 func isTimingChange(c stall.Change) bool { return c.Kind == stall.TimingChange }
 
-// describeCause states the rules and settings that the remedy in d corrects, unless it also ends a fault of
-// another kind. The checklist itself reports crashes, held messages and cut links, except for links that
-// only make leaders unstable.
+// describeCause states the rules and settings that the remedy in d corrects. It returns nil if they are not the whole
+// cause, or if the remedy changes timing that does no harm.
 func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
-	h := c.readHistory()
+	// The checklist already names a fault such as a crash as the obstacle, unless it has found only unstable leaders.
+	if !c.isUnstable && slices.ContainsFunc(d.Changes, endsReportedFault) {
+		return nil
+	}
+
 	timing := ""
 	if slices.ContainsFunc(d.Changes, isTimingChange) {
-		hasHarmfulTimeouts := c.isUnstable || h.keepsLosingLeaders() || h.leaderlessMs > 0
-		if !hasHarmfulTimeouts {
-			// Faster links also help a cluster whose timeouts do no harm, for example by clearing a backlog.
+		var isHarmful bool
+		if timing, isHarmful = c.describeHarmfulTiming(); !isHarmful {
 			return nil
 		}
-		electionsFail := c.leader == nil && !h.keepsLosingLeaders()
-		timing = c.cluster.DescribeTiming(c.running&c.members, electionsFail)
 	}
 	if timing != "" {
 		cause = append(cause, timing)
 	}
 
 	for _, change := range d.Changes {
-		if change.Kind == stall.InputChange {
-			continue // An input, such as a retry, corrects no fault.
-		}
-		isReportedByChecklist := change.Fact == "" || change.Kind == stall.CutChange
-		if isReportedByChecklist && !c.isUnstable {
-			return nil
-		}
-
+		statesFault := change.Kind != stall.InputChange && change.Fact != ""
 		repeatsTiming := isTimingChange(change) && timing != "" && !change.IsLocal
-		if change.Fact != "" && !repeatsTiming {
+		if statesFault && !repeatsTiming {
 			cause = append(cause, change.Fact)
 		}
 	}
 	return cause
+}
+
+// endsReportedFault reports whether change ends a fault that a checklist reports itself, such as a crash, a held
+// message or a cut link.
+func endsReportedFault(change stall.Change) bool {
+	if change.Kind == stall.InputChange {
+		return false // An input, such as a retry, corrects no fault.
+	}
+	return change.Fact == "" || change.Kind == stall.CutChange
+}
+
+// describeHarmfulTiming names the timing settings that keep the cluster from having a stable leader, if it finds any.
+// isHarmful is false if the cluster has such a leader. Faster links can still help it, such as by clearing a backlog.
+func (c *checklist) describeHarmfulTiming() (text string, isHarmful bool) {
+	h := c.readHistory()
+	isHarmful = c.isUnstable || h.keepsLosingLeaders() || h.leaderlessMs > 0
+	if !isHarmful {
+		return "", false
+	}
+
+	electionsFail := c.leader == nil && !h.keepsLosingLeaders()
+	return c.cluster.DescribeTiming(c.running&c.members, electionsFail), true
 }
 
 // finishByHand suggests simple manual actions that reach t while the timers are stopped. It
@@ -247,8 +263,8 @@ func (a *advisor) reportStall() bool {
 	return true
 }
 
-// reportInstability is reportStall for a cluster in which an election could succeed. It does not examine other
-// implementations.
+// reportInstability explains why a cluster in which an election could succeed still gets no stable leader. It reports
+// whether it has set the hint. It does not examine other implementations.
 func (c *checklist) reportInstability() bool {
 	if c.cluster.Config().Implementation != nil {
 		return false
@@ -269,15 +285,21 @@ func (c *checklist) reportInstability() bool {
 		return false
 	}
 
-	c.suggestRemedy(d)
-	c.explainInstability()
+	c.setInstabilityHint(d)
+	return true
+}
+
+// setInstabilityHint sets a hint that gives the symptom of unstable leadership, and the cause and the remedy from d.
+func (c *checklist) setInstabilityHint(d stall.Diagnosis) {
+	c.suggestRemedy(d)     // This sets c.hint.
+	c.explainInstability() // This sets c.Obstacle and c.Reasons, with the most important reason first.
+
 	c.hint.Stall = []string{c.Obstacle + "."}
 	if len(c.Reasons) > 0 {
 		c.hint.Stall = append(c.hint.Stall, c.Reasons[0])
 	}
 	causeAndRemedy := append(c.describeCause(d), c.hint.Text)
 	c.hint.Text = strings.Join(causeAndRemedy, " ")
-	return true
 }
 
 // suggestRemedy makes the remedy of d the hint, or says that there is none.

@@ -170,7 +170,8 @@ func (a *advisor) findRound(q Question) *Round {
 		h.steps = slices.DeleteFunc(h.steps, func(s step) bool { return !s.nodes.Has(q.Node) })
 	}
 
-	// Each round starts with the anchor. A pattern that ended in the first half of the history does not count.
+	// The anchor is the repeating step with which each round starts. It must still occur in the second half of the
+	// history, because the pattern has otherwise ended.
 	halfway := a.state.Time - h.ms/2
 	anchor := findAnchor(h.steps, halfway)
 	if anchor.text == "" {
@@ -181,9 +182,14 @@ func (a *advisor) findRound(q Question) *Round {
 	steps := findCommonSteps(completeRounds)
 	count := countRoundsWith(rounds, steps)
 
-	// A cycle needs at least two steps. A cycle that consists only of election timeouts does not explain the stall.
+	const minSteps = 2
+	if count < minRounds || len(steps) < minSteps {
+		return nil
+	}
+
+	// A cycle that consists only of election timeouts does not explain the stall.
 	isInformative := func(s step) bool { return s.significance != newElection && slices.Contains(steps, s.text) }
-	if count < minRounds || len(steps) < 2 || !slices.ContainsFunc(h.steps, isInformative) {
+	if !slices.ContainsFunc(h.steps, isInformative) {
 		return nil
 	}
 

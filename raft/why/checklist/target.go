@@ -84,7 +84,7 @@ func (a *advisor) findEntryTerm(q Question) raft.Term {
 // the same index does not reach the target.
 func (a *advisor) findEntryTarget(q Question) (t target) {
 	if a.leader != nil {
-		request := a.sendCommand()[0]
+		request := a.sendCommand()[0] // The trial delivers the messages itself, so it needs only the request.
 		t.inputs = append(t.inputs, stall.Input("send a command to "+a.leader.ID.String(), request))
 	}
 	t.since = a.findFirstAppend(q.Index)
@@ -98,11 +98,18 @@ func (a *advisor) findEntryTarget(q Question) (t target) {
 		return isSameEntry && reachedIndex(&n, q.Topic) >= q.Index
 	}
 
-	// A snapshot hides which entry was committed, so the goal watches the first node that commits one.
-	t.goal = func(trial *stall.Trial) func() bool {
+	t.goal = newEntryGoal(q, term, t.holds)
+	return t
+}
+
+// newEntryGoal returns a goal that is reached when holds is true, or when q.Node has reached q.Index and its snapshot
+// covers an entry of the given term there.
+func newEntryGoal(q Question, term raft.Term, holds goal) stall.Goal {
+	return func(trial *stall.Trial) func() bool {
+		// A snapshot hides which entry was committed, so the goal watches the first node that commits one.
 		committedTerm := watchCommit(trial.Cluster, q.Index)
 		return func() bool {
-			if t.holds(trial.Cluster) {
+			if holds(trial.Cluster) {
 				return true
 			}
 			n := trial.Cluster.Observe(q.Node)
@@ -110,7 +117,6 @@ func (a *advisor) findEntryTarget(q Question) (t target) {
 			return isInSnapshot && reachedIndex(&n, q.Topic) >= q.Index
 		}
 	}
-	return t
 }
 
 // findFirstAppend returns the first event that shows a log to reach index, or 0 if there is none.

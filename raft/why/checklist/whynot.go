@@ -81,7 +81,8 @@ func answerQuestion(run *sim.Run, seq int, q Question, yield func(), maxEvents i
 	}
 
 	state := run.Journal().StateAt(seq)
-	if err := q.validate(len(state.Nodes) - 1); err != nil {
+	nodeCount := len(state.Nodes) - 1 // Index 0 is unused.
+	if err := q.validate(nodeCount); err != nil {
 		return Answer{}, err
 	}
 	c := &checklist{advisor: newAdvisor(run, state, yield)}

@@ -72,18 +72,22 @@ func (a *advisor) describeAppends(leader *trace.NodeState, id raft.NodeID, x exc
 	return details
 }
 
+// trackUnacknowledged follows the messages that matter for replicating the entry at index to the follower id. Those are
+// the rejections, and the messages that reach index or go beyond what the follower has acknowledged.
+func (a *advisor) trackUnacknowledged(leader *trace.NodeState, id raft.NodeID, index raft.Index) exchange {
+	acknowledged := min(leader.Progress[id].MatchIndex, index-1)
+	isRelevantRequest := func(m *raft.Message) bool { return lastIndexIn(m) > acknowledged }
+	isRelevantReply := func(m *raft.Message) bool { return !m.OK || m.MatchIndex > acknowledged }
+	return a.trackAppends(leader, id, isRelevantRequest, isRelevantReply)
+}
+
 // describeReplication says why the follower id has not stored or not acknowledged the leader's entry at index.
 func (a *advisor) describeReplication(leader *trace.NodeState, id raft.NodeID, index raft.Index) []string {
 	if obstacle := a.describeLinks(leader.ID, id); obstacle != nil {
 		return obstacle
 	}
 
-	// Only rejections and the messages that reach beyond what the follower has acknowledged are relevant.
-	progress := leader.Progress[id]
-	acknowledged := min(progress.MatchIndex, index-1)
-	isRelevantRequest := func(m *raft.Message) bool { return lastIndexIn(m) > acknowledged }
-	isRelevantReply := func(m *raft.Message) bool { return !m.OK || m.MatchIndex > acknowledged }
-	x := a.trackAppends(leader, id, isRelevantRequest, isRelevantReply)
+	x := a.trackUnacknowledged(leader, id, index)
 	messageFates := a.describeAppends(leader, id, x)
 
 	follower := a.node(id)
@@ -94,9 +98,8 @@ func (a *advisor) describeReplication(leader *trace.NodeState, id raft.NodeID, i
 	}
 
 	details := a.describeLostEntry(follower, index)
-	if progress.MatchIndex >= index {
-		text := say("%s believes that %s has the entry, because its matchIndex is %d.",
-			leader.ID, id, progress.MatchIndex)
+	if match := leader.Progress[id].MatchIndex; match >= index {
+		text := say("%s believes that %s has the entry, because its matchIndex is %d.", leader.ID, id, match)
 		details = append(details, text)
 	} else if needsSnapshot(leader, id) {
 		return a.describeSnapshotNeed(leader, id, slices.Concat(details, messageFates))

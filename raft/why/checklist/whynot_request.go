@@ -15,7 +15,7 @@ func (c *checklist) explainRequest(id raft.RequestID) bool {
 	if sent == nil {
 		return false
 	}
-	command := sent.NewMessages[0].Text
+	command := sent.NewMessages[0].Text // The request is the only message that its event creates.
 
 	// Any result counts, because an error that answers an earlier attempt can arrive after it.
 	if c.hasResultSince(id, sent.Seq) {
@@ -26,8 +26,10 @@ func (c *checklist) explainRequest(id raft.RequestID) bool {
 	c.explainMissingResult(id, sent)
 
 	applied := c.listApplications()[id]
-	if len(applied) > 0 && applied[0].seq <= c.state.Seq {
-		// What happened to the entry no longer matters, so only the most important sentence remains.
+	isApplied := len(applied) > 0 && applied[0].seq <= c.state.Seq
+	if isApplied {
+		// The command has taken effect, so the answer leads with that. It keeps only the most important sentence of the
+		// explanation that explainMissingResult has left in c.Obstacle and c.Reasons.
 		reason := c.Obstacle + "."
 		if len(c.Reasons) > 0 {
 			reason = c.Reasons[0]
@@ -55,7 +57,7 @@ func (c *checklist) explainMissingResult(id raft.RequestID, sent *trace.Event) {
 	isRequest := func(m *raft.Message) bool { return m.Type == raft.ClientRequest && m.Serial == id }
 	isResponse := func(m *raft.Message) bool { return m.Type == raft.ClientReply && m.Serial == id }
 
-	// The client's latest event for the request is sent, unless the client has since given up or received an error.
+	// Find what the client did last: it abandoned the request, received an error, or only sent this attempt.
 	latest := c.findLastEvent(func(e *trace.Event) bool {
 		switch e.Kind {
 		case trace.Abandon: // The event names its request only in its text.
@@ -71,7 +73,7 @@ func (c *checklist) explainMissingResult(id raft.RequestID, sent *trace.Event) {
 	case trace.Abandon:
 		c.fail(say("The client has stopped waiting"))
 		c.addReasons(say("The client abandoned the request, so it ignores any response."))
-		c.isFinal = true
+		c.isFinal = true // This answer gets no remedy.
 	case trace.Handle:
 		c.Title = fmt.Sprintf("Why hasn’t request %s succeeded?", id)
 		c.explainError(sent, c.run.Journal().Message(latest.Message))
@@ -116,7 +118,8 @@ func (c *checklist) explainError(sent *trace.Event, response trace.Message) {
 	wasLeaderAt := func(seq int) bool { return c.stateAt(seq).Nodes[response.From].Role == raft.Leader }
 	isDeposed := responded.Seq > sent.Seq && wasLeaderAt(sent.Seq) && !wasLeaderAt(responded.Seq)
 	if !isDeposed {
-		c.fail(strings.TrimSuffix(describeResponse(response, responded), "."), c.describeLostMajority()...)
+		obstacle := strings.TrimSuffix(describeResponse(response, responded), ".") // An obstacle has no final period.
+		c.fail(obstacle, c.describeLostMajority()...)
 		return
 	}
 
