@@ -112,7 +112,7 @@ func (t *Trial) runUntil(holds func() bool, timeouts int64) {
 	for t.elapsedMs < limitMs && !t.isReached && !t.isCutShort {
 		wait := WaitAction(min(checkIntervalMs, limitMs-t.elapsedMs))
 		eventsLeft := t.search.MaxEvents - t.search.events
-		wait.Count = max(eventsLeft, 1)
+		wait.Count = max(eventsLeft, 1) // A count of 0 would mean no limit.
 		t.apply(wait)
 		t.elapsedMs = t.Cluster.Now() - start
 
@@ -151,7 +151,8 @@ func StableLeader(t *Trial) func() bool {
 			case t.canCommit(id):
 				return true
 			default:
-				tenures[id].since = now + commitTimeouts*t.unit // The failed attempt has covered that time.
+				// canCommit has looked commitTimeouts ahead without success, so restart the tenure from that time.
+				tenures[id].since = now + commitTimeouts*t.unit
 			}
 		}
 		return false
@@ -175,7 +176,7 @@ func (t *Trial) canCommit(leader raft.NodeID) bool {
 	committed := max(before.CommitIndex, before.LastApplied)
 
 	// While the timers are stopped, a request arrives immediately and cannot be lost.
-	probe.apply(sim.Action{Do: sim.SetTimers})
+	probe.apply(sim.Action{Do: sim.SetTimers, Running: false})
 	probe.apply(sim.Action{Do: sim.Request, Node: leader, Command: "set x 1"})
 	probe.apply(sim.Action{Do: sim.SetTimers, Running: true})
 

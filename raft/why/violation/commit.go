@@ -40,6 +40,7 @@ func (a *analysis) findReplicas(c *commit) *commit {
 		}
 	}
 
+	// An acknowledgment counts even if the entry was not on disk, provided that the sender's log had the entry.
 	for reply := range a.deliveriesBackward(c.leader.node, raft.AppendEntriesReply, c.entry.origin, c.seq) {
 		acknowledgesEntry := reply.OK && reply.Term >= c.leader.term && reply.MatchIndex >= c.entry.index
 		if !acknowledgesEntry || c.replicas.Has(reply.From) {
@@ -112,11 +113,14 @@ func (a *analysis) findCommit(v invariant.Violation) (*commit, state) {
 	holder := a.stateAt(a.journal.Event(committedAt).Node, committedAt)
 	committed := holder.log.prefix(v.Entries[0].Index)
 
+	// The commit is explicit if a leader or a manual change raised the commit index to the entry in that event.
 	decidesCommit := holder.role == raft.Leader || a.isIntervention(holder.seq)
 	commitsThroughEntry := holder.seq == committedAt && min(holder.commit, holder.log.index) == committed.index
 	if decidesCommit && commitsThroughEntry && a.previous(holder).commit < committed.index {
 		return a.commitBy(holder), holder
 	}
+
+	// Otherwise the entry counts as committed because it reached a majority.
 	committer := v.Nodes[len(v.Nodes)-1]
 	return a.commitByReplication(committed, committer, committedAt), holder
 }

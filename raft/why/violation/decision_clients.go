@@ -79,7 +79,7 @@ func (d *decision) addLease(corrected uint64) {
 // addResponses adds the results and read indexes that the node sends. If there are none, it adds the
 // start of a read, if any.
 func (d *decision) addResponses() {
-	isAnswered := false
+	effectsBefore := len(d.effects)
 	for _, reply := range d.outgoing {
 		switch {
 		case reply.Type == raft.ReadIndexReply && reply.OK:
@@ -91,9 +91,8 @@ func (d *decision) addResponses() {
 		default:
 			d.add(responseAspect, "responds with %q", reply.Text)
 		}
-		isAnswered = true
 	}
-	if !isAnswered {
+	if len(d.effects) == effectsBefore {
 		d.addReadStart()
 	}
 }
@@ -140,6 +139,7 @@ func (d *decision) objectToRead(e *effect) {
 		return
 	}
 
+	// A lease is no longer safe if the leader has started to transfer leadership since its election.
 	electedAt := d.lastChange(leader.node, d.event.Seq, becomesLeader).seq
 	for earlier := range d.eventsBackward(leader.node, electedAt, d.event.Seq) {
 		if note, found := findNote(earlier, raft.NoteTransferStarted); found {

@@ -66,6 +66,7 @@ func (d *decision) addCountedVote() {
 		return
 	}
 
+	// The deciding vote changes the node's role. Any other vote changes only its tally.
 	affected := tallyAspect
 	if d.winsElection() {
 		affected = roleAspect

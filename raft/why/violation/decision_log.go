@@ -212,7 +212,8 @@ func (d *decision) addStoredEntries() {
 // objectToMembershipChange adds the facts that speak against a leader's new membership change.
 func (d *decision) objectToMembershipChange(e *effect) {
 	old := d.old
-	if d.handled.Type != raft.ClientRequest { // An acknowledgment or a flush may have committed entries first.
+	if d.handled.Type != raft.ClientRequest {
+		// An acknowledgment or a flush may have committed entries earlier in this event, so count those as committed.
 		old.commit = min(d.new.commit, old.log.index)
 	}
 

@@ -85,8 +85,11 @@ func (a *analysis) findRivalElections(v invariant.Violation) (first, second *ele
 	return a.electionOf(v.Nodes[1], v.Related[0]), a.electionOf(v.Nodes[0], v.Event)
 }
 
-// listSharedVoterEvents returns the events that let two elections count the same voter. For each such voter, they
-// are the loss of its first vote (if it lost it), its second vote and its first vote, with the likeliest cause first.
+// listSharedVoterEvents returns the events that can explain why two elections counted the same voter. For each such
+// voter, it lists these events, starting with the likeliest cause:
+//   - the loss of its first vote, if it lost that vote;
+//   - its second vote;
+//   - its first vote.
 func (a *analysis) listSharedVoterEvents(first, second *election) (events []int) {
 	forgetsVote := func(old, s state) bool { return old.vote != raft.None && s.vote == raft.None && s.term <= old.term }
 	for _, voter := range (first.voters & second.voters).IDs() {

@@ -142,9 +142,11 @@ func (h *history) recordState(e *trace.Event) {
 	}
 }
 
-// reportedState returns the state of n, with the event number and the log of its previous state, old, and no durable
-// index. If the node did not report a value itself, the state keeps the previous value or gets a neutral one, so that
-// no statement is based on a guess.
+// reportedState converts n to a state. It copies the event number and the log from the node's previous state, old, and
+// leaves the durable index for the caller to set.
+//
+// Another implementation may not report every value. Such a value stays as it was or becomes neutral, so that no
+// statement is based on a guess.
 func reportedState(n *trace.NodeState, old state) state {
 	s := state{
 		seq:     old.seq,
@@ -242,8 +244,9 @@ func (h *history) eventsBackward(id raft.NodeID, first, last int) iter.Seq[*trac
 	}
 }
 
-// findErasingCrash returns the crash, up to event last, that erases the newest write that the node of event seq had not
-// flushed after that event. It returns 0 if there is no such write, or if the write reaches the disk.
+// findErasingCrash follows the newest write that is still unflushed after event seq, on that event's node. It returns
+// the crash that erases this write, looking no further than event last. It returns 0 if there is no such write or
+// crash.
 func (h *history) findErasingCrash(seq, last int) int {
 	id := h.journal.Event(seq).Node
 	place := uint64(h.visibleAt(id, seq).Disk.Writes) // The write's 1-based position among the unflushed writes.
@@ -251,7 +254,7 @@ func (h *history) findErasingCrash(seq, last int) int {
 	slices.Reverse(laterEvents)
 
 	for _, e := range laterEvents {
-		if place == 0 {
+		if place == 0 { // The write is on disk.
 			return 0
 		}
 		if flushed, found := findNote(e, raft.NoteFlushed); found {

@@ -29,7 +29,7 @@ func (a *analysis) analyzeLogMatching(v invariant.Violation) diagnosis {
 	index := v.Entries[0].Index
 	ownLog, otherLog := own.log.prefix(index), other.log.prefix(index)
 	if ownLog == otherLog || ownLog.index != otherLog.index {
-		return diagnosis{}
+		return diagnosis{} // The recorded logs do not show the violation.
 	}
 
 	forkIndex := commonPrefix(ownLog, otherLog).index + 1

@@ -74,14 +74,15 @@ func listOutgoing(e *trace.Event, held []raft.Message) (messages []outgoing) {
 	return messages
 }
 
-// outcomeOf returns the outcome of e, in which the node held back the messages in held.
+// outcomeOf hashes each aspect of what the node decided in e, so that the event can be compared with its replay.
+// held lists the messages that the node holds back until its next flush.
 func outcomeOf(e *trace.Event, held []raft.Message) (o outcome) {
 	for _, c := range e.Changes {
 		if a, found := fieldAspects[c.Field]; found {
 			o[a] = raft.Mix(raft.Mix(o[a], uint64(c.Field)), c.Value)
 		}
 	}
-	o[leaseAspect], _ = e.Value(trace.LeaseUntil)
+	o[leaseAspect], _ = e.Value(trace.LeaseUntil) // This aspect is a time instead of a hash.
 
 	for i := range e.Entries {
 		o[logAspect] = e.Entries[i].DigestAfter(o[logAspect])

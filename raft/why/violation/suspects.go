@@ -39,6 +39,7 @@ func (a *analysis) listSuspects(v invariant.Violation) []*suspect {
 	usesLeases := isStale && slices.ContainsFunc(settings, func(r raft.Rules) bool { return r.LeaseReads })
 
 	suspects := a.suspectRules(settings, isStale, usesLeases)
+	// Only leases make safety depend on clocks.
 	if usesLeases {
 		for _, id := range drifting.IDs() {
 			change := Change{Kind: ClockDrift, Text: fmt.Sprintf("run the clock of %s at the normal speed", id)}
