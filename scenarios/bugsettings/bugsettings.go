@@ -114,7 +114,8 @@ func (n Need) IsMetBy(c sim.Config) bool {
 		return c.Disk.Buffered
 	case SlowClock:
 		perMille := int(c.Overrides[1].ClockPerMille) // The speed is 0 if N-1 has no overrides.
-		return perMille > 0 && perMille <= 10*n.Max
+		const perMillePerPercent = 10
+		return perMille > 0 && perMille <= n.Max*perMillePerPercent
 	}
 	panic("needs: unknown kind " + n.Kind)
 }

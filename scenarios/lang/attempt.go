@@ -133,6 +133,7 @@ func (a *Attempt) Fork(run *sim.Run) *Attempt {
 		fork.clearLastMistake()
 	}
 
+	// Keep only the verdicts that were reached before the fork ends.
 	if a.solvedAt <= end {
 		fork.solvedAt = a.solvedAt
 	}
@@ -164,7 +165,8 @@ func (a *Attempt) Update(run *sim.Run, violations []invariant.Violation) {
 	a.updateFrom(j.StateAt(a.eventsSeen), run, violations)
 }
 
-// updateFrom is like [Attempt.Update], given the state after the last processed event, which it modifies.
+// updateFrom is like [Attempt.Update] for a caller that already has the state after the last processed event. It
+// applies the new events to that state, and stops at the event that reaches the goal.
 func (a *Attempt) updateFrom(state *trace.State, run *sim.Run, violations []invariant.Violation) {
 	j := run.Journal()
 	m := &evalContext{state: state, journal: j, responses: a.responses, yieldFunc: run.Cluster().Yield}
@@ -192,7 +194,7 @@ func (a *Attempt) updateFrom(state *trace.State, run *sim.Run, violations []inva
 		meetsGoal := a.evaluateConditions(m, e)
 		if meetsGoal && a.firstDisallowed == 0 {
 			a.solvedAt = e.Seq
-			a.clearLastMistake()
+			a.clearLastMistake() // An action that reaches the goal is not a mistake.
 			break
 		}
 		a.detectMistakes(m, e, heldMistakes)

@@ -34,9 +34,10 @@ func (s *Scenario) verifyChallenge(bound func(*sim.Run) (goOn func() bool)) []st
 	if at, problem := solution.findProblem(); problem != "" {
 		return []string{s.formatError(at, "%s", problem)}
 	}
-	if moves := len(solution.actions); moves != s.Challenge.Stars[0] {
+	threeStarLimit := s.Challenge.Stars[0]
+	if moves := len(solution.actions); moves != threeStarLimit {
 		const format = "the solution takes %s, but the three-star limit is %d: the two must be equal"
-		return []string{s.formatError(s.Challenge.at, format, english.Plural(moves, "move", ""), s.Challenge.Stars[0])}
+		return []string{s.formatError(s.Challenge.at, format, english.Plural(moves, "move", ""), threeStarLimit)}
 	}
 
 	if s.Challenge.WrongSolution == nil {

@@ -92,13 +92,14 @@ func suggestJoin(errs ErrorList, nodes int) {
 // expectation singles out, including those in log entries, stored values and responses.
 var nodeName = regexp.MustCompile(`N-\d`)
 
-// newCondition returns the condition that all expectations are met.
+// newCondition returns the model checker's condition that all expectations are met. The condition is independent of
+// every aspect of a run that no expectation reads.
 func newCondition(text string, expectations []Expectation) Condition {
 	c := Condition{Text: text, IndependentOf: invariant.AllAspects}
 	var onState []predicate
 	for _, e := range expectations {
 		c.IndependentOf &^= e.reads
-		if nodeName.MatchString(e.Text) {
+		if nodeName.MatchString(e.Text) { // The text names every node that the expectation singles out.
 			c.IndependentOf &^= invariant.NodeNames
 		}
 		c.Requires = c.Requires.And(e.requires)

@@ -40,6 +40,7 @@ func (p *Player) locateStepMessage(step *Step) string {
 		}
 	}
 
+	// The selected message exists, so the step may have failed because the message has not been sent yet.
 	selectsOneMessage := step.message != nil && !step.message.all
 	if selectsOneMessage && step.action.Do != sim.Reorder {
 		return p.locateUnsentMessage(step.message)
@@ -265,8 +266,10 @@ func (p *Player) explainNoEffect(step *Step, hasEvent bool) string {
 // maxTimingChecks limits the number of settings whose timing a player checks, because each check may run simulations.
 const maxTimingChecks = 8
 
-// warnAboutTiming checks new settings if step, which began at the time start, has let time pass under them
-// with the timers running.
+// warnAboutTiming warns about problematic timing settings after step, which began at the virtual time start.
+//
+// Settings matter only once time passes with the timers running. A step that changes them therefore only stores its
+// position in p.timingAt, and the next step that lets time pass checks them and clears that position.
 func (p *Player) warnAboutTiming(step *Step, start int64) {
 	if a := step.action; a.Do == sim.SetNetwork || a.Do == sim.Override {
 		p.timingAt = step.position()

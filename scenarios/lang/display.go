@@ -97,7 +97,7 @@ func (h Highlight) hasOneTarget() bool {
 func (h Highlight) describeAbsence(state *trace.State) string {
 	log := &nodeState(state, h.Node).Log
 	switch {
-	case h.Node == raft.None:
+	case h.Node == raft.None: // The highlight selects messages.
 		selector := messageSelector{scope: inAnyQueue, from: h.From, to: h.To}
 		if _, err := selector.findMessages(state); err != nil {
 			return err.Error()

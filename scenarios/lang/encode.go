@@ -56,7 +56,8 @@ func (w *scenarioEncoder) writeBody(sections []Section, actions []sim.Action) {
 	steps, rest := cutAtSection(actions)
 	if len(rest) == 0 {
 		w.writeSteps("", steps)
-		w.writeViolations("", true)
+		const hasStepsKey = true // writeSteps writes the key even for an empty list.
+		w.writeViolations("", hasStepsKey)
 		return
 	}
 	if len(steps) > 0 {

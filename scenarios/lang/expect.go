@@ -292,16 +292,17 @@ func nodeState(s *trace.State, id raft.NodeID) *trace.NodeState {
 	return &trace.NodeState{}
 }
 
-// addForNodes adds the expectation that every node or some node passes the test, as word says. A
-// comparison skips the node that it compares with.
+// addForNodes adds the expectation that every node passes the test, or that some node does. word is everyNodeKeyword
+// or anyNodeKeyword. A comparison skips the node that it compares with.
 func (a nodeTest) addForNodes(word string, v yaml.Value, add addExpectationFunc) {
 	// One node that passes decides "some", and one node that fails decides "every".
+	const passes, fails = true, false
 	isSome := word == anyNodeKeyword
 	holds := func(m *evalContext) bool {
 		if isSome {
-			return a.findNode(m, true) != nil
+			return a.findNode(m, passes) != nil
 		}
-		return a.findNode(m, false) == nil
+		return a.findNode(m, fails) == nil
 	}
 	describe := func(m *evalContext) string {
 		if decisive := a.findNode(m, isSome); decisive != nil {

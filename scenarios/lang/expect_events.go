@@ -29,11 +29,12 @@ func effectPredicate(
 // [raft.None].
 func hasNote(node raft.NodeID, matches func(raft.Note) bool) func(invariant.Effect) bool {
 	return func(e invariant.Effect) bool {
-		if node == raft.None || e.Node == node {
-			for n := range e.Notes {
-				if matches(n) {
-					return true
-				}
+		if node != raft.None && e.Node != node {
+			return false
+		}
+		for n := range e.Notes {
+			if matches(n) {
+				return true
 			}
 		}
 		return false
@@ -44,7 +45,8 @@ func hasNote(node raft.NodeID, matches func(raft.Note) bool) func(invariant.Effe
 func (s *scenarioReader) parseElected(v yaml.Value, add addExpectationFunc) {
 	electionOf := func(matches func(raft.NodeID) bool) predicate {
 		isElection := func(e invariant.Effect) bool { return e.Elected && matches(e.Node) }
-		return effectPredicate(0, isElection, describeLeaders)
+		const noAspects = 0
+		return effectPredicate(noAspects, isElection, describeLeaders)
 	}
 
 	anyElection := electionOf(func(raft.NodeID) bool { return true })
@@ -77,9 +79,9 @@ func (s *scenarioReader) parseNotes(v yaml.Value, add addExpectationFunc) {
 	})
 }
 
-// parseNotePattern parses the code of a note, optionally followed by the numbers that its first
-// arguments must equal, as in "vote-counted 3". It returns a test for the note and the note's text
-// with an ellipsis for each other argument, or nil and "" if text does not start with a code.
+// parseNotePattern parses a pattern such as "vote-counted 3", which is the code of a note followed by optional values
+// for its first arguments. It returns a test for the note, and a description in which an ellipsis stands for each
+// unspecified argument. The test is nil if text is not such a pattern.
 func (s *scenarioReader) parseNotePattern(at yaml.Position, text string) (func(raft.Note) bool, string) {
 	code, numbers, _ := strings.Cut(text, " ")
 	kindIndex := slices.IndexFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return k.Name == code })

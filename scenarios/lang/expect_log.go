@@ -40,7 +40,8 @@ func (s *scenarioReader) parseLog(v yaml.Value) nodePredicate {
 
 		index, term, hasTerm := strings.Cut(covered, "/t")
 		isWellFormed := isNumber(index) && (!hasTerm || isNumber(term))
-		if !isWellFormed || len(shown) > 1 {
+		isFirstItem := len(shown) == 1
+		if !isWellFormed || !isFirstItem {
 			s.addError(item.At, `invalid snapshot %q (expected "snapshot 5" or "snapshot 5/t2" as the first item)`,
 				text)
 		}
@@ -96,8 +97,9 @@ func formatLog(n *trace.NodeState) string {
 		items = append(items, formatSnapshot(&n.Log))
 	}
 	entries := n.Log.Entries
-	if end := maxFailureBytes / 2; len(entries) > 2*end {
-		entries = slices.Concat(entries[:end], entries[len(entries)-end:])
+	const keptPerEnd = maxFailureBytes / 2 // Each entry takes at least one byte, so no more can be shown.
+	if len(entries) > 2*keptPerEnd {
+		entries = slices.Concat(entries[:keptPerEnd], entries[len(entries)-keptPerEnd:])
 	}
 	for _, e := range entries {
 		items = append(items, formatEntry(e))

@@ -9,7 +9,7 @@ import (
 	"raftplay/scenarios/lang/yaml"
 )
 
-// parseRejected parses the "rejected" expectation: steps that the cluster must refuse, each with an
+// parseRejected parses the "rejected" expectation: steps that the cluster must reject, each with an
 // optional code, as in {heartbeat: N-2, reason: not-leader}.
 func (s *scenarioReader) parseRejected(v yaml.Value, add addExpectationFunc) {
 	s.forEachItem(v, func(item yaml.Value) { s.parseRejectedStep(item, add) })
@@ -48,7 +48,7 @@ func (s *scenarioReader) parseRejectedStep(item yaml.Value, add addExpectationFu
 	}
 }
 
-// rejectionPredicate holds if the cluster refuses step for the given reason, or for any reason if that is "".
+// rejectionPredicate holds if the cluster rejects step for the given reason, or for any reason if that is "".
 func rejectionPredicate(step Step, reason sim.RejectionCode) predicate {
 	return predicate{
 		holds: func(m *evalContext) bool {
@@ -105,7 +105,8 @@ func (s Step) dryRun(m *evalContext) (err error, changed bool) {
 			a.Count = 1 // one move is enough, because a scheduling policy can be rejected only before it starts
 		}
 		if err := c.Apply(a); err != nil && !errors.Is(err, sim.ErrNothingToDo) {
-			return err, c.Seq() != m.cluster.Seq() || c.Fingerprint() != before
+			hasNewEvents := c.Seq() != m.cluster.Seq()
+			return err, hasNewEvents || c.Fingerprint() != before
 		}
 	}
 	return nil, false

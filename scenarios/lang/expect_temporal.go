@@ -179,22 +179,26 @@ func (p *Player) replayWindow(open []*Result, m *evalContext) ([]*Result, error)
 // is nil. It reports whether the result is now final.
 func (r *Result) updateAfterEvent(m *evalContext, e *trace.Event) bool {
 	m.yield()
-	if r.happens != nil {
+
+	isAboutEvent := r.happens != nil
+	if isAboutEvent {
 		if e == nil || !r.happens(m, e) {
 			return false
 		}
-		if r.when == once && !r.negated {
-			r.Held = true
-			return true
+		// The first occurrence meets an expectation that awaits the event, and fails one that forbids it.
+		r.Held = r.when == once && !r.negated
+	} else {
+		mustHold := r.when == always // Otherwise it must never hold.
+		if r.holds(m) == mustHold {
+			return false
 		}
-	} else if mustHold := r.when == always; r.holds(m) == mustHold {
-		return false
+		r.Held = false
 	}
 
-	// A forbidden event has happened, or the state contradicts "always" or "never".
-	r.Held = false
-	r.Event = m.state.Seq
-	r.Got = fmt.Sprintf("%s, at %d ms", r.describeFailure(m), m.state.Time)
+	if !r.Held {
+		r.Event = m.state.Seq
+		r.Got = fmt.Sprintf("%s, at %d ms", r.describeFailure(m), m.state.Time)
+	}
 	return true
 }
 

@@ -118,7 +118,8 @@ func (s *scenarioReader) parseConditions(v yaml.Value, what string, add addExpec
 	defer func() { s.variables = outer }()
 	s.openScope(v)
 
-	// Hold back each expectation that uses variables, grouped by the last variable that it needs.
+	// Hold back each expectation that uses variables, grouped by the last variable that it needs. Parsing a
+	// variable raises s.variables.needed, so that count is reset after each expectation.
 	var body [maxVariables][]predicate
 	var texts []string
 	addOrHold := func(v yaml.Value, text string, c predicate) {
@@ -239,9 +240,9 @@ func (scope variableScope) quantify(body [maxVariables][]predicate) predicate {
 	return combined
 }
 
-// bindFrom binds the variables from index i on to nodes that are not taken, and reports whether their
-// predicates in body hold as the quantifiers require. If the result does not depend on all bindings, m is left
-// with the one that decided it.
+// bindFrom tries each node that is not taken as the value of variable i, and recurses for the later variables. It
+// reports whether the predicates in body hold for some or for every such node, as the variable's quantifier requires.
+// If an example or a counterexample decides the result, it stays in m.bindings for the failure message.
 func (scope *variableScope) bindFrom(i int, taken raft.NodeSet, body *[maxVariables][]predicate, m *evalContext) bool {
 	if i == len(scope.names) {
 		return true

@@ -266,7 +266,7 @@ func (s *scenarioReader) parseNodeSet(v yaml.Value) raft.NodeSet {
 	return set
 }
 
-// parseMessageType parses the name of a message type, or its name in trace tables.
+// parseMessageType parses the name of a message type, or its name in trace tables. It returns 0 after an error.
 func (r *yamlReader) parseMessageType(v yaml.Value) raft.MessageType {
 	keywords := MessageNames()
 	for _, k := range raft.MessageKinds {
@@ -275,8 +275,12 @@ func (r *yamlReader) parseMessageType(v yaml.Value) raft.MessageType {
 		}
 	}
 	name := r.parseKeyword(v, keywords...)
+	if name == "" {
+		return 0
+	}
+
 	for _, k := range raft.MessageKinds {
-		if name != "" && (name == k.Name || name == traceTableName(k)) {
+		if name == k.Name || name == traceTableName(k) {
 			return k.Type
 		}
 	}

@@ -123,6 +123,7 @@ func (s *Scenario) playWithRules(
 	if err != nil {
 		return p, false, "", err
 	}
-	holds, text, err = p.evaluateCondition(s.Sections[section].Fix.expect, p.run, selectNodes(p.run), 0)
+	const startOfRun = 0
+	holds, text, err = p.evaluateCondition(s.Sections[section].Fix.expect, p.run, selectNodes(p.run), startOfRun)
 	return p, holds, text, err
 }

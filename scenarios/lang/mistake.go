@@ -84,6 +84,7 @@ func (a *Attempt) detectMistakes(m *evalContext, e *trace.Event, held []bool) {
 		// An event does not last, so it can trigger the mistake again.
 		held[i] = holds && allSatisfied(mistake.expect, m, nil)
 
+		// mistake.until numbers a goal condition from 1. Once that condition has been met, the mistake is disabled.
 		isDisabled := mistake.until > 0 && len(a.conditionChanges[mistake.until-1]) > 0
 		if !isTriggered || isDisabled || len(a.actions) == 0 {
 			continue

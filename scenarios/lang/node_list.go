@@ -62,8 +62,9 @@ type nodeLists struct {
 	hasList          bool
 }
 
-// nodeKeyParser wraps read, which parses one node into step for the key with the given name. The
-// result also parses a list of nodes into lists, unless the step's syntax allows none.
+// nodeKeyParser returns the parser of the step key name ("node", "from" or "to"), which takes one node or a list.
+// read parses a single node and stores it in step. The parser calls read for each node, and collects the nodes in
+// lists. It rejects a list if spec does not allow one.
 func (s *scenarioReader) nodeKeyParser(
 	spec stepSpec, name string, step *Step, lists *nodeLists, read func(yaml.Value),
 ) func(yaml.Value) {

@@ -31,10 +31,11 @@ type nodeResolver func(selector string) (raft.NodeID, error)
 // the given resolver.
 type lateParser[T any] func(nodeResolver) (T, error)
 
-// parseWithSelectors calls parse, which must parse v, with node selectors enabled. Each selector
-// resolves to a stand-in node, so the result is only suitable for validation if usesSelectors is
-// true. The caller then uses late to obtain the real value. Parsing twice lets every key that
-// accepts a node accept a selector too.
+// parseWithSelectors calls parse, which must parse v, and lets it accept node selectors such as "leader".
+//
+// A selector's node is known only when the scenario is played, so this first parse uses stand-in nodes. If
+// usesSelectors is true, result is therefore only suitable for validation. The caller must then call late during
+// play, which parses v again with the real nodes.
 func parseWithSelectors[T any](
 	s *scenarioReader, v yaml.Value, parse func(*scenarioReader) T,
 ) (result T, usesSelectors bool, late lateParser[T]) {

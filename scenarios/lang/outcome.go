@@ -64,17 +64,20 @@ func (p *Player) evaluateCondition(
 		}
 	}
 	results, err := p.evaluateExpectations(expected, m)
+	if err != nil {
+		return false, "", err
+	}
 
 	texts := make([]string, len(expected))
 	for i, e := range expected {
 		texts[i] = e.when.prefix() + strings.Replace(e.Text, inThisSection, "", 1)
 	}
-	for i, result := range results { // There are no results after an error.
+	for i, result := range results {
 		if !result.Held {
 			return false, fmt.Sprintf("expected %s; got %s", texts[i], result.Got), nil
 		}
 	}
-	return err == nil, strings.Join(texts, "; "), err
+	return true, strings.Join(texts, "; "), nil
 }
 
 // prediction is a question whose outcomes the player has yet to check.
@@ -132,23 +135,25 @@ func (q *Question) adviseOnMissingOutcome() string {
 	return ""
 }
 
-// findCheckPoint returns the value of [prediction.due] for the question that is being played. If
-// actions is positive, the outcomes are due after that many further steps that act on the cluster,
-// and ok is false if the scenario has fewer. If actions is 0, they are due at the next expect step
-// or question, or at the end.
+// findCheckPoint returns the number of steps after which the outcomes of the current question are due.
+//
+// If actions is 0, they are due at the next expect step or question, or else at the end. Otherwise they are due after
+// that many further steps that act on the cluster, and ok is false if the scenario has fewer.
 func (p *Player) findCheckPoint(actions int) (due int, ok bool) {
-	remaining := actions
+	actionsSeen := 0
 	for i := p.next + 1; i < len(p.steps); i++ {
-		switch step := &p.steps[i]; {
-		case step.Expect != nil || step.Question != nil:
-			if actions == 0 {
-				return i, true
-			}
-		case step.action.Do != sim.BeginSection:
-			remaining--
-			if remaining == 0 {
-				return i + 1, true
-			}
+		step := &p.steps[i]
+		isCheck := step.Expect != nil || step.Question != nil
+		if isCheck && actions == 0 {
+			return i, true
+		}
+		if isCheck || step.action.Do == sim.BeginSection {
+			continue
+		}
+
+		actionsSeen++
+		if actionsSeen == actions {
+			return i + 1, true
 		}
 	}
 	return len(p.steps), actions == 0

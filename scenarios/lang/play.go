@@ -269,7 +269,7 @@ func (p *Player) applyAction(step *Step, a sim.Action) error {
 	if err != nil {
 		return p.explainError(step, err)
 	}
-	p.actionSteps[actionCount+1] = p.nextStep()
+	p.actionSteps[actionCount+1] = p.nextStep() // A later error can then name the step that removed a message.
 
 	if isAborted {
 		return errors.New("the run is too long to be played here")

@@ -31,7 +31,8 @@ func (s *scenarioReader) parseRepeat(v yaml.Value) *repetition {
 		return r
 	}
 
-	// Each expectation counts as a step, because one expect step can hold thousands of them.
+	// Each expectation counts as a step, because one expect step can hold thousands of them. Long text also
+	// counts, because a step with node selectors is parsed again in every repetition.
 	newSteps := s.steps - stepsBefore
 	newExpectations := s.expectations - expectationsBefore
 	stepsPerRepetition := newSteps + newExpectations + len(v.String())/bytesPerStep

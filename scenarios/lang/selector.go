@@ -107,16 +107,18 @@ type pendingMessage struct {
 // behind another message is listed right after that message.
 func pendingMessages(s *trace.State) []pendingMessage {
 	var out []pendingMessage
-	add := func(q []trace.Packet, outbox bool) {
-		for _, p := range q {
-			out = append(out, pendingMessage{p, outbox})
+	for i := range s.Nodes {
+		for _, p := range s.Nodes[i].Outbox.All() {
+			out = append(out, pendingMessage{Packet: p, outbox: true})
+		}
+		for _, p := range s.Nodes[i].Inbox.All() {
+			out = append(out, pendingMessage{Packet: p})
 		}
 	}
-	for i := range s.Nodes {
-		add(s.Nodes[i].Outbox.All(), true)
-		add(s.Nodes[i].Inbox.All(), false)
+	for _, p := range s.Client.All() {
+		out = append(out, pendingMessage{Packet: p})
 	}
-	add(s.Client.All(), false)
+
 	slices.SortStableFunc(out, func(a, b pendingMessage) int { return int(a.OrderKey()) - int(b.OrderKey()) })
 	return out
 }

@@ -118,18 +118,23 @@ func (p *Player) beginTask(t *Task) {
 	p.tasks = append(p.tasks, ReachedTask{Task: t, Event: p.run.Journal().Len(), Met: p.solution.metConditions()})
 }
 
-// endTask records a failure if the solution that the player has just finished is incorrect.
+// endTask records where the solution that the player has just finished ends. It adds a failure if that solution is
+// incorrect or too long.
 func (p *Player) endTask() {
-	t := &p.tasks[len(p.tasks)-1]
-	t.End = p.run.Journal().Len()
-	t.Solved = findEndOfMove(p.run.Journal(), cmp.Or(p.solution.solvedAt, t.End))
+	j := p.run.Journal()
+	task := &p.tasks[len(p.tasks)-1]
+	task.End = j.Len()
+	solvedAt := cmp.Or(p.solution.solvedAt, task.End) // An incorrect solution may never reach the goal.
+	task.Solved = findEndOfMove(j, solvedAt)
 
-	actions := p.run.ActionCount() - p.run.Journal().Event(t.Event).Action
+	actions := p.run.ActionCount() - j.Event(task.Event).Action
+	events := task.End - task.Event
 	if at, problem := p.solution.findProblem(); problem != "" {
 		p.addFailure(at, "%s", problem)
-	} else if actions > maxTaskActions || t.End-t.Event > MaxTaskEvents {
-		p.addFailure(t.at, "the solution has %s and %d events (maximum %d and %d): move steps before or after the task",
-			english.Plural(actions, "move", ""), t.End-t.Event, maxTaskActions, MaxTaskEvents)
+	} else if actions > maxTaskActions || events > MaxTaskEvents {
+		p.addFailure(task.at,
+			"the solution has %s and %d events (maximum %d and %d): move steps before or after the task",
+			english.Plural(actions, "move", ""), events, maxTaskActions, MaxTaskEvents)
 	}
 	p.solution = nil
 }

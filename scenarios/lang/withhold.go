@@ -28,6 +28,7 @@ func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 	out.Text = ""
 	out.Sections = slices.Clone(s.Sections)
 
+	questionsSeen := 0
 	hidden := false // It becomes true at the first question that the lesson has not passed.
 	for i := range out.Sections {
 		section := &out.Sections[i]
@@ -43,8 +44,8 @@ func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 			case step.Question != nil:
 				question := &Question{Prompt: step.Question.Prompt, Puzzle: step.Question.Puzzle}
 				section.Steps[j] = Step{Text: step.Text, Question: question}
-				hidden = passed == 0
-				passed--
+				questionsSeen++
+				hidden = questionsSeen == passed+1
 			}
 		}
 		if hidden {

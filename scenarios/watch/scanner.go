@@ -64,7 +64,7 @@ func (f *scanner) scan() (all []fileContent, changed, rescan bool) {
 		case stamp == file.read && file.readErr == nil:
 			// The text is current. A failed read is retried on every scan, because fixing permissions changes
 			// neither modification time nor size.
-		case !isSettled:
+		case !isSettled: // Editors save in several steps, so wait until two scans agree.
 			rescan = true
 		case stamp.isZero(): // Two scans have missed the file, so forget it.
 			changed = true

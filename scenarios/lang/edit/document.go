@@ -87,37 +87,45 @@ func (d *textEditor) writeDifferences() error {
 	return nil
 }
 
-// updateValue changes old, whose key or dash ends at offset after, to next. It changes nothing and
-// returns false if the caller must rewrite the value as a whole.
-func (w *documentWriter) updateValue(old yaml.Value, next *yaml.Value, after int) (ok bool) {
+// updateValue queues the replacements that change old to next. after is the offset at which the key or the dash of old
+// ends. If the source cannot be updated in place, updateValue queues nothing and returns false, and the caller must
+// rewrite the value as a whole.
+func (w *documentWriter) updateValue(old yaml.Value, next *yaml.Value, after int) bool {
 	if old.Equal(*next) {
 		return true
 	}
 
 	spliceCount := len(w.splices)
+	updated := w.tryUpdate(old, next, after)
+	if !updated {
+		w.splices = w.splices[:spliceCount] // Discard a partial update.
+		w.displaceItems(old, after)         // The rewritten value can reuse the source of these items.
+	}
+	return updated
+}
+
+// tryUpdate is like [documentWriter.updateValue], but may leave a partial update queued when it returns false.
+func (w *documentWriter) tryUpdate(old yaml.Value, next *yaml.Value, after int) bool {
 	hasSource := old.From != old.To
+	if old.Kind != next.Kind || !hasSource {
+		return false
+	}
+
 	wasEmpty := len(old.Items)+len(old.Fields) == 0
 	becomesEmpty := len(next.Items)+len(next.Fields) == 0
 	switch {
-	case old.Kind != next.Kind || !hasSource:
-		// There is no source of the right kind to update.
 	case old.Kind == yaml.Scalar, old.Flow && !wasEmpty:
 		w.updateInline(old, *next)
 		return true
 	case old.Flow || becomesEmpty:
-		// An empty collection has no block style, so the style may have to change.
+		return false // An empty collection has no block style, so the style may have to change.
 	case old.Kind == yaml.Mapping:
-		ok = w.updateMapping(old, next)
-	case w.startsLine(old.Dashes[0]):
+		return w.updateMapping(old, next)
+	case w.startsLine(old.Dashes[0]): // A block list is edited in whole lines.
 		w.updateList(old, next, after)
 		return true
 	}
-
-	if !ok {
-		w.splices = w.splices[:spliceCount] // Discard a partial update.
-		w.displaceItems(old, after)
-	}
-	return ok
+	return false
 }
 
 // updateInline changes old, a scalar or a collection in flow style, to next, which has the same kind.
@@ -139,7 +147,7 @@ func (w *documentWriter) updateInline(old, next yaml.Value) {
 	source := w.src[old.From:old.To]
 	mayHaveComment := old.Flow && strings.Contains(source, "\n") && strings.Contains(source, " #")
 	if mayHaveComment {
-		w.losesComment = true
+		w.losesComment = true // This makes writeDifferences reject the edit.
 	}
 	w.replaceValue(yaml.Field{Value: old}, next.String())
 }
@@ -391,7 +399,8 @@ func (w *documentWriter) findFixLines(v yaml.Value) []string {
 			continue
 		}
 		if fix.Value.Equal(v) {
-			text := shiftLines(w.sourceText(w.lineSpan(fix.From, fix.Value.To)), -w.columnOf(fix.From))
+			indented := w.sourceText(w.lineSpan(fix.From, fix.Value.To))
+			text := shiftLines(indented, -w.columnOf(fix.From))
 			return strings.Split(strings.TrimSuffix(text, w.newline), w.newline)
 		}
 	}
@@ -416,7 +425,7 @@ func (w *documentWriter) formatField(key string, v yaml.Value) []string {
 	}
 
 	if key == "steps" {
-		keyLine += w.keyComment
+		keyLine += w.keyComment // Steps that have moved keep the comment that followed their old key.
 	}
 	return append([]string{keyLine}, prefixLines(block, "  ")...)
 }

@@ -207,9 +207,10 @@ func (d *textEditor) setText(node, want *yaml.Value, name, text string) error {
 	return d.setField(node, want, name, text, strconv.Quote(text), !node.Flow && yaml.FitsBlockScalar(text))
 }
 
-// setField sets the named field to text, both in the source of the mapping node and in want, its intended tree.
-// Empty text removes any field but the title. The text becomes a block scalar if block is true and the layout
-// permits. Otherwise the value is the argument written, which is the text as one line of YAML.
+// setField sets the named field of a mapping to text. Empty text removes any field but the title.
+//
+// node is the mapping in the source, and want is the same mapping in the tree that the edited file must parse to.
+// written is text as one line of YAML. If block is true, a block scalar is used instead where the layout permits.
 func (d *textEditor) setField(node, want *yaml.Value, name, text, written string, block bool) error {
 	old := node.FindField(name)
 	removes := text == "" && name != "title"
@@ -227,7 +228,7 @@ func (d *textEditor) setField(node, want *yaml.Value, name, text, written string
 
 	want.FindField(name).Value = yaml.NewScalar(text)
 	if block && d.canHoldBlockScalar(old) {
-		indent := strings.Repeat(" ", d.columnOf(node.From)+2)
+		indent := strings.Repeat(" ", d.columnOf(node.From)) + "  " // one level deeper than the key
 		d.replaceWithBlockScalar(old, d.indentLines(indent, text))
 	} else {
 		d.replaceValue(*old, written)
@@ -363,7 +364,8 @@ func (d *textEditor) addItem(want *yaml.Value, name string, at int, items ...yam
 	if want.Kind != yaml.Mapping || list.Kind == yaml.Scalar || list.Kind == yaml.Mapping {
 		return errUnsupportedEdit
 	}
-	list.Kind = yaml.List
+
+	list.Kind = yaml.List // The key may have had no value.
 	list.Items = slices.Insert(list.Items, min(at, len(list.Items)), items...)
 	return d.writeDifferences()
 }
@@ -377,7 +379,7 @@ func (d *textEditor) splitSection(p sectionRef, step int, title string) error {
 	steps := &p.want.FindField("steps").Value
 	moved := steps.Items[step:]
 	steps.Items = steps.Items[:step]
-	if step == 0 {
+	if step == 0 { // All top-level steps move into the section.
 		d.want.RemoveField("steps")
 	}
 	return d.addSection(p.index+1, title, moved, removeFix(p.want))
@@ -405,6 +407,7 @@ func shiftLines(text string, by int) string {
 		case b.Len() > lang.MaxSize:
 			return b.String()
 		case strings.TrimSpace(l) == "":
+			// A blank line stays as it is.
 		case by > 0:
 			b.WriteString(strings.Repeat(" ", by))
 		default:
@@ -421,16 +424,21 @@ func (d *textEditor) mergeSection(parts []sectionRef, i int) error {
 	if i == 0 || parts[i-1].topLevel {
 		return errors.New("there is no previous section")
 	}
+	section, previous := parts[i], parts[i-1]
+
 	var moved []yaml.Value
-	if steps := parts[i].want.FindField("steps"); steps != nil {
+	if steps := section.want.FindField("steps"); steps != nil {
 		moved = steps.Value.Items
 	}
-	if fix := removeFix(parts[i].want); fix != nil {
-		parts[i-1].want.Fields = append(parts[i-1].want.Fields, *fix)
+	if fix := removeFix(section.want); fix != nil {
+		previous.want.Fields = append(previous.want.Fields, *fix)
 	}
-	listed := &d.want.FindField("sections").Value
-	listed.Items = slices.Delete(listed.Items, parts[i].index, parts[i].index+1)
-	return d.addItem(parts[i-1].want, "steps", math.MaxInt, moved...)
+
+	sections := &d.want.FindField("sections").Value
+	sections.Items = slices.Delete(sections.Items, section.index, section.index+1)
+
+	const atEnd = math.MaxInt
+	return d.addItem(previous.want, "steps", atEnd, moved...)
 }
 
 // removeStep deletes step i of section p, whose "steps" field in the source is steps.

@@ -108,16 +108,20 @@ func (d *textEditor) outlineText(f *yaml.Field) *OutlineText {
 
 // outlineStep returns the lines and the trailing comment of a step.
 func (d *textEditor) outlineStep(item yaml.Value) OutlineStep {
-	first, _ := slices.BinarySearch(d.lineBreaks, item.From)
-	last, _ := slices.BinarySearch(d.lineBreaks, item.To)
-	out := OutlineStep{From: first + 1, To: last + 1}
+	lineAt := func(offset int) int {
+		breaksBefore, _ := slices.BinarySearch(d.lineBreaks, offset)
+		return breaksBefore + 1
+	}
+	out := OutlineStep{From: lineAt(item.From), To: lineAt(item.To)}
+
 	// A step that is part of an alias has no source of its own.
 	if item.From == item.To && item.Kind != yaml.Empty {
 		return out
 	}
-	if rest, found := strings.CutPrefix(strings.TrimLeft(d.src[item.To:], " \t"), "#"); found {
-		remark := rest[:lineEnd(rest, 0)]
-		out.Comment = strings.TrimSpace(remark)
+
+	afterStep := strings.TrimLeft(d.src[item.To:], " \t")
+	if rest, hasComment := strings.CutPrefix(afterStep, "#"); hasComment {
+		out.Comment = strings.TrimSpace(rest[:lineEnd(rest, 0)])
 	}
 	return out
 }

@@ -39,12 +39,14 @@ func (p *parser) parseAnchoredBlock(parent, depth int, allowCollection bool) Val
 	end := p.at
 	return p.parseAnchored(func() Value {
 		startsLine := p.at == p.textStart
+		// After "key: &name", a block list may line up with its key.
 		isUnindentedList := !allowCollection && p.indent == parent && p.atIndicator('-')
 		leavesBlock := startsLine && p.indent <= parent && !isUnindentedList
-		if p.atDocumentEnd() || leavesBlock {
+		if p.atDocumentEnd() || leavesBlock { // Nothing belongs to the anchor, so its value is empty.
 			p.countValue(depth)
 			return Value{At: at, Span: Span{end, end}}
 		}
+
 		v := p.parseBlock(parent, depth, allowCollection || startsLine)
 		isBlockCollection := !v.Flow && (v.Kind == Mapping || v.Kind == List)
 		if isBlockCollection && !startsLine {

@@ -254,7 +254,8 @@ func (p *parser) parseBlock(parent, depth int, allowCollection bool) Value {
 	line := p.line
 	switch c := p.peek(); {
 	case c == '[' || c == '{':
-		return p.parseFlowCollection(depth, false)
+		const braced = false
+		return p.parseFlowCollection(depth, braced)
 	case c == '*':
 		return p.parseAlias(depth)
 	case c == '|' || c == '>':
@@ -309,7 +310,8 @@ func (p *parser) parseBlockList(column, depth int) Value {
 		p.skipToToken()
 		belongsToItem := p.at != p.textStart || p.indent > column
 		if !p.atDocumentEnd() && belongsToItem {
-			item = p.parseBlock(column, depth+1, true)
+			const allowCollection = true // A list or a mapping may start on its dash's line.
+			item = p.parseBlock(column, depth+1, allowCollection)
 		} else {
 			p.countValue(depth + 1) // An empty item counts too.
 		}
@@ -479,7 +481,9 @@ func (p *parser) parseFlowField(key Value, seen keyLines, depth int, braced bool
 	p.at++
 	f := p.beginField(key, seen)
 	p.skipToToken()
-	if !p.atDocumentEnd() && strings.IndexByte(",]}", p.peek()) < 0 {
+
+	endsEntry := strings.IndexByte(",]}", p.peek()) >= 0
+	if !p.atDocumentEnd() && !endsEntry {
 		f.setValue(p.parseFlowValue(flowValue, depth, braced))
 	}
 	return f

@@ -40,7 +40,7 @@ func (p *parser) parseScalar(context scalarContext, parent int) Value {
 			"invalid YAML: a list item cannot start here: put it on its own line below a key, or put the text in quotes")
 	case p.atEnd():
 		// There is nothing to read, as is also the case after an error.
-	case strings.IndexByte("@`|>[]{", c) >= 0 || p.endsPlain(context, false):
+	case strings.IndexByte("@`|>[]{", c) >= 0 || p.endsPlain(context, onFirstLine):
 		p.fail(v.At, "invalid YAML: unexpected \"%c\": put the value in quotes if it is text", c)
 	default:
 		v.Text, v.To = p.readPlain(context, parent)
@@ -56,6 +56,12 @@ func (p *parser) parseScalar(context scalarContext, parent int) Value {
 
 // replaceInvalidUTF8 replaces each byte of text that is not valid UTF-8 with U+FFFD.
 func replaceInvalidUTF8(text string) string { return strings.Map(func(c rune) rune { return c }, text) }
+
+// These are the values of the parameter continued of [parser.endsPlain].
+const (
+	onFirstLine = false
+	onLaterLine = true
+)
 
 // endsPlain reports whether the next byte ends the current line of a plain scalar. continued is
 // true if the scalar started on an earlier line.
@@ -74,9 +80,10 @@ func (p *parser) endsPlain(context scalarContext, continued bool) bool {
 		return context&inBraces != 0
 	case ':':
 		if context == flowEntry|inBraces {
-			return p.byteAt(p.at+1) != '/'
+			return p.byteAt(p.at+1) != '/' // A colon before a slash, as in a URL, is text.
 		}
-		return p.atIndicator(':') && (context != flowValue|inBraces || continued)
+		isFirstLineOfBracedValue := context == flowValue|inBraces && !continued
+		return p.atIndicator(':') && !isFirstLineOfBracedValue
 	}
 	return false
 }
@@ -95,7 +102,7 @@ func (p *parser) readPlain(context scalarContext, parent int) (text string, end 
 		next := *p
 		breaks := next.skipWhiteSpace()
 		atIndentedLine := breaks > 0 && next.indent > parent
-		if !atIndentedLine || next.atDocumentEnd() || next.endsPlain(context, true) {
+		if !atIndentedLine || next.atDocumentEnd() || next.endsPlain(context, onLaterLine) {
 			text = strings.ReplaceAll(string(earlier)+line, "\t", " ")
 			return text, from + len(line)
 		}
@@ -206,14 +213,17 @@ var escapeDigits = map[byte]int{'x': 2, 'u': 4, 'U': 8}
 // appendEscape reads the escape sequence at the current offset and appends its value to text.
 func (p *parser) appendEscape(text []byte) []byte {
 	next := p.byteAt(p.at + 1)
-	if isBreak(next) {
+	if isBreak(next) { // An escaped line break is dropped, but the empty lines after it are kept.
 		p.at++
-		return appendNewlines(text, p.skipWhiteSpace()-1)
+		breaks := p.skipWhiteSpace()
+		return appendNewlines(text, breaks-1)
 	}
 	if c, known := escapedRunes[next]; known {
-		p.at += 2
+		p.at += 2 // Skip the backslash and its character.
 		return utf8.AppendRune(text, c)
 	}
+
+	// As in JSON, two escapes can form a UTF-16 surrogate pair.
 	c := p.readNumericEscape()
 	if utf16.IsSurrogate(c) && strings.HasPrefix(p.src[p.at:], `\u`) {
 		c = utf16.DecodeRune(c, p.readNumericEscape())
