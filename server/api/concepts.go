@@ -116,7 +116,8 @@ func newPhraseMarker(phrases []string) *strings.Replacer {
 	return strings.NewReplacer(pairs...)
 }
 
-// removeMarks returns the wording of a marked template when no concept is hidden.
+// removeMarks returns the wording of a marked template when no concept is hidden. It replaces a mark such as
+// "[terms:text]" with its text, and drops a negated mark such as "[!terms:text]".
 func removeMarks(template string) string {
 	for {
 		start := strings.LastIndex(template, "[")

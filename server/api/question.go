@@ -44,6 +44,7 @@ type AskedQuestion struct {
 	Message trace.MessageID `json:"message,omitempty"` // correct message, if the answer is a message
 }
 
+// newQuestion converts q to its wire form, without invisible characters. It returns nil if q is nil.
 func newQuestion(q *lang.Question) *Question {
 	if q == nil {
 		return nil
@@ -128,6 +129,7 @@ func newChallenge(s *lang.Scenario) *Challenge {
 	return &Challenge{*newGoal(&c.Task), c.Difficulty, c.Stars, sanitize.Clean(c.SuccessMessage), c.FollowsLesson}
 }
 
+// newTask converts t to its wire form, including the parts that derive from its solution. It returns nil if t is nil.
 func newTask(t *lang.Task) *Task {
 	if t == nil {
 		return nil

@@ -79,7 +79,7 @@ func (a Adjustment) validatePoints(c *column) error {
 		return api.Errorf(api.Refused, "a score can be overridden or excused, but not both")
 	}
 	limit := maxOverrideFactor * c.MaxPoints
-	isInRange := !math.Signbit(*a.Points) && *a.Points <= float64(limit)
+	isInRange := !math.Signbit(*a.Points) && *a.Points <= float64(limit) // Signbit also rules out -0.
 	if !isInRange || math.Mod(*a.Points, pointStep) != 0 {
 		return api.Errorf(api.Refused, "the score is %g, but it must be a multiple of %g from 0 to %d",
 			*a.Points, pointStep, limit)
@@ -97,8 +97,9 @@ func (a Adjustment) validateExtension(c *column) error {
 	case c.Unassigned:
 		return api.Errorf(api.Refused, "%q accepts no more work; assign it again before you extend its deadline",
 			c.Title)
-	case !a.Extension.After(c.Deadline) || a.Extension.Year() > 2999:
-		return api.Errorf(api.Refused, "an extension must end after the class's deadline, and before the year 3000")
+	case !a.Extension.After(c.Deadline) || a.Extension.Year() > maxDeadlineYear:
+		return api.Errorf(api.Refused, "an extension must end after the class's deadline, and before the year %d",
+			maxDeadlineYear+1)
 	}
 	return nil
 }

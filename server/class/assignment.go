@@ -136,18 +136,31 @@ type Assign struct {
 	content *Assignment // result of readScenario
 }
 
+// A deadline must lie within these years.
+const (
+	minDeadlineYear = 2000
+	maxDeadlineYear = 2999
+)
+
+// buildEntry returns the entry that assigns the scenario, or that updates its existing assignment.
 func (r Assign) buildEntry(s *State, _ int) (Entry, error) {
-	a := Assignment{Name: r.Name, Unassigned: true}
-	if known := s.assignment(r.Name); known != nil {
+	year := r.Deadline.Year()
+	if !r.Deadline.IsZero() && (year < minDeadlineYear || year > maxDeadlineYear) {
+		return Entry{}, api.Errorf(api.Refused, "the deadline is in the year %d, but it must be between %d and %d",
+			year, minDeadlineYear, maxDeadlineYear)
+	}
+
+	known := s.assignment(r.Name)
+	isAssigned := known != nil && !known.Unassigned
+	if !isAssigned && len(s.assignmentViews()) >= maxAssignments {
+		return Entry{}, api.Errorf(api.Refused, "a class can have at most %d assignments at a time", maxAssignments)
+	}
+
+	a := Assignment{Name: r.Name}
+	if known != nil {
 		a = *known
 	}
-	switch year := r.Deadline.Year(); {
-	case !r.Deadline.IsZero() && (year < 2000 || year > 2999):
-		return Entry{}, api.Errorf(api.Refused, "the deadline is in the year %d, but it must be between 2000 and 2999",
-			year)
-	case a.Unassigned && len(s.assignmentViews()) >= maxAssignments:
-		return Entry{}, api.Errorf(api.Refused, "a class can have at most %d assignments at a time", maxAssignments)
-	case r.content != nil:
+	if r.content != nil { // The scenario is new or has been edited.
 		a = *a.withContent(s, r.content)
 	}
 	a.Deadline = r.Deadline.UTC()

@@ -54,7 +54,8 @@ func earlierOf(a, b time.Time) time.Time {
 	return a
 }
 
-// addLessonProgress merges more into the student's progress in the lesson a.
+// addLessonProgress merges more into the student's progress in the lesson a. For each exercise and for the completion
+// of the lesson, the earliest time counts.
 func (p *Student) addLessonProgress(a *Assignment, more lessonProgress) {
 	merged := &lessonProgress{recorded: map[int]time.Time{}}
 	if known := p.lessons[a.Name]; known != nil {
@@ -64,6 +65,8 @@ func (p *Student) addLessonProgress(a *Assignment, more lessonProgress) {
 	for position, t := range more.recorded {
 		merged.recorded[position] = earlierOf(merged.recorded[position], t)
 	}
+
+	// The two records together can complete a lesson that neither completes alone.
 	merged.completed = earlierOf(merged.completed, more.completed)
 	merged.completed = earlierOf(merged.completed, merged.findCompletionTime(a.Exercises))
 
@@ -162,6 +165,7 @@ func (s *State) lessonViews(p *Student) (views []lessonView) {
 	for _, a := range s.Assignments {
 		switch l := p.lessons[a.Name]; {
 		case l == nil || a.Unassigned:
+			continue
 		case l.completed.IsZero():
 			views = append(views, lessonView{Name: a.Name, Recorded: l.listRecorded(a.Exercises)})
 		default:

@@ -83,6 +83,12 @@ func (s *State) requestsFor(row int) (requests []deviceRequest) {
 	return requests
 }
 
+// These are the values of the parameter isMismatch.
+const (
+	matchingName   = false
+	mismatchedName = true
+)
+
 // countRequests returns the number of a row's requests with a matching name, or with one that does not match.
 // It includes the withdrawn ones.
 func (s *State) countRequests(row int, isMismatch bool) int {
@@ -91,7 +97,7 @@ func (s *State) countRequests(row int, isMismatch bool) int {
 
 // hasMismatch reports whether a row has a request whose name does not match. A request with the matching
 // name may then be a guess, or an impostor's while the owner waits under a nickname.
-func (s *State) hasMismatch(row int) bool { return s.countRequests(row, true) > 0 }
+func (s *State) hasMismatch(row int) bool { return s.countRequests(row, mismatchedName) > 0 }
 
 // isRowFull reports whether a row has no place for another request with a matching name, or with
 // one that does not match.
@@ -167,7 +173,8 @@ func (r *deviceRequest) isOpenToStudent() bool {
 	return !r.isWithdrawn && !r.isRejected && !r.isMismatch
 }
 
-// buildDeviceEntry returns the entry that makes the applicant a pending device of a row.
+// buildDeviceEntry returns the entry that makes the applicant a pending device of a row. isMismatch is true if name
+// differs from the row's name on the roster.
 func (r joinRequest) buildDeviceEntry(s *State, row int, name string, isMismatch bool) (Entry, error) {
 	if s.isRowFull(row, isMismatch) {
 		return Entry{}, api.Errorf(api.LimitReached,
@@ -185,7 +192,7 @@ func (r joinRequest) buildDeviceEntry(s *State, row int, name string, isMismatch
 	}
 
 	// A second request with a matching name makes the row contested.
-	hasRival := !isMismatch && s.countRequests(row, false) > 0
+	hasRival := !isMismatch && s.countRequests(row, matchingName) > 0
 	if hasRival && !s.Student(row).isContested {
 		e.prelude = []Entry{{Do: entryContest, StudentID: row, On: true}}
 	}
@@ -301,20 +308,22 @@ func (s *State) findRequestToDecide(device, senderID int) (*deviceRequest, error
 	return r, nil
 }
 
-// buildDecisionEntries returns the entries that end a request that the member senderID has decided. The
-// teacher's decision on the last device that waits for a row also clears the row's mark and its withdrawn requests.
+// buildDecisionEntries returns the entries that end the request r, which the member senderID has decided.
 func (s *State) buildDecisionEntries(r *deviceRequest, senderID int) []Entry {
 	entries := []Entry{{Do: entryEndRequest, Device: r.id}}
 	if senderID != teacherID || len(s.listDevicesForTeacher(r.row)) > 1 {
 		return entries
 	}
+
+	// The teacher has decided on the last device that was waiting for the row. This also ends the row's withdrawn
+	// requests, and the row is no longer contested.
 	for _, other := range s.requestsFor(r.row) {
 		if other.isWithdrawn {
 			entries = append(entries, Entry{Do: entryEndRequest, Device: other.id})
 		}
 	}
 	if s.Student(r.row).isContested {
-		entries = append(entries, Entry{Do: entryContest, StudentID: r.row})
+		entries = append(entries, Entry{Do: entryContest, StudentID: r.row, On: false})
 	}
 	return entries
 }
@@ -387,14 +396,21 @@ type ApproveUncontested struct {
 	online map[int]bool // IDs of the connected members
 }
 
+// buildEntry returns the entry that approves the listed devices. It skips each device that might be an impostor's.
 func (r ApproveUncontested) buildEntry(s *State, _ int) (Entry, error) {
+	devices := slices.Sorted(slices.Values(r.Devices))
+	devices = slices.Compact(devices)
+
 	var approvals []Entry
-	for _, id := range slices.Compact(slices.Sorted(slices.Values(r.Devices))) {
+	for _, id := range devices {
 		request := s.findRequest(id)
-		if request == nil || request.isRejected || s.hasMismatch(request.row) {
+		if request == nil || request.isRejected {
 			continue
 		}
-		if !r.online[request.row] && !s.Student(request.row).isContested {
+
+		row := request.row
+		isDoubtful := s.hasMismatch(row) || r.online[row] || s.Student(row).isContested
+		if !isDoubtful {
 			approvals = append(approvals, s.buildApprovalEntries(request, teacherID)...)
 		}
 	}

@@ -51,7 +51,8 @@ func (c *Class) Gradebook(key string, studentID int) (*Gradebook, error) {
 		return nil, api.Errorf(api.Forbidden,
 			"only the teacher and the student can see a student's scores; send the header Authorization: Bearer KEY")
 	case id != teacherID:
-		return newGradebook(s, false, id), nil
+		const forTeacher = false
+		return newGradebook(s, forTeacher, id), nil
 	}
 
 	// Refreshing the assignments can change the state, so load it again.
@@ -62,7 +63,8 @@ func (c *Class) Gradebook(key string, studentID int) (*Gradebook, error) {
 			return nil, err
 		}
 	}
-	return newGradebook(s, true, studentID), nil
+	const forTeacher = true
+	return newGradebook(s, forTeacher, studentID), nil
 }
 
 // canSeeScores reports whether a member may ask for the scores of the student with the given ID. If
@@ -206,24 +208,28 @@ func (s *State) collectAnswers(id int, answers []int) {
 	}
 }
 
-// scoreStudent computes the scores and the totals of p in row. The row's scores point into buffer.
+// scoreStudent computes the scores and the totals of p in row. A blank score is nil. The other scores point into
+// buffer, which has an element for each column, so that all rows can reuse the same memory.
 func (g *Gradebook) scoreStudent(p *Student, row *gradebookRow, buffer []score) {
 	for i := range g.columns {
 		c := &g.columns[i]
-		var isBlank bool
-		buffer[i], isBlank = g.scoreColumn(c, p, row.answers)
-		row.Scores[i] = &buffer[i]
+		result, isBlank := g.scoreColumn(c, p, row.answers)
 		if isBlank {
 			row.Scores[i] = nil
+			continue
 		}
-		if c.counts() && row.Scores[i].counts() {
-			row.Points += buffer[i].Points
+
+		buffer[i] = result
+		row.Scores[i] = &buffer[i]
+		if c.counts() && result.counts() {
+			row.Points += result.Points
 			row.MaxPoints += c.MaxPoints
 		}
 	}
 }
 
-// WriteJSON writes the gradebook to out in the format that web/openapi.yaml describes.
+// WriteJSON writes the gradebook to out in the format that web/openapi.yaml describes. It writes the enclosing object
+// by hand, so that only one row is in memory at a time.
 func (g *Gradebook) WriteJSON(out io.Writer) error {
 	roster := ""
 	if g.forTeacher && g.state.hasCanvasRoster() {

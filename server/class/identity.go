@@ -77,6 +77,8 @@ type SetSchoolID struct {
 	SchoolID  string `json:"schoolId"`
 }
 
+// buildEntry returns the entry that sets or clears the student's school ID. If another student has that ID, the
+// conflict is reported even if r names an unknown student.
 func (r SetSchoolID) buildEntry(s *State, _ int) (Entry, error) {
 	p, err := findStudent(s, r.StudentID)
 	if err == nil && p.OnRoster {

@@ -62,6 +62,8 @@ func (c *Class) Join(client fairshare.Owner, applicant Applicant) (JoinResult, e
 	if client != fairshare.Local { // Including the code makes the pseudonyms of different classes unrelated.
 		origin = c.registry.Pseudonyms.Of(client + fairshare.Owner(" "+c.Code))
 	}
+
+	// The applicant has no member ID yet, so the request runs under the teacher's.
 	e, err := c.executeRequest(teacherID, joinRequest{
 		Applicant:   applicant,
 		key:         rand.Text(),
@@ -73,9 +75,9 @@ func (c *Class) Join(client fairshare.Owner, applicant Applicant) (JoinResult, e
 		return JoinResult{Key: e.Key, Waiting: true}, err
 	}
 	if p := c.state.Load().Student(e.StudentID); p != nil && e.Do == entryClaim {
-		e.Name = p.Name
+		e.Name = p.Name // The entry has no name, because the claimed row got one from the roster.
 	}
-	return JoinResult{e.Key, e.StudentID, e.Name, e.On}, err
+	return JoinResult{Key: e.Key, StudentID: e.StudentID, Name: e.Name, Waiting: e.On}, err
 }
 
 // Owner returns the owner that is charged for the class's resources. The members of the class are

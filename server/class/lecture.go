@@ -109,6 +109,7 @@ type SetCorrectAnswer struct {
 	Answer   *int `json:"answer"` // as in [Answer]; nil turns the question into a poll
 }
 
+// buildEntry returns the entry that sets the question's correct answer, or that removes it if r.Answer is nil.
 func (r SetCorrectAnswer) buildEntry(s *State, _ int) (Entry, error) {
 	if r.Question < 1 || r.Question > len(s.Questions) {
 		return Entry{}, api.Errorf(api.NotFound, "the class has no question %d", r.Question)
@@ -117,7 +118,8 @@ func (r SetCorrectAnswer) buildEntry(s *State, _ int) (Entry, error) {
 	if r.Answer == nil {
 		return e, nil
 	}
-	e.On = true
+
+	e.On = true // The question has a correct answer.
 	e.Answer = *r.Answer
 	return e, s.Questions[r.Question-1].validateAnswer(r.Answer)
 }
@@ -127,10 +129,14 @@ func (s *State) applyCorrectAnswer(e *Entry) {
 	if e.Number < 1 || e.Number > len(s.Questions) {
 		return
 	}
+
+	// Change copies, because earlier states share both the question and the list.
+	hasAnswer := e.On
 	q := *s.Questions[e.Number-1]
-	q.Question = q.asAsked.withCorrectAnswer(e.Answer, e.On)
+	q.Question = q.asAsked.withCorrectAnswer(e.Answer, hasAnswer)
 	s.Questions = slices.Clone(s.Questions)
 	s.Questions[e.Number-1] = &q
+
 	if s.ActiveQuestion != nil && s.ActiveQuestion.Number == e.Number {
 		s.ActiveQuestion.NumberedQuestion = &q
 	}

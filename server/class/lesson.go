@@ -106,7 +106,8 @@ func (c *Class) AssignLesson(upload LessonUpload, summary api.LessonSummary) (na
 		maxBytes:     lessonStorage(&c.registry.Limits),
 	}
 	if r.isNew {
-		r.Name = api.StoredLessonPrefix + strings.ToLower(rand.Text()[:16])
+		const suffixLength = 16
+		r.Name = api.StoredLessonPrefix + strings.ToLower(rand.Text()[:suffixLength])
 	}
 	if _, err := c.executeRequest(teacherID, r); err != nil {
 		return "", err

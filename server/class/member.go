@@ -58,7 +58,7 @@ func (reg *Registry) Connect(owner fairshare.Owner, code, key string) (*Member, 
 	c := ref.Class
 
 	memberID, known := c.state.Load().authenticate(key)
-	var pendingOwner *fairshare.Owner
+	var pendingOwner *fairshare.Owner // A pending device is charged to its own client instead of to the class.
 	if device := c.state.Load().findPendingDevice(key); device != 0 {
 		memberID = device
 		known = true
@@ -301,7 +301,8 @@ func (m *Member) prepareRequest(r Request) (Request, error) {
 	case RecordExercises:
 		c.refreshAssignments(c.state.Load().assignment(req.Name))
 	case ApproveUncontested:
-		local, _ := c.localMembers(0)
+		const noSizeHint = 0
+		local, _ := c.localMembers(noSizeHint)
 		req.online = c.onlineMembers(local)
 		return req, nil
 	case Assign:
@@ -309,11 +310,11 @@ func (m *Member) prepareRequest(r Request) (Request, error) {
 			return nil, err
 		}
 		// An existing assignment can get a new deadline even if its file is gone.
-		if content, err := c.readScenario(req.Name); err == nil {
-			req.content = content
-		} else if c.state.Load().assignment(req.Name) == nil {
+		content, err := c.readScenario(req.Name)
+		if err != nil && c.state.Load().assignment(req.Name) == nil {
 			return nil, err
 		}
+		req.content = content
 		return req, nil
 	}
 	return r, nil

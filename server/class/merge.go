@@ -70,8 +70,8 @@ type MoveStudent struct {
 	DiscardWork bool `json:"discardWork"`
 }
 
-// buildEntry returns the entry that moves the row to a new member, who joins in the entry's prelude. The entry's
-// own key is sent to the teacher, so it is set only if the key is new and not a pending device's.
+// buildEntry returns the entry that moves the student's row to a new member. That member uses the key of the pending
+// device r.Device, or a new key if r.Device is 0. The teacher receives Entry.Key, so that field holds only a new key.
 func (r MoveStudent) buildEntry(s *State, _ int) (Entry, error) {
 	p, err := findStudent(s, r.StudentID)
 	if err != nil {
@@ -102,7 +102,8 @@ func (r MoveStudent) buildEntry(s *State, _ int) (Entry, error) {
 	return e, nil
 }
 
-// applySuccession applies an entry that merges or moves a row.
+// applySuccession applies an entry that merges or moves a student's row. The member e.Into takes over the row, and the
+// member e.StudentID becomes a former member.
 func (s *State) applySuccession(e *Entry) {
 	from, into := s.Student(e.StudentID), s.Student(e.Into)
 	if from == nil || into == nil || from == into {
@@ -203,25 +204,28 @@ func (s *State) absorbActiveAnswer(intoID, fromID int) {
 	delete(q.Answers, fromID)
 }
 
-// absorbSubmission keeps the better of other and the student's own submission for that challenge,
-// with the earlier time for each number of stars.
+// absorbSubmission keeps the better of other and the student's own submission for that challenge.
 func (p *Student) absorbSubmission(other *Submission) {
+	p.Submissions = slices.Clone(p.Submissions) // Earlier states share the array.
 	own := p.submission(other.Challenge)
 	if own == nil {
-		p.Submissions = append(slices.Clone(p.Submissions), other)
+		p.Submissions = append(p.Submissions, other)
 		return
 	}
-	best, worse := *own, other
+
+	better, worse := own, other
 	if other.isBetterThan(own) {
-		best, worse = *other, own
+		better, worse = other, own
 	}
+
+	// Each number of stars keeps its earlier time, so that a merge cannot make work late.
+	merged := *better
 	for stars := 0; stars <= worse.Stars; stars++ {
-		if worse.reached[stars].Before(best.reached[stars]) {
-			best.reached[stars] = worse.reached[stars]
+		if worse.reached[stars].Before(merged.reached[stars]) {
+			merged.reached[stars] = worse.reached[stars]
 		}
 	}
-	p.Submissions = slices.Clone(p.Submissions)
-	p.Submissions[slices.Index(p.Submissions, own)] = &best
+	p.Submissions[slices.Index(p.Submissions, own)] = &merged
 }
 
 // erasePredecessors prepares journal for [eraseFormerStudents], and reports whether it changed
@@ -229,7 +233,9 @@ func (p *Student) absorbSubmission(other *Submission) {
 // and it erases the work that a move has discarded.
 func erasePredecessors(journal [][]Entry) (erased bool) {
 	removed, discarded := map[int]bool{}, map[int]bool{}
-	for _, entries := range slices.Backward(journal) { // A member's fate is stored after that of its predecessors.
+
+	// Read backward, so that at each merge or move it is known what later happened to the successor, e.Into.
+	for _, entries := range slices.Backward(journal) {
 		for i := range slices.Backward(entries) {
 			e := &entries[i]
 			switch {

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -13,22 +14,29 @@ import (
 // uniqueName returns name, with a number appended if another student has a nickname that looks the
 // same. It ignores the student with the given ID.
 func (s *State) uniqueName(name string, id int) string {
+	// Two names look the same if they share a skeleton (Unicode Technical Standard #39).
 	taken := map[string]bool{}
 	for i := range s.Students {
-		if p := &s.Students[i]; !p.Removed && i+1 != id {
-			taken[p.skeletons[0]], taken[p.skeletons[1]] = true, true
+		p := &s.Students[i]
+		if studentID := i + 1; p.Removed || studentID == id {
+			continue
+		}
+		for _, skeleton := range p.skeletons {
+			taken[skeleton] = true
 		}
 	}
-	keys := nameSkeletons(name)
-	for n := 1; ; n++ {
-		suffix := ""
-		if n > 1 {
-			suffix = " " + strconv.Itoa(n)
-		}
-		if key := confusables.Skeleton(suffix); !taken[keys[0]+key] && !taken[keys[1]+key] {
-			return name + suffix
-		}
+
+	skeletons := nameSkeletons(name)
+	isTakenWith := func(suffix string) bool {
+		ending := confusables.Skeleton(suffix)
+		return slices.ContainsFunc(skeletons[:], func(skeleton string) bool { return taken[skeleton+ending] })
 	}
+
+	suffix := ""
+	for n := 2; isTakenWith(suffix); n++ {
+		suffix = " " + strconv.Itoa(n)
+	}
+	return name + suffix
 }
 
 // nameSkeletons returns the confusable skeletons of a nickname (Unicode Technical Standard #39,

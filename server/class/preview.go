@@ -39,11 +39,13 @@ type previewWork struct {
 	revision int
 }
 
-// stateFor returns the state s as the given member sees it, and the member's ID in that state.
+// stateFor returns the state s as the given member sees it, and the member's ID in that state. Only the teacher's
+// preview sees another state, which is a private copy of s with an extra student who has done the preview's work.
 func (c *Class) stateFor(s *State, memberID int) (*State, int) {
 	if memberID != previewID {
 		return s, memberID
 	}
+
 	work := c.preview.Load()
 	s = s.clone()
 	student := Student{Name: "Student preview", NamedByTeacher: true, isPreview: true}
@@ -51,6 +53,7 @@ func (c *Class) stateFor(s *State, memberID int) (*State, int) {
 		student.SchoolID = "preview" // Otherwise the page would ask for one.
 	}
 	s.Students = append(s.Students, student)
+
 	id := len(s.Students)
 	for _, e := range work.entries {
 		e.StudentID = id
@@ -67,14 +70,17 @@ func (c *Class) executeInPreview(r Request) error {
 	if err != nil || e.Do == entryNone {
 		return err
 	}
-	if !slices.Contains([]entryKind{entryAnswer, entryHand, entryOwnRun, entrySubmission, entryLessonProgress}, e.Do) {
+
+	allowedKinds := []entryKind{entryAnswer, entryHand, entryOwnRun, entrySubmission, entryLessonProgress}
+	if !slices.Contains(allowedKinds, e.Do) {
 		return api.Errorf(api.Refused, "a preview cannot do that; close its tab to end it")
 	}
 	if e.Submission != nil {
 		e.Submission.Link = "" // A link can be large.
 	}
 	c.updatePreview(func(entries []Entry) []Entry {
-		return slices.Concat(entries[max(0, len(entries)+1-maxPreviewEntries):], []Entry{e})
+		excess := max(0, len(entries)+1-maxPreviewEntries) // The oldest entries make room for e.
+		return slices.Concat(entries[excess:], []Entry{e})
 	})
 	return nil
 }

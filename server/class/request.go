@@ -143,7 +143,7 @@ func (r joinRequest) buildEntry(s *State, _ int) (Entry, error) {
 	}
 
 	if row := s.findBySchoolID(schoolID); row != 0 {
-		return r.buildDeviceEntry(s, row, name, false)
+		return r.buildDeviceEntry(s, row, name, matchingName) // Without a roster, any name matches.
 	}
 	return r.buildNewStudentEntry(s, name, schoolID)
 }
@@ -239,6 +239,7 @@ type Answer struct {
 	Answer   *int `json:"answer"` // zero-based choice index, node ID or message ID
 }
 
+// buildEntry returns the entry that records the student's answer, provided that the question still accepts answers.
 func (r Answer) buildEntry(s *State, senderID int) (Entry, error) {
 	q, err := currentQuestion(s, r.Question)
 	if err != nil {

@@ -81,8 +81,8 @@ func (r joinRequest) buildClaimEntry(s *State) (Entry, error) {
 	p := s.Student(row)
 	isListedByName := p != nil && p.OnRoster && p.line.Name != ""
 	isMatch := isListedByName && matchesRosterName(name, p.line.Name)
-	// A full row records no further wrong names, so this name may follow any number of them.
-	mayBeGuessed := s.isRowFull(row, true)
+	// After too many requests with wrong names, even the right name needs approval, because it may be a guess.
+	mayBeGuessed := s.isRowFull(row, mismatchedName)
 
 	switch {
 	case p != nil && !p.Unclaimed:

@@ -104,7 +104,8 @@ func parseRoster(data []byte, maxStudents int) (*rosterFile, error) {
 // decodeRosterText converts the encodings that Excel writes to UTF-8, with "\n" between the lines.
 func decodeRosterText(data []byte) (string, error) {
 	// Neither decoder fails, because both replace invalid input.
-	if bytes.HasPrefix(data, []byte("\xff\xfe")) || bytes.HasPrefix(data, []byte("\xfe\xff")) {
+	hasUTF16ByteOrderMark := bytes.HasPrefix(data, []byte("\xff\xfe")) || bytes.HasPrefix(data, []byte("\xfe\xff"))
+	if hasUTF16ByteOrderMark {
 		data, _ = utf.UTF16(utf.LittleEndian, utf.UseBOM).NewDecoder().Bytes(data)
 	}
 	data = bytes.TrimPrefix(data, []byte("\ufeff"))
@@ -143,10 +144,12 @@ func findRoles(headings []string) []columnRole {
 	for i := range roles {
 		roles[i] = findRole(headings[i])
 	}
+
+	// In the gradebooks of Canvas and Moodle, a column's role also depends on its position.
 	if hasCanvasHeadings(headings) {
 		roles[slices.Index(headings, "ID")] = roleCanvasID
 		if section := slices.Index(headings[:len(roles)], "Section"); section >= 0 {
-			clear(roles[section+1:]) // The teacher's own columns follow.
+			clear(roles[section+1:]) // Ignore the remaining columns, which are the teacher's own.
 		}
 	}
 	if hasTranslatedMoodleHeadings(headings) {
@@ -234,6 +237,7 @@ func selectIdentifyingCells(record []string, roles []columnRole) (cells []string
 	for i, role := range roles {
 		switch {
 		case role == roleIgnored:
+			continue
 		case i < len(record):
 			cells = append(cells, strings.Clone(record[i])) // A substring would keep the grades in memory.
 		default:
@@ -411,17 +415,19 @@ type idColumn struct {
 
 // idColumns returns the columns of IDs that are not empty, starting with the one that students are most likely to know.
 func (f *rosterFile) idColumns() (columns []idColumn) {
-	for role := roleID; role <= roleCanvasID; role++ {
+	for role := roleID; role <= roleCanvasID; role++ { // The roles of IDs are declared in that order.
 		for i, heading := range f.headings {
-			hasValue := func(line rosterFileLine) bool { return !isBlank(line.cells[i : i+1]) }
+			hasValue := func(line rosterFileLine) bool { return strings.TrimSpace(line.cells[i]) != "" }
 			if f.roles[i] != role || !slices.ContainsFunc(f.lines, hasValue) {
 				continue
 			}
-			if ids, err := f.readIDs(i); err != nil {
+
+			ids, err := f.readIDs(i)
+			if err != nil {
 				columns = append(columns, idColumn{Heading: heading, Problem: err.Error()})
-			} else {
-				columns = append(columns, idColumn{Heading: heading, Example: ids[0], ids: ids})
+				continue
 			}
+			columns = append(columns, idColumn{Heading: heading, Example: ids[0], ids: ids})
 		}
 	}
 	return columns

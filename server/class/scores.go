@@ -88,6 +88,9 @@ func (g *Gradebook) scoreColumn(c *column, p *Student, answers []int) (result sc
 // isLate reports whether time t is after deadline, which is zero if there is none.
 func isLate(t, deadline time.Time) bool { return !deadline.IsZero() && t.After(deadline) }
 
+// showsDetails reports whether the gradebook explains each score, as it does if it lists only one student.
+func (g *Gradebook) showsDetails() bool { return g.studentID != 0 }
+
 // scoreLecture adds up the points for a student's answers. hasWork is false if there are none.
 func (g *Gradebook) scoreLecture(c *column, answers []int) (result score, hasWork bool) {
 	for _, q := range c.graded {
@@ -95,7 +98,7 @@ func (g *Gradebook) scoreLecture(c *column, answers []int) (result score, hasWor
 			hasWork = true
 			result.Points += float64(c.scoreAnswer(q, value))
 		}
-		if g.studentID != 0 {
+		if g.showsDetails() {
 			result.Answers = append(result.Answers, g.explainAnswer(c, q, answers[q.Number]))
 		}
 	}
@@ -132,7 +135,7 @@ func (g *Gradebook) scoreAssignment(c *column, p *Student, deadline time.Time) (
 	challenge, hasChallenge := scoreChallenge(p, a, deadline)
 
 	isLessonDone := a.Exercises == 0 || lesson.Points > 0
-	isChallengeDone := !a.Challenge || hasChallenge && challenge.Submission.Solved
+	isChallengeDone := !a.Challenge || (hasChallenge && challenge.Submission.Solved)
 	hasWork = hasLesson || hasChallenge
 	isFinished := hasWork && isLessonDone && isChallengeDone
 
@@ -140,7 +143,7 @@ func (g *Gradebook) scoreAssignment(c *column, p *Student, deadline time.Time) (
 	if result.Late {
 		result.OnTimePoints = new(lesson.countOnTimePoints() + challenge.countOnTimePoints())
 	}
-	if g.studentID != 0 {
+	if g.showsDetails() {
 		result.Lesson = lesson.Lesson
 		result.Submission = challenge.Submission
 	}
@@ -158,15 +161,17 @@ func (s *score) countOnTimePoints() int {
 // scoreChallenge gives a point for each star of the student's best submission. The score is late if
 // it was first reached after deadline. ok is false if there is no submission.
 func scoreChallenge(p *Student, a *Assignment, deadline time.Time) (result score, ok bool) {
-	h := p.submission(a.Name)
-	if h == nil {
-		return result, false
+	best := p.submission(a.Name)
+	if best == nil {
+		return score{}, false
 	}
-	result = score{Points: float64(h.Stars), Late: isLate(h.reached[h.Stars], deadline), Submission: h}
+
+	// best.reached[n] is the time at which the student first had n stars.
+	isAfterDeadline := func(t time.Time) bool { return isLate(t, deadline) }
+	result = score{Points: float64(best.Stars), Late: isAfterDeadline(best.reached[best.Stars]), Submission: best}
 	if result.Late {
-		// The index in reached is a number of stars, so the student had one fewer than firstLate on time.
-		firstLate := slices.IndexFunc(h.reached[:], func(t time.Time) bool { return isLate(t, deadline) })
-		result.OnTimePoints = new(max(0, firstLate-1))
+		firstLateStar := slices.IndexFunc(best.reached[:], isAfterDeadline)
+		result.OnTimePoints = new(max(0, firstLateStar-1))
 	}
 	return result, true
 }

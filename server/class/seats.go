@@ -40,7 +40,8 @@ type attendance struct {
 	online bool
 }
 
-// recordAttendance notes which of the students in s are online.
+// recordAttendance notes when each student in s was last online. A new student gets a record even while offline,
+// which starts the grace period for their first connection.
 func (t *seating) recordAttendance(s *State, online map[int]bool) {
 	now := time.Now()
 	for i := range s.Students {
@@ -72,9 +73,11 @@ func (t *seating) checkJoinsLeft(s *State, origin string, maxStudents int) error
 	return nil
 }
 
-// findSeat decides how a newcomer from origin enters a class with maxStudents seats. It returns the
-// ID of a student who must give up their seat, or 0, and whether the newcomer needs the teacher's
-// approval because the origin has its full share. The local user's origin "" has no share.
+// findSeat decides how a newcomer enters a class with maxStudents seats. origin is a pseudonym for the newcomer's IP
+// address. Each origin may fill only a share of the seats without approval, except for "", which is the local user.
+//
+// reclaimed is the ID of a student who must give up their seat, or 0. overShare is true if the newcomer needs the
+// teacher's approval.
 func (t *seating) findSeat(s *State, origin string, maxStudents int) (reclaimed int, overShare bool, err error) {
 	if err := t.checkJoinsLeft(s, origin, maxStudents); err != nil {
 		return 0, false, err

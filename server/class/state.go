@@ -337,7 +337,7 @@ func (s *State) updateStudents(id int, change func(*Student)) {
 		if s.Student(id) == nil {
 			return
 		}
-		students = students[id-1 : id]
+		students = students[id-1 : id] // Student IDs start at 1.
 	}
 	for i := range students {
 		if p := &students[i]; !p.Removed {

@@ -90,20 +90,25 @@ type RemoveStudent struct {
 	StudentIDs []int `json:"studentIds"`
 }
 
+// buildEntry returns the entry that removes the students. It is empty if all of them have already left.
 func (r RemoveStudent) buildEntry(s *State, _ int) (Entry, error) {
-	ids := slices.Clone(r.StudentIDs)
+	hasLeft := func(id int) bool { return s.Student(id) == nil }
+	ids := slices.DeleteFunc(slices.Clone(r.StudentIDs), hasLeft)
+
+	// StudentID is optional only if the request has a list. Unlike a listed student, this one must exist.
 	if r.StudentID != 0 || r.StudentIDs == nil {
 		if _, err := findStudent(s, r.StudentID); err != nil {
 			return Entry{}, err
 		}
 		ids = append(ids, r.StudentID)
 	}
-	ids = slices.DeleteFunc(ids, func(id int) bool { return s.Student(id) == nil })
-	slices.Sort(ids)
-	ids = slices.Compact(ids)
 	if len(ids) == 0 {
 		return Entry{}, nil
 	}
+
+	// An entry names one student. Each ID in removes is stored as an entry of its own.
+	slices.Sort(ids)
+	ids = slices.Compact(ids)
 	return Entry{Do: entryRemove, StudentID: ids[0], removes: ids[1:]}, nil
 }
 
@@ -132,6 +137,7 @@ type AskQuestion struct {
 	Question
 }
 
+// buildEntry validates the question, and returns the entry that makes it the class's current question.
 func (r AskQuestion) buildEntry(s *State, _ int) (Entry, error) {
 	if len(s.Questions) >= maxQuestions {
 		return Entry{}, api.Errorf(api.LimitReached,
@@ -201,21 +207,29 @@ type SetTeacherView struct {
 	ViewName string `json:"viewName"`
 }
 
+// buildEntry returns the entry that presents a position in a run, or that clears the view if r names no run.
 func (r SetTeacherView) buildEntry(s *State, _ int) (Entry, error) {
 	run, err := newRunRef(r.Session, r.ViewKey)
-	switch {
-	case err != nil || run == nil:
-		return Entry{Do: entryTeacherView}, err
-	case len(r.ViewName) > maxIDLength || len(r.Key) > maxIDLength:
-		return Entry{}, api.Errorf(api.Malformed, "the value of \"shows\" or \"key\" is too long")
-	case run.sameSession(s.TeacherView):
-		run.Owner = s.TeacherView.Owner
-		run.Key = s.TeacherView.Key
+	if err != nil {
+		return Entry{}, err
 	}
-	run.Key = cmp.Or(r.Key, run.Key)
+	if run == nil {
+		return Entry{Do: entryTeacherView}, nil
+	}
+	if len(r.ViewName) > maxIDLength || len(r.Key) > maxIDLength {
+		return Entry{}, api.Errorf(api.Malformed, "the value of \"shows\" or \"key\" is too long")
+	}
+
+	run.Key = r.Key
 	run.Branch = r.Branch
 	run.At = r.At
 	run.ViewName = r.ViewName
+
+	// A move within the presented run keeps the owner's name, and need not repeat the edit key.
+	if run.sameSession(s.TeacherView) {
+		run.Owner = s.TeacherView.Owner
+		run.Key = cmp.Or(r.Key, s.TeacherView.Key)
+	}
 	return Entry{Do: entryTeacherView, Run: run}, nil
 }
 
@@ -227,6 +241,7 @@ type ShowStudentRun struct {
 	ShowName  bool `json:"showName"`
 }
 
+// buildEntry returns the entry that puts the student's own run in the teacher's view.
 func (r ShowStudentRun) buildEntry(s *State, _ int) (Entry, error) {
 	p, err := findStudent(s, r.StudentID)
 	switch {

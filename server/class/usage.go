@@ -14,7 +14,7 @@ type storageUsage struct{ firstAnswers, answers, other, lessons int64 }
 
 // with returns u plus the stored size of e, which has not been applied to s yet.
 func (u storageUsage) with(s *State, e *Entry) storageUsage {
-	size := int64(len(api.Encode(e))) + 2 // An entry is stored in a JSON array.
+	size := int64(len(api.Encode(e)) + len("[]")) // An entry is stored in a JSON array.
 	switch _, hasAnswered := s.activeAnswer(e.StudentID); {
 	case e.Do == entryLessonProgress:
 		u.lessons += size
@@ -65,12 +65,14 @@ func (s *State) sharedStorageUsed(plan storagePlan) int64 {
 	return used
 }
 
-// checkStudentStorage returns an error if the student p has no storage left for e.
+// checkStudentStorage returns an error if the student p has no storage left for e. Each student has some reserved
+// space, and any use beyond it comes from space that the whole class shares.
 func (s *State) checkStudentStorage(plan storagePlan, p *Student, e *Entry) error {
 	after := p.stored.with(s, e)
 	growth := after.beyond(plan.reserve) - p.stored.beyond(plan.reserve)
 	switch {
-	case growth == 0:
+	case growth == 0: // The entry needs no shared space.
+		return nil
 	case max(after.answers, after.other) > plan.perStudent:
 		return api.Errorf(api.LimitReached,
 			"this would exceed your %d KB of the class's storage; submit a shorter run, or send its link to the teacher",
@@ -82,23 +84,32 @@ func (s *State) checkStudentStorage(plan storagePlan, p *Student, e *Entry) erro
 	return nil
 }
 
-// recordUsage attributes e to the student whom it concerns. It must be called before e is applied.
+// recordUsage charges the size of e to the student whom it concerns, and records whether that student has become
+// active. It must be called before e is applied.
 func (s *State) recordUsage(e *Entry) {
 	p := s.Student(e.StudentID)
-	switch {
-	case p == nil || e.Do == entryContest: // Strangers cause a contest.
-	case e.Do == entryRemove:
-		if p.Key != "" { // The join entry of an erased student has no key.
+	if p == nil || e.Do == entryContest { // Other people's devices cause a contest, so the student is not charged.
+		return
+	}
+	if e.Do == entryRemove {
+		if isErased := p.Key == ""; !isErased {
 			s.unerasedBytes += p.stored.total()
 		}
-	default:
-		p.stored = p.stored.with(s, e)
-		isRosterEntry := e.Do == entryRosterLine || e.Do == entryClaim || e.Do == entryRelease
-		p.hasOtherEntries = p.hasOtherEntries || !isRosterEntry
-		raisesHand := e.Do == entryHand && e.On
-		showsWork := p.stored.firstAnswers+p.stored.lessons > 0 || e.Do == entrySubmission || e.Do == entryOwnRun
-		showsWork = showsWork || e.Do == entryAdjust
-		p.active = p.active || raisesHand || showsWork
+		return
+	}
+
+	p.stored = p.stored.with(s, e)
+	isRosterEntry := e.Do == entryRosterLine || e.Do == entryClaim || e.Do == entryRelease
+	if !isRosterEntry {
+		p.hasOtherEntries = true
+	}
+
+	// An active student never loses their seat to a newcomer.
+	raisesHand := e.Do == entryHand && e.On
+	hasWork := p.stored.firstAnswers+p.stored.lessons > 0
+	addsWork := e.Do == entrySubmission || e.Do == entryOwnRun || e.Do == entryAdjust
+	if raisesHand || hasWork || addsWork {
+		p.active = true
 	}
 }
 
