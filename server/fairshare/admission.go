@@ -62,7 +62,8 @@ func NewAdmissionQueue(slots, perSecond int, timeout time.Duration) *AdmissionQu
 // "", which denotes the local user, the applicant is admitted immediately.
 func (q *AdmissionQueue) Enqueue(client Owner, a Applicant) {
 	if client == "" {
-		a.Admit(1, func() {})
+		const activeSlots = 1
+		a.Admit(activeSlots, func() {}) // The slot is not tracked, so there is nothing to release.
 		return
 	}
 	q.mu.Lock()
@@ -72,7 +73,7 @@ func (q *AdmissionQueue) Enqueue(client Owner, a Applicant) {
 		c = &clientQueue{slots: make(chan struct{}, q.slotsPerClient)}
 		q.clients[client] = c
 	}
-	c.waiting = append(c.waiting, waiter{a, time.Now().Add(q.timeout)})
+	c.waiting = append(c.waiting, waiter{Applicant: a, deadline: time.Now().Add(q.timeout)})
 	if !c.loopRunning {
 		c.loopRunning = true
 		go q.admitLoop(client, c)
@@ -110,7 +111,7 @@ func (q *AdmissionQueue) dequeue(client Owner, c *clientQueue) (w waiter, ok boo
 		return w, false
 	}
 	w = c.waiting[0]
-	c.waiting[0] = waiter{}
+	c.waiting[0] = waiter{} // The backing array must not keep the applicant in memory.
 	c.waiting = c.waiting[1:]
 	return w, true
 }
@@ -118,6 +119,7 @@ func (q *AdmissionQueue) dequeue(client Owner, c *clientQueue) (w waiter, ok boo
 // acquireSlot takes a slot, waiting until deadline if none is free. It reports whether it
 // succeeded.
 func (c *clientQueue) acquireSlot(deadline time.Time) bool {
+	// If a slot is free, expired stays nil, so that a deadline in the past cannot win the select.
 	var expired <-chan time.Time
 	if len(c.slots) == cap(c.slots) {
 		expired = time.After(time.Until(deadline))

@@ -61,39 +61,65 @@ func (q *Quota) Acquire(owner Owner, n int64) error {
 // exceedsShare reports whether owner holds more than the rules of [Quota] allow.
 func (q *Quota) exceedsShare(owner Owner) bool {
 	free := q.capacity - q.used
-	account := q.usedBy[owner.Account()]
-	held := q.usedBy[owner]
+	heldByAccount := q.usedBy[owner.Account()]
 	switch {
 	case owner.IsStudent():
 		return q.exceedsStudentShare(owner, free)
 	case owner.IsLocal():
 		return false
-	case owner.IsTeacher(): // Beyond the reserve, a teacher leaves half of the account's share to the students.
-		return q.usedBy[owner.group()] > max(free/8, 1) && account+held > free
+	case owner.IsTeacher():
+		const reserveDivisor = 8 // The teachers can always get an eighth of what remains free.
+		exceedsReserve := q.usedBy[owner.group()] > max(free/reserveDivisor, 1)
+		// Counting the teacher's units a second time leaves half of the account's share to the students.
+		exceedsHalfShare := heldByAccount+q.usedBy[owner] > free
+		return exceedsReserve && exceedsHalfShare
 	}
-	return account > max(free, 1) // An account that holds nothing may take the last unit.
+	return heldByAccount > max(free, 1) // An account that holds nothing may take the last unit.
 }
 
 // exceedsStudentShare reports whether a student holds more than their allowance and what they may
 // borrow, or whether the students' pool is overdrawn. free is the number of free units.
 func (q *Quota) exceedsStudentShare(student Owner, free int64) bool {
-	all := q.usedBy[student.group()]
-	// The pool is what the students would hold on reaching the first of two limits: three quarters
-	// of what remains free for them, and all that remains free for their account.
-	pool := max(min((all+free)*3/7, all+(free-q.usedBy[student.Account()])/2), 1)
-	if all > pool {
+	pool := q.studentPool(student, free)
+	if q.usedBy[student.group()] > pool {
 		return true
 	}
-	allowance := max((pool+plannedStudents)/(2*plannedStudents), 1) // Round to the nearest unit.
+
+	// Half of the pool is set aside in equal allowances, rounded to the nearest unit.
+	allowance := max((pool+plannedStudents)/(2*plannedStudents), 1)
 	borrowed := q.usedBy[student] - allowance
 	if borrowed <= 0 {
 		return false
 	}
-	lendable := max(pool-plannedStudents*allowance, pool/4) // A small pool cannot set aside a unit for every student.
+	return borrowed > q.borrowingLimit(student, pool, allowance)
+}
+
+// studentPool returns the number of units that student and the other students of the account may hold together.
+// free is the number of free units.
+func (q *Quota) studentPool(student Owner, free int64) int64 {
+	heldByStudents := q.usedBy[student.group()]
+	heldByAccount := q.usedBy[student.Account()]
+
+	// The students may hold 3 units for every 4 that remain free, which is 3/7 of the sum.
+	studentLimit := (heldByStudents + free) * 3 / 7
+	// The account may hold as much as remains free. Each further unit narrows that gap by two.
+	accountLimit := heldByStudents + (free-heldByAccount)/2
+	return max(min(studentLimit, accountLimit), 1)
+}
+
+// borrowingLimit returns the number of units that student may hold beyond the allowance that each student has in pool.
+func (q *Quota) borrowingLimit(student Owner, pool, allowance int64) int64 {
+	const (
+		minLendableDivisor = 4 // A quarter of the pool is lendable even if it is too small for all allowances.
+		loanDivisor        = 4 // A student can borrow a quarter of what remains lendable.
+	)
+
+	lendable := max(pool-plannedStudents*allowance, pool/minLendableDivisor)
 	for _, held := range q.students[student.Account()] {
-		lendable -= max(held-allowance, 0)
+		borrowed := max(held-allowance, 0)
+		lendable -= borrowed
 	}
-	return borrowed > (lendable+3)/4
+	return (lendable + loanDivisor - 1) / loanDivisor // Round up.
 }
 
 // Capacity returns the total number of units.
@@ -118,6 +144,8 @@ func (q *Quota) Add(owner Owner, n int64) {
 	q.add(owner, n)
 }
 
+// add charges n units to owner and to the account and group that contain it. A negative n releases units.
+// The caller must hold q.mu.
 func (q *Quota) add(owner Owner, n int64) {
 	q.used += n
 	addCount(q.usedBy, owner, n)
@@ -128,6 +156,8 @@ func (q *Quota) add(owner Owner, n int64) {
 	if _, isMember := owner.MemberID(); isMember {
 		addCount(q.usedBy, owner.group(), n)
 	}
+
+	// The limit on borrowing depends on what each classmate holds.
 	if owner.IsStudent() {
 		if q.students[account] == nil {
 			q.students[account] = map[Owner]int64{}

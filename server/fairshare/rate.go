@@ -74,7 +74,7 @@ func (rl *RateLimiter) Wait(ctx context.Context, client Owner, n int) error {
 		}
 	}
 
-	shared := rl.bucketFor(bucketKey{owner: client.group()}, 1, 1)
+	shared := rl.undividedBucketFor(bucketKey{owner: client.group()})
 	return rl.waitFor(ctx, shared, n)
 }
 
@@ -88,7 +88,7 @@ func (rl *RateLimiter) takeAllowance(student Owner, n int) bool {
 		return false
 	}
 
-	shared := rl.bucketFor(bucketKey{owner: student.group(), allowance: true}, 1, 1)
+	shared := rl.undividedBucketFor(bucketKey{owner: student.group(), allowance: true})
 	return shared.AllowN(now, n)
 }
 
@@ -100,8 +100,9 @@ func (rl *RateLimiter) waitFor(ctx context.Context, bucket *rate.Limiter, n int)
 		return nil
 	}
 
+	// A rejection is delayed too, because a client that is rejected at once retries at once.
 	exceeded := wait > rl.timeout
-	if exceeded { // delay the rejection too, because a client that is rejected at once retries at once
+	if exceeded {
 		r.Cancel()
 		wait = rl.timeout
 	}
@@ -124,7 +125,7 @@ func (rl *RateLimiter) waitFor(ctx context.Context, bucket *rate.Limiter, n int)
 // returns false. Unlike Wait and Take, it gives each class member a full bucket of its own. The local
 // user is never limited.
 func (rl *RateLimiter) Allow(client Owner, n int) bool {
-	return client.IsLocal() || rl.bucketFor(bucketKey{owner: client}, 1, 1).AllowN(time.Now(), n)
+	return client.IsLocal() || rl.undividedBucketFor(bucketKey{owner: client}).AllowN(time.Now(), n)
 }
 
 // Attempt calls try and returns its result, unless client has no token left. Only a failed attempt
@@ -133,14 +134,14 @@ func (rl *RateLimiter) Allow(client Owner, n int) bool {
 func (rl *RateLimiter) Attempt(client Owner, try func() bool) (bool, error) {
 	rl.attemptMu.Lock()
 	defer rl.attemptMu.Unlock()
-	bucket := rl.bucketFor(bucketKey{owner: client}, 1, 1)
+	bucket := rl.undividedBucketFor(bucketKey{owner: client})
 	if bucket.Tokens() < 1 {
 		return false, ErrRateLimited
 	}
 	if try() {
 		return true, nil
 	}
-	bucket.Allow()
+	bucket.Allow() // Consume a token for the failure.
 	return false, nil
 }
 
@@ -149,7 +150,7 @@ func (rl *RateLimiter) Take(client Owner, n int64) int64 {
 	if client.IsLocal() {
 		return n
 	}
-	bucket := rl.bucketFor(bucketKey{owner: client.group()}, 1, 1)
+	bucket := rl.undividedBucketFor(bucketKey{owner: client.group()})
 	n = min(n, int64(bucket.Tokens()))
 	if n <= 0 || !bucket.AllowN(time.Now(), int(n)) {
 		return 0
@@ -157,9 +158,11 @@ func (rl *RateLimiter) Take(client Owner, n int64) int64 {
 	return n
 }
 
+// undividedBucketFor is like [RateLimiter.bucketFor] for a bucket with the limiter's whole rate and burst size.
+func (rl *RateLimiter) undividedBucketFor(id bucketKey) *rate.Limiter { return rl.bucketFor(id, 1, 1) }
+
 // bucketFor returns a token bucket, creating it if necessary with the limiter's rate and burst size
-// divided by the given numbers. Whenever the map has roughly doubled in size, it deletes the full
-// buckets, which are equivalent to new buckets.
+// divided by the given numbers.
 func (rl *RateLimiter) bucketFor(id bucketKey, rateDivisor, burstDivisor int) *rate.Limiter {
 	rl.mu.Lock()
 	defer rl.mu.Unlock()
@@ -167,21 +170,30 @@ func (rl *RateLimiter) bucketFor(id bucketKey, rateDivisor, burstDivisor int) *r
 		return bucket
 	}
 
-	const minSweepSize = 100
-	if len(rl.buckets) > 2*rl.sizeAfterSweep+minSweepSize {
-		for key, bucket := range rl.buckets {
-			if bucket.Tokens() >= float64(bucket.Burst()) {
-				delete(rl.buckets, key)
-			}
-		}
-		rl.sizeAfterSweep = len(rl.buckets)
-	}
+	rl.maybeSweep()
 
 	perSecond := rl.perSecond / rate.Limit(rateDivisor)
-	if !id.allowance && id.owner.isStudentGroup() {
+	isMainClassBucket := id.owner.isStudentGroup() && !id.allowance
+	if isMainClassBucket {
 		perSecond *= rate.Limit(rl.ClassFactor)
 	}
 	bucket := rate.NewLimiter(perSecond, max(rl.burst/burstDivisor, 1))
 	rl.buckets[id] = bucket
 	return bucket
+}
+
+// maybeSweep deletes the full buckets, which are equivalent to new ones, if the map has roughly doubled in size since
+// the last sweep. The caller must hold rl.mu.
+func (rl *RateLimiter) maybeSweep() {
+	const minSweepSize = 100
+	if len(rl.buckets) <= 2*rl.sizeAfterSweep+minSweepSize {
+		return
+	}
+
+	for key, bucket := range rl.buckets {
+		if bucket.Tokens() >= float64(bucket.Burst()) {
+			delete(rl.buckets, key)
+		}
+	}
+	rl.sizeAfterSweep = len(rl.buckets)
 }

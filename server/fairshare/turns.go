@@ -64,7 +64,7 @@ func (q *TurnQueue) Enqueue(owner Owner, user string) (*Ticket, error) {
 		return t, nil
 	}
 	if _, isMember := owner.MemberID(); !isMember {
-		t.user += " " + Owner(user)
+		t.user += " " + Owner(user) // The result is only a key that tells the owner's users apart.
 	}
 
 	q.mu.Lock()
@@ -203,6 +203,8 @@ func (q *TurnQueue) admit(i int) {
 // sortWaiting interleaves the waiting tickets of each account's users, and then those of the
 // accounts.
 func (q *TurnQueue) sortWaiting() {
+	// A ticket's rank is the number of earlier tickets of the same user. Sorting by rank puts every user's first
+	// ticket before any second one. Within a rank, the longest wait comes first.
 	users, accounts := map[Owner]int{}, map[Owner]int{}
 	for _, t := range q.waiting {
 		t.userRank = users[t.user]
@@ -212,6 +214,7 @@ func (q *TurnQueue) sortWaiting() {
 		return cmp.Or(a.userRank-b.userRank, a.userSince-b.userSince)
 	})
 
+	// Do the same for accounts. The tickets of one account keep the order from above.
 	for _, t := range q.waiting {
 		t.accountRank = accounts[t.account]
 		accounts[t.account]++
