@@ -69,7 +69,7 @@ func matchesFault(r api.Redirect, journal *trace.Journal) bool {
 	}
 
 	e := journal.Event(r.Event)
-	if e.Kind == trace.Network {
+	if e.Kind == trace.Network { // A change to the network can affect any node that exists.
 		return int(r.To) < len(journal.Last().Nodes)
 	}
 	return e.Node == r.To && slices.Contains([]trace.Kind{trace.Crash, trace.Pause, trace.StepDown}, e.Kind)
@@ -171,9 +171,10 @@ func writeComparison(w *fieldWriter, c *Comparison) error {
 	w.writeString(fieldComparisonOlderName, c.OlderName)
 	w.writeString(fieldComparisonNewerName, c.NewerName)
 	for _, shift := range c.Shifts {
+		olderActions, newerActions := shift[0], shift[1]
 		w.putRecord(fieldComparisonShift, func(w *fieldWriter) {
-			w.writeUint(fieldShiftOlder, uint64(shift[0]))
-			w.writeUint(fieldShiftNewer, uint64(shift[1]))
+			w.writeUint(fieldShiftOlder, uint64(olderActions))
+			w.writeUint(fieldShiftNewer, uint64(newerActions))
 		})
 	}
 	w.writeBool(fieldComparisonStoppedEarly, c.StoppedEarly)

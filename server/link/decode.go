@@ -298,6 +298,12 @@ func readBoolPointer(f *fieldReader) *bool {
 	return &on
 }
 
+// These are the indexes of the bounds in a range.
+const (
+	lowerBound = 0
+	upperBound = 1
+)
+
 // readRangeBound stores the field as bound i of a range, allocating the range if necessary.
 func readRangeBound(f *fieldReader, span **[2]int64, i int) {
 	if *span == nil {
@@ -312,9 +318,9 @@ func readTimers(f *fieldReader, t *sim.TimerSettings) {
 	case fieldTimersMode:
 		t.Mode = f.readString()
 	case fieldTimersElectionMin:
-		readRangeBound(f, &t.ElectionTimeout, 0)
+		readRangeBound(f, &t.ElectionTimeout, lowerBound)
 	case fieldTimersElectionMax:
-		readRangeBound(f, &t.ElectionTimeout, 1)
+		readRangeBound(f, &t.ElectionTimeout, upperBound)
 	case fieldTimersHeartbeat:
 		t.HeartbeatInterval = new(f.readInt64())
 	}
@@ -324,9 +330,9 @@ func readTimers(f *fieldReader, t *sim.TimerSettings) {
 func readNetwork(f *fieldReader, n *sim.NetworkSettings) {
 	switch f.number {
 	case fieldNetworkLatencyMin:
-		readRangeBound(f, &n.Latency, 0)
+		readRangeBound(f, &n.Latency, lowerBound)
 	case fieldNetworkLatencyMax:
-		readRangeBound(f, &n.Latency, 1)
+		readRangeBound(f, &n.Latency, upperBound)
 	case fieldNetworkLoss:
 		n.LossPercent = new(sim.PercentOf(f.readInt()))
 	case fieldNetworkDuplicate:

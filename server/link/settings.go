@@ -37,9 +37,9 @@ func readDisk(f *fieldReader, s *sim.DiskSettings) {
 	case fieldDiskMode:
 		s.Mode = f.readString()
 	case fieldDiskLatencyMin:
-		readRangeBound(f, &s.Latency, 0)
+		readRangeBound(f, &s.Latency, lowerBound)
 	case fieldDiskLatencyMax:
-		readRangeBound(f, &s.Latency, 1)
+		readRangeBound(f, &s.Latency, upperBound)
 	}
 }
 
@@ -67,9 +67,9 @@ func readOverride(f *fieldReader, id *raft.NodeID, s *sim.NodeSettings) {
 	case fieldRuleEnabled, fieldRuleDisabled:
 		readRule(f, &s.Rules)
 	case fieldOverrideElectionMin:
-		readRangeBound(f, &s.ElectionTimeout, 0)
+		readRangeBound(f, &s.ElectionTimeout, lowerBound)
 	case fieldOverrideElectionMax:
-		readRangeBound(f, &s.ElectionTimeout, 1)
+		readRangeBound(f, &s.ElectionTimeout, upperBound)
 	case fieldOverrideHeartbeat:
 		s.HeartbeatInterval = new(f.readInt64())
 	case fieldOverrideClockSpeed:
@@ -78,7 +78,8 @@ func readOverride(f *fieldReader, id *raft.NodeID, s *sim.NodeSettings) {
 		if s.Disk == nil {
 			s.Disk = &sim.NodeDiskSettings{}
 		}
-		s.Disk.Latency[f.number-fieldOverrideDiskMin] = f.readInt64()
+		bound := f.number - fieldOverrideDiskMin // The two fields have consecutive numbers.
+		s.Disk.Latency[bound] = f.readInt64()
 	default:
 		readParam(f, overrideParamFields, &s.Params)
 	}

@@ -37,10 +37,15 @@ func New(store storage.Store, log *slog.Logger) (*Links, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	const (
+		secondsPerHour = 3600
+		maxWait        = 0 // A client that is over its limit is rejected at once.
+	)
 	return &Links{
 		store:       store,
 		log:         log,
-		rate:        fairshare.NewRateLimiter(bytesPerHour/3600, bytesPerHour, 0),
+		rate:        fairshare.NewRateLimiter(bytesPerHour/secondsPerHour, bytesPerHour, maxWait),
 		classQuota:  fairshare.NewQuota(stats.FreeBlobBytes),
 		publicQuota: fairshare.NewQuota(freePublicBytes(stats)),
 	}, nil
@@ -80,8 +85,9 @@ func ID(payload string) string {
 // [api.RateLimited] if client has reached its hourly limit, and [api.LimitReached] if the write fails or
 // the client's links would use more storage than remains free for other clients.
 func (l *Links) Save(client fairshare.Owner, payload string) (id string, err error) {
-	kilobytes := 1 + len(payload)/1024
-	if !l.rate.Allow(client, kilobytes*1024) {
+	const kilobyte = 1024
+	chargedBytes := (len(payload)/kilobyte + 1) * kilobyte // Even a tiny link costs a whole kilobyte.
+	if !l.rate.Allow(client, chargedBytes) {
 		return "", api.Errorf(api.RateLimited,
 			"the hourly limit for short links has been reached: share the full link instead")
 	}
