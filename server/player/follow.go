@@ -40,11 +40,15 @@ func (s *Script) FollowActions(actions []sim.Action) bool {
 // that the scenario lacks matches with n = 1, as if it were the next step.
 func (s *Script) matchNextStep(actions []sim.Action) (n int, same bool) {
 	next, known := s.nextActions()
-	if len(next) > 0 && len(actions) > 0 && beginsSection(next) != beginsSection(actions) {
-		if beginsSection(next) {
+	if len(next) > 0 && len(actions) > 0 {
+		isScripted := beginsSection(next)
+		isRecorded := beginsSection(actions)
+		if isScripted && !isRecorded {
 			return 0, true
 		}
-		return 1, true
+		if isRecorded && !isScripted {
+			return 1, true
+		}
 	}
 
 	if !known || len(next) > len(actions) {

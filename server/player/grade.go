@@ -49,7 +49,7 @@ func GradeLink(scenario *lang.Scenario, payload string, limits budget.Limits) (G
 	grade := Grade{Evaluation: *evaluation, Explanation: evaluation.String(), StartDiffers: !sameSetup || configDiffers}
 
 	switch {
-	case grade.SolvedAt > 0:
+	case grade.SolvedAt > 0: // A solution counts however the link started.
 		if grade.Stars == 0 {
 			oneStarLimit := scenario.Challenge.Stars[2]
 			grade.Explanation += fmt.Sprintf(", because the limit for one star is %d", oneStarLimit)
@@ -130,26 +130,17 @@ func playAttempt(setup *Script, actions []sim.Action, limits budget.Limits) (*la
 	attempt := setup.StartAttempt()
 	cost := limits.NewBudget(run)
 
-	// An action's error waits for the next evaluation, because an earlier action may have reached the goal.
 	var actionErr error
+	var isTooLong bool
 	for n := 0; ; n++ {
-		isTooLong := !cost.HasRemaining()
-		mustStop := n == len(actions) || isTooLong || actionErr != nil
+		isTooLong = !cost.HasRemaining()
+		if n == len(actions) || isTooLong || actionErr != nil {
+			break
+		}
 
 		// An evaluation reads the whole run, so it happens only when the number of actions has doubled.
-		isZeroOrPowerOfTwo := n&(n-1) == 0
-		if mustStop || isZeroOrPowerOfTwo {
-			attempt.Update(run, invariant.CheckJournal(run.Journal()).Violations())
-			e := attempt.Evaluation()
-			switch {
-			case e.SolvedAt > 0 || e.DisallowedAt > 0:
-				return e, nil
-			case actionErr != nil:
-				return e, fmt.Errorf("action %d is impossible in this challenge: %.200w", e.ActionCount+1, actionErr)
-			case isTooLong:
-				return e, fmt.Errorf("the run is too long: it has not reached the goal after %d events",
-					run.Journal().Len())
-			case n == len(actions):
+		if isZeroOrPowerOfTwo := n&(n-1) == 0; isZeroOrPowerOfTwo {
+			if e, isDecided := evaluateSoFar(attempt, run); isDecided {
 				return e, nil
 			}
 		}
@@ -159,4 +150,22 @@ func playAttempt(setup *Script, actions []sim.Action, limits budget.Limits) (*la
 			actionErr = run.ApplyWhile(actions[n], cost.HasRemaining)
 		}
 	}
+
+	e, isDecided := evaluateSoFar(attempt, run)
+	switch {
+	case isDecided: // Whatever went wrong after the deciding action does not matter.
+		return e, nil
+	case actionErr != nil:
+		return e, fmt.Errorf("action %d is impossible in this challenge: %.200w", e.ActionCount+1, actionErr)
+	case isTooLong:
+		return e, fmt.Errorf("the run is too long: it has not reached the goal after %d events", run.Journal().Len())
+	}
+	return e, nil
+}
+
+// evaluateSoFar updates attempt from run. isDecided is true if an action has reached the goal or was not allowed.
+func evaluateSoFar(attempt *lang.Attempt, run *sim.Run) (e *lang.Evaluation, isDecided bool) {
+	attempt.Update(run, invariant.CheckJournal(run.Journal()).Violations())
+	e = attempt.Evaluation()
+	return e, e.SolvedAt > 0 || e.DisallowedAt > 0
 }

@@ -41,23 +41,17 @@ func (r *replayer) staysInStep(a sim.Action) bool {
 	return err == nil && isSameMoment(trial.Journal().Last(), r.state)
 }
 
-// catchUp lets time pass until the new run is at the same point as r.state. The user may have acted between two moves
-// of one millisecond, so the new run leaves those moves undone that the original run has yet to make.
+// catchUp lets time pass until the new run is at the same point as the original run is in r.state.
 func (r *replayer) catchUp() error {
 	end := r.state.Time + r.lag
 	if err := r.passTimeUntil(end); err != nil {
 		return err
 	}
 
-	undone := countDueMoves(r.state)
-	isBehind := func() bool {
-		for move, count := range countDueMoves(r.now()) {
-			if count > undone[move] {
-				return true
-			}
-		}
-		return false
-	}
+	// Several moves can be due in one millisecond, and the user may have acted between two of them. The new run
+	// therefore makes only the moves that are no longer due in the original run.
+	dueInOriginal := countDueMoves(r.state)
+	isBehind := func() bool { return hasMoreDueMoves(r.now(), dueInOriginal) }
 	if r.now().Time > end || !isBehind() {
 		return nil
 	}
@@ -89,6 +83,7 @@ func (r *replayer) passTimeUntil(end int64) error {
 
 // passTimeUnless is like [replayer.passTimeUntil], but stops as soon as isDone returns true.
 func (r *replayer) passTimeUnless(end int64, isDone func() bool) error {
+	// Time passes in several actions if there are many moves, or if a late message must be delivered in between.
 	for r.now().Time < end && !isDone() {
 		moves := 0
 		err := r.applyWhile(passTime(end-r.now().Time), func() bool {
@@ -117,6 +112,16 @@ type dueMove struct {
 	kind     trace.Kind
 	from, to raft.NodeID
 	message  raft.MessageType
+}
+
+// hasMoreDueMoves reports whether some move is due more often in s than in baseline, a result of [countDueMoves].
+func hasMoreDueMoves(s *trace.State, baseline map[dueMove]int) bool {
+	for move, count := range countDueMoves(s) {
+		if count > baseline[move] {
+			return true
+		}
+	}
+	return false
 }
 
 // countDueMoves counts the moves that the timed policy would make before the clock advances.

@@ -99,7 +99,8 @@ func (r *replayer) recordShift(originalActions int) {
 	previousDifference := 0
 	if n := len(r.result.Shifts); n > 0 {
 		last := r.result.Shifts[n-1]
-		previousDifference = last[0] - last[1]
+		lastOriginal, lastReplayed := last[0], last[1]
+		previousDifference = lastOriginal - lastReplayed
 	}
 
 	replayed := r.run.ActionCount()
@@ -112,6 +113,8 @@ func (r *replayer) recordShift(originalActions int) {
 func (r *replayer) replayNext() error {
 	next := r.original.Journal().Event(r.state.Seq + 1)
 	a := r.originalAction(next.Action)
+
+	// If the replay stops here, these fields identify the action in the message to the user.
 	r.action = next.Action
 	r.description = lang.StepText(a, r.state)
 	if r.nextPassesTime() {
@@ -121,16 +124,9 @@ func (r *replayer) replayNext() error {
 	// The action is interpreted in the state that preceded it, so the original run advances only afterward.
 	defer r.advanceOriginal()
 
-	if changesMessage(r.changes, a.Message) {
-		return nil // The what-if has given this message another outcome.
-	}
-	// A what-if can fork within a policy, whose next move then ended the changed message.
-	isCountedPolicy := a.Count > 0 && next.Move > 0
-	if isCountedPolicy && changesMessage(r.changes, next.Message) {
-		a.Count -= next.Move
-		if a.Count == 0 {
-			return nil
-		}
+	a, hasRemainder := r.omitChangedMoves(a, next)
+	if !hasRemainder {
+		return nil
 	}
 
 	// Skipping an action that an implementation lacks would make that implementation seem to behave differently.
@@ -172,9 +168,27 @@ func (r *replayer) advanceOriginal() {
 	}
 }
 
+// omitChangedMoves returns the part of a that a what-if has not replaced, or false if nothing remains.
+// next is the first event of a that has not been replayed.
+func (r *replayer) omitChangedMoves(a sim.Action, next *trace.Event) (remainder sim.Action, ok bool) {
+	if changesMessage(r.changes, a.Message) {
+		return a, false // The what-if has given this message another outcome.
+	}
+
+	// A what-if can fork in the middle of a policy, just before the move that delivered or dropped the changed
+	// message. Only the moves after that one remain.
+	isCountedPolicy := a.Count > 0 && next.Move > 0
+	if isCountedPolicy && changesMessage(r.changes, next.Message) {
+		a.Count -= next.Move
+		return a, a.Count != 0
+	}
+	return a, true
+}
+
 // repeatAction applies the equivalent of a, which the user took in r.state. If it returns an error, the caller
 // skips the action or stops the replay; see [stopsReplay].
 func (r *replayer) repeatAction(a sim.Action) error {
+	// While timers are running, the two runs can elect different leaders at different times.
 	if r.state.Running && !r.isNeedlessRetry(a) {
 		if err := r.waitForLeader(a); err != nil {
 			return err
@@ -194,6 +208,14 @@ func (r *replayer) repeatAction(a sim.Action) error {
 		return err
 	}
 
+	r.recordFault(a, translated, firstEvent)
+	r.postponeSettling()
+	return nil
+}
+
+// recordFault records which link or node the original action a has hit in the new run, if a is a fault.
+// translated is its equivalent in the new run, where it starts at firstEvent.
+func (r *replayer) recordFault(a, translated sim.Action, firstEvent int) {
 	// A later reconnection must restore the same link, even if the mapping has changed by then.
 	if a.Do == sim.CutLink {
 		r.cutLinks[[2]raft.NodeID{a.Node, a.To}] = [2]raft.NodeID{translated.Node, translated.To}
@@ -202,13 +224,13 @@ func (r *replayer) repeatAction(a sim.Action) error {
 		redirect := api.Redirect{Event: firstEvent, From: from, To: r.nodes.mapNode(from)}
 		r.result.Redirects = append(r.result.Redirects, redirect)
 	}
-	r.postponeSettling()
-	return nil
 }
 
 // translateAction returns a with the nodes and messages of the new run, or an error if a message has no equivalent.
 func (r *replayer) translateAction(a sim.Action) (sim.Action, error) {
 	translated := r.nodes.mapAction(a)
+
+	// A command for the leader goes to the new run's leader, if there is one.
 	if isCommand(a) && a.Node == findLeader(r.state) {
 		translated.Node = cmp.Or(findLeader(r.now()), translated.Node)
 	}
@@ -284,7 +306,7 @@ func (r *replayer) drainMessages() error {
 // findNodesToDrain returns the nodes of the new run whose counterparts in the original run have no work left.
 // isDrained is false if an active node of the original run still has work.
 func (r *replayer) findNodesToDrain() (nodes raft.NodeSet, isDrained bool) {
-	nodes = raft.FirstNodes(len(r.now().Nodes) - 1)
+	nodes = raft.FirstNodes(len(r.now().Nodes) - 1) // Node IDs start at 1, so element 0 is not a node.
 	for i := range r.state.Nodes {
 		n := &r.state.Nodes[i]
 		if !hasWork(n) {

@@ -104,12 +104,22 @@ func (s *Script) PlayStep() error {
 		return err
 	}
 
+	isComplete := s.player.Completed() > completedBefore // A repeat step is complete only after its last repetition.
+	s.recordStep(section, isComplete, results)
+	return nil
+}
+
+// recordStep updates Progress after a step of the section with the given 0-based index. isComplete is false if the
+// step has repetitions left. results holds the outcomes of its expectations.
+func (s *Script) recordStep(sectionIndex int, isComplete bool, results []lang.Result) {
 	p := &s.Progress
 	if s.sectionsDiffer {
 		p.SectionStarts = s.sectionStarts
 	}
-	step := s.enterStep(section)
-	if s.player.Completed() > completedBefore { // A repeat step is complete only after its last repetition.
+
+	// The position is updated first, because the records below refer to it.
+	step := s.enterStep(sectionIndex)
+	if isComplete {
 		p.Step = step
 	}
 
@@ -119,7 +129,6 @@ func (s *Script) PlayStep() error {
 	s.recordResults(p.Section, step, results)
 	p.Done = s.player.Done()
 	p.Events = s.Run().Journal().Len()
-	return nil
 }
 
 // enterStep returns the number of the step that was just played, within the section with the given 0-based index.
@@ -170,7 +179,8 @@ func (s *Script) recordTask(step int) {
 	}
 
 	last := len(tasks) - 1
-	if last >= 0 && p.Tasks[last].End != tasks[last].End {
+	hasJustEnded := last >= 0 && p.Tasks[last].End != tasks[last].End
+	if hasJustEnded {
 		p.Tasks = slices.Clone(p.Tasks) // Earlier copies of Progress share the array.
 		p.Tasks[last].End = tasks[last].End
 		p.Tasks[last].Solved = tasks[last].Solved
