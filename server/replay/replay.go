@@ -141,19 +141,30 @@ func FromLink(r link.Run, limits api.Limits) (Replay, error) {
 		scenario = scenario.FindRun(played.Run)
 	}
 
+	return fromPlayedLink(played, r.Heading, scenario, limits)
+}
+
+// fromPlayedLink builds the result of [FromLink] from the outcome of playing the link. scenario may be nil.
+func fromPlayedLink(
+	played link.Outcome, heading link.Heading, scenario *lang.Scenario, limits api.Limits,
+) (Replay, error) {
 	wholeLesson := playUnplayed(played.Run, scenario, limits) // nil unless the run is at the start of a lesson
 	replay, err := fromRun(cmp.Or(wholeLesson, played.Run), scenario, limits)
 	replay.Cursor = played.Cursor
 	replay.Divergence = played.Divergence
-	replay.Heading = r.Heading
-	if err == nil && wholeLesson != nil {
-		err = replay.playOtherRuns(context.Background(), scenario.Runs()[1:], limits)
+	replay.Heading = heading
+	if err != nil || wholeLesson == nil {
+		return replay, err
 	}
+
+	laterRuns := scenario.Runs()[1:] // wholeLesson is only the first run of the lesson.
+	err = replay.playOtherRuns(context.Background(), laterRuns, limits)
 	return replay, err
 }
 
-// playUnplayed plays scenario to its end or to the limits, if run holds no more than the screen with which
-// the player opens. That screen is the introduction, or else the first section. Otherwise, it returns nil.
+// playUnplayed returns a run of the whole scenario, or of as much as limits allow, for a link that was shared before
+// its lesson got under way. It returns nil if run has advanced past the lesson's opening screen, if run does not
+// follow scenario, or if scenario cannot be played.
 func playUnplayed(run *sim.Run, scenario *lang.Scenario, limits api.Limits) *sim.Run {
 	if scenario == nil || scenario.RunNumber() > 1 {
 		return nil
@@ -297,6 +308,8 @@ func playRun(ctx context.Context, scenario *lang.Scenario, limits api.Limits) (R
 	}
 
 	replay.Attempt = script.EvaluateAttempt(run)
+
+	// Checking the scenario's solutions and its fix takes further runs, each of which gets its own budget.
 	limitTrial := func(trial *sim.Run) func() bool { return newContinueFunc(ctx, trial, limits) }
 	replay.Failures = append(replay.Failures, scenario.VerifyAttempts(limitTrial)...)
 	replay.Failures = append(replay.Failures, scenario.VerifyFix(limitTrial)...)
