@@ -13,10 +13,10 @@ import (
 	"raftplay/scenarios/bugsettings"
 )
 
-// DescribeCaveat returns a warning to show if the search finds no violation and that result is easy
-// to misread. This is the case if the starting run has already violated a goal's invariant, or if a
-// safety rule is off. For a goal that is not a violation, it names an invariant that forbids the goal.
-// The result is empty otherwise.
+// DescribeCaveat returns a warning to show if the search finds nothing, or "" if that result is hard to misread.
+//
+// A search for a violation gets a warning if the starting run already has that violation, or if a safety rule is off.
+// Any other search gets one if an invariant forbids its goal.
 func DescribeCaveat(opts modelcheck.Options) string {
 	if !slices.ContainsFunc(opts.Goals, isViolation) {
 		return describeForbiddenGoal(opts)

@@ -34,12 +34,14 @@ func describeForbiddenGoal(opts modelcheck.Options) string {
 		return ""
 	}
 
-	nodeCount := len(opts.Start.Journal().Last().Nodes) - 1
+	nodeCount := len(opts.Start.Journal().Last().Nodes) - 1 // Node IDs start at 1.
 	invariant, reason := opts.Goals[0].Requires.FindViolation(nodeCount)
 	if reason == "" {
 		return ""
 	}
-	if off, isOnlyCause := modelcheck.ListUnsafeRules(opts.Start); len(off) > 0 || !isOnlyCause {
+
+	disabledRules, isOtherwiseStandard := modelcheck.ListUnsafeRules(opts.Start)
+	if len(disabledRules) > 0 || !isOtherwiseStandard {
 		return ""
 	}
 	return fmt.Sprintf("The goal needs %s, which %s forbids while every safety rule is on.", reason, invariant)
@@ -51,8 +53,8 @@ func findIneffectiveRules(opts modelcheck.Options) *modelcheck.Obstacle {
 	if !slices.ContainsFunc(opts.Goals, isViolation) {
 		return nil
 	}
-	off, isOnlyCause := modelcheck.ListUnsafeRules(opts.Start)
-	if len(off) == 0 || !isOnlyCause {
+	off, isOtherwiseStandard := modelcheck.ListUnsafeRules(opts.Start)
+	if len(off) == 0 || !isOtherwiseStandard { // A cluster that differs in other ways may have other bugs.
 		return nil
 	}
 

@@ -91,13 +91,14 @@ func (r Request) countNodes(run *sim.Run) int {
 		return len(run.Journal().Last().Nodes) - 1
 	}
 
+	// Send the commands on a copy of the cluster, to see which nodes they create.
 	cluster := run.Cluster().Clone()
 	commands := r.Budget.Commands[:min(len(r.Budget.Commands), raft.MaxNodes)]
 	for _, command := range commands {
 		// The search reports an invalid command, so its error can be ignored here.
 		_ = cluster.Apply(sim.Action{Do: sim.Request, Node: 1, Command: command, Hold: sim.HoldRequest})
 	}
-	return len(cluster.State().Nodes) - 1
+	return len(cluster.State().Nodes) - 1 // Node IDs start at 1, so element 0 is not a node.
 }
 
 // unknownGoalError returns an error that suggests a similar goal name and lists the valid names.
@@ -247,8 +248,9 @@ func parseEntryRemovedGoal(text string, initial *trace.State) ([]modelcheck.Goal
 		return nil, nil
 	}
 
-	number, _ := strconv.Atoi(match[1]) // The pattern allows only short digit strings, so Atoi cannot fail.
-	id, _ := strconv.Atoi(match[2])
+	indexText, nodeText := match[1], match[2]
+	number, _ := strconv.Atoi(indexText) // The pattern allows only short digit strings, so Atoi cannot fail.
+	id, _ := strconv.Atoi(nodeText)
 	index := raft.Index(number)
 	if id >= len(initial.Nodes) || findEntry(&initial.Nodes[id], index) == nil {
 		return nil, fmt.Errorf("there is no entry %d in the log of N-%d in the initial state; "+

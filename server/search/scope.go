@@ -92,9 +92,11 @@ func describeBudget(b modelcheck.Budget) (parts []string) {
 // describeBounds lists the budget and bounds. The term and log bounds are given as absolute values.
 func describeBounds(opts modelcheck.Options) string {
 	initial := opts.Start.Journal().Last()
-	parts := []string{english.Plural(len(initial.Nodes)-1, "node", "")}
+	nodeCount := len(initial.Nodes) - 1 // Node IDs start at 1.
+	parts := []string{english.Plural(nodeCount, "node", "")}
 	parts = append(parts, describeBudget(opts.Budget)...)
 
+	// The term and log bounds are relative to the initial state.
 	term, index := modelcheck.MaxTermAndIndex(initial)
 	if opts.Bounds.Terms > 0 {
 		parts = append(parts, fmt.Sprintf("terms up to %d", term+opts.Bounds.Terms))
