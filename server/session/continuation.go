@@ -29,11 +29,12 @@ func (s *Session) isUnchangedReplay(b *branch) bool {
 	if b.parent == 0 {
 		return false
 	}
-	parent := s.branches[b.parent-1]
+	parent := s.parentOf(b)
 	return b.replayEnd.length == b.length() && b.replayEnd.parentLength == parent.length()
 }
 
 // updateContinuations computes the continuations of new replays, and frees those that no longer apply.
+// A continuation extends the parent of a replay to the same duration; see [player.ContinueOriginal].
 func (s *Session) updateContinuations(job *Job) {
 	// The newest branches come first, so that the size limit affects the oldest replays.
 	bytes := 0
@@ -44,13 +45,13 @@ func (s *Session) updateContinuations(job *Job) {
 			end.continuation = nil
 			end.isComputed = false
 		} else if !end.isComputed {
-			parent := s.branches[b.parent-1]
+			parent := s.parentOf(b)
 			end.continuation = player.ContinueOriginal(parent.run, b.run, parent.checker, job.Yield)
 			end.isComputed = true
 		}
 
 		if end.continuation != previous {
-			b.revision++
+			b.revision++ // This makes participants receive the branch's metadata again.
 		}
 		bytes += b.continuationBytes()
 	}

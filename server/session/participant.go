@@ -124,7 +124,8 @@ func (s *Session) addParticipant(p *Participant, have map[int]int) error {
 const maxMemberConnections = 8
 
 // acquireConnectionSlot reserves a connection slot for p. Some slots are reserved for editors and
-// the teacher, so that viewers cannot lock them out.
+// the teacher, so that viewers cannot lock them out. It records the quota and the charged owner in p.slots and
+// p.slotOwner, so that the slot can be released when p leaves.
 func (s *Session) acquireConnectionSlot(p *Participant) error {
 	_, hasMemberID := p.owner.MemberID()
 	isMember := hasMemberID && p.owner.ClassCode() == s.Class

@@ -41,7 +41,7 @@ func (s *Session) applyChange(job *Job, entry []byte) error {
 	if c.Branch < 1 || c.Branch > len(s.branches) {
 		return fmt.Errorf("branch %d does not exist (the session has %d)", c.Branch, len(s.branches))
 	}
-	b := s.branches[c.Branch-1]
+	b := s.branchByID(c.Branch)
 
 	// A change has no type tag. The fields that are set determine its kind.
 	switch {
@@ -77,8 +77,9 @@ func (s *Session) restoreFork(job *Job, parent *branch, c storedChange) error {
 	}
 
 	parent = s.owningBranch(parent, at)
-	defer job.yieldDuringSteps(parent.run)()
-	b, err := parent.fork(len(s.branches)+1, at)
+	stopYielding := job.yieldDuringSteps(parent.run)
+	defer stopYielding()
+	b, err := parent.fork(s.nextBranchID(), at)
 	if err != nil {
 		return s.addOmittedBranch(parent, c, err)
 	}
@@ -97,7 +98,8 @@ func (s *Session) restoreWhatIf(job *Job, parent *branch, c storedChange) error 
 		return s.addOmittedBranch(parent, c, errParentOmitted)
 	}
 
-	defer job.yieldDuringSteps(parent.run)()
+	stopYielding := job.yieldDuringSteps(parent.run)
+	defer stopYielding()
 	b, err := s.addWhatIf(parent, c)
 	if err != nil {
 		return s.addOmittedBranch(parent, c, err)
@@ -117,7 +119,7 @@ func (s *Session) restoreRerun(job *Job, parent *branch, c storedChange) error {
 		return s.addOmittedBranch(parent, c, err)
 	}
 
-	b := parent.newRerunBranch(job, len(s.branches)+1, c, played.Run)
+	b := parent.newRerunBranch(job, s.nextBranchID(), c, played.Run)
 	b.processNewEvents(job)
 	if played.Divergence != nil {
 		b.divergence = played.Divergence
@@ -133,7 +135,8 @@ func (s *Session) restoreRerun(job *Job, parent *branch, c storedChange) error {
 // addOmittedBranch adds an empty child of parent in place of the branch that c created, so that later
 // branches keep their IDs. cause is the reason why the branch cannot be recreated.
 func (s *Session) addOmittedBranch(parent *branch, c storedChange, cause error) error {
-	b, err := parent.fork(len(s.branches)+1, 0)
+	const atStart = 0
+	b, err := parent.fork(s.nextBranchID(), atStart)
 	if err != nil {
 		return err
 	}
@@ -159,7 +162,7 @@ func (s *Session) addOmittedBranch(parent *branch, c storedChange, cause error) 
 	return nil
 }
 
-// applyToBranch replays change c on b and compares the result with the recording.
+// applyToBranch applies the stored change c to b.
 func (s *Session) applyToBranch(job *Job, b *branch, c storedChange) {
 	b.revision++
 	s.keepWhatIfs(b, c)
@@ -167,10 +170,17 @@ func (s *Session) applyToBranch(job *Job, b *branch, c storedChange) {
 		b.name = c.Name
 		return
 	}
+
+	// Once a change has failed to replay, the later ones lack the state in which they were made.
 	if b.replayOutcome == replayStopped || b.replayOutcome == replayOmitted {
 		return
 	}
+	s.replayAndCompare(job, b, c)
+}
 
+// replayAndCompare replays the actions or steps of c on b. If that fails or produces other events than
+// were recorded, it marks b as diverged.
+func (s *Session) replayAndCompare(job *Job, b *branch, c storedChange) {
 	before := b.length()
 	description, err := b.replayChange(job, c)
 	b.processNewEvents(job)
@@ -210,7 +220,8 @@ func (b *branch) stopReplay(earlier *sim.Divergence, version, description string
 // replayChange executes the action or scenario steps of c on the branch's run. It returns a
 // description of the action, and an error if the action is no longer possible.
 func (b *branch) replayChange(job *Job, c storedChange) (description string, err error) {
-	defer job.yieldDuringSteps(b.run)()
+	stopYielding := job.yieldDuringSteps(b.run)
+	defer stopYielding()
 	if c.Action != nil {
 		return b.replayActions(job, *c.Action)
 	}
@@ -245,6 +256,7 @@ func (b *branch) replayActions(job *Job, actions ...sim.Action) (description str
 	cost := budget.Limits{Events: math.MaxInt, Continue: job.Continue}.NewBudget(b.run)
 	for _, a := range actions {
 		steps := 0
+		// The step limit keeps a corrupted action from running forever.
 		shouldContinue := func() bool {
 			steps++
 			return steps != maxPolicySteps && cost.HasRemaining()

@@ -106,8 +106,10 @@ func (h *Hub) searchInPhases(
 ) (answer search.Response, err error) {
 	tracker := search.NewProgressTracker(opts)
 	opts.OnProgress = func(partial modelcheck.Result) { onProgress(tracker.Progress(partial)) }
-	timeout := time.Duration(h.Limits.SearchTime)
-	result, err := withTimeout(ctx, timeout/2, func(ctx context.Context) (modelcheck.Result, error) {
+	phaseTimeout := time.Duration(h.Limits.SearchTime) / 2
+
+	// SearchWidening updates opts, so the randomized search continues with the last budget.
+	result, err := withTimeout(ctx, phaseTimeout, func(ctx context.Context) (modelcheck.Result, error) {
 		return request.SearchWidening(ctx, &opts, tracker)
 	})
 	if err != nil {
@@ -116,14 +118,14 @@ func (h *Hub) searchInPhases(
 	progress := tracker.Progress(result)
 
 	reachedLimit := result.StopReason == "time" || result.StopReason == "memory"
-	isLivenessCheck := opts.Goals == nil
+	hasGoals := opts.Goals != nil // A liveness check has none, so it has no randomized phase.
 	switch cause := context.Cause(ctx); {
 	case cause == errPreempted && result.StopReason == "time":
 		result.StopReason = "busy" // The model checker cannot tell a preemption from a timeout.
-	case cause == nil && reachedLimit && !isLivenessCheck:
+	case cause == nil && reachedLimit && hasGoals:
 		opts.OnProgress = func(modelcheck.Result) { onProgress(tracker.RandomProgress(progress)) }
-		// Searching and shrinking each get half of the remaining half.
-		if result.Counterexamples, err = randomSearch(ctx, opts, timeout/4); err != nil {
+		// Searching and shrinking each get half of this phase.
+		if result.Counterexamples, err = randomSearch(ctx, opts, phaseTimeout/2); err != nil {
 			return answer, api.Errorf(api.Internal, "%v", err)
 		}
 		progress = tracker.RandomProgress(progress)

@@ -81,7 +81,9 @@ func (s *Session) freeMemory() bool {
 		return s.releaseHistory()
 	}
 
-	s.hub.mu.Lock() // [Hub.Session] must either postpone the unloading or learn of it.
+	// The hub's lock orders this decision with [Hub.useSession]. A concurrent lookup either marks the session as used
+	// first, or sees isUnloading and waits to load it again.
+	s.hub.mu.Lock()
 	s.isUnloading = s.activeRequests.Load() == 0 && s.timeSinceLastUse() >= minResidence
 	s.hub.mu.Unlock()
 
@@ -124,7 +126,8 @@ func (h *Hub) trimToLimit() {
 	h.requestTrim() // A session may have grown since the last check.
 }
 
-// updateWeight recomputes what the session contributes to the hub's weight and metrics.
+// updateWeight recomputes what the session contributes to the hub's weight and metrics. The weight is an estimate
+// of memory use in units of one event.
 func (s *Session) updateWeight() {
 	weight, events := 0, 0
 	if s.scenario != nil {
