@@ -9,6 +9,9 @@ import (
 // FormatChecksum converts a checksum to the form that a [Position] holds.
 func FormatChecksum(sum int64) string { return strconv.FormatInt(sum, 16) }
 
+// BlobChecksum returns the checksum of a blob, which is that of a chain with a single entry.
+func BlobChecksum(id string, blob []byte) int64 { return ChainChecksum(0, id, 0, blob) }
+
 // ChainChecksum returns the checksum of an entry. prev is the checksum of the preceding entry, or 0
 // for a session's head or a blob. The checksum covers the entry's session, its index and all
 // earlier entries, so it detects altered, missing, stale and misplaced rows. The algorithm is part

@@ -20,13 +20,13 @@ func (tx *transaction) loadBlob(id string) (value, error) {
 		return value{}, storage.ErrNotFound
 	}
 	v := decodeValue(items[0])
-	if v.sum != storage.ChainChecksum(0, id, 0, v.data) {
+	if v.sum != storage.BlobChecksum(id, v.data) {
 		return v, &storage.CorruptionError{}
 	}
 	return v, nil
 }
 
-// Put implements [storage.Store].
+// Put implements [storage.Store]. It replaces a corrupt copy of the blob, and evicts sessions if it needs their space.
 func (s *store) Put(id string, blob []byte) error {
 	if len(blob) > storage.MaxBlobBytes {
 		return storage.ErrTooLarge
@@ -44,7 +44,7 @@ func (s *store) Put(id string, blob []byte) error {
 			tx.totals.BlobBytes -= stored.size()
 		}
 
-		v := value{sum: storage.ChainChecksum(0, id, 0, blob), data: blob}
+		v := value{sum: storage.BlobChecksum(id, blob), data: blob}
 		if v.size() > tx.freeBlobBytes() {
 			return storage.ErrFull
 		}
@@ -52,7 +52,7 @@ func (s *store) Put(id string, blob []byte) error {
 		tx.put(key(blobTable, id), v.encode())
 		tx.totals.Blobs++
 		tx.totals.BlobBytes += v.size()
-		return tx.enforceCapacity(nil)
+		return tx.enforceCapacity(nil) // No session is being written, so none needs to be spared.
 	})
 }
 
@@ -77,6 +77,7 @@ func (s *store) DeleteBlob(id string) error {
 			return nil
 		}
 
+		// Any other error means that the blob is corrupt, which does not prevent its deletion.
 		tx.delete(key(blobTable, id))
 		tx.totals.Blobs--
 		tx.totals.BlobBytes -= stored.size()

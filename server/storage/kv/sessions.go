@@ -58,7 +58,8 @@ func (s *store) Create(id, owner string, head []byte) error {
 		r := record{id: id, Owner: []byte(owner), Entries: headIndex}
 		tx.appendValue(&r, head, nil)
 		tx.totals.Sessions++
-		return tx.saveSession(r, 0)
+		const oldBytes = 0
+		return tx.saveSession(r, oldBytes)
 	})
 }
 
@@ -128,7 +129,7 @@ func (s *store) Append(id string, at *storage.Position, entry []byte) error {
 	})
 }
 
-// Rewrite implements [storage.Store].
+// Rewrite implements [storage.Store]. entries holds a replacement for each existing entry, followed by one new entry.
 func (s *store) Rewrite(id string, at *storage.Position, entries [][]byte) error {
 	return s.writeSession(id, at, func(tx *transaction, r *record) error {
 		if len(entries) != r.Entries+1 {
@@ -175,8 +176,9 @@ func (s *store) Read(id string, from *storage.Position) (head []byte, entries []
 
 	// The head is values[0], so values[from.Index] is the last value before the caller's position.
 	inRange := 0 <= from.Index && from.Index < len(values)
-	if err == nil && from.Checksum != "" {
-		if !inRange || from.Checksum != storage.FormatChecksum(values[from.Index].firstSum) {
+	if err == nil && from.Checksum != "" { // A position without a checksum cannot be verified.
+		hasSameHistory := inRange && from.Checksum == storage.FormatChecksum(values[from.Index].firstSum)
+		if !hasSameHistory {
 			return nil, nil, storage.ErrHistoryLost
 		}
 	}

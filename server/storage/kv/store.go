@@ -62,22 +62,8 @@ func (s *store) transact(do func(*transaction) error) error {
 	}
 
 	for {
-		var tx *transaction
-		var doErr error
-		scanned := map[string][]Item{} // everything that do has read, by path
-		dbErr := s.db.Transact(func(scan Scanner) []Write {
-			tx = s.begin(func(path string) []Item {
-				scanned[path] = scan(path)
-				return scanned[path]
-			})
-			doErr = do(tx)
-			if doErr != nil {
-				*tx = transaction{} // Discard the writes, evictions and notifications.
-			}
-			return tx.writes
-		})
+		doErr, dbErr := s.tryTransaction(do)
 		if dbErr == nil {
-			s.finishTransaction(tx, scanned)
 			return doErr
 		}
 
@@ -85,6 +71,30 @@ func (s *store) transact(do func(*transaction) error) error {
 		s.switchToBackup()
 		s.onFailure(dbErr)
 	}
+}
+
+// tryTransaction runs do once on the current database. doErr is the result of do, and dbErr is a failure of the
+// database itself. The caller must hold s.mu.
+func (s *store) tryTransaction(do func(*transaction) error) (doErr, dbErr error) {
+	var tx *transaction
+	scanned := map[string][]Item{} // everything that do has read, by path, for copying to the backup
+	dbErr = s.db.Transact(func(scan Scanner) []Write {
+		scanAndRecord := func(path string) []Item {
+			scanned[path] = scan(path)
+			return scanned[path]
+		}
+		tx = s.begin(scanAndRecord)
+		doErr = do(tx)
+		if doErr != nil {
+			*tx = transaction{} // Discard the writes, evictions and notifications.
+		}
+		return tx.writes
+	})
+
+	if dbErr == nil {
+		s.finishTransaction(tx, scanned)
+	}
+	return doErr, dbErr
 }
 
 // finishTransaction copies what a committed transaction has scanned and written to the backup, counts its evictions,

@@ -46,6 +46,7 @@ func parseConfig(address, password string) (*pgxpool.Config, error) {
 	if password != "" {
 		config.ConnConfig.Password = password
 	}
+	// Only the URL can override the timeout, and it cannot turn the timeout off.
 	if config.ConnConfig.ConnectTimeout == 0 || !u.Query().Has("connect_timeout") {
 		config.ConnConfig.ConnectTimeout = dialTimeout
 	}
@@ -54,6 +55,7 @@ func parseConfig(address, password string) (*pgxpool.Config, error) {
 	}
 
 	// The random name identifies this replica in notifications and presence records.
-	config.ConnConfig.RuntimeParams["application_name"] = "raftplay " + rand.Text()[:10]
+	const randomNameLength = 10
+	config.ConnConfig.RuntimeParams["application_name"] = "raftplay " + rand.Text()[:randomNameLength]
 	return config, nil
 }

@@ -41,9 +41,11 @@ func (s *store) Watch(onChange func(id string)) bool {
 	if len(s.watchers) == 1 {
 		go s.listenLoop(s.notifyWatchers)
 	} else {
-		go onChange("") // The first subscriber gets this notification when the connection opens.
+		// Every subscriber starts with the empty ID, which means that any session may have changed.
+		// The first subscriber gets it from listenLoop.
+		go onChange("")
 	}
-	return true
+	return true // Other replicas can share this store.
 }
 
 // notifyWatchers passes id to every subscriber, without holding the lock during the calls.

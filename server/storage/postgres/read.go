@@ -172,17 +172,22 @@ func (r *sessionReader) addRow() error {
 	if precedesStart && r.end.Checksum != "" { // r.end is still the caller's position.
 		r.diverged = r.end.Checksum != r.firstSum
 	}
+	r.acceptRow(index)
+	return nil
+}
+
+// acceptRow advances past the current row, which is intact and has the given index. It keeps the row's content if the
+// caller asked for it.
+func (r *sessionReader) acceptRow(index int) {
 	r.next = index + 1
 	r.prevSum = r.sum
 	r.end = storage.Position{Index: r.next, Checksum: r.firstSum}
 
-	switch {
-	case isHead:
+	if isHead := index < 0; isHead {
 		r.head = r.entry
-	case !precedesStart:
+	} else if index >= r.from {
 		r.entries = append(r.entries, r.entry)
 	}
-	return nil
 }
 
 // finalError returns ErrNotFound if the session does not exist, ErrHistoryLost if it does not
@@ -195,7 +200,7 @@ func (r *sessionReader) finalError() error {
 		if !hasRows {
 			return storage.ErrNotFound
 		}
-		return r.corruptionError(0)
+		return r.corruptionError(0) // The entries have lost their record, so the recorded count is unknown.
 	}
 	if r.diverged {
 		return storage.ErrHistoryLost

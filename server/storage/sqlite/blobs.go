@@ -38,7 +38,8 @@ func (s *store) addBlob(id string, blob []byte) error {
 	if s.usage.blobBytes+size > blobCapacity {
 		return storage.ErrFull
 	}
-	if err := s.ensureCapacity(size, ""); err != nil {
+	const noExemptSession = ""
+	if err := s.ensureCapacity(size, noExemptSession); err != nil {
 		return err
 	}
 
@@ -98,7 +99,7 @@ func (s *store) deleteBlob(id string) error {
 
 func (s *store) insertBlob(id string, blob []byte) error {
 	_, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, ?, ?)",
-		id, storage.ChainChecksum(0, id, 0, blob), emptyIfNil(blob))
+		id, storage.BlobChecksum(id, blob), emptyIfNil(blob))
 	return err
 }
 
@@ -117,7 +118,7 @@ func (s *store) readBlob(id string) (blob []byte, err error) {
 	if err := s.scanRow("SELECT sum, blob FROM blobs WHERE id = ?", []any{id}, &sum, &blob); err != nil {
 		return nil, err
 	}
-	if sum != storage.ChainChecksum(0, id, 0, blob) {
+	if sum != storage.BlobChecksum(id, blob) {
 		return nil, &storage.CorruptionError{}
 	}
 	return blob, nil

@@ -59,7 +59,7 @@ func (s *store) Check(ctx context.Context) error {
 		return storage.ErrClosed
 	default:
 	}
-	if s.lock == nil { // An in-memory store has no file to check.
+	if s.isInMemory() { // An in-memory store has no file to check.
 		return nil
 	}
 

@@ -183,6 +183,9 @@ type dataFiles struct {
 	guard    *walGuard
 }
 
+// isInMemory reports whether the store has no data directory.
+func (f *dataFiles) isInMemory() bool { return f.lock == nil }
+
 // openDSN opens a store on the database with the given data source name, and starts its writer goroutine.
 func openDSN(name string, files dataFiles, maxBytes int64) (*store, error) {
 	db, err := sql.Open("sqlite", name)
@@ -246,9 +249,13 @@ func (s *store) initialize() error {
 
 // configureConnection sets the pragmas of the writer's connection. It must run before the schema is created.
 func (s *store) configureConnection() error {
-	pageSize := 4096
-	if s.lock == nil { // an in-memory commit gets slower with the number of pages, so use larger pages
-		pageSize = 16384
+	const (
+		filePageBytes   = 4 << 10
+		memoryPageBytes = 16 << 10 // An in-memory commit gets slower with the number of pages.
+	)
+	pageSize := filePageBytes
+	if s.isInMemory() {
+		pageSize = memoryPageBytes
 	}
 
 	pragmas := []string{
@@ -258,8 +265,8 @@ func (s *store) configureConnection() error {
 		"PRAGMA synchronous=EXTRA",       // EXTRA also makes the switch to WAL mode durable.
 		// Checkpoint only every 16 MB, to copy frequently changed pages less often.
 		"PRAGMA wal_autocheckpoint=4096",
-		"PRAGMA journal_size_limit=16777216", // shrink the WAL back to 16 MB after a burst of writes
-		// overwrite deleted data; a copy may survive in the unused part of a split page
+		"PRAGMA journal_size_limit=16777216", // Shrink the WAL back to 16 MB after a burst of writes.
+		// Overwrite deleted data. A copy may still survive in the unused part of a split page.
 		"PRAGMA secure_delete=ON",
 		"PRAGMA temp_store=MEMORY", // Avoid temporary files, because only the data directory may be writable.
 	}

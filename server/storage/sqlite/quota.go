@@ -113,7 +113,9 @@ func (s *store) nextSessionToEvict(exceptID string) (id string, err error) {
 	return s.nextSessionOfKind(true, exceptID)
 }
 
-// nextSessionOfKind returns the preferred or the ordinary session to evict next, or ErrNotFound.
+// nextSessionOfKind returns the preferred or the ordinary session to evict next, or ErrNotFound. That is the least
+// recently used session of the owner that is furthest over its share, or else of any owner. It is never exceptID.
+// The caller must ask for a preferred session only if no ordinary one is left.
 func (s *store) nextSessionOfKind(isPreferred bool, exceptID string) (id string, err error) {
 	if owner, found := s.ledger.largestOverShare(isPreferred); found {
 		err = s.scanRow("SELECT id FROM sessions WHERE owner = ? AND id <> ? ORDER BY last_used LIMIT 1",

@@ -114,7 +114,8 @@ func (r *sessionReader) readBatch() error {
 	}
 
 	r.ended = true
-	r.corrupt = err != nil || r.next != stored.entries || r.sum != stored.sum
+	matchesRecord := r.next == stored.entries && r.sum == stored.sum
+	r.corrupt = err != nil || !matchesRecord
 
 	// If the checksums match, no entry is lost, and at most the recorded entry count is wrong.
 	if r.sum != stored.sum {
@@ -160,18 +161,24 @@ func (r *sessionReader) scanEntries() error {
 			return nil // readBatch detects the corruption by comparing the result with the session's record.
 		}
 
-		r.next = index + 1
-		r.sum = sum
-		if r.next == r.from { // The caller's position holds the checksum from before any rewrite.
-			r.fromSum = storage.FormatChecksum(firstSum)
-		}
-
-		switch {
-		case index == sessionHeadEntryIndex && r.from == 0:
-			r.head = entry
-		case index >= r.from:
-			r.entries = append(r.entries, entry)
-		}
+		r.acceptEntry(entry, sum, firstSum)
 	}
 	return rows.Err()
+}
+
+// acceptEntry advances past the verified entry at r.next, and keeps it if the caller asked for it.
+// sum is the entry's checksum, and firstSum is the checksum that it had before any rewrite.
+func (r *sessionReader) acceptEntry(entry []byte, sum, firstSum int64) {
+	switch {
+	case r.next == sessionHeadEntryIndex && r.from == 0: // Only a read from the start returns the head.
+		r.head = entry
+	case r.next >= r.from:
+		r.entries = append(r.entries, entry)
+	}
+
+	r.next++
+	r.sum = sum
+	if r.next == r.from { // Read compares fromSum with the checksum in the caller's position.
+		r.fromSum = storage.FormatChecksum(firstSum)
+	}
 }

@@ -7,7 +7,7 @@ import (
 	"raftplay/server/storage"
 )
 
-// Rewrite implements [storage.Store].
+// Rewrite implements [storage.Store]. entries holds a replacement for each existing entry, followed by one new entry.
 func (s *store) Rewrite(id string, at *storage.Position, entries [][]byte) error {
 	last := len(entries) - 1
 	if last != at.Index {
@@ -15,34 +15,38 @@ func (s *store) Rewrite(id string, at *storage.Position, entries [][]byte) error
 	}
 
 	return s.writeSession(id, at, func(r sessionRecord) error {
-		replacements, appended := entries[:last], entries[last]
-		headBytes, headSum, err := s.measureHead(id)
-		if err != nil {
-			return err
-		}
-
-		// Make room for the appended entry too before changing anything, because ErrFull causes no rollback.
-		newBytes := headBytes + itemOverhead
-		for _, entry := range replacements {
-			newBytes += int64(len(entry)) + itemOverhead
-		}
-		growth := newBytes - r.bytes
-		needed := max(0, growth) + int64(len(appended)) + itemOverhead
-		if err := s.ensureCapacity(needed, id); err != nil {
-			return err
-		}
-
-		if r.sum, err = s.replaceEntries(id, headSum, replacements); err != nil {
-			return err
-		}
-		r.bytes = newBytes
-		s.addOwnerUsage(r.owner, growth)
-		s.cacheRecord(id, r)
-		s.rewrites++        // Reads in progress must start over.
-		s.needsScrub = true // The WAL still holds the old contents.
-
-		return s.appendEntry(id, r, appended)
+		return s.rewriteSession(id, r, entries[:last], entries[last])
 	})
+}
+
+// rewriteSession replaces all entries of the session whose record is r, and then appends one more.
+func (s *store) rewriteSession(id string, r sessionRecord, replacements [][]byte, appended []byte) error {
+	headBytes, headSum, err := s.measureHead(id)
+	if err != nil {
+		return err
+	}
+
+	// Make room for the appended entry too before changing anything, because ErrFull causes no rollback.
+	newBytes := headBytes + itemOverhead
+	for _, entry := range replacements {
+		newBytes += int64(len(entry)) + itemOverhead
+	}
+	growth := newBytes - r.bytes
+	needed := max(0, growth) + int64(len(appended)) + itemOverhead
+	if err := s.ensureCapacity(needed, id); err != nil {
+		return err
+	}
+
+	if r.sum, err = s.replaceEntries(id, headSum, replacements); err != nil {
+		return err
+	}
+	r.bytes = newBytes
+	s.addOwnerUsage(r.owner, growth)
+	s.cacheRecord(id, r)
+	s.rewrites++        // Reads in progress must start over.
+	s.needsScrub = true // The WAL still holds the old contents.
+
+	return s.appendEntry(id, r, appended)
 }
 
 // measureHead returns the length and the checksum of the head of a session that must exist.
@@ -81,7 +85,7 @@ const scrubRetryDelay = time.Minute
 // reader such as a backup blocks the checkpoint, scrubWAL schedules a retry.
 func (s *store) scrubWAL() {
 	s.needsScrub = false
-	if s.lock == nil { // An in-memory store has no WAL.
+	if s.isInMemory() { // An in-memory store has no WAL.
 		return
 	}
 

@@ -88,7 +88,8 @@ func (s *store) insertSession(id, owner string, head []byte) error {
 		return err
 	}
 
-	s.guard.recordWrite(id, 0)
+	const entryCount = 0 // The head does not count as an entry.
+	s.guard.recordWrite(id, entryCount)
 	s.usage.sessions++
 	s.addOwnerUsage(owner, bytes)
 	return s.insertEntry(id, sessionHeadEntryIndex, sum, head)
@@ -244,7 +245,7 @@ func (s *store) finishGarbageCollection() {
 	for done := false; !done; {
 		err := s.submitJob(func() error {
 			done = !s.hasGarbage
-			s.needsScrub = done
+			s.needsScrub = done // The writer acts on this flag after it commits the job.
 			return nil
 		})
 		if err != nil {

@@ -91,6 +91,8 @@ type guardKey struct {
 // fail their checksum, which a power failure can cause.
 func (r *walGuard) readLatestWrites() (map[guardKey]int, error) {
 	last := map[guardKey]int{}
+
+	// Each line holds a quoted ID, an entry count or a mark, and a checksum of both; see [walGuard.recordWrite].
 	text, err := io.ReadAll(io.NewSectionReader(r.file, 0, r.size))
 	for line := range bytes.Lines(text) {
 		var id string
@@ -148,6 +150,7 @@ func (s *store) reconcileItem(key guardKey, entries int) error {
 		return nil
 	}
 
+	// If the blob was lost, add an empty one with the invalid checksum 0. added is 0 if the blob exists.
 	added, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, 0, x'') ON CONFLICT DO NOTHING", key.id)
 	s.usage.blobs += int(added)
 	s.usage.blobBytes += added * itemOverhead

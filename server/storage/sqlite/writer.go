@@ -93,7 +93,7 @@ var (
 // checkOwnership returns an error if the data file has been deleted or replaced, or if another
 // store has opened it since this store did.
 func (s *store) checkOwnership() error {
-	if s.lock == nil { // An in-memory store has no file that another process could change.
+	if s.isInMemory() { // An in-memory store has no file that another process could change.
 		return nil
 	}
 	if s.dataPath != "" {
@@ -317,7 +317,7 @@ func (s *store) Stats() (stats storage.Stats, err error) {
 			Bytes:         s.usage.bytes(),
 			BlobBytes:     s.usage.blobBytes,
 			FreeBlobBytes: s.ledger.maxBytes/2 - s.usage.blobBytes,
-			InMemory:      s.lock == nil,
+			InMemory:      s.isInMemory(),
 		}
 		return nil
 	})
