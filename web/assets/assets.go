@@ -216,7 +216,8 @@ func (a *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin")
 	}
 	if path.Ext(name) == ".html" {
-		setDocumentHeaders(w, r, false)
+		const framable = false
+		setDocumentHeaders(w, r, framable)
 	}
 	a.serveFile(w, r, name)
 }
@@ -237,7 +238,8 @@ func (a *Server) serveFile(w http.ResponseWriter, r *http.Request, name string) 
 		return
 	}
 
-	if a.sources == nil && strings.HasPrefix(name, bundle.HashedPrefix) {
+	isBundled := a.sources == nil
+	if isBundled && strings.HasPrefix(name, bundle.HashedPrefix) { // The name changes whenever the content does.
 		w.Header().Set("Cache-Control", httpio.CacheForever)
 	}
 	file.ServeHTTP(w, r)

@@ -11,8 +11,8 @@ import (
 	"raftplay/web/httpio"
 )
 
-// importRoster previews or imports a roster. It shares the gradebook's rate limit, because the front
-// itself parses the file.
+// importRoster previews or imports a roster. It shares the gradebook's rate limit, because the file is
+// parsed in the server's main process and not in a worker.
 func (a *API) importRoster(w http.ResponseWriter, r *http.Request) {
 	var req class.RosterImport
 	if err := httpio.ReadJSON(r, &req); err != nil {

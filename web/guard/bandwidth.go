@@ -59,7 +59,8 @@ func (g *Guard) serveThrottled(w http.ResponseWriter, r *http.Request, client fa
 		cost = upgradeCostBytes
 	}
 	if err := g.httpBandwidth.Wait(r.Context(), client, cost); err == fairshare.ErrRateLimited {
-		w.Header().Set("Retry-After", "10")
+		const retryAfterSeconds = "10"
+		w.Header().Set("Retry-After", retryAfterSeconds)
 		writeError(w, http.StatusTooManyRequests,
 			api.Errorf(api.RateLimited, "%s sending too many requests: try again in a moment", client.Subject()))
 		return

@@ -29,7 +29,7 @@ func lastAddress(list string) netip.Addr {
 func parseForwardedFor(header []byte) netip.Addr {
 	var forwarded []byte
 	for line := range bytes.Lines(header) {
-		if string(line) == "\r\n" || string(line) == "\n" {
+		if string(line) == "\r\n" || string(line) == "\n" { // An empty line ends the header.
 			return lastAddress(string(forwarded))
 		}
 		if name, value, _ := bytes.Cut(line, []byte(":")); bytes.EqualFold(name, []byte(forwardedForHeader)) {

@@ -261,7 +261,8 @@ func (c *trackedConn) bufferHeader() error {
 		c.header = c.header[:start+n]
 
 		// Up to two bytes of the terminator may have arrived in earlier reads.
-		tail := c.header[max(0, start-2):]
+		const overlap = len("\n\r")
+		tail := c.header[max(0, start-overlap):]
 		if bytes.Contains(tail, []byte("\n\r\n")) || bytes.Contains(tail, []byte("\n\n")) {
 			break
 		}

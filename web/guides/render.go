@@ -238,7 +238,7 @@ func headingAnchor(heading string, counts map[string]int) string {
 		case c == '-', c == '_', unicode.IsLetter(c), unicode.IsNumber(c):
 			return unicode.ToLower(c)
 		}
-		return -1
+		return -1 // Drop the character.
 	}, heading)
 
 	earlierUses := counts[anchor]

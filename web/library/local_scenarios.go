@@ -45,6 +45,13 @@ func (l *Library) currentFiles() *localFiles {
 		return l.files
 	}
 
+	l.files = l.newLocalFiles(all, revision)
+	return l.files
+}
+
+// newLocalFiles returns the cache for a new revision of the local scenarios. It reuses the entries of l.files
+// that have not changed. The caller must hold l.mu.
+func (l *Library) newLocalFiles(all []*watch.Scenario, revision int) *localFiles {
 	// The watcher returns the same pointer for a file that has not changed.
 	previous := map[*watch.Scenario]*localFile{}
 	if l.files != nil {
@@ -64,7 +71,6 @@ func (l *Library) currentFiles() *localFiles {
 	current.catalog = sync.OnceValue(func() *httpio.Asset { return l.encodeCatalog(current) })
 	current.status = sync.OnceValue(func() *httpio.Asset { return l.encodeStatus(current) })
 	current.texts = sync.OnceValue(func() *httpio.Asset { return l.encodeTexts(current) })
-	l.files = current
 	return current
 }
 
@@ -189,7 +195,7 @@ func (l *Library) listLocalScenarios(w http.ResponseWriter, r *http.Request) {
 	if after, err := strconv.Atoi(r.URL.Query().Get("after")); err == nil {
 		ctx, cancel := context.WithTimeout(r.Context(), longPollTimeout)
 		defer cancel()
-		guard.ReleaseAdmissionSlot(r)
+		guard.ReleaseAdmissionSlot(r) // A long poll must not keep the client's other connections waiting.
 		l.options.Local.Wait(ctx, after)
 	}
 	l.currentFiles().status().ServeHTTP(w, r)

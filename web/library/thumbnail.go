@@ -130,8 +130,8 @@ func chooseEventRange(s *lang.Scenario, player *lang.Player) (first, last int) {
 		first = last // The card shows the position from which the reader starts.
 	}
 
-	// A moment after a pause could reveal the answer or the solution. Pauses before the first election do not count,
-	// because the moments before them show only idle followers.
+	// End the range at the first question or task, because a later picture could reveal its answer. Ignore those before
+	// the first election, because a picture from that time shows only idle followers.
 	election := findFirstElection(journal, last)
 	for _, pause := range listPauses(player) {
 		if election <= pause && pause < last {
@@ -182,19 +182,23 @@ func findThumbnail(journal *trace.Journal, kind thumbnailKind, first, last int) 
 			continue
 		}
 
-		// Skip the middle of a broadcast, and the startup, during which the remaining nodes look crashed.
-		if seq < last {
-			if next := journal.Event(seq + 1).Kind; next == trace.Send || next == trace.Start {
-				continue
-			}
+		if seq < last && isMidTransition(journal, seq) {
+			continue
 		}
 
-		t, score := drawThumbnail(kind, state, recent, roleChanged[1:])
+		t, score := drawThumbnail(kind, state, recent, roleChanged[1:]) // Node IDs start at 1.
 		if best == nil || score > bestScore {
 			best, bestScore = t, score
 		}
 	}
 	return best, bestScore
+}
+
+// isMidTransition reports whether event seq, which must not be the last, is in the middle of a broadcast or of the
+// cluster's startup. During the startup, the remaining nodes look crashed.
+func isMidTransition(journal *trace.Journal, seq int) bool {
+	next := journal.Event(seq + 1).Kind
+	return next == trace.Send || next == trace.Start
 }
 
 // drawThumbnail returns the thumbnail of state in the given view, with a score that is higher for a more eventful
@@ -316,7 +320,8 @@ func (t *thumbnail) drawLogs(state *trace.State) (score int) {
 	for i := range t.Nodes {
 		last = max(last, state.Nodes[i+1].Log.LastIndex())
 	}
-	first := last - min(last, thumbnailColumns) + 1
+	columns := min(last, thumbnailColumns)
+	first := last - columns + 1
 
 	allTerms := map[raft.Term]bool{}
 	for index := first; index <= last; index++ {

@@ -135,6 +135,7 @@ func darkModulesPath(code barcode.Barcode, cells int) string {
 				x++
 			}
 			if width := x - from; width > 0 {
+				// Move to the run's top left corner, and draw right, down and back left.
 				fmt.Fprintf(&b, "M%d %dh%dv1h-%dz", from+quietZone, y+quietZone, width, width)
 			}
 		}

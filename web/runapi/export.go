@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"raftplay/raft/export"
+	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/link"
@@ -77,7 +78,7 @@ func (a *API) exportSession(w http.ResponseWriter, r *http.Request, call backend
 
 	write := req.writeText
 	if req.format == "html" {
-		// This precedes the job, because the Web Worker has to download the template.
+		// Load the template before the job starts, because in a browser it has to be downloaded.
 		generator, err := a.loadHandoutGenerator()
 		if err != nil {
 			return err
@@ -129,8 +130,7 @@ func (req exportRequest) writeHandout(
 	return generator.Write(to, played)
 }
 
-// writeText writes a branch in any format but HTML. Package export's formats, except for JSON and CSV,
-// fail if the run has more than [api.Limits.ExportEvents] events.
+// writeText writes a branch in any format but HTML.
 func (req exportRequest) writeText(to io.Writer, job *session.Job, sess *session.Session, key string) error {
 	run, scenario, err := sess.CopyBranch(job, key, req.branch)
 	if err != nil {
@@ -146,24 +146,27 @@ func (req exportRequest) writeText(to io.Writer, job *session.Job, sess *session
 		}
 	}
 
-	events := run.Journal().Len()
-	maxEvents := job.Limits().ExportEvents
-	isLimitedFormat := req.format != "json" && req.format != "csv"
-	switch {
-	case req.format == "scenario":
-		var source []byte
-		source, err = lang.Encode(scenario, run.Actions())
-		emit(source)
-	case isLimitedFormat && events > maxEvents:
-		err = fmt.Errorf("the run has %d events, but the limit for this format is %d: "+
-			"export it as JSON or CSV, or pass its link to raftplay export", events, maxEvents)
-	default:
-		err = export.Write(emit, req.format, scenario.ExportDocument(run), req.section)
-	}
-	if err != nil {
+	if err := req.encodeRun(emit, run, scenario, job.Limits().ExportEvents); err != nil {
 		return api.Errorf(api.Refused, "%v", err)
 	}
 	return writeErr
+}
+
+// encodeRun passes run to emit in the requested text format. A scenario, JSON or CSV can have any length. For the other
+// formats, encodeRun returns an error if the run has more than maxEvents events.
+func (req exportRequest) encodeRun(emit func([]byte), run *sim.Run, scenario *lang.Scenario, maxEvents int) error {
+	if req.format == "scenario" {
+		source, err := lang.Encode(scenario, run.Actions())
+		emit(source)
+		return err
+	}
+
+	isLimitedFormat := req.format != "json" && req.format != "csv"
+	if events := run.Journal().Len(); isLimitedFormat && events > maxEvents {
+		return fmt.Errorf("the run has %d events, but the limit for this format is %d: "+
+			"export it as JSON or CSV, or pass its link to raftplay export", events, maxEvents)
+	}
+	return export.Write(emit, req.format, scenario.ExportDocument(run), req.section)
 }
 
 // queryHeading returns the query parameters title and note.

@@ -56,7 +56,9 @@ func (c connection) Execute(frame []byte, lockReason string) backend.Response {
 		if r, ok := request.(session.ExplainRequest); ok {
 			return c.api.explain(c.ctx, c.call, c.session, id, r)
 		}
-		if lockReason != "" && c.MayAct() { // The session tells a read-only client the lasting reason.
+
+		// A read-only client gets the session's error instead, which still applies after the class is unlocked.
+		if lockReason != "" && c.MayAct() {
 			return nil, lockError(lockReason)
 		}
 

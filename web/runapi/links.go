@@ -80,7 +80,8 @@ func (a *API) createLink(w http.ResponseWriter, r *http.Request, call backend.Ca
 	if req.Short {
 		resp.Run, err = a.links.Save(call.Owner, resp.Link)
 		if api.CodeOf(err) == api.RateLimited {
-			w.Header().Set("Retry-After", "3600")
+			const secondsPerHour = "3600" // The limit on short links is hourly.
+			w.Header().Set("Retry-After", secondsPerHour)
 		}
 		if err != nil {
 			return err

@@ -239,7 +239,8 @@ func (a *API) startFromConfig(
 	if err != nil {
 		return nil, api.Errorf(api.Refused, "%v", err)
 	}
-	if settings.MaxEntries == nil && config.Capabilities().Rules {
+	usesDefaultBatchSize := settings.MaxEntries == nil && config.Capabilities().Rules
+	if usesDefaultBatchSize {
 		batchSize := max(config.Rules.MaxEntries, startpoint.BatchSize)
 		config.Rules.MaxEntries = min(batchSize, a.hub.Limits.Entries)
 	}
@@ -262,13 +263,14 @@ func (a *API) startAtPoint(job *session.Job, config sim.Config, point startpoint
 	}
 	budget := job.Limits().Budget().NewBudget(run)
 	if err := point.Reach(run, budget.HasRemaining); err != nil {
-		if jobErr := job.Err(); jobErr != nil {
+		if jobErr := job.Err(); jobErr != nil { // A canceled job also ends the budget, so it is the real cause.
 			return nil, jobErr
 		}
 		return nil, api.Errorf(api.Refused, "%v", err)
 	}
 
-	started, _, err := a.hub.StartRun(job, link.FromRunYielding(run, run.Journal().Len(), job.Yield))
+	cursor := run.Journal().Len()
+	started, _, err := a.hub.StartRun(job, link.FromRunYielding(run, cursor, job.Yield))
 	return started, err
 }
 

@@ -53,14 +53,17 @@ func (a *API) withClassLoaded(client context.Context, sess access.Session, do fu
 		do()
 		return nil
 	})
-	if err != nil { // [API.authorize] decides whether the client may use the session without its class.
+	if err != nil {
+		// The class could not be loaded, so do has not run yet. [API.authorize] decides whether the client may use the
+		// session without its class.
 		do()
 	}
 }
 
 // admit checks the credentials in a hello frame, and charges the connection to the owner that they identify.
 func (a *API) admit(client context.Context, c *socket.Conn, sess access.Session, keys auth.Credentials) (grant, error) {
-	if keys.Class != sess.Class { // Only the session's own class can close the connection when it removes the member.
+	// Ignore membership in another class, because that class could not close the connection if it removed the member.
+	if keys.Class != sess.Class {
 		keys.Class = ""
 	}
 	client, err := a.Members.WithMember(client, keys)

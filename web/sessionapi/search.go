@@ -44,8 +44,8 @@ func (a *API) search(w http.ResponseWriter, r *http.Request, call backend.Call) 
 		return nil
 	}
 
-	// The client has disconnected or lost its access, and only the front knows which. Once the status has been sent,
-	// the reason must be a line of the stream.
+	// The request was canceled because the client disconnected or lost its access. The backend does not know the cause,
+	// so it is reported here. Once the status has been sent, the error must be a line of the stream.
 	err = context.Cause(r.Context())
 	if !stream.started {
 		return err

@@ -141,8 +141,9 @@ func buildWorkerFiles(o Options, responses map[string][]byte) (Files, api.Site, 
 		fileByURL[url] = files.addHashed("response", ".json", body)
 	}
 
+	workerScript := slices.Concat(o.Wasm.Runtime, []byte("\n;"), worker) // The separator ends the last statement.
 	config := &api.StaticSite{
-		Worker:       files.addHashed("worker", ".js", slices.Concat(o.Wasm.Runtime, []byte("\n;"), worker)),
+		Worker:       files.addHashed("worker", ".js", workerScript),
 		Wasm:         files.addHashed("worker", ".wasm.gz", o.Wasm.Module),
 		WasmBytes:    len(o.Wasm.Module),
 		Etcd:         files.addHashed("etcd", ".wasm.gz", o.Wasm.Etcd),

@@ -173,7 +173,8 @@ func compressModule(file string) ([]byte, error) {
 	}
 
 	var compressed bytes.Buffer
-	z, _ := gzip.NewWriterLevel(&compressed, 8) // The level is valid. Level 9 is much slower on runs of zeros.
+	const level = gzip.BestCompression - 1          // The best level is much slower on runs of zeros.
+	z, _ := gzip.NewWriterLevel(&compressed, level) // The level is valid.
 	_, err = z.Write(module)
 	err = errors.Join(err, z.Close())
 	return compressed.Bytes(), err

@@ -86,6 +86,7 @@ func findEarlierFiles(root *os.Root) (Files, error) {
 
 	earlier := Files{}
 	for line := range strings.Lines(string(manifest)) {
+		// Each line holds a checksum, two spaces and a file name.
 		checksum, name, _ := strings.Cut(strings.TrimRight(line, "\r\n"), "  ")
 		if content := readRegularFile(root, name); content != nil && hash(content) == checksum {
 			earlier[name] = content

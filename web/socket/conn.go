@@ -144,6 +144,8 @@ type Conn struct {
 	cancel      context.CancelFunc
 }
 
+// newConn returns a connection that is charged to client in quota. The id identifies it in logs. The caller must set
+// its transport.
 func (s *Server) newConn(id string, client fairshare.Owner, quota *fairshare.Quota) *Conn {
 	ctx, cancel := context.WithCancel(context.Background())
 	return &Conn{
@@ -213,7 +215,7 @@ func (c *Conn) handshake(join JoinFunc) bool {
 // readHello waits for a valid hello frame and returns its content. ok is false if the connection must close.
 func (c *Conn) readHello() (key string, have map[int]int, ok bool) {
 	timeout := c.server.limits.HelloTimeout
-	if c.quota == c.server.provisionalQuota {
+	if c.quota == c.server.provisionalQuota { // A client that is over its share must identify itself quickly.
 		timeout = min(timeout, provisionalTimeout)
 	}
 	_ = c.transport.SetReadDeadline(time.Now().Add(timeout)) // ignore the error, because the next read would fail too
@@ -281,9 +283,11 @@ var closeInvalidUTF8 = api.CloseReason{Code: closeInvalidData, Message: "the fra
 var errBinaryFrame = httpio.BadRequest("frames must be JSON text messages, not binary messages")
 
 // readLoop executes the client's requests one at a time. It blocks while the response queue is
-// full, which applies backpressure to a client that does not read.
+// full, which applies backpressure to a client that does not read. If the client violates the protocol, readLoop
+// sets c.violation and returns, and the write loop sends that reason to the client.
 func (c *Conn) readLoop() {
-	frameLimiter := rate.NewLimiter(framesPerSecond, 2*framesPerSecond)
+	const frameBurst = 2 * framesPerSecond
+	frameLimiter := rate.NewLimiter(framesPerSecond, frameBurst)
 	invalidLimiter := rate.NewLimiter(invalidFramesPerSecond, invalidFrameBurst)
 	c.configureReads(frameLimiter)
 
@@ -303,7 +307,7 @@ func (c *Conn) readLoop() {
 		_ = c.server.requestRate.Wait(context.Background(), c.client, 1)
 
 		start := time.Now()
-		c.unanswered.Add(1)
+		c.unanswered.Add(1) // The write loop subtracts it when it takes the response.
 		resp := c.execute(kind, text)
 		if violation := c.countRejection(resp.Rejection, invalidLimiter); violation != nil {
 			c.violation = violation
@@ -383,7 +387,7 @@ func (c *Conn) writeLoop() {
 	defer c.server.recoverPanic(c.id)
 
 	interval := c.server.limits.PingInterval
-	ping := time.NewTimer(rand.N(interval))
+	ping := time.NewTimer(rand.N(interval)) // The random delay spreads out the pings of clients that joined together.
 	for {
 		var resp []byte
 		select {
@@ -391,7 +395,7 @@ func (c *Conn) writeLoop() {
 		case resp = <-c.responses:
 			c.unanswered.Add(-1)
 		case <-c.probe.C:
-			ping.Reset(0) // While a request is executing, only a failed ping reveals a disconnect.
+			ping.Reset(0) // Ping now, because the read loop cannot notice a disconnect while it executes a request.
 			continue
 		case <-ping.C:
 			if err := c.ping(); err != nil {

@@ -50,7 +50,7 @@ func NewServer(limits api.Limits, g *guard.Guard, recorder metrics.Recorder, log
 	}
 }
 
-// Shutdown refuses new WebSocket connections, and waits until the open ones have closed or ctx is done.
+// Shutdown rejects new WebSocket connections, and waits until the open ones have closed or ctx is done.
 // The caller must make their participants end them.
 func (s *Server) Shutdown(ctx context.Context) {
 	s.mu.Lock()

@@ -49,13 +49,13 @@ func (s *Server) Upgrade(w http.ResponseWriter, r *http.Request, id string, mayB
 	}
 
 	c := s.newConn(id, client, quota)
-	// Loopback clients are no exception, because a tunnel or a forwarded port can hide a slow network.
+	// Even a loopback client may ask for gzip, because a tunnel or a forwarded port can hide a slow network.
 	c.acceptsGzip = r.URL.Query().Get("gzip") == "1"
 	ws, err := upgrader.Upgrade(s.guard.ThrottleWebSocket(w, c.Owner), r, nil)
 	if err != nil {
 		quota.Add(client, -1)
-		s.open.Done()
-		return // Upgrade has already sent an error response
+		s.open.Done() // Undo register.
+		return        // Upgrade has already sent an error response
 	}
 	if tcp, ok := ws.NetConn().(interface{ SetWriteBuffer(bytes int) error }); ok {
 		_ = tcp.SetWriteBuffer(sendBufferBytes) // on failure, the default buffer size is acceptable

@@ -94,19 +94,21 @@ func Export(format string, puzzles []puzzle.Puzzle, key bool, yield func()) ([]b
 		return nil, err
 	}
 
-	write := f.writeExam
 	problems := make([]problem, len(puzzles))
 	for i, p := range puzzles {
 		problems[i] = newProblem(p)
 		problems[i].Number = i + 1
-		if key { // An exam cannot reveal an answer, because its puzzles are never solved.
+		if key { // The puzzles are solved only for the key, so that an exam cannot reveal an answer.
 			problems[i].Answers = listKeyAnswers(puzzle.Solve(p, yield))
-			write = f.writeKey
 		}
 	}
 
 	var out bytes.Buffer
-	write(&out, problems)
+	if key && len(problems) > 0 {
+		f.writeKey(&out, problems)
+	} else {
+		f.writeExam(&out, problems)
+	}
 	return out.Bytes(), nil
 }
 
@@ -126,7 +128,7 @@ func listKeyAnswers(a puzzle.Answers) []answer {
 			Reason:   "No node is known to lead or to be able to win.",
 		})
 	}
-	for i := range answers {
+	for i := range answers { // The answers are in the order of the questions.
 		answers[i].Question += " " + formatPoints(questions[i].points)
 	}
 	return answers

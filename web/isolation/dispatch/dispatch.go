@@ -151,7 +151,7 @@ func (d *Dispatcher) open(
 		return nil, err
 	}
 
-	if d.local != nil {
+	if d.local != nil { // The revision tells the worker whether its copy of the local scenarios is current.
 		_, opening.LocalRevision = d.local.All()
 	}
 	for _, value := range append([]any{opening}, values...) {

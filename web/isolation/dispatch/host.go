@@ -96,7 +96,7 @@ func (h *host) serveStream(w *pool.Worker, stream io.ReadWriteCloser) {
 	if err := gob.NewDecoder(stream).Decode(&request); err != nil {
 		return // The worker has exited or abandoned the request.
 	}
-	if request.Read == nil {
+	if request.Read == nil { // The only other kind of request asks for a turn to replay.
 		h.admitReplay(w, stream, request)
 		return
 	}
@@ -138,7 +138,21 @@ const (
 	maxReplayPause = 10 * time.Second
 )
 
-// admitReplay answers a worker's request for permission to replay a long run.
+// waitForTurnAndMemory blocks until ticket is admitted, and then for at most maxReplayPause until the pool has
+// memory to spare. It returns early if ctx ends.
+func (h *host) waitForTurnAndMemory(ctx context.Context, ticket *fairshare.Ticket) {
+	select {
+	case <-ticket.Admitted:
+	case <-ctx.Done():
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, maxReplayPause)
+	defer cancel()
+	h.pool.WaitForMemory(ctx, pausePercent)
+}
+
+// admitReplay answers a worker's request for permission to replay a long run. It blocks for as long as the replay
+// holds its turn in the queue.
 func (h *host) admitReplay(w *pool.Worker, stream io.ReadWriter, request wire.HostRequest) {
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
@@ -146,21 +160,15 @@ func (h *host) admitReplay(w *pool.Worker, stream io.ReadWriter, request wire.Ho
 		_, _ = io.Copy(io.Discard, stream) // The stream ends when the replay is finished or abandoned.
 	}()
 
-	ticket, err := h.replayQueue.Enqueue(request.Replayer, "")
+	const anyUser = "" // All replays of one owner count as those of one user.
+	ticket, err := h.replayQueue.Enqueue(request.Replayer, anyUser)
 	if err != nil {
-		return // The worker treats a stream that ends without a message as a refusal.
+		return // The worker treats a stream that ends without a message as a rejection.
 	}
 	defer ticket.Leave()
 
-	// Wait for a turn and then for memory. Meanwhile, the worker's CPU time is not charged to the request.
-	resume := w.Suspend(request.StreamID)
-	select {
-	case <-ticket.Admitted:
-	case <-ctx.Done():
-	}
-	pause, endPause := context.WithTimeout(ctx, maxReplayPause)
-	h.pool.WaitForMemory(pause, pausePercent)
-	endPause()
+	resume := w.Suspend(request.StreamID) // The worker's CPU time is not charged to a request that is waiting.
+	h.waitForTurnAndMemory(ctx, ticket)
 	resume()
 
 	// An empty message lets the replay start. It keeps its turn until it ends or is preempted.

@@ -49,8 +49,8 @@ func (d *Dispatcher) forward(w http.ResponseWriter, r *http.Request, call backen
 	}
 	defer finish(stream)
 
-	// The body is already in memory, so a slow client cannot hold a turn. A request that waits for a turn
-	// must not hold a second copy.
+	// The caller has buffered the body, so this read cannot block on a slow client. It comes after d.open, which can
+	// wait, so that a waiting request does not hold a second copy of its body.
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
 		return err

@@ -201,7 +201,7 @@ func (s *Stream) Failure() Failure {
 	switch {
 	case w.pool.ctx.Err() != nil:
 		return Failure{Err: errClosed}
-	case w.verdict.culprit != s.home:
+	case w.verdict.culprit != s.home: // Only the tenant that is to blame learns the reason.
 		return Failure{Err: errRestarted}
 	}
 

@@ -164,7 +164,7 @@ func (p *Pool) enforceTotalLimit() {
 	for total > p.options.MemoryBytes {
 		largest := slices.MaxFunc(p.workers, byMemory)
 		var culprit *seat
-		if largest.usage.Bytes > blameBytes {
+		if largest.usage.Bytes > blameBytes { // The tenants of a small worker are not to blame for the shortage.
 			culprit = largest.largestSeat()
 		}
 		total -= largest.usage.Bytes

@@ -93,7 +93,8 @@ type largeReply struct {
 
 // WriteLargeReply writes the reply to a read, without making a copy of all of it.
 func WriteLargeReply(to io.Writer, reply StoreReply) error {
-	buffered := bufio.NewWriterSize(to, 64<<10) // It keeps the first error for Flush.
+	const bufferBytes = 64 << 10
+	buffered := bufio.NewWriterSize(to, bufferBytes) // It keeps the first error for Flush.
 	encoder := gob.NewEncoder(buffered)
 
 	// The encoder buffers a whole value, so each entry is sent as its own value.
@@ -139,7 +140,8 @@ var storeSentinels = []error{
 	storage.ErrTooLarge, storage.ErrFull, storage.ErrClosed, storage.ErrUnavailable,
 }
 
-// StoreErrorOf converts err. It returns nil if err is nil.
+// StoreErrorOf converts a storage error to a form that keeps its kind when it is sent to another process.
+// It returns nil if err is nil.
 func StoreErrorOf(err error) *StoreError {
 	if err == nil {
 		return nil

@@ -50,7 +50,8 @@ func Append(buffer []byte, kind Kind, payload []byte) []byte {
 	return append(buffer, payload...)
 }
 
-// Read reads one message, and nothing beyond it.
+// Read reads one message, and nothing beyond it. A message consists of one byte for its kind, a 32-bit big-endian
+// size, and a payload of that size.
 func Read(from io.Reader) (kind Kind, payload []byte, err error) {
 	var header [headerBytes]byte
 	if _, err := io.ReadFull(from, header[:]); err != nil {

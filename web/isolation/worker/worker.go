@@ -193,7 +193,8 @@ func (w *worker) report() {
 		return
 	}
 
-	if hasTrimmed := w.hub.Trim(0); hasTrimmed {
+	const maxEvents = 0 // Free as much as possible.
+	if hasTrimmed := w.hub.Trim(maxEvents); hasTrimmed {
 		debug.FreeOSMemory() // The front sees only the memory that the operating system counts.
 	}
 }
