@@ -274,3 +274,17 @@ func TestSourceMapsEmbedSources(t *testing.T) {
 		t.Errorf("only %d sources were found", found)
 	}
 }
+
+func TestInlinedScriptHasOneEndTag(t *testing.T) {
+	for _, ending := range []string{"</script>", "\n</script>", "ignored()</SCRIPT >"} {
+		from := fstest.MapFS{
+			"index.html": {Data: []byte(`<script type="module" src="a.js">` + ending + "<script>kept()</script>")},
+			"a.js":       {Data: []byte("run()")},
+		}
+		page, err := InlineDocument(from, "index.html")
+		const want = "<script type=\"module\">run();\n</script><script>kept()</script>"
+		if err != nil || string(page.HTML) != want {
+			t.Errorf("with the ending %q, InlineDocument() = %q, %v; want %q", ending, page.HTML, err, want)
+		}
+	}
+}

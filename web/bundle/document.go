@@ -30,6 +30,9 @@ type documentPart struct {
 	sources []string
 }
 
+// isScript reports whether the part references a module. Such a part stands for the whole element, with its end tag.
+func (p *documentPart) isScript() bool { return p.tag.Data == "script" }
+
 // isStyleSheet reports whether the part links to style sheets.
 func (p *documentPart) isStyleSheet() bool { return attributeValue(p.tag, "rel") == "stylesheet" }
 
@@ -78,13 +81,21 @@ func parseDocument(name string, text []byte) (*htmlDocument, error) {
 			return d, nil
 		}
 
-		if kind == html.StartTagToken {
-			wasAdded := d.addSourceTag(tokens.Token())
-			if wasAdded {
-				continue
-			}
+		token := tokens.Token()
+		wasAdded := kind == html.StartTagToken && d.addSourceTag(token)
+		if !wasAdded {
+			d.parts = append(d.parts, documentPart{text: raw})
+		} else if token.Data == "script" {
+			skipScriptBody(tokens)
 		}
-		d.parts = append(d.parts, documentPart{text: raw})
+	}
+}
+
+// skipScriptBody consumes the content and the end tag of a script element. Browsers ignore the content
+// of a script that has a source file.
+func skipScriptBody(tokens *html.Tokenizer) {
+	if kind := tokens.Next(); kind == html.TextToken {
+		tokens.Next()
 	}
 }
 
@@ -155,6 +166,9 @@ func (d *htmlDocument) rewrite(b *bundle) []byte {
 			fmt.Fprintf(&to, `<link rel="modulepreload" href="%s">`+"\n", chunk)
 		}
 		to.WriteString(withURL(p.tag, file).String())
+		if p.isScript() {
+			to.WriteString("</script>")
+		}
 	}
 	return to.Bytes()
 }

@@ -54,7 +54,7 @@ func InlineDocument(from fs.FS, name string) (InlinedDocument, error) {
 			result.HTML = append(result.HTML, part.text...)
 		case part.isStyleSheet():
 			err = result.appendStyle(from, name, part)
-		case part.tag.Data == "script":
+		case part.isScript():
 			err = result.appendScript(from, part)
 		default:
 			err = result.appendIcon(from, part)
