@@ -435,6 +435,9 @@ func TestLargeResponsesAreCompressed(t *testing.T) {
 	keys := s.Start(`{"scenario":"first-election"}`)
 	for _, path := range []string{"/api/scenarios", "/api/scenarios/first-election", "/api/openapi.yaml",
 		"/api/scenario-format.md", "/api/scenario-format.json", "/api/qr.svg?text=http://raft.example.org", "/api/sessions/" + keys.Session + "/export?format=json"} {
+		if header, _ := fetch(s, path, keys.Key, "gzip;q=0"); header.Get("Content-Encoding") != "" {
+			t.Errorf("%s is compressed for a client that rejects gzip", path)
+		}
 		plain, long := fetch(s, path, keys.Key, "identity")
 		gzipResp, short := fetch(s, path, keys.Key, "gzip")
 		if plain.Get("Content-Encoding") != "" || gzipResp.Get("Content-Encoding") != "gzip" || len(short) >= len(long) ||

@@ -53,15 +53,34 @@ func compressGzip(plain []byte) []byte {
 	return buf.Bytes()
 }
 
+// acceptsEncoding reports whether an Accept-Encoding header, such as "gzip, br;q=0", names encoding and does not give
+// it the weight 0, which rejects it (RFC 9110, section 12.5.3). It ignores the wildcard "*".
+func acceptsEncoding(header, encoding string) bool {
+	for item := range strings.SplitSeq(strings.ToLower(header), ",") {
+		name, parameter, _ := strings.Cut(item, ";")
+		if strings.TrimSpace(name) != encoding {
+			continue
+		}
+
+		weightText, hasWeight := strings.CutPrefix(strings.TrimSpace(parameter), "q=")
+		if !hasWeight {
+			return true
+		}
+		weight, err := strconv.ParseFloat(weightText, 64)
+		return err == nil && weight > 0
+	}
+	return false
+}
+
 // chooseEncoding returns the body in the best encoding that the Accept-Encoding header accepted allows. It also returns
 // the name of that encoding and the suffix for its ETag, which are both empty for the uncompressed body.
 func (a *Asset) chooseEncoding(accepted string) (content []byte, encoding, etagSuffix string) {
-	if a.BrotliBody != nil && strings.Contains(accepted, "br") {
+	if a.BrotliBody != nil && acceptsEncoding(accepted, "br") {
 		if compressed := a.BrotliBody(); compressed != nil {
 			return compressed, "br", "-br"
 		}
 	}
-	if a.gzipBody != nil && strings.Contains(accepted, "gzip") {
+	if a.gzipBody != nil && acceptsEncoding(accepted, "gzip") {
 		if compressed := a.gzipBody(); compressed != nil {
 			return compressed, "gzip", "-gz"
 		}

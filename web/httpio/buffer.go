@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 )
 
@@ -58,7 +57,7 @@ func (b *Buffer) pageWithRoom(wantedBytes int) *[]byte {
 // NewBuffer collects the output of write, compressed with gzip if the client of r accepts that. It calls
 // yield regularly unless yield is nil.
 func NewBuffer(r *http.Request, yield func(), write func(io.Writer) error) (*Buffer, error) {
-	b := &Buffer{gzipped: strings.Contains(r.Header.Get("Accept-Encoding"), "gzip")}
+	b := &Buffer{gzipped: acceptsEncoding(r.Header.Get("Accept-Encoding"), "gzip")}
 	if !b.gzipped {
 		return b, writeYielding(b, yield, write)
 	}

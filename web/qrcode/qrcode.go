@@ -4,6 +4,7 @@ package qrcode
 import (
 	"fmt"
 	"image/color"
+	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -49,8 +50,16 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		httpio.WriteError(w, err)
 		return
 	}
-	w.Header().Set("Content-Type", "image/svg+xml")
-	_, _ = w.Write([]byte(svg)) // a write error only means that the client disconnected
+
+	body, err := httpio.NewBuffer(r, nil, func(to io.Writer) error {
+		_, err := io.WriteString(to, svg)
+		return err
+	})
+	if err != nil {
+		httpio.WriteError(w, err)
+		return
+	}
+	body.Send(w, "image/svg+xml")
 }
 
 // encode returns the QR code that r asks for.
