@@ -59,6 +59,7 @@ export class MessageAnimator {
     const { crossfade, moves } = planMessageAnimations(step, pillsOf(this.#previousViews), pillsOf(shown))
     if (crossfade) this.#startAnimation(root, [{ opacity: 0.35 }, { opacity: 1 }], SEEK_FADE_MS)
 
+    // A move names its pill by the ID of the pill's first message. A current view replaces a previous one.
     const viewsById = new Map(
       [...this.#previousViews, ...shown].map(view => [view.pill.flight.messages[0].message.id, view]),
     )
@@ -96,6 +97,7 @@ export class MessageAnimator {
     // A bundle's label stays in place for its remaining messages.
     if (!pill.flight.isBundle) this.pills.root.append(ghost)
 
+    // A dropped message fades in place, an unsent one returns to its sender, and any other flies to its receiver.
     let path
     if (kind === 'falls') path = [{ transform: button.style.transform }]
     else if (kind === 'unsent') path = followCurve(pill, pill.behind[0]).reverse()

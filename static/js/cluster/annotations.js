@@ -83,6 +83,13 @@ const MAX_VALUE_WIDTH = 110
 /** In a narrower view, the messages need all the space inside the ring. It is in pixels at scale 1. */
 const MIN_WIDTH_FOR_INSIDE = 300
 
+/** The space between a label and its node in each direction, in pixels. */
+const NODE_GAP = { horizontal: 5, vertical: 2, diagonal: 2, tightest: 1.2 }
+/** The space between a label and the edges of the view, in pixels. */
+const VIEW_GAP = { horizontal: 2, vertical: 1.1 }
+/** The x and y of the point at 45° on a unit circle, rounded up. */
+const DIAGONAL = 0.72
+
 /**
  * Lists the positions for a label that touches a node, starting on the outside of the ring, where few messages travel.
  * @param {NodePosition} node
@@ -101,21 +108,22 @@ function listSpots(node, width, height, ring) {
   const roomY = outwardY < 0 ? node.y : ring.height - node.y
 
   // At these offsets, the label just clears the node horizontally, vertically or diagonally.
-  const clearX = node.radius + 5 * ring.scale + width / 2
-  const clearY = node.radius + 2 + height / 2
-  const diagonal = 0.72 * node.radius + 2
+  const clearX = node.radius + NODE_GAP.horizontal * ring.scale + width / 2
+  const clearY = node.radius + NODE_GAP.vertical + height / 2
+  const diagonal = DIAGONAL * node.radius + NODE_GAP.diagonal
   const cornerX = diagonal + width / 2
   const cornerY = diagonal + height / 2
 
   // The highest or lowest position beside the node that stays within the view.
-  const edgeY = Math.min(cornerY, roomY - height / 2 - 1.1)
-  const edgeX = Math.sqrt((node.radius + 1.2) ** 2 - Math.max(0, edgeY - height / 2) ** 2) + width / 2
+  const edgeY = Math.min(cornerY, roomY - height / 2 - VIEW_GAP.vertical)
+  const nearestY = Math.max(0, edgeY - height / 2)
+  const edgeX = Math.sqrt((node.radius + NODE_GAP.tightest) ** 2 - nearestY ** 2) + width / 2
   // A label above or below a node at the edge of the view slides inward.
-  const inward = Math.min(0, roomX - width / 2 - 2 - sideMargin(ring))
+  const inward = Math.min(0, roomX - width / 2 - VIEW_GAP.horizontal - sideMargin(ring))
 
   const outside = [
     [clearX, 0],
-    [clearX - 3, 0.5 * node.radius],
+    [clearX - 3, 0.5 * node.radius], // Off the node's axis, its edge curves away, so the label can be closer.
     [edgeX, edgeY],
     [inward, clearY],
     [width / 3, clearY],
@@ -142,11 +150,12 @@ function listSpots(node, width, height, ring) {
 function canPlace(box, node, { ring, barriers, occupied }) {
   const { x, y, width, height } = box
   const gapToViewEdge = Math.min(x, ring.width - x) - width / 2
-  if (gapToViewEdge < sideMargin(ring) || !occupied.isFree(box, 1)) return false
+  if (gapToViewEdge < sideMargin(ring) || !occupied.isFree(box, /* margin */ 1)) return false
 
   const corners = [-1, 1].flatMap(i =>
     [-1, 1].map(j => /** @type {Point} */ ([x + (i * width) / 2, y + (j * height) / 2])),
   )
+  // A crossing is a fraction of the way to the corner, and is 1 if no barrier lies in between.
   const isOnNodeSide = corners.every(corner => findBarrierCrossing(barriers, [node.x, node.y], corner) >= 1)
   if (!isOnNodeSide) return false
 
@@ -169,6 +178,12 @@ export function placeBox(area, width, height, node, surroundings) {
   return box
 }
 
+/** The font sizes of annotations, in pixels at scale 1. */
+const FONT_SIZE = 12.5
+const MIN_FONT_SIZE = 11
+/** The space above and below a value's text together, in ems. */
+const VALUE_PADDING = 0.4
+
 /**
  * Places the value of a node's state machine beside the node, abbreviated as far as necessary.
  * @param {NodeValue} value
@@ -179,12 +194,12 @@ export function placeBox(area, width, height, node, surroundings) {
 export function placeValue({ labels, isUnset }, node, surroundings) {
   const { ring, measure } = surroundings
   const isLargeCluster = ring.nodes.length > 7
-  const font = Math.max(11, (isLargeCluster ? 11 : 12.5) * ring.scale)
+  const font = Math.max(MIN_FONT_SIZE, (isLargeCluster ? MIN_FONT_SIZE : FONT_SIZE) * ring.scale)
   const backgroundPadding = isUnset ? 0 : font
   const sizes = labels.map(text => {
     const lines = text.split('\n')
-    const width = Math.max(...lines.map(line => measure(line, font, 600))) + backgroundPadding
-    return { width, height: (lines.length * ANNOTATION_LINE_SPACING + 0.4) * font }
+    const width = Math.max(...lines.map(line => measure(line, font, /* weight */ 600))) + backgroundPadding
+    return { width, height: (lines.length * ANNOTATION_LINE_SPACING + VALUE_PADDING) * font }
   })
 
   // Even the shortest label outside the ring is better than one inside, where the messages travel.
@@ -209,14 +224,17 @@ export function placeValue({ labels, isUnset }, node, surroundings) {
  */
 export function placeAnnotation(remarks, node, surroundings, line) {
   const { ring, occupied, measure } = surroundings
-  const font = 12.5 * ring.scale
+  const font = FONT_SIZE * ring.scale
   // The partition line makes a plain "partitioned" redundant. A remark such as "partitioned with N-4" is kept.
   const shown = remarks.filter(({ text }) => text !== 'partitioned')
 
+  // If two remarks do not fit, try the more important one alone.
   for (let count = Math.min(2, shown.length); count > 0; count--) {
     const texts = shown.slice(0, count).map(remark => remark.text)
     const text = capitalize(texts.join(', '))
-    const { outside, inside } = listSpots(node, measure(text, font, 500), LINE_HEIGHT * ring.scale, ring)
+    const { outside, inside } = listSpots(node, measure(text, font, /* weight */ 500), LINE_HEIGHT * ring.scale, ring)
+
+    // Messages travel inside the ring, so a node's only remark that may go there is "Down".
     let spots = outside
     if (isClient(node.id)) spots = [...inside, ...outside]
     else if (text === 'Down') spots = [...outside, ...inside]
@@ -225,7 +243,7 @@ export function placeAnnotation(remarks, node, surroundings, line) {
     /** @param {number} gap */
     const findClearSpot = gap => free.find(spot => line.every(([x, y]) => distanceFromBox(spot, x, y) > gap))
     // A message's label needs room beside its line. Without that room, its arrow bends, possibly through the text.
-    const box = findClearSpot(LABEL_ROOM * ring.scale) ?? findClearSpot(2) ?? free[0]
+    const box = findClearSpot(LABEL_ROOM * ring.scale) ?? findClearSpot(/* gap */ 2) ?? free[0]
     if (!box) continue
 
     occupied.add(box)

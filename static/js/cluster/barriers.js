@@ -18,6 +18,7 @@ import { HOLDING } from '../model/journal/types.js'
 const ARC_SEGMENTS = 16
 
 /**
+ * Groups the nodes by the links that are up in both directions. Node IDs start at 1 and index the result.
  * @param {State} state
  * @returns {number[]} a group number for each node; nodes that are connected, directly or indirectly, share a number
  */
@@ -101,6 +102,11 @@ export function layoutBarriers(ring, { groups, inMinority }) {
   })
 }
 
+/** The room that a straight barrier needs between the nodes, in pixels at scale 1. */
+const LINE_ROOM = 6
+/** The radius of a curved barrier, as a fraction of the free radius inside the ring. */
+const ARC_RADIUS_RATIO = 0.72
+
 /**
  * Returns a straight barrier if a line fits between the given nodes and the others. Otherwise the barrier enters the
  * ring through the gap before the nodes, curves around them, and leaves through the gap after them.
@@ -113,7 +119,8 @@ function buildBarrier({ x, y, radius, nodeRadius, startAngle, nodes, width, heig
   // Adjacent nodes are two half steps apart, and the group's sector starts half a step before its first node.
   const halfStep = Math.PI / nodes.length
   const halfSpan = nodeIds.length * halfStep
-  const sectorStart = startAngle + (2 * nodeIds[0] - 3) * halfStep
+  const halfStepsToFirstNode = 2 * (nodeIds[0] - 1)
+  const sectorStart = startAngle + (halfStepsToFirstNode - 1) * halfStep
   const middle = sectorStart + halfSpan
   const far = 2 * (width + height) // Any point at this distance is outside the view.
   /**
@@ -129,21 +136,24 @@ function buildBarrier({ x, y, radius, nodeRadius, startAngle, nodes, width, heig
   // A straight line must pass between the group's end nodes and their neighbors, measured along that axis.
   const endNodeOffset = radius * Math.cos(halfSpan - halfStep)
   const neighborOffset = radius * Math.cos(halfSpan + halfStep)
-  const fitsStraightLine = endNodeOffset - neighborOffset > 2 * nodeRadius + 6 * scale
+  const fitsStraightLine = endNodeOffset - neighborOffset > 2 * nodeRadius + LINE_ROOM * scale
   if (isOnlyBarrier && fitsStraightLine) {
     const lineOffset = (endNodeOffset + neighborOffset) / 2
     const line = [at(lineOffset, -far), at(lineOffset, far)]
     return { nodes: nodeIds, line, area: [...line, at(far, far), at(far, -far)] }
   }
 
-  /** @param {number} distance */
+  /**
+   * Returns the points of an arc across the group's sector.
+   * @param {number} distance  The distance from the ring's center.
+   */
   const arc = distance =>
     Array.from({ length: ARC_SEGMENTS + 1 }, (_, i) => {
       const angle = halfSpan * ((2 * i) / ARC_SEGMENTS - 1)
       return at(distance * Math.cos(angle), distance * Math.sin(angle))
     })
   const outerArc = arc(far)
-  const innerArc = arc(0.72 * (radius - nodeRadius))
+  const innerArc = arc(ARC_RADIUS_RATIO * (radius - nodeRadius))
   const line = [outerArc[0], ...innerArc, outerArc[ARC_SEGMENTS]]
   return { nodes: nodeIds, line, area: [...line, ...outerArc.reverse()] }
 }

@@ -75,6 +75,10 @@ const DROP_PRESERVING_EVENTS = new Set(['send', 'hold-at-link', 'lose', 'drop', 
 /** The fraction of its path that a dropped message travels if no barrier stops it. */
 const DROP_FRACTION = 0.75
 
+/** How finely curves are sampled for `linePoints` and for `pathPoints`. */
+const LINE_SAMPLES = 8
+const PATH_SAMPLES = 32
+
 /**
  * Lays out everything in the cluster view but the pills. Each part reserves its area in `occupied`, so the parts
  * that are placed first get the best positions.
@@ -109,9 +113,11 @@ export function layoutCluster(model, ring, measure) {
     waitsFor && !hasDropped ? [connectAroundDiscs(client, waitsFor, ring.nodes)] : [],
   )
   const drops = layoutDrops(dropped, surroundings)
+
+  // Labels avoid these points. `pathPoints` also covers the paths of the pending messages.
   const lines = [...waits, ...drops.map(drop => drop.curve)]
-  const linePoints = lines.flatMap(curve => sampleCurve(curve, 8))
-  const pathPoints = [...lines, ...listDistinctPaths(ring, pending)].flatMap(curve => sampleCurve(curve, 32))
+  const linePoints = lines.flatMap(curve => sampleCurve(curve, LINE_SAMPLES))
+  const pathPoints = [...lines, ...listDistinctPaths(ring, pending)].flatMap(curve => sampleCurve(curve, PATH_SAMPLES))
 
   const quorums = findQuorums(model)
   const tallies = ring.isPlayground ? listRingTallies(journal, state) : []
@@ -306,10 +312,10 @@ function findOverflowBox({ width, height, scale }, { labels, tags }, occupied) {
   const ys = [height - insetY, insetY]
   const [lowerRight, ...otherCorners] = xs.flatMap(x => ys.map(y => ({ x, y, ...size })))
 
-  const isCovered = [...labels, ...tags].some(box => boxesOverlap(box, lowerRight, 0))
+  const isCovered = [...labels, ...tags].some(box => boxesOverlap(box, lowerRight, /* margin */ 0))
   if (!isCovered) return lowerRight
 
-  const corner = otherCorners.find(box => occupied.isFree(box, 0)) ?? lowerRight
+  const corner = otherCorners.find(box => occupied.isFree(box, /* margin */ 0)) ?? lowerRight
   occupied.add(corner)
   return corner
 }
@@ -368,6 +374,7 @@ function findDroppedMessages(journal, cursor) {
 }
 
 /**
+ * Searches the recent events for the node whose response a client awaits.
  * @param {Journal} journal
  * @param {number} cursor
  * @param {number} client

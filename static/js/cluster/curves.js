@@ -68,7 +68,10 @@ export function connectDiscs(a, b, bend = 0) {
     [(a.x + b.x) / 2 - (b.y - a.y) * offset, (a.y + b.y) / 2 + (b.x - a.x) * offset],
     [b.x, b.y],
   ]
-  return sliceCurve(curve, findExit(curve, a, 0, 1), findExit(curve, b, 1, 0))
+
+  const start = findExit(curve, a, /* inside */ 0, /* outside */ 1)
+  const end = findExit(curve, b, /* inside */ 1, /* outside */ 0)
+  return sliceCurve(curve, start, end)
 }
 
 /**

@@ -220,7 +220,8 @@ export const drawBarrier = (make, line, scale) =>
  * @returns {T}
  */
 function drawDroppedMessage(make, { curve, family }, scale) {
-  const transform = `translate(${formatPoints([curve[2]])}) scale(${scale})`
+  const [, , end] = curve
+  const transform = `translate(${formatPoints([end])}) scale(${scale})`
   const line = { ...NO_FILL, stroke: `--${family}`, 'stroke-width': 1.6 * scale, 'stroke-opacity': 0.55 }
   const cross = { stroke: '--warn', 'stroke-width': 2.2, 'stroke-linecap': 'round' }
   return make(
@@ -257,7 +258,11 @@ export function drawCutLink(make, { from, to, holds }, { nodes, scale }) {
   const halfBar = roundToTenth(9 * scale)
   const head = roundToTenth(5 * scale)
   const stroke = { ...NO_FILL, stroke: '--warn', 'stroke-width': 2 * scale }
-  const arrow = make('path', { d: `M0 0H${barX - 3}m${-head} ${-head}l${head} ${head}l${-head} ${head}`, ...stroke })
+  const gapToBar = 3
+  const shaftPath = `M0 0H${barX - gapToBar}`
+  const headPath = `m${-head} ${-head}l${head} ${head}l${-head} ${head}`
+
+  const arrow = make('path', { d: shaftPath + headPath, ...stroke })
   const bar = make('path', {
     d: `M${barX} ${-halfBar}V${halfBar}`,
     ...stroke,

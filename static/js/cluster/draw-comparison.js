@@ -44,6 +44,17 @@ const ROW_MIDDLE = LANE_HEIGHT + RECEIVER_ROW_HEIGHT / 2
 const ROW_BOTTOM = LANE_HEIGHT + RECEIVER_ROW_HEIGHT
 const [SMALL_FONT_SIZE, LINE_HEIGHT] = [11, 13]
 const TERM_FONT_SIZE = 13
+const VERDICT_FONT_SIZE = 12.5
+/** The corner radii of a message's bar and of its cells. */
+const BAR_RADIUS = 8
+const CELL_RADIUS = 5
+/** The space around a message's name, toward the end of the bar and toward the cells. */
+const NAME_PADDING = { outer: 7, inner: 3 }
+/** The verdict's distance from the last column if it is beside the row, or from the bracket if it is below. */
+const VERDICT_GAP = { beside: 8, below: 14 }
+const VERDICT_ICON = { width: 16, centerX: 6 }
+/** The most lines of a verdict's details that are centered on the row. Further lines hang below it. */
+const MAX_CENTERED_LINES = 3
 /** The space on each side of a badge's text, and the smallest width of a badge. */
 const [BADGE_PADDING, MIN_BADGE_WIDTH] = [6, 24]
 /** The width of the verdict's column, and the narrowest frame that has one. */
@@ -153,10 +164,11 @@ function layoutMessageCells({ message, referencedEntry }, frame) {
  * @returns {T[]}
  */
 function drawMessageCell(make, cell, { measure }) {
-  const box = { left: cell.left + 1.5, right: cell.right - 1.5 }
+  const inset = 1.5
+  const box = { left: cell.left + inset, right: cell.right - inset }
   const outline = cell.isNamed ? LINK_STYLE : {}
   const rect = make('rect', {
-    ...toRect(box, BAR_MIDDLE, BAR_HEIGHT - 2 * BAR_PADDING, 5),
+    ...toRect(box, BAR_MIDDLE, BAR_HEIGHT - 2 * BAR_PADDING, CELL_RADIUS),
     ...outline,
     fill: '--panel',
   })
@@ -164,7 +176,7 @@ function drawMessageCell(make, cell, { measure }) {
   const leftPadding = 5
   const gap = 4 // It lies on both sides of the label.
   const term = cell.term && !isHidden('terms') ? termName(cell.term) : ''
-  const termWidth = term ? measure(term, TERM_FONT_SIZE, 700) + gap : 0
+  const termWidth = term ? measure(term, TERM_FONT_SIZE, /* weight */ 700) + gap : 0
   const labelRoom = box.right - box.left - (leftPadding + gap) - termWidth
   const label = cell.labels.find(text => measure(text, SMALL_FONT_SIZE) <= labelRoom) ?? ''
 
@@ -190,30 +202,34 @@ function drawMessageCell(make, cell, { measure }) {
  */
 function drawBar(make, message, cells, { edges, width, measure }) {
   const color = `--${messageFamily(message)}`
-  const name = truncateText(messageName(message), VERDICT_WIDTH - 12, SMALL_FONT_SIZE, measure, 600)
+  const maxNameWidth = VERDICT_WIDTH - 12
+  const name = truncateText(messageName(message), maxNameWidth, SMALL_FONT_SIZE, measure, /* weight */ 600)
   const sender = `from ${nodeName(message.from)}`
-  const nameWidth = Math.max(measure(name, SMALL_FONT_SIZE, 600), measure(sender, SMALL_FONT_SIZE)) + 10
+  const textWidth = Math.max(measure(name, SMALL_FONT_SIZE, /* weight */ 600), measure(sender, SMALL_FONT_SIZE))
+  const nameWidth = textWidth + (NAME_PADDING.outer + NAME_PADDING.inner)
 
   const overhang = 1.5
   const cellsLeft = cells[0]?.left ?? edges[0]
   const cellsRight = cells.at(-1)?.right ?? edges[0]
   const bar = { left: cellsLeft - overhang, right: cellsRight + overhang }
   /** @param {Span} span */
-  const drawBox = span => make('rect', { ...toRect(span, BAR_MIDDLE, BAR_HEIGHT, 8), fill: color })
+  const drawBox = span => make('rect', { ...toRect(span, BAR_MIDDLE, BAR_HEIGHT, BAR_RADIUS), fill: color })
 
   const fitsBefore = bar.left >= nameWidth
   const fitsAfter = bar.right + nameWidth <= width
   if (!fitsBefore && !fitsAfter) {
     const title = truncateText(`${name} ${sender}`, width, SMALL_FONT_SIZE, measure)
-    return [drawBox(bar), drawText(make, title, 0, BAR_TOP / 2 - 1, SMALL_FONT_SIZE, { fill: color })]
+    const titleY = BAR_TOP / 2 - 1
+    return [drawBox(bar), drawText(make, title, 0, titleY, SMALL_FONT_SIZE, { fill: color })]
   }
 
   const extendedBar = fitsBefore ? { ...bar, left: bar.left - nameWidth } : { ...bar, right: bar.right + nameWidth }
-  const x = fitsBefore ? bar.left - nameWidth + 7 : bar.right + 3
+  const x = fitsBefore ? bar.left - nameWidth + NAME_PADDING.outer : bar.right + NAME_PADDING.inner
+  const halfLine = 6
   return [
     drawBox(extendedBar),
-    drawText(make, name, x, BAR_MIDDLE - 6, SMALL_FONT_SIZE, { fill: '--on-term', 'font-weight': 600 }),
-    drawText(make, sender, x, BAR_MIDDLE + 6, SMALL_FONT_SIZE, { fill: '--on-term' }),
+    drawText(make, name, x, BAR_MIDDLE - halfLine, SMALL_FONT_SIZE, { fill: '--on-term', 'font-weight': 600 }),
+    drawText(make, sender, x, BAR_MIDDLE + halfLine, SMALL_FONT_SIZE, { fill: '--on-term' }),
   ]
 }
 
@@ -252,10 +268,11 @@ function drawLink(make, { referencedEntry, receiverSide, verdict }, frame) {
  */
 function drawBadge(make, labels, cell, { edges, width, measure }) {
   const padding = 2 * BADGE_PADDING
-  const fitting = labels.find(text => measure(text, SMALL_FONT_SIZE, 600) + padding <= width)
-  const label = fitting ?? truncateText(labels[labels.length - 1], width - padding, SMALL_FONT_SIZE, measure, 600)
+  const fitting = labels.find(text => measure(text, SMALL_FONT_SIZE, /* weight */ 600) + padding <= width)
+  const label =
+    fitting ?? truncateText(labels[labels.length - 1], width - padding, SMALL_FONT_SIZE, measure, /* weight */ 600)
 
-  const halfWidth = Math.max(MIN_BADGE_WIDTH, measure(label, SMALL_FONT_SIZE, 600) + padding) / 2
+  const halfWidth = Math.max(MIN_BADGE_WIDTH, measure(label, SMALL_FONT_SIZE, /* weight */ 600) + padding) / 2
   const preferredX = cell ? middleOf(cell) : edges[0] + halfWidth
   const x = clamp(preferredX, halfWidth, width - halfWidth)
   const badge = toRect({ left: x - halfWidth, right: x + halfWidth }, BADGE_MIDDLE, BADGE_HEIGHT, BADGE_HEIGHT / 2)
@@ -281,17 +298,24 @@ function drawBadge(make, labels, cell, { edges, width, measure }) {
 function drawBracket(make, { message, match }, frame) {
   const span = match && findSpan(frame, match.from, match.to)
   if (!span) return []
-  const [left, right] = [span.left + 2, span.right - 2].map(roundToTenth)
+
+  const inset = 2
+  const tickHeight = 5
+  const labelMargin = 4
+  const minArmLength = 4
+  const left = roundToTenth(span.left + inset)
+  const right = roundToTenth(span.right - inset)
   const y = findBracketY(frame)
 
   const sender = nodeName(message.from)
   const labels = [`Same as ${sender}’s log`, `Same as ${sender}`, `= ${sender}`]
-  const label = labels.find(text => frame.measure(text, SMALL_FONT_SIZE) + 16 <= right - left)
+  const reservedWidth = 2 * (labelMargin + minArmLength)
+  const label = labels.find(text => frame.measure(text, SMALL_FONT_SIZE) + reservedWidth <= right - left)
 
-  const gap = label ? frame.measure(label, SMALL_FONT_SIZE) / 2 + 4 : 0
+  const gap = label ? frame.measure(label, SMALL_FONT_SIZE) / 2 + labelMargin : 0
   const middle = middleOf(span)
-  const leftArm = `M${left} ${y - 5}v5H${roundToTenth(middle - gap)}`
-  const rightArm = `M${right} ${y - 5}v5H${roundToTenth(middle + gap)}`
+  const leftArm = `M${left} ${y - tickHeight}v${tickHeight}H${roundToTenth(middle - gap)}`
+  const rightArm = `M${right} ${y - tickHeight}v${tickHeight}H${roundToTenth(middle + gap)}`
   const d = leftArm + rightArm
   return [
     make('path', { class: 'comparison-bracket', d, fill: 'none', stroke: '--success', 'stroke-width': 1.3 }),
@@ -311,20 +335,20 @@ function drawBracket(make, { message, match }, frame) {
 function drawVerdict(make, { outcome, word, details }, frame) {
   const { edges, width, measure } = frame
   const isBeside = measureVerdictColumn(width) > 0
-  const x = isBeside ? edges[edges.length - 1] + 8 : 0
+  const x = isBeside ? edges[edges.length - 1] + VERDICT_GAP.beside : 0
   const lines = details.flatMap(text => wrapText(text, width - x, SMALL_FONT_SIZE, measure))
   // The details end level with the row if they can, because another lane may follow it.
-  const y = isBeside ? ROW_MIDDLE - (Math.min(lines.length, 3) * LINE_HEIGHT) / 2 : findBracketY(frame) + 14
+  const centeredHeight = Math.min(lines.length, MAX_CENTERED_LINES) * LINE_HEIGHT
+  const y = isBeside ? ROW_MIDDLE - centeredHeight / 2 : findBracketY(frame) + VERDICT_GAP.below
 
   const color = OUTCOME_COLORS[outcome]
   const iconStyle = { fill: 'none', stroke: color, 'stroke-width': 1.8, 'stroke-linecap': 'round' }
-  const icons = outcome
-    ? [make('path', { d: `M${roundToTenth(x + 6)} ${y}${OUTCOME_ICONS[outcome]}`, ...iconStyle })]
-    : []
-  const iconWidth = outcome ? 16 : 0
+  const iconX = roundToTenth(x + VERDICT_ICON.centerX)
+  const icons = outcome ? [make('path', { d: `M${iconX} ${y}${OUTCOME_ICONS[outcome]}`, ...iconStyle })] : []
+  const iconWidth = outcome ? VERDICT_ICON.width : 0
 
   const headingStyle = { class: 'comparison-verdict', fill: color, 'font-weight': 600 }
-  const heading = drawText(make, word, x + iconWidth, y, 12.5, headingStyle)
+  const heading = drawText(make, word, x + iconWidth, y, VERDICT_FONT_SIZE, headingStyle)
   const detailLines = lines.map((line, i) =>
     drawText(make, line, x, y + 1 + (i + 1) * LINE_HEIGHT, SMALL_FONT_SIZE, { fill: '--muted' }),
   )

@@ -17,12 +17,30 @@ import { isHidden } from '../model/teaching/hidden.js'
 /** @import { NodeTimer } from '../model/history/election-timers.js' */
 
 const NO_FILL = { fill: 'none' }
+const PERSON_ICON = 'M-5 6.5c0-4 2-5.6 5-5.6c3 0 5 1.6 5 5.6zM-2.9-3a2.9 2.9 0 1 0 5.8 0a2.9 2.9 0 1 0-5.8 0'
+
+/** The radius of a node or client at which each of these parts is drawn at scale 1, in pixels. */
+const UNSCALED_RADIUS = { outline: 38, text: 27, roleIcon: 33, personIcon: 13 }
+const MIN_OUTLINE_SCALE = 0.85
+
+/** A font grows in proportion to the node's radius, from a minimum size in pixels. */
+const NAME_FONT = { min: 13, perRadius: 0.39 }
+const CHIP_FONT = { min: 11, perRadius: 0.275 }
+
+/** The distances below a node's center, as fractions of its radius. */
+const ICON_Y = { withChip: -0.55, withoutChip: -0.36 }
+const NAME_Y = { withChip: -0.04, withIconOnly: 0.2 }
+const CHIP_Y = 0.52
+
+/** The sides of a node on which a badge can be. */
+const LEFT = -1
+const RIGHT = 1
 
 /**
  * Returns the stroke of a node's outline, which indicates its role.
  * @param {NodeState} node
- * @param {string} memberStatus
- * @param {number} unit
+ * @param {string} memberStatus  The node's non-voter status, or '' for a voter.
+ * @param {number} unit  The factor by which the stroke is scaled.
  * @returns {Style}
  */
 export function nodeOutlineStyle(node, memberStatus, unit) {
@@ -51,7 +69,7 @@ export function nodeOutlineStyle(node, memberStatus, unit) {
  * @returns {T[]}
  */
 export function drawNode(make, node, { nodeRadius, scale }, { memberStatus, timer, now }) {
-  const unit = Math.max(0.85 * scale, nodeRadius / 38)
+  const unit = Math.max(MIN_OUTLINE_SCALE * scale, nodeRadius / UNSCALED_RADIUS.outline)
   const disc = make('circle', {
     r: roundToTenth(nodeRadius),
     fill: node.up ? '--panel' : '--bg',
@@ -61,8 +79,8 @@ export function drawNode(make, node, { nodeRadius, scale }, { memberStatus, time
     ...drawTimerRing(make, timer, nodeRadius, now),
     disc,
     ...drawNodeFace(make, node, memberStatus, nodeRadius, scale),
-    ...(node.overrides ? [drawBadge(make, OVERRIDES_ICON, nodeRadius, -1, scale, '--accent')] : []),
-    ...(node.unflushedWrites ? [drawBadge(make, DISK_ICON, nodeRadius, 1, scale, '--text')] : []),
+    ...(node.overrides ? [drawBadge(make, OVERRIDES_ICON, nodeRadius, LEFT, scale, '--accent')] : []),
+    ...(node.unflushedWrites ? [drawBadge(make, DISK_ICON, nodeRadius, RIGHT, scale, '--text')] : []),
   ]
 }
 
@@ -79,21 +97,21 @@ export function drawNode(make, node, { nodeRadius, scale }, { memberStatus, time
  */
 function drawNodeFace(make, node, memberStatus, nodeRadius, scale) {
   // Nodes shrink below their minimum size only in clusters of more than nine, and then their text shrinks too.
-  const textScale = Math.min(scale, nodeRadius / 27)
-  const nameFont = Math.max(13 * textScale, 0.39 * nodeRadius)
-  const chipFont = Math.max(11 * textScale, 0.275 * nodeRadius)
+  const textScale = Math.min(scale, nodeRadius / UNSCALED_RADIUS.text)
+  const nameFont = Math.max(NAME_FONT.min * textScale, NAME_FONT.perRadius * nodeRadius)
+  const chipFont = Math.max(CHIP_FONT.min * textScale, CHIP_FONT.perRadius * nodeRadius)
 
   const icon = nodeIconName(node, memberStatus)
   const hasIcon = icon !== 'follower' || !isHidden('roles')
   const hasChip = !isHidden('terms')
-  const iconY = (hasChip ? -0.55 : -0.36) * nodeRadius
+  const iconY = (hasChip ? ICON_Y.withChip : ICON_Y.withoutChip) * nodeRadius
   let nameY = 0
-  if (hasChip) nameY = -0.04 * nodeRadius
-  else if (hasIcon) nameY = 0.2 * nodeRadius
+  if (hasChip) nameY = NAME_Y.withChip * nodeRadius
+  else if (hasIcon) nameY = NAME_Y.withIconOnly * nodeRadius
 
   const nameStyle = { 'text-anchor': 'middle', 'font-weight': 700, fill: node.up ? '--text' : '--muted' }
   return [
-    ...(hasIcon ? [drawRoleIcon(make, node, icon, iconY, nodeRadius / 33)] : []),
+    ...(hasIcon ? [drawRoleIcon(make, node, icon, iconY, nodeRadius / UNSCALED_RADIUS.roleIcon)] : []),
     drawText(make, nodeName(node.id), 0, nameY, nameFont, nameStyle),
     ...(hasChip ? drawTermChip(make, node, nodeRadius, chipFont) : []),
   ]
@@ -109,14 +127,16 @@ function drawNodeFace(make, node, memberStatus, nodeRadius, scale) {
  * @returns {T[]}
  */
 function drawTermChip(make, node, nodeRadius, font) {
-  const fitsWord = nodeRadius > 3.2 * font && node.term < 100
+  const minRadiusForWord = 3.2 * font
+  const hasAtMostTwoDigits = node.term < 100
+  const fitsWord = nodeRadius > minRadiusForWord && hasAtMostTwoDigits
   const label = fitsWord ? `term ${formatTerm(node)}` : `t${formatTerm(node)}`
 
   const characterWidth = 0.62 * font
   const padding = 0.9 * font
   const width = characterWidth * label.length + padding
   const height = 1.4 * font
-  const y = 0.52 * nodeRadius
+  const y = CHIP_Y * nodeRadius
   const rect = roundRect(-width / 2, y - height / 2, width, height, roundToTenth)
 
   const style = termStyle(node.term)
@@ -221,8 +241,8 @@ export const drawClient = (make, nodeRadius) => [
     'stroke-dasharray': `${nodeRadius / 7}`,
   }),
   make('path', {
-    d: 'M-5 6.5c0-4 2-5.6 5-5.6c3 0 5 1.6 5 5.6zM-2.9-3a2.9 2.9 0 1 0 5.8 0a2.9 2.9 0 1 0-5.8 0',
-    transform: `scale(${(nodeRadius / 13).toFixed(2)})`,
+    d: PERSON_ICON,
+    transform: `scale(${(nodeRadius / UNSCALED_RADIUS.personIcon).toFixed(2)})`,
     fill: '--client',
   }),
 ]

@@ -8,7 +8,7 @@ import { isReply, messageFamily } from '../model/text/format.js'
 import { OUTCOME_ICONS } from '../model/messages/message-notation.js'
 import { curvePath, endDirection, formatPoints } from './curves.js'
 import { isHeld } from './flights.js'
-import { CHIP_HEIGHT, OUTCOME_ICON_WIDTH, PAUSE_ICON_WIDTH } from './pill-labels.js'
+import { CHIP_HEIGHT, ENTRY_FONT_SIZE, OUTCOME_ICON_WIDTH, PAUSE_ICON_WIDTH } from './pill-labels.js'
 import { ARROWHEAD_LENGTH } from './pill-layout.js'
 
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
@@ -19,6 +19,9 @@ import { ARROWHEAD_LENGTH } from './pill-layout.js'
 
 const CENTERED = { 'text-anchor': 'middle' }
 const PAUSE_ICON = 'M0 -4.5v9m4 0v-9'
+/** The corner radii of the shapes whose ends are not semicircles, and a dashed border's pattern, at scale 1. */
+const CORNER_RADIUS = { rejection: 3.5, withEntries: 8, entryChip: 5 }
+const DASH = { length: 4.5, gap: 2.5 }
 
 /**
  * Returns the factor by which a label's strokes, icons and term chip shrink or grow with its font.
@@ -49,8 +52,9 @@ export function drawPill(make, pill) {
   // The icons have their own space to the left of the word, which shrinks with the font.
   const outcomeWidth = label.hasIcon ? OUTCOME_ICON_WIDTH * unit : 0
   if (label.outcome && label.hasIcon) {
-    const iconX = label.word ? label.wordX - 0.62 * outcomeWidth : label.width / 2
-    parts.push(drawIcon(make, pill, OUTCOME_ICONS[label.outcome], iconX, 1.6))
+    const distanceToWord = 0.62 * outcomeWidth
+    const iconX = label.word ? label.wordX - distanceToWord : label.width / 2
+    parts.push(drawIcon(make, pill, OUTCOME_ICONS[label.outcome], iconX, /* strokeWidth */ 1.6))
   }
   parts.push(...drawEntryChips(make, label))
   if (!label.word) return parts
@@ -59,7 +63,7 @@ export function drawPill(make, pill) {
   parts.push(drawText(make, label.word, label.wordX - label.width / 2, label.wordY, label.font, wordStyle))
   if (isHeld(flight)) {
     const iconX = label.wordX - outcomeWidth - (PAUSE_ICON_WIDTH - 1) * unit
-    parts.push(drawIcon(make, pill, PAUSE_ICON, iconX, 2))
+    parts.push(drawIcon(make, pill, PAUSE_ICON, iconX, /* strokeWidth */ 2))
   }
 
   const showsTerm = label.term >= 0
@@ -95,15 +99,15 @@ function drawPillBody(make, pill) {
   const isRejected = label.outcome === 'rejected'
 
   let radius = label.height / 2
-  if (isRejected) radius = 3.5 * unit
-  else if (label.entries.length) radius = 8 * unit
+  if (isRejected) radius = CORNER_RADIUS.rejection * unit
+  else if (label.entries.length) radius = CORNER_RADIUS.withEntries * unit
 
   const background = isRejected ? '--warn-soft' : '--panel'
   /** @type {Style} */
   const style = { fill: isSolid ? color : background, stroke: color, 'stroke-width': roundToTenth(1.5 * unit) }
   const isPlainReply = label.word && !isSolid && !label.outcome
   if (isHeld(flight) || isPlainReply) {
-    style['stroke-dasharray'] = `${roundToTenth(4.5 * unit)} ${roundToTenth(2.5 * unit)}`
+    style['stroke-dasharray'] = `${roundToTenth(DASH.length * unit)} ${roundToTenth(DASH.gap * unit)}`
   }
 
   return make('rect', { ...roundedBox(-label.width / 2, 0, label.width, label.height, radius), ...style })
@@ -138,10 +142,14 @@ function drawEntryChips(make, label) {
   return entries.flatMap(({ text, term, x, width }) => {
     const color = termColorVar(term)
     const left = x - label.width / 2
-    const box = roundedBox(left, entriesY, width, CHIP_HEIGHT * scale, 5 * fontScale(label))
+    const box = roundedBox(left, entriesY, width, CHIP_HEIGHT * scale, CORNER_RADIUS.entryChip * fontScale(label))
     return [
       make('rect', { ...box, fill: '--panel', stroke: color }),
-      drawText(make, text, left + width / 2, entriesY, 11 * scale, { ...CENTERED, fill: color, 'font-weight': 700 }),
+      drawText(make, text, left + width / 2, entriesY, ENTRY_FONT_SIZE * scale, {
+        ...CENTERED,
+        fill: color,
+        'font-weight': 700,
+      }),
     ]
   })
 }
@@ -178,14 +186,16 @@ function drawTermChip(make, label, isSolid) {
 export function arrowPaths({ behind, ahead }, scale) {
   const length = ARROWHEAD_LENGTH * scale
   const heads = ahead.map(curve => {
-    const [x, y] = curve[2]
+    const [, , tip] = curve
+    const [x, y] = tip
     const [dx, dy] = endDirection(curve)
     /**
-     * @param {number} side
+     * Returns a corner of the arrowhead's base.
+     * @param {number} side  Its signed distance from the shaft, as a fraction of the arrowhead's length.
      * @returns {Point}
      */
     const corner = side => [x - length * (dx + side * dy), y - length * (dy - side * dx)]
-    return `M${formatPoints([[x, y], corner(0.5), corner(-0.5)])}z`
+    return `M${formatPoints([tip, corner(0.5), corner(-0.5)])}z`
   })
 
   // The dots are drawn from the receiver, so that they stay in place while the pill advances.

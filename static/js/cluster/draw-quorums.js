@@ -20,6 +20,7 @@ const CENTERED = { 'text-anchor': 'middle' }
  * @param {number} radius
  */
 function formatOutlinePath(corners, radius) {
+  // This SVG command draws a clockwise arc to the point that follows it. Two of them circle a single corner.
   const arc = `A${roundToTenth(radius)} ${roundToTenth(radius)} 0 0 1 `
   if (corners.length === 1) {
     const [[x, y]] = corners
@@ -137,18 +138,22 @@ function drawLabel(make, label) {
   const left = x - width / 2 + padding
   const statusY = y + lineHeight / 2
 
+  const firstDotOffset = 0.4 // In units of dotSpacing.
+  const dotRadius = roundToTenth(0.33 * dotSpacing)
   const circles = dots.map((dot, i) => {
-    const [cx, cy, radius] = [left + (i + 0.4) * dotSpacing, statusY, 0.33 * dotSpacing].map(roundToTenth)
-    return make('circle', { cx, cy, r: radius, ...dotStyle(dot, color) })
+    const cx = roundToTenth(left + (i + firstDotOffset) * dotSpacing)
+    return make('circle', { cx, cy: roundToTenth(statusY), r: dotRadius, ...dotStyle(dot, color) })
   })
-  const dotsWidth = dots.length > 0 ? dots.length * dotSpacing + 0.3 * font : 0
+  const gapAfterDots = 0.3 * font
+  const dotsWidth = dots.length > 0 ? dots.length * dotSpacing + gapAfterDots : 0
   const statusX = left + dotsWidth
+  const cornerRadius = 0.6 * font
 
   return make(
     'g',
     { class: 'quorum-label' },
     drawPointer(make, label, anchor, color),
-    drawBox(make, label, 0.6 * font, { fill: '--panel', stroke: color, 'stroke-width': 1.4 }),
+    drawBox(make, label, cornerRadius, { fill: '--panel', stroke: color, 'stroke-width': 1.4 }),
     drawText(make, title, left, y - lineHeight / 2, font, { fill: color, 'font-weight': 600 }),
     ...circles,
     ...(status ? [drawText(make, status, statusX, statusY, font, { fill: '--text', 'font-weight': 500 })] : []),

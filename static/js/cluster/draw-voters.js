@@ -22,6 +22,7 @@ const VOTER_ICONS = {
 }
 
 /**
+ * Returns the style of a voter's circle, which is dashed until the voter's response has arrived.
  * @param {VoterResponse} state
  * @param {string} color
  * @returns {Style}
@@ -40,6 +41,9 @@ function voterIndicatorStyle(state, color) {
       return { ...NO_FILL, stroke: '--warn' }
   }
 }
+
+/** The radius of the circle for which the voters' icons are drawn. */
+export const VOTER_ICON_RADIUS = 9.5
 
 /**
  * Draws the small circle that shows one voter's response.
@@ -67,7 +71,7 @@ export function drawVoterIndicator(make, state, color, x, y, radius) {
     }),
     make('path', {
       d: VOTER_ICONS[state],
-      transform: `translate(${x} ${y}) scale(${(radius / 9.5).toFixed(2)})`,
+      transform: `translate(${x} ${y}) scale(${(radius / VOTER_ICON_RADIUS).toFixed(2)})`,
       ...NO_FILL,
       stroke: iconColor,
       'stroke-width': 2,

@@ -94,6 +94,7 @@ export function bundleFlights(flights, shouldBundle, ignoresTerms = false) {
 
     const messages = set.flatMap(flight => flight.messages)
     const [{ message: first }] = messages
+    // Messages with the same sender, receiver and term are merged too, but they do not count as a bundle.
     const isBundle = messages.some(
       ({ message }) => message.from !== first.from || message.to !== first.to || message.term !== first.term,
     )

@@ -14,6 +14,7 @@ import { connectDiscs, curvePath, sliceCurve } from './curves.js'
  */
 
 /**
+ * Splits each link at its middle. The half that starts at a node stands for the direction away from that node.
  * @param {Pick<ClusterScene, 'ring'|'state'>} scene
  * @returns {LinkHalf[]} both directions of every link, if the ring shows links
  */

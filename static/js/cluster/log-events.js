@@ -34,6 +34,7 @@ export const DECISIVE_INDEX_ARGS = {
 }
 
 /**
+ * Finds the log entries that an event's notes refer to, in the logs of the node and of the message's sender.
  * @param {Event} event
  * @param {Journal} journal
  * @returns {LogPosition[]} the log positions that decided the event's outcome, including positions with a missing entry
@@ -41,18 +42,21 @@ export const DECISIVE_INDEX_ARGS = {
 export function findDecisiveEntries(event, journal) {
   const node = event.node ?? 0
   const sender = event.messageId ? journal.message(event.messageId).message.from : 0
-  return (event.notes ?? [])
-    .flatMap(([name, ...numbers]) => {
-      if (MAJORITY_COMMIT_NOTES.includes(name)) {
-        return findReplicatedPositions(journal, event.seq, node, Number(numbers[0]))
-      }
-      const [nodeArg, senderArg] = DECISIVE_INDEX_ARGS[name] ?? []
-      return [
-        { node, index: nodeArg === undefined ? 0 : Number(numbers[nodeArg]) },
-        { node: sender, index: senderArg === undefined ? 0 : Number(numbers[senderArg]) },
-      ]
-    })
-    .filter(position => position.index > 0)
+
+  const positions = (event.notes ?? []).flatMap(([name, ...args]) => {
+    if (MAJORITY_COMMIT_NOTES.includes(name)) {
+      const [committedIndex] = args
+      return findReplicatedPositions(journal, event.seq, node, Number(committedIndex))
+    }
+
+    // The table says which of the note's arguments holds the index in each log. Index 0 stands for none.
+    const [nodeArg, senderArg] = DECISIVE_INDEX_ARGS[name] ?? []
+    return [
+      { node, index: nodeArg === undefined ? 0 : Number(args[nodeArg]) },
+      { node: sender, index: senderArg === undefined ? 0 : Number(args[senderArg]) },
+    ]
+  })
+  return positions.filter(position => position.index > 0)
 }
 
 /**
@@ -91,6 +95,7 @@ function findReplicatedPositions(journal, seq, leader, index) {
 }
 
 /**
+ * Compares a node's log before and after its event. In the result, `added` is the first new index.
  * @param {Event} event
  * @param {Journal} journal
  * @returns {LogChange | null} the change, or null if the event changed no log or commit index

@@ -82,10 +82,12 @@ function describeChange(change) {
  * @returns {GridCell[]}
  */
 function layoutRowCells(node, columns, widths, view, space) {
-  const cells = columns.map((column, i) =>
-    layoutCell(node, column, view, (labels, term) => fitLabel(labels, term, widths[i], space)),
-  )
-  cells.forEach((cell, i) => markViolation(cell, node.id, view, labels => fitLabel(labels, 0, widths[i], space)))
+  const noTerm = 0 // The label of a missing entry or a snapshot has no term beside it.
+  const cells = columns.map((column, i) => {
+    const cell = layoutCell(node, column, view, (labels, term) => fitLabel(labels, term, widths[i], space))
+    markViolation(cell, node.id, view, labels => fitLabel(labels, noTerm, widths[i], space))
+    return cell
+  })
 
   const span = columns.filter(column => column.to <= node.log.snapshotIndex).length
   if (!span) return cells
@@ -93,8 +95,10 @@ function layoutRowCells(node, columns, widths, view, space) {
   const snapshotCells = cells.slice(0, span)
   const isViolated = snapshotCells.some(cell => cell.isViolated)
   const decided = snapshotCells.some(cell => cell.decided)
-  const text = fitLabel(snapshotLabels(node.log), 0, sum(widths.slice(0, span)), space)
-  return [{ ...cells[0], to: columns[span - 1].to, span, text, decided, isViolated }, ...cells.slice(span)]
+  const snapshotWidth = sum(widths.slice(0, span))
+  const text = fitLabel(snapshotLabels(node.log), noTerm, snapshotWidth, space)
+  const mergedCell = { ...cells[0], to: columns[span - 1].to, span, text, decided, isViolated }
+  return [mergedCell, ...cells.slice(span)]
 }
 
 /** The labels of a cell whose missing entry violates an invariant, from longest to shortest. */
@@ -159,6 +163,7 @@ function layoutCell(node, { from, to, hidden }, { commits, change, decisive = []
 
   const changed = change?.node === node.id ? change : null
   if (from > log.lastIndex) {
+    // An entry that the current event has removed is still shown.
     const removed = !hidden && changed?.before.at(from)
     if (!removed) return cell
     const term = isHidden('terms') ? 0 : removed.term
@@ -279,7 +284,7 @@ function layoutRowHeaders(nodes, { width, em, measure, memberStatuses }) {
 
   const textWidths = nodes.map(({ id }, i) => {
     const statusWidth = statusLabels[i] ? measure(statusLabels[i], em) + em / 2 : 0
-    return measure(nodeName(id), BOLD_FONT_SCALE * em, 700) + statusWidth
+    return measure(nodeName(id), BOLD_FONT_SCALE * em, /* weight */ 700) + statusWidth
   })
   const iconAndPadding = (isNarrow ? 0.3 : ICON_WIDTH + 0.5) * em
   return { statusLabels, headerWidth: Math.max(...textWidths) + iconAndPadding, isNarrow }
@@ -304,7 +309,8 @@ function layoutColumns(view, space, totalWidth) {
 
   // The narrowest column has room only for a term, and for the index above it.
   const highestTerm = Math.max(1, ...logs.map(log => log.lastTerm))
-  const minWidth = Math.max(measureCellFrame(highestTerm, space), measure(indexName(last), em) + 0.4 * em)
+  const indexPadding = 0.4 * em
+  const minWidth = Math.max(measureCellFrame(highestTerm, space), measure(indexName(last), em) + indexPadding)
   const pinned = [...violatedIndexes, ...decisive.map(({ index }) => index), ...progress.map(({ next }) => next)]
   const columns = selectColumns(logs, available / minWidth, { startIndex: view.from, members, pinned })
   const widths = columns.map(({ hidden }) => (hidden ? HIDDEN_COLUMN_RATIO : 1) * minWidth)
@@ -312,14 +318,8 @@ function layoutColumns(view, space, totalWidth) {
   // If only some columns can show their commands, prefer those with conflicts and then the latest ones.
   const priorities = columns.map(({ to }) => (violatedIndexes.includes(to) || hasConflict(members, to) ? 1 : 0))
   const order = [...columns.keys()].sort((a, b) => priorities[b] - priorities[a] || b - a)
-  for (const label of [SHORTEST_LABEL, LONGEST_LABEL]) {
-    for (const i of order) {
-      const wanted = Math.max(widths[i], measureColumnText(columns[i], label, view, space))
-      if (sum(widths) - widths[i] + wanted <= available) widths[i] = wanted
-    }
-  }
-
   const layout = { columns, widths }
+  widenForLabels(layout, order, available, (column, label) => measureColumnText(column, label, view, space))
   growColumns(layout, order, available, em)
   appendEmptyColumns(layout, last + 1, available + endWidth, em)
 
@@ -329,6 +329,23 @@ function layoutColumns(view, space, totalWidth) {
     widths.push(endWidth)
   }
   return layout
+}
+
+/**
+ * Widens as many columns as possible to fit their shortest labels, and then to fit their longest ones.
+ * @param {Pick<LogTable, 'columns'|'widths'>} layout  It is changed in place.
+ * @param {number[]} positions  The positions of the columns, most important first.
+ * @param {number} available  The width for all columns, in pixels.
+ * @param {(column: Column, label: number) => number} measureColumn
+ */
+function widenForLabels({ columns, widths }, positions, available, measureColumn) {
+  for (const label of [SHORTEST_LABEL, LONGEST_LABEL]) {
+    for (const i of positions) {
+      const wanted = Math.max(widths[i], measureColumn(columns[i], label))
+      const fits = sum(widths) - widths[i] + wanted <= available
+      if (fits) widths[i] = wanted
+    }
+  }
 }
 
 /**
@@ -408,7 +425,7 @@ function measureColumnText({ from, to, hidden }, label, view, space) {
  * @param {AvailableSpace} space
  */
 function measureCellFrame(term, { em, measure }) {
-  const termWidth = term ? measure(termName(term), BOLD_FONT_SCALE * em, 700) + TERM_GAP * em : 0
+  const termWidth = term ? measure(termName(term), BOLD_FONT_SCALE * em, /* weight */ 700) + TERM_GAP * em : 0
   return CELL_PADDING * em + termWidth
 }
 

@@ -48,6 +48,7 @@ function isRepairing(state) {
 }
 
 /**
+ * Lists the leader's matchIndex and nextIndex for its followers.
  * @param {Journal} journal
  * @param {number} seq
  * @param {boolean} [always]  Whether to return the progress even if no log is being repaired.

@@ -52,6 +52,7 @@ export function formatNodeValues(nodes, lessonKey = '') {
     const keys = lessonKey ? usedKeys : usedKeys.filter(key => values.has(key))
     if (!up || !keys.length) return null
 
+    // The labels get shorter, first by abbreviating the text and then by showing fewer keys.
     const labels = []
     for (let count = MAX_LABEL_KEYS; count > 0; count--) {
       labels.push(formatPairs(values, keys, { count, maxLength: 10, equals: ' = ' }))

@@ -31,6 +31,8 @@ import { isHeld } from './flights.js'
 export const PAUSE_ICON_WIDTH = 11
 export const OUTCOME_ICON_WIDTH = 14
 export const CHIP_HEIGHT = 17
+/** The font size of an entry's chip, in pixels at scale 1. */
+export const ENTRY_FONT_SIZE = 11
 /** The diameters of a plain dot and of a dot with an outcome icon, in pixels at scale 1. */
 const [DOT_SIZE, OUTCOME_DOT_SIZE] = [12, 16]
 /** The `term` of a label that has no term chip. */
@@ -42,6 +44,7 @@ const [LARGE, SMALL] = [
 ]
 
 /**
+ * Lays out the entries that a flight carries as a row of chips.
  * @param {Flight} flight
  * @param {number} scale
  * @param {TextMeasurer} measure
@@ -52,15 +55,17 @@ function buildEntriesLabel(flight, scale, measure, limit) {
   const [chips, ...others] = flight.messages.map(({ message }) => entryChips(message, limit))
   const isShared = others.every(other => JSON.stringify(other) === JSON.stringify(chips))
 
-  const gap = 3 * scale
+  const margin = 3 // It surrounds each chip.
+  const gap = margin * scale
+  const chipPadding = 8 * scale
   const entries = []
   let width = gap
   for (const { text, term } of isShared ? chips : []) {
-    const chipWidth = measure(text, 11 * scale, 700) + 8 * scale
+    const chipWidth = measure(text, ENTRY_FONT_SIZE * scale, /* weight */ 700) + chipPadding
     entries.push({ text, term, x: width, width: chipWidth })
     width += chipWidth + gap
   }
-  return { ...buildDot(flight, scale), entries, width, height: (CHIP_HEIGHT + 6) * scale }
+  return { ...buildDot(flight, scale), entries, width, height: (CHIP_HEIGHT + 2 * margin) * scale }
 }
 
 /**
@@ -81,7 +86,7 @@ function buildDot({ messages }, scale) {
     entries: [],
     ...offsets,
     scale,
-    font: 12.5 * scale,
+    font: LARGE.fontSize * scale,
     width: size,
     height: size,
   }
@@ -102,6 +107,7 @@ export function buildCompactLabels(flight, scale, measure, length) {
 }
 
 /**
+ * Builds the labels from which the layout chooses one that fits.
  * @param {Flight} flight
  * @param {number} scale
  * @param {TextMeasurer} measure
@@ -113,6 +119,7 @@ export function buildPillLabels(flight, scale, measure, nodes) {
   const { labels, messages } = flight
   const withThreeChips = buildEntriesLabel(flight, scale, measure, 3)
   /**
+   * Builds a label that has a name above any entries.
    * @param {string} name
    * @param {number} term
    * @param {typeof SMALL} size
@@ -136,7 +143,7 @@ export function buildPillLabels(flight, scale, measure, nodes) {
 
   const shortLabels = labels.map(label => build(label.word, NO_TERM, SMALL))
   if (withThreeChips.hasIcon) {
-    const withoutIcon = build(labels[labels.length - 1].word, NO_TERM, SMALL, false)
+    const withoutIcon = build(labels[labels.length - 1].word, NO_TERM, SMALL, /* hasIcon */ false)
     shortLabels.push(withoutIcon)
   }
   return [...fullLabels, ...shortLabels]
@@ -158,13 +165,16 @@ function layoutNameLine(label, { fontSize, padding }, hasPauseIcon, measure) {
 
   const chipGap = 5
   const chipPadding = 10 * scale
-  const chipX = wordX + measure(word, font, 600) + chipGap * scale
-  const chipWidth = term < 0 ? 0 : measure(`t${term}`, 0.92 * font, 600) + chipPadding
+  const chipX = wordX + measure(word, font, /* weight */ 600) + chipGap * scale
+  const chipFont = 0.92 * font
+  const chipWidth = term < 0 ? 0 : measure(`t${term}`, chipFont, /* weight */ 600) + chipPadding
 
   // Without a chip, the gap before it counts toward the right padding.
-  const rightPadding = (chipWidth ? 4 : padding - chipGap) * scale
+  const paddingAfterChip = 4
+  const rightPadding = (chipWidth ? paddingAfterChip : padding - chipGap) * scale
   const width = chipX + (chipWidth + rightPadding)
-  const height = (fontSize + 1.25 * padding) * scale
+  const verticalPadding = 1.25 * padding
+  const height = (fontSize + verticalPadding) * scale
   return { ...label, wordX, chipX, chipWidth, font, width, height }
 }
 
@@ -178,8 +188,11 @@ function stackAboveEntries(nameLine, entriesLine) {
   if (!entriesLine.entries.length) return nameLine
 
   const { scale, height } = nameLine
-  const width = Math.max(nameLine.width, entriesLine.width + 4 * scale)
-  const entriesHeight = (CHIP_HEIGHT + 2) * scale
+  const padding = 2
+  const entriesLift = 2.5 * scale // The chips move up into the name line's bottom padding.
+  const width = Math.max(nameLine.width, entriesLine.width + 2 * padding * scale)
+  const entriesHeight = (CHIP_HEIGHT + padding) * scale
+
   const nameIndent = (width - nameLine.width) / 2
   const entriesIndent = (width - entriesLine.width) / 2
   return {
@@ -187,7 +200,7 @@ function stackAboveEntries(nameLine, entriesLine) {
     wordX: nameLine.wordX + nameIndent,
     chipX: nameLine.chipX + nameIndent,
     wordY: -entriesHeight / 2,
-    entriesY: height / 2 - 2.5 * scale,
+    entriesY: height / 2 - entriesLift,
     entries: entriesLine.entries.map(chip => ({ ...chip, x: chip.x + entriesIndent })),
     width,
     height: height + entriesHeight,

@@ -76,6 +76,7 @@ function formatVerdict({ election }, { count, needed, confirmed }, scope = '') {
 }
 
 /**
+ * Returns a group's full title and its short one. An entry's term is named only if logs disagree about that index.
  * @param {Support} support
  * @returns {QuorumGroup['titles']}
  */

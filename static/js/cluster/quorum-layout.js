@@ -39,6 +39,19 @@ import { clientBox, outlineGaps, sideMargin } from './ring-layout.js'
 /** In a ring of this many nodes, an outline would pass too close to the nodes that it leaves out. */
 const MIN_NODES_FOR_HALOS = 7
 
+/** How close an outline may come to the center of a node that it leaves out, as a fraction of the node's radius. */
+const OUTSIDER_CLEARANCE = 0.85
+/** The smallest factor by which the gap between a node and its halo is scaled. */
+const MIN_HALO_SCALE = 0.6
+
+/** A chip's font size in pixels, its size in ems, and its offset from the node's center in node radii. */
+const CHIP_FONT = { size: 11.5, min: 11 }
+const CHIP_EMS = { padding: 0.7, height: 1.45 }
+const CHIP_OFFSET = { outward: 0.45, upward: 0.75 }
+
+/** The distance in pixels within which a label counts as covering a line. */
+const LINE_CLEARANCE = 4
+
 /** The number of positions along each side of the view that are tried for a label. */
 const GRID_SIZE = 32
 
@@ -166,7 +179,7 @@ function buildOutlines(groups, ring) {
 
   /** @param {Outline} outline */
   const cutsNode = ({ group, shapes, radius }) => {
-    const clearance = radius + 0.85 * ring.nodeRadius
+    const clearance = radius + OUTSIDER_CLEARANCE * ring.nodeRadius
     const outsiders = ring.nodes.filter(({ id }) => !group.members.includes(id)).map(({ id }) => center(id))
     return outsiders.some(point => distance(findNearestPoint(shapes, point), point) < clearance)
   }
@@ -174,7 +187,7 @@ function buildOutlines(groups, ring) {
 
   // The halos shrink, within a limit, until the outer one reaches only halfway to the next node.
   const room = distance(center(1), center(2)) / 2 - ring.nodeRadius
-  const shrink = clamp(room / gaps[groups.length - 1], 0.6, 1)
+  const shrink = clamp(room / gaps[groups.length - 1], MIN_HALO_SCALE, 1)
   return groups.map((group, i) => ({
     group,
     shapes: group.members.map(id => [center(id)]),
@@ -188,16 +201,17 @@ function buildOutlines(groups, ring) {
  * @param {Surroundings} surroundings
  */
 function placeChips(groups, { ring, occupied, measure }) {
-  const font = Math.max(11, 11.5 * ring.scale)
+  const font = Math.max(CHIP_FONT.min, CHIP_FONT.size * ring.scale)
   return ring.nodes.flatMap(node => {
     const { chip, color = '' } = groups.find(group => group.chip?.nodes.includes(node.id)) ?? {}
     if (!chip) return []
 
-    const width = measure(chip.text, font, 700) + 0.7 * font
-    const height = 1.45 * font
-    const side = node.x < ring.x - 1 ? -1 : 1
-    const preferredX = node.x + side * (0.45 * ring.nodeRadius + width / 2)
-    const preferredY = node.y - 0.75 * ring.nodeRadius
+    const width = measure(chip.text, font, /* weight */ 700) + CHIP_EMS.padding * font
+    const height = CHIP_EMS.height * font
+    const isLeftOfCenter = node.x < ring.x - 1
+    const side = isLeftOfCenter ? -1 : 1
+    const preferredX = node.x + side * (CHIP_OFFSET.outward * ring.nodeRadius + width / 2)
+    const preferredY = node.y - CHIP_OFFSET.upward * ring.nodeRadius
 
     // The chip stays a pixel inside the view.
     const x = clamp(preferredX, width / 2 + 1, ring.width - width / 2 - 1)
@@ -231,7 +245,7 @@ function listFreeSpots(width, height, { ring, occupied }, getCost) {
   for (let column = 0; column <= GRID_SIZE; column++) {
     for (let row = 0; row <= GRID_SIZE; row++) {
       const box = { x: position(paddedWidth, ring.width, column), y: position(height, ring.height, row), width, height }
-      if (occupied.isFree(box, 1)) spots.push({ box, cost: getCost(box) })
+      if (occupied.isFree(box, /* margin */ 1)) spots.push({ box, cost: getCost(box) })
     }
   }
   return spots.sort((a, b) => a.cost - b.cost)
@@ -253,12 +267,12 @@ function measureObstruction(box, { ring, barriers, linePoints }) {
   const coversBarrier =
     findBarrierCrossing(barriers, [left, top], [right, bottom]) < 1 ||
     findBarrierCrossing(barriers, [left, bottom], [right, top]) < 1
-  const coversLine = coversBarrier || linePoints.some(point => distanceToBox(box, point) < 4)
+  const coversLine = coversBarrier || linePoints.some(point => distanceToBox(box, point) < LINE_CLEARANCE)
 
   // This is the radius of the largest circle inside the polygon of the nodes.
   const innerRadius = ring.radius * Math.cos(Math.PI / Math.max(ring.nodes.length, 3))
   const isInside = distanceToBox(box, [ring.x, ring.y]) < innerRadius
-  const coversClient = ring.clients.some(client => boxesOverlap(box, clientBox(client, ring), 0))
+  const coversClient = ring.clients.some(client => boxesOverlap(box, clientBox(client, ring), /* margin */ 0))
 
   return (isInside ? COSTS.insideRing : 0) + (coversLine ? COSTS.coversLine : 0) + (coversClient ? COSTS.idleClient : 0)
 }
@@ -312,8 +326,10 @@ function listLabelSpots(outline, other, form, surroundings) {
 
   const title = group.titles[form.wording]
   const status = form.hasStatus ? group.statuses[form.wording] : ''
-  const statusWidth = group.dots.length * dotSpacing + (status ? 0.3 * font + measure(status, font, 500) : 0)
-  const width = Math.max(measure(title, font, 600), statusWidth) + 2 * padding
+  const gapAfterDots = 0.3 * font
+  const statusTextWidth = status ? gapAfterDots + measure(status, font, /* weight */ 500) : 0
+  const statusWidth = group.dots.length * dotSpacing + statusTextWidth
+  const width = Math.max(measure(title, font, /* weight */ 600), statusWidth) + 2 * padding
   const height = 2 * lineHeight + padding
 
   const idealGap = -4 * scale // The label slightly overlaps its outline.
@@ -342,7 +358,7 @@ function chooseSpots([first, second]) {
     const lowerBound = cost + (second[0]?.cost ?? Infinity)
     if (lowerBound >= best.cost) break
 
-    const partner = second.find(spot => !boxesOverlap(box, spot.box, 2))
+    const partner = second.find(spot => !boxesOverlap(box, spot.box, /* margin */ 2))
     if (partner && cost + partner.cost < best.cost) best = { boxes: [box, partner.box], cost: cost + partner.cost }
   }
   return best
@@ -386,7 +402,7 @@ function placeLabels(outlines, surroundings) {
 function placeTag(text, surroundings, getCost) {
   const { ring, occupied, measure } = surroundings
   const font = Math.max(11, Math.min(12.5 * ring.scale, 0.36 * ring.nodeRadius))
-  const width = measure(text, font, 600) + 1.4 * font
+  const width = measure(text, font, /* weight */ 600) + 1.4 * font
   const height = 1.9 * font
 
   const [spot] = listFreeSpots(width, height, surroundings, getCost)

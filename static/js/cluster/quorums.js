@@ -46,7 +46,10 @@ const NO_GROUPS = [undefined, undefined]
  * @returns {Quorums}
  */
 export function findQuorums({ journal, cursor, show = [], highlights = [], conceals = false, quorumSelection }) {
-  if (quorumSelection) return compareGroups(findSelectedGroups(journal, journal.at(cursor), quorumSelection), false)
+  if (quorumSelection) {
+    const selected = findSelectedGroups(journal, journal.at(cursor), quorumSelection)
+    return compareGroups(selected, /* conceals */ false)
+  }
   if (!show.includes('quorums') || isHidden('roles')) return compareGroups(NO_GROUPS, conceals)
 
   const state = journal.at(cursor)
@@ -220,11 +223,12 @@ function findDissenter(main, users) {
  * @returns {{node: NodeState, name: string}[]} the old voters first
  */
 function nameConfigurations(a, b) {
-  const [[older, olderIndex], [newer, newerIndex]] = [a, b]
-    .map(node => /** @type {const} */ ([node, findConfigurationIndex(node)]))
-    .sort(([, indexA], [, indexB]) => indexA - indexB)
+  const indexA = findConfigurationIndex(a)
+  const indexB = findConfigurationIndex(b)
+  const [older, newer] = indexA <= indexB ? [a, b] : [b, a]
+  const olderIndex = Math.min(indexA, indexB)
 
-  const isOrdered = olderIndex < newerIndex && hasEntry(newer, olderIndex, older.log.term(olderIndex))
+  const isOrdered = indexA !== indexB && hasEntry(newer, olderIndex, older.log.term(olderIndex))
   if (!isOrdered) return [older, newer].map(node => ({ node, name: `${nodeName(node.id)}’s voters` }))
   return [
     { node: older, name: 'the old voters' },
@@ -273,7 +277,9 @@ export function describeQuorums({ groups, shared, areDisjoint }) {
   const sentences = groups.map(({ titles, members, statuses, chip }) => {
     const marked = chip?.nodes.length ? ` (${nodeNames(chip.nodes)})` : ''
     // The marked nodes follow the first clause, as in "2 store entry 3 (N-1 and N-2), a majority".
-    const status = statuses[0].replace('#', 'entry ').replace(/,|$/, `${marked}$&`)
+    const [fullStatus] = statuses
+    const endOfFirstClause = /,|$/
+    const status = fullStatus.replace('#', 'entry ').replace(endOfFirstClause, end => marked + end)
     return `${titles[0]}: ${nodeNames(members)}; ${status}.`
   })
 

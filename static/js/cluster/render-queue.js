@@ -9,6 +9,7 @@ export class RenderQueue {
   #queue = []
 
   /**
+   * Queues a render, or runs it at once if there is nothing to wait for.
    * @param {() => void} render
    * @param {Promise<unknown>[]} arrivals  The animations to wait for. The render also waits for all earlier renders.
    */

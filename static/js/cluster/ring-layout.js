@@ -69,6 +69,19 @@ const MIN_OUTLINED_DIAMETER = 208
 /** How much the ring shrinks at a time until it is clear of the buttons in the corners, in pixels. */
 const SHRINK_STEP = 8
 
+/** The space around the ring, at scale 1. Unless the ring is compact, it also gets a share of the spare size. */
+const MARGIN = { compact: 12, regular: 10, shareOfSpare: 0.25 }
+/** A node's preferred radius, as a fraction of the ring's diameter. */
+const NODE_RADIUS_RATIO = { compact: 0.098, regular: 0.092 }
+/** The ratio of width to height of a single node with its clients. */
+const SINGLE_NODE_ASPECT = 2.4
+/** How far the ring moves down, as a share of the spare height, and at most in pixels at scale 1. */
+const TOP_BIAS = { share: 0.26, max: 24 }
+/** The clients' ideal distance from the ring's center, in units of its radius. */
+const CLIENT_OFFSET = { left: 1.08, up: 1.12 }
+/** The number of positions along the view's longer side that are tried for a client. */
+const CLIENT_GRID_SIZE = 60
+
 /**
  * Lays out the largest ring that leaves room for the buttons in the corners and for the quorum outlines.
  * @param {RingOptions} options
@@ -78,7 +91,7 @@ export function layoutRing(options) {
   const { width, height, clients = 1, scale = 1 } = options
   const corners = options.hasCornerButtons ? listCornerBoxes(width, height, scale) : []
   /** @param {Ring} ring */
-  const touchesCorner = ring => corners.some(box => !new OccupancyMap(ring, ring.nodes).isFree(box, 0))
+  const touchesCorner = ring => corners.some(box => !new OccupancyMap(ring, ring.nodes).isFree(box, /* margin */ 0))
 
   let ring = placeNodes(options, corners, MAX_DIAMETER * scale)
   let diameter = 2 * (ring.radius + ring.nodeRadius) - SHRINK_STEP
@@ -134,19 +147,19 @@ function makeRoomForQuorums(ring, options) {
  * @returns {Box[]}
  */
 function listCornerBoxes(width, height, scale) {
-  /**
-   * @param {-1|1} side  Left (-1) or right (1).
-   * @param {-1|1} edge  Top (-1) or bottom (1).
-   * @param {number} boxWidth
-   * @param {number} boxHeight
-   */
-  const corner = (side, edge, boxWidth, boxHeight) => ({
-    x: width / 2 + side * (width / 2 - (boxWidth * scale) / 2 - 2),
-    y: height / 2 + edge * (height / 2 - (boxHeight * scale) / 2 - 2),
-    width: boxWidth * scale,
-    height: boxHeight * scale,
-  })
-  return [corner(-1, -1, 172, 46), corner(1, -1, 120, 46), corner(-1, 1, 108, 34), corner(1, 1, 156, 28)]
+  const margin = 2
+  // `side` is -1 on the left and 1 on the right, and `edge` is -1 at the top and 1 at the bottom.
+  const send = { side: -1, edge: -1, width: 172, height: 46 }
+  const partition = { side: 1, edge: -1, width: 120, height: 46 }
+  const addNode = { side: -1, edge: 1, width: 108, height: 34 }
+  const enlarge = { side: 1, edge: 1, width: 156, height: 28 }
+
+  return [send, partition, addNode, enlarge].map(area => ({
+    x: width / 2 + area.side * (width / 2 - (area.width * scale) / 2 - margin),
+    y: height / 2 + area.edge * (height / 2 - (area.height * scale) / 2 - margin),
+    width: area.width * scale,
+    height: area.height * scale,
+  }))
 }
 
 /**
@@ -156,10 +169,10 @@ function listCornerBoxes(width, height, scale) {
  */
 function sizeRing({ width, height, nodes: count, compact, scale: preferredScale }, maxDiameter) {
   // A single node and its clients are in one row, so they need little height.
-  const size = Math.min(width, count === 1 ? 2.4 * height : height)
+  const size = Math.min(width, count === 1 ? SINGLE_NODE_ASPECT * height : height)
   const scale = Math.min(preferredScale ?? 1, size / MIN_DIAMETER)
   const spare = size - MIN_DIAMETER * scale
-  const preferredMargin = compact ? 12 * scale : 10 * scale + 0.25 * spare
+  const preferredMargin = compact ? MARGIN.compact * scale : MARGIN.regular * scale + MARGIN.shareOfSpare * spare
   const diameter = Math.min(size - Math.min(spare, preferredMargin), MAX_DIAMETER * scale, maxDiameter)
 
   // Adjacent nodes touch when their radius is `sine` times the circle's radius.
@@ -170,7 +183,7 @@ function sizeRing({ width, height, nodes: count, compact, scale: preferredScale 
   const tightRadius = radiusForShare(0.86)
 
   // Nodes give up the room between them to keep their minimum size, but they shrink below it rather than overlap.
-  const proportionalRadius = (compact ? 0.098 : 0.092) * diameter
+  const proportionalRadius = (compact ? NODE_RADIUS_RATIO.compact : NODE_RADIUS_RATIO.regular) * diameter
   const preferredRadius = Math.min(proportionalRadius, MAX_NODE_RADIUS * scale, roomyRadius)
   const nodeRadius = Math.min(Math.max(preferredRadius, MIN_NODE_RADIUS * scale), tightRadius)
   return { scale, nodeRadius, radius: diameter / 2 - nodeRadius }
@@ -194,11 +207,13 @@ function placeNodes(options, corners, maxDiameter) {
    * @returns {number} how far the ring extends above or below its center
    */
   const extent = side => Math.max(radius, ...angles.map(angle => side * radius * Math.sin(angle) + nodeRadius))
-  const slack = height - extent(-1) - extent(1)
+  const extentAbove = extent(-1)
+  const extentBelow = extent(1)
+  const slack = height - extentAbove - extentBelow
   // The clients are at the top, so most of the spare height goes there.
-  const topBias = compact ? 0 : clamp(0.26 * slack, 0, 24 * scale)
+  const topBias = compact ? 0 : clamp(TOP_BIAS.share * slack, 0, TOP_BIAS.max * scale)
   const x = width / 2
-  const y = extent(-1) + slack / 2 + topBias
+  const y = extentAbove + slack / 2 + topBias
 
   const nodes = angles.map((angle, i) => ({
     id: i + 1,
@@ -323,7 +338,7 @@ function placeClients(ring, count) {
   /** @param {typeof spots[number]} spot */
   const isPreferred = spot => {
     const isNearCorner = spot.cost < ring.radius
-    return isNearCorner && !reserved.some(box => boxesOverlap(box, clientBox(spot, ring), 0))
+    return isNearCorner && !reserved.some(box => boxesOverlap(box, clientBox(spot, ring), /* margin */ 0))
   }
 
   return clientIds(count).flatMap(id => {
@@ -360,10 +375,10 @@ function stackClients({ x, y, radius, height }, count, clientRadius) {
  */
 function listClientSpots(ring, clientRadius) {
   const { width, height, radius } = ring
-  const idealX = ring.x - 1.08 * radius - clientRadius
-  const idealY = ring.y - 1.12 * radius - clientRadius
+  const idealX = ring.x - CLIENT_OFFSET.left * radius - clientRadius
+  const idealY = ring.y - CLIENT_OFFSET.up * radius - clientRadius
   const insidePenalty = width + height // It exceeds any distance within the view.
-  const gridStep = Math.max(width, height) / 60
+  const gridStep = Math.max(width, height) / CLIENT_GRID_SIZE
 
   const spots = []
   for (let x = gridStep; x < width; x += gridStep) {

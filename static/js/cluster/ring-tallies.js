@@ -86,7 +86,7 @@ export function placeTally(tally, surroundings) {
     for (const shown of [tally, { ...tally, text: '' }, { ...tally, rows: [] }]) {
       const { rows, text } = shown
       const pipWidths = rows.map(row => row.length * PIP_SPACING * ring.scale)
-      const width = Math.max(measure(text, FONT_SIZE * ring.scale, 600), ...pipWidths)
+      const width = Math.max(measure(text, FONT_SIZE * ring.scale, /* weight */ 600), ...pipWidths)
       const height = (rows.length + (text ? 1 : 0)) * LINE_HEIGHT * ring.scale
       const box = placeBox(area, width, height, ring.nodes[tally.node - 1], surroundings)
       if (box) return [{ ...shown, ...box }]
@@ -108,10 +108,11 @@ export function drawRingTally(make, { rows, text, x, y, width, height }, scale) 
   /** @param {number} line */
   const lineY = line => roundToTenth(y - height / 2 + (line + 0.5) * LINE_HEIGHT * scale)
 
+  const pipRadius = 5.6 * scale
   const pips = rows.flatMap((row, line) =>
     row.flatMap((vote, i) => {
       const pipX = roundToTenth(left + (i + 0.5) * PIP_SPACING * scale)
-      return drawVoterIndicator(make, vote, '--vote', pipX, lineY(line), 5.6 * scale)
+      return drawVoterIndicator(make, vote, '--vote', pipX, lineY(line), pipRadius)
     }),
   )
   const label = drawText(make, text, left, lineY(rows.length), FONT_SIZE * scale, {

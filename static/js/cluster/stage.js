@@ -66,8 +66,9 @@ export class Stage extends HTMLElement {
    */
   #followRing({ scene: { state, ring, barriers }, model }) {
     const [barrier] = barriers
-    const isHorizontal = barriers.length === 1 && barrier.line.every(([, y]) => Math.abs(y - barrier.line[0][1]) < 1)
-    const lineY = isHorizontal ? barrier.line[0][1] : null
+    const [, startY = 0] = barrier?.line[0] ?? []
+    const isHorizontal = barriers.length === 1 && barrier.line.every(([, y]) => Math.abs(y - startY) < 1)
+    const lineY = isHorizontal ? startY : null
 
     // Beside a horizontal partition line, the logs' groups have the same order as the ring's.
     const sides = listPartitionSides(state)
@@ -77,6 +78,7 @@ export class Stage extends HTMLElement {
     this.#logs.groups = sides
 
     this.#reserveLanes(model, ring.nodes.length)
+    // #arrangeSide reads these two fields to continue the ring's partition line and tint across the logs.
     this.#lineY = lineY
     this.#tintsTop = lineY === null || sideY(barrier.nodes) < lineY
     this.#logs.model = model

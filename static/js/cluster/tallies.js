@@ -135,6 +135,7 @@ function winnerTallies(journal, state, node, wonSeq) {
 const RECENT_ELECTION_EVENTS = 100
 
 /**
+ * Finds the delivery of the vote that has just made a node the leader.
  * @param {Journal} journal
  * @param {State} state
  * @param {NodeState} node

@@ -5,7 +5,7 @@
  */
 import { html, svg } from '../diagram/elements.js'
 import { nodeName } from '../model/text/names.js'
-import { drawVoterIndicator } from './draw-voters.js'
+import { VOTER_ICON_RADIUS, drawVoterIndicator } from './draw-voters.js'
 import { computeTallies, describeTally, formatTallyTitle } from './tallies.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
@@ -32,16 +32,22 @@ export class TallyView extends HTMLElement {
   }
 }
 
-/** @param {Tally} tally */
+/**
+ * Renders a tally as a circle for each voter, and marks the circle that completes a majority.
+ * @param {Tally} tally
+ */
 function renderTally(tally) {
-  const pips = tally.pips.map(({ id, state }, i) =>
-    html(
+  const pips = tally.pips.map(({ id, state }, i) => {
+    const completesMajority = i === tally.needed - 1
+    const indicator = drawVoterIndicator(svg, state, `--${tally.family}`, /* x */ 0, /* y */ 0, VOTER_ICON_RADIUS)
+    return html(
       'span',
-      { class: i === tally.needed - 1 ? 'tally-pip tally-majority' : 'tally-pip' },
-      svg('svg', { viewBox: '-11 -11 22 22' }, ...drawVoterIndicator(svg, state, `--${tally.family}`, 0, 0, 9.5)),
+      { class: completesMajority ? 'tally-pip tally-majority' : 'tally-pip' },
+      svg('svg', { viewBox: '-11 -11 22 22' }, ...indicator),
       html('span', {}, nodeName(id)),
-    ),
-  )
+    )
+  })
+
   return html(
     'div',
     { class: 'tally', role: 'img', 'aria-label': describeTally(tally) },
