@@ -17,6 +17,7 @@ import { PASS_MARK } from '../model/teaching/course.js'
  */
 
 /**
+ * Compares the class's record of an assignment with the work in this browser. Work that the class lacks is pending.
  * @param {Assignment} assignment
  * @param {Pick<CurrentStudent, 'lessons'|'submissions'>|undefined} student
  * @param {ScenarioProgress} [work]  The student's saved progress in the assignment.
@@ -25,13 +26,16 @@ import { PASS_MARK } from '../model/teaching/course.js'
 export function computeStatus({ name, exercises, challenge }, student, work = {}) {
   const { completed, recorded = [] } = student?.lessons?.find(lesson => lesson.name === name) ?? {}
   const states = Array.from({ length: exercises }, (_, i) => {
-    if (completed || recorded.includes(i + 1)) return 'recorded'
-    return work.exercises?.includes(i + 1) ? 'pending' : 'open'
+    const number = i + 1
+    if (completed || recorded.includes(number)) return 'recorded'
+    return work.exercises?.includes(number) ? 'pending' : 'open'
   })
+
   const best = student?.submissions?.find(submission => submission.challenge === name)
   const result = best?.solved ? 'solved' : 'attempted'
   const challengeState = best ? result : 'open'
   const hasPendingSolution = Boolean(challenge && work.solution && improvesOn(best, work.stars))
+
   return {
     exercises: states,
     challenge: challenge ? challengeState : 'none',
@@ -79,6 +83,7 @@ export function listRemainingWork(status) {
 export function describeStatus(status, { isOnline, isLate, isTest }) {
   const { exercises, challenge, stars, isPending } = status
   if (isPending && !isOnline) return { text: 'Saved on this device. It will be sent when you are back online.' }
+
   if (exercises.includes('open')) {
     if (isTest) {
       return { text: `The test is submitted when you finish it with at least ${PASS_MARK} correct first answers.` }
@@ -87,6 +92,7 @@ export function describeStatus(status, { isOnline, isLate, isTest }) {
     const note = challenge === 'solved' ? 'The challenge is solved.' : 'Wrong answers count too.'
     return { text: `Questions and tasks recorded: ${recorded} of ${exercises.length}. ${note}` }
   }
+
   if (isPending) return { text: 'Submitting…' }
   if (isChallengeUnsolved(status)) return { text: describeUnsolvedChallenge(status) }
   const result = challenge === 'solved' ? `Your best is ${stars} of 3 stars.` : 'The lesson is complete.'

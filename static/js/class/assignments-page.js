@@ -37,28 +37,25 @@ class AssignmentsPage extends GradesPage {
   render() {
     if (this.hidden) return []
     const assignments = this.classroom.frame?.assignments ?? []
+
+    const header = h(
+      'div',
+      { class: 'grades-header' },
+      h('h2', null, 'Assignments'),
+      h('p', null, assignments.length > 0 && `${assignments.length} assigned`),
+      h('button', { class: 'btn primary', onclick: () => openDialog('rp-assign-dialog') }, 'Assign…'),
+    )
+    const rows = assignments.map(assignment => this.#renderAssignment(assignment))
+    const emptyText = 'Assign a lesson or a challenge, and it appears on every student’s device.'
+    const emptyRow = rows.length === 0 && h('li', { class: 'muted' }, emptyText)
+    const rules =
+      'Late work is labeled and keeps its score. Unassigning keeps submitted work. If there is no deadline, it also counts the missing work as 0.'
+
     return [
-      h(
-        'div',
-        { class: 'grades-header' },
-        h('h2', null, 'Assignments'),
-        h('p', null, assignments.length > 0 && `${assignments.length} assigned`),
-        h('button', { class: 'btn primary', onclick: () => openDialog('rp-assign-dialog') }, 'Assign…'),
-      ),
+      header,
       this.renderWarnings(),
-      h(
-        'ul',
-        { class: 'assigned surface-card', key: 'list' },
-        assignments.map(assignment => this.#renderAssignment(assignment)),
-        assignments.length === 0 &&
-          h('li', { class: 'muted' }, 'Assign a lesson or a challenge, and it appears on every student’s device.'),
-      ),
-      h(
-        'p',
-        { class: 'grades-footer', key: 'rules' },
-        'Late work is labeled and keeps its score. Unassigning keeps submitted work. If there is no deadline, it also counts the missing work as 0.',
-        this.expiry,
-      ),
+      h('ul', { class: 'assigned surface-card', key: 'list' }, rows, emptyRow),
+      h('p', { class: 'grades-footer', key: 'rules' }, rules, this.expiry),
     ]
   }
 

@@ -69,10 +69,13 @@ class ClassActivity extends ClassComponent {
     const { classroom } = this
     const { question } = classroom.frame ?? {}
     if (!question || hasModifier(event)) return
-    if (classroom.inOwnRun && !classroom.puzzleQuestion) return
+    if (classroom.inOwnRun && !classroom.puzzleQuestion) return // Only a puzzle is shown over a student's own run.
+
     const target = /** @type {Element} */ (event.target)
-    if (target.closest('input, select, textarea, dialog, [role="menu"], .player-view')) return
+    const targetHandlesKeys = target.closest('input, select, textarea, dialog, [role="menu"], .player-view')
+    if (targetHandlesKeys) return
     if (classroom.inOwnRun) event.stopPropagation() // No key may change the run that the puzzle covers.
+
     const row = listAnswers(this.app.store, question).find(({ label }) => label && label === event.key.toUpperCase())
     if (!row || question.closed) return
     event.preventDefault()

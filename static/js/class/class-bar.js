@@ -94,22 +94,19 @@ class ClassBar extends ClassComponent {
     if (connection !== 'open') {
       return h('span', { class: 'warn', key: 'lost', role: 'status' }, this.classroom.offlineStatus)
     }
-    if (teacherView.following && this.state.sessionScreen === 'follower') {
-      return h(
-        'span',
-        { class: 'class-status', key: 'live' },
-        teacherView.state?.owner
-          ? `Watching ${teacherView.state.owner}’s run`
-          : h('span', null, 'Following', h('span', { class: 'class-status-detail' }, ' the teacher')),
-      )
+
+    const isFollowing = teacherView.following && this.state.sessionScreen === 'follower'
+    if (!isFollowing) {
+      const follow = () => this.classroom.followTeacher()
+      return h('button', { class: 'btn', key: 'back', onclick: follow }, 'Follow the teacher')
     }
-    return h(
-      'button',
-      { class: 'btn', key: 'back', onclick: () => this.classroom.followTeacher() },
-      'Follow the teacher',
-    )
+
+    const owner = teacherView.state?.owner
+    const followingLabel = h('span', null, 'Following', h('span', { class: 'class-status-detail' }, ' the teacher'))
+    return h('span', { class: 'class-status', key: 'live' }, owner ? `Watching ${owner}’s run` : followingLabel)
   }
 
+  /** Renders the right end of the teacher's bar. A phone has no link to the projector. */
   #renderTeacherControls() {
     const { classroom } = this
     const { frame, code } = classroom

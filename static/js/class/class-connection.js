@@ -41,6 +41,7 @@ export class ClassConnection {
   }
 
   /**
+   * Prepares the connection to a class, but does not start it.
    * @param {string} code
    * @param {string} key
    * @param {(text: string) => void} warn
@@ -113,12 +114,11 @@ export class ClassConnection {
    */
   handleFrame(frame) {
     if (frame.type === 'welcome') {
-      this.students = new Map()
-    } // The server resends the full list after a reconnect.
-    else if (frame.type === 'class') {
-      const first = !this.frame
+      this.students = new Map() // The server resends the full list after a reconnect.
+    } else if (frame.type === 'class') {
+      const isFirst = !this.frame
       this.frame = frame
-      this.onClassState(frame, first)
+      this.onClassState(frame, isFirst)
     } else if (frame.type === 'teacher-view') {
       this.onTeacherView(frame)
     } else if (frame.type === 'students') {

@@ -113,12 +113,18 @@ const normalizeSchoolId = id => id.replace(/\s/g, '').normalize('NFKC').toLowerC
 export async function identifyKeyHolder(code, key) {
   const frame = await fetchClassFrame(code, key)
   if (!frame) return 'refused'
+
   const holder = frame.self
   const keys = loadClassKeys(code)
   if (!holder?.studentId || !keys) return 'unknown'
-  const current = (await fetchClassFrame(code, keys.key))?.self
-  if (current && !current.waiting) return current.studentId === holder.studentId ? 'same-student' : 'other-student'
+
+  const currentFrame = await fetchClassFrame(code, keys.key)
+  const current = currentFrame?.self
+  const isAdmitted = current && !current.waiting
+  if (isAdmitted) return current.studentId === holder.studentId ? 'same-student' : 'other-student'
+
   // A student often opens their own link on a device that has no access, where signing out would delete unsent work.
+  // So on such a device, only a different student ID counts as evidence of another student.
   if (!keys.schoolId || !holder.schoolId) return 'unknown'
   return normalizeSchoolId(keys.schoolId) === normalizeSchoolId(holder.schoolId) ? 'unknown' : 'other-student'
 }
@@ -197,6 +203,8 @@ export class Membership {
     // The server counts a rejected key as a guess, so the page does not try it again.
     if (this.state === 'refused' && !this.connection) return this.#latestContact
     this.state = 'checking'
+
+    // Contacts run one after another, and only the latest one sets the state.
     const contact = this.#latestContact.then(async () => {
       if (contact !== this.#latestContact) return // A later call sends everything that this one would.
       const state = await this.#contact().catch(error => (isTemporary(error) ? 'unreachable' : 'refused'))

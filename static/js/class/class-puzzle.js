@@ -11,23 +11,24 @@ import { renderQuestionResults } from './teacher-controls.js'
 class ClassPuzzle extends ClassComponent {
   static watchedKeys = stateKeys('page', 'revision', 'presenting')
 
+  /** Renders the current puzzle, with its choices for a student, or with its results for the teacher. */
   render() {
     const { classroom } = this
     const { puzzleQuestion: question, frame, inOwnRun, projector } = classroom
     if (!question) return []
+
     const isStudent = frame?.role !== 'teacher' && !projector
+    const content = isStudent ? renderStudentQuestion(classroom, question) : renderQuestionResults(classroom, question)
+    const renderStudentButton = () =>
+      inOwnRun
+        ? h('button', { class: 'btn', onclick: () => classroom.dismissPuzzle() }, 'Back to my run')
+        : renderHandButton(classroom, 'btn icon')
+    const hasPresentationBar = this.state.presenting && !projector
+
     return [
       h('h1', { class: 'visually-hidden' }, 'Log puzzle'),
-      this.state.presenting && !projector && h('rp-presentation-bar', { class: 'presentation-bar' }),
-      h(
-        'div',
-        { class: 'puzzle-stage', key: 'stage', tabindex: 0 },
-        isStudent ? renderStudentQuestion(classroom, question) : renderQuestionResults(classroom, question),
-        isStudent &&
-          (inOwnRun
-            ? h('button', { class: 'btn', onclick: () => classroom.dismissPuzzle() }, 'Back to my run')
-            : renderHandButton(classroom, 'btn icon')),
-      ),
+      hasPresentationBar && h('rp-presentation-bar', { class: 'presentation-bar' }),
+      h('div', { class: 'puzzle-stage', key: 'stage', tabindex: 0 }, content, isStudent && renderStudentButton()),
     ]
   }
 }

@@ -80,30 +80,26 @@ class DeviceRequestsDialog extends ClassDialog {
     )
   }
 
-  /** @param {DeviceRequest} request */
+  /**
+   * Renders a device's request to use a student's ID, with the teacher's choices.
+   * @param {DeviceRequest} request
+   */
   #renderRequest(request) {
     const { device, code, name, student, conflict } = request
     const move = () => {
       this.close()
       openDialog('rp-move-student-dialog', { student, request })
     }
+    const spokenCode = h('span', { class: 'visually-hidden' }, ` ${code}`)
+    const moveButton = h('button', { class: 'btn', onclick: move }, 'Move to this device…', spokenCode)
+
     return h(
       'li',
       { key: device },
       h('p', { class: 'row' }, h('strong', { class: 'grow' }, describeStudent(student)), renderDeviceCode(code)),
       name && name !== student.name && h('p', { class: 'small muted' }, `The device entered the name “${name}”.`),
       conflict && h('p', { class: 'small warn' }, conflict),
-      h(
-        'div',
-        { class: 'row', key: 'actions' },
-        renderDecisionButtons(this.classroom, request),
-        h(
-          'button',
-          { class: 'btn', onclick: move },
-          'Move to this device…',
-          h('span', { class: 'visually-hidden' }, ` ${code}`),
-        ),
-      ),
+      h('div', { class: 'row', key: 'actions' }, renderDecisionButtons(this.classroom, request), moveButton),
     )
   }
 }
@@ -157,28 +153,23 @@ class MoveStudentDialog extends ClassDialog {
 
   renderBody() {
     const { student, request } = this.args
+    const successor = request
+      ? ['The device that shows ', renderDeviceCode(request.code), ' takes over.']
+      : 'You get a new link to give to the student.'
+    const workChoices = Object.entries(WORK_CHOICES).map(([value, [label, note]]) => {
+      const radio = h('input', { type: 'radio', name: 'work', value, onchange: this.bindField('work') })
+      const text = h('span', null, label, h('br'), h('span', { class: 'small muted' }, note))
+      return h('label', { class: 'check' }, radio, text)
+    })
+
     return [
       h(
         'p',
         null,
         `Every device that is signed in as ${describeStudent(student)} loses access to the class and its runs, and the personal link stops working. `,
-        request
-          ? ['The device that shows ', renderDeviceCode(request.code), ' takes over.']
-          : 'You get a new link to give to the student.',
+        successor,
       ),
-      h(
-        'fieldset',
-        { class: 'field-group' },
-        h('legend', null, 'Answers and submissions so far'),
-        Object.entries(WORK_CHOICES).map(([value, [label, note]]) =>
-          h(
-            'label',
-            { class: 'check' },
-            h('input', { type: 'radio', name: 'work', value, onchange: this.bindField('work') }),
-            h('span', null, label, h('br'), h('span', { class: 'small muted' }, note)),
-          ),
-        ),
-      ),
+      h('fieldset', { class: 'field-group' }, h('legend', null, 'Answers and submissions so far'), workChoices),
       h('p', { class: 'small muted' }, 'Your overrides, excusals and extensions stay in either case.'),
     ]
   }
@@ -231,6 +222,9 @@ class MergeStudentsDialog extends ClassDialog {
       : 'The student that you choose keeps their name and ID.'
     const renderOption = (/** @type {Student} */ other) =>
       h('option', { value: other.studentId, selected: String(other.studentId) === this.into }, describeStudent(other))
+    const placeholder = h('option', { value: '' }, 'Choose a student')
+    const select = h('select', { onchange: this.bindField('into') }, placeholder, others.map(renderOption))
+
     return [
       h(
         'p',
@@ -239,15 +233,7 @@ class MergeStudentsDialog extends ClassDialog {
         `If ${describeStudent(student)} has joined twice, merge the two rows. `,
         'The result has the better work for each item, and the devices of both rows can use it.',
       ),
-      labeledField(
-        'Merge into',
-        h(
-          'select',
-          { onchange: this.bindField('into') },
-          h('option', { value: '' }, 'Choose a student'),
-          others.map(renderOption),
-        ),
-      ),
+      labeledField('Merge into', select),
       h('p', { class: 'muted' }, `${keptIdentity} This cannot be undone.`),
     ]
   }

@@ -66,7 +66,9 @@ function describeOwnRequest({ rejected, mismatch, unclaimed }) {
 export function renderOwnRequest(classroom, request) {
   const [heading, advice] = describeOwnRequest(request)
   const cancel = async () => {
-    if (!(await classroom.request({ do: 'leave' })) && classroom.connection !== 'ended') return
+    const done = await classroom.request({ do: 'leave' })
+    const hasLeft = done || classroom.connection === 'ended'
+    if (!hasLeft) return
     deleteClassKeys(classroom.code)
     location.hash = `#/c/${classroom.code}`
   }

@@ -48,11 +48,12 @@ export class DraftAssignment {
     this.#selectTarget(NEW_LESSON) // This clears a deadline that came from the previous class.
     this.lessons = null
     this.selectDraft(this.draft)
+
     try {
       const lessons = await fetchLessons(code, this.#key)
-      if (code !== this.#code) return
+      if (code !== this.#code) return // The teacher has chosen another class in the meantime.
       this.lessons = lessons
-      this.selectDraft(this.draft)
+      this.selectDraft(this.draft) // The lesson that the draft replaces by default depends on the loaded lessons.
     } catch (error) {
       if (code === this.#code) this.#showError(error)
     }
@@ -110,23 +111,22 @@ export class DraftAssignment {
     return 'The lesson is stored with the class, and only its members can open it.'
   }
 
+  /** Renders the choice between a new assignment and an update of a stored lesson, with the notes on grading. */
   render() {
     if (!this.draft) return []
     const lessons = this.lessons ?? []
     /** @type {(value: string, label: string) => VNode} */
     const option = (value, label) => h('option', { key: value, value, '.selected': value === this.#target }, label)
+    const targetSelect = h(
+      'select',
+      { required: true, onchange: (/** @type {any} */ event) => this.#selectTarget(event.currentTarget.value) },
+      !this.#target && option('', 'Choose…'),
+      option(NEW_LESSON, 'A new assignment'),
+      lessons.map(({ name, title }) => option(name, `An update of “${title}”`)),
+    )
+
     return [
-      lessons.length > 0 &&
-        labeledField(
-          'Assign as',
-          h(
-            'select',
-            { required: true, onchange: (/** @type {any} */ event) => this.#selectTarget(event.currentTarget.value) },
-            !this.#target && option('', 'Choose…'),
-            option(NEW_LESSON, 'A new assignment'),
-            lessons.map(({ name, title }) => option(name, `An update of “${title}”`)),
-          ),
-        ),
+      lessons.length > 0 && labeledField('Assign as', targetSelect),
       h('p', { class: 'small muted', role: 'status', key: 'draft-note' }, this.lessons && this.#note),
       h(
         'p',
@@ -147,6 +147,8 @@ export class DraftAssignment {
     try {
       const upload = { source: text, name: this.#replaced?.name, deadline }
       const { name } = await assignLesson(this.#code, this.#key, upload)
+
+      // The draft keeps its text, and remembers the one lesson that it was assigned as in each class.
       const inOtherClasses = lessons.filter(other => !this.lessons?.some(lesson => lesson.name === other))
       saveDraft(text, text, { lessons: [...inOtherClasses, name] })
       return true

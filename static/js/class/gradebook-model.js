@@ -47,17 +47,25 @@ export const getShare = ({ points, maxPoints }) => (maxPoints ? points / maxPoin
  */
 export function listRows({ columns, rows }, query, { by, descending }) {
   const words = normalize(query).split(/[\s,]+/)
-  const at = columns.findIndex(({ id }) => id === by)
-  const pointsOf = (/** @type {GradebookRow} */ row) => {
+  const matches = rows.filter(({ name, schoolId = '' }) => {
+    const text = normalize(`${name} ${schoolId}`)
+    return words.every(word => text.includes(word))
+  })
+
+  const notCounted = -1
+  const columnIndex = columns.findIndex(({ id }) => id === by)
+  const sortValue = (/** @type {GradebookRow} */ row) => {
     if (by === 'points') return row.points
-    return (at < 0 ? getShare(row) : getCountedPoints(row.scores[at])) ?? -1
+    if (columnIndex >= 0) return getCountedPoints(row.scores[columnIndex]) ?? notCounted
+    return getShare(row) ?? notCounted
   }
-  /** @type {(a: GradebookRow, b: GradebookRow) => number} */
-  const compareRows = (a, b) =>
-    by === 'name' || by === 'schoolId' ? compare(a[by] ?? '', b[by] ?? '') : pointsOf(a) - pointsOf(b)
-  return rows
-    .filter(({ name, schoolId = '' }) => words.every(word => normalize(`${name} ${schoolId}`).includes(word)))
-    .sort((a, b) => (descending ? -1 : 1) * compareRows(a, b) || compare(a.name, b.name))
+
+  const sortsByText = by === 'name' || by === 'schoolId'
+  const direction = descending ? -1 : 1
+  return matches.sort((a, b) => {
+    const difference = sortsByText ? compare(a[by] ?? '', b[by] ?? '') : sortValue(a) - sortValue(b)
+    return direction * difference || compare(a.name, b.name)
+  })
 }
 
 /**
@@ -173,6 +181,7 @@ export function describeScore(column, score) {
 }
 
 /**
+ * Tells the teacher how a score counts toward the total. It returns '' for an ordinary score, which has no status.
  * @param {GradebookColumn} column
  * @param {Score|null} score
  */

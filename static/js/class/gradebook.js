@@ -97,14 +97,16 @@ function measureTable(book, hasIds) {
   const padding = 1.5
   const pointsWidth = 7
   const percentWidth = 5.2
+  const nameLimits = { min: 11.5, max: 20 }
+  const idLimits = { min: 7.2, max: 24 }
 
   const nameWidths = book.rows.map(({ name }) => letterWidth * name.length + padding)
-  const widths = [clamp(Math.max(...nameWidths), 11.5, 20)]
+  const widths = [clamp(Math.max(...nameWidths), nameLimits.min, nameLimits.max)]
   if (hasIds) {
     const idWidths = book.rows.map(
       row => digitWidth * (row.schoolId?.length ?? 0) + letterWidth * describeRosterStatus(row).length + padding,
     )
-    widths.push(clamp(Math.max(...idWidths), 7.2, 24))
+    widths.push(clamp(Math.max(...idWidths), idLimits.min, idLimits.max))
   }
   return [...widths, ...measureColumns(book), pointsWidth, percentWidth]
 }
@@ -227,7 +229,7 @@ class GradebookPage extends GradesPage {
 
     const exportDetailsLink = h(
       'button',
-      { class: 'link', onclick: () => exportGradebook(classroom, true) },
+      { class: 'link', onclick: () => exportGradebook(classroom, /* withDetails */ true) },
       'Export each question, late work and totals',
     )
     return [

@@ -20,21 +20,23 @@ import { findScriptBranch, findSectionBranch, listScriptBranches } from '../app/
 export function listStops({ view }) {
   const { scenario } = view
   if (!scenario || !view.branches?.info(findScriptBranch(view))?.script) return []
+
+  // A stop has an event only once the script has reached it. Sections and steps are numbered from 1.
   const reached = listScriptBranches(view).flatMap(({ info: { script } }) => [
     ...(script?.questions ?? []),
     ...(script?.tasks ?? []),
   ])
   const events = new Map(reached.map(({ section, step, event }) => [`${section}.${step}`, event]))
-  return scenario.sections
-    .flatMap(({ steps }, section) =>
-      steps.map((step, i) => ({
-        ...step,
-        key: `${section + 1}.${i + 1}`,
-        branch: findSectionBranch(scenario, section + 1),
-      })),
-    )
-    .filter(({ question, task }) => question || task)
-    .map(step => ({ ...step, event: events.get(step.key) ?? Infinity }))
+
+  const allSteps = scenario.sections.flatMap(({ steps }, sectionIndex) => {
+    const section = sectionIndex + 1
+    const branch = findSectionBranch(scenario, section)
+    return steps.map((step, stepIndex) => {
+      const key = `${section}.${stepIndex + 1}`
+      return { ...step, key, branch, event: events.get(key) ?? Infinity }
+    })
+  })
+  return allSteps.filter(({ question, task }) => question || task)
 }
 
 /**
@@ -100,7 +102,7 @@ export async function skipToStop(app, key) {
   app.showPanel('cluster')
   app.switchBranch(branch)
   app.seek(event)
-  store.set({ followEnd: false })
+  store.set({ followEnd: false }) // Seeking to the last event has turned it on again.
   return true
 }
 

@@ -114,12 +114,14 @@ export function leaveClass(app) {
   classroom.stop()
   unsubscribeStore()
   setCurrentClassroom(null)
+
   for (const part of mountedComponents) part.remove()
   mountedComponents = []
   delete document.body.dataset.classRole
   delete document.body.dataset.classView
   delete document.body.dataset.classTab
   document.body.removeEventListener('keydown', blockShortcuts)
+
   if (classroom.projector) setPresenting(app, false)
   app.store.set({ breakpoint: measureBreakpoint() })
   // Restore the default view, which was overridden while the user followed the teacher.

@@ -34,20 +34,22 @@ const DRAFT_PREFIX = 'draft:'
  * the scenarios grouped as in the catalog.
  * @param {ScenarioCard[]} cards
  */
-const renderRunOptions = cards => [
-  h('option', { value: '' }, 'A new five-node cluster'),
-  currentClassroom()
-    ?.frame?.assignments?.filter(({ name }) => isStoredLesson(name))
-    .map(({ name, title }) => h('option', { value: name }, `Assignment “${title}”`)),
-  listDrafts().map(({ title, text }) => h('option', { value: DRAFT_PREFIX + text }, `Draft “${title}”`)),
-  groupCatalog(cards.filter(card => !card.errorCount)).map(({ tab, title, cards: groupCards }) =>
-    h(
-      'optgroup',
-      { label: tab.groups ? `${tab.title}: ${title}` : title },
-      groupCards.map(({ name, title }) => h('option', { value: name }, title)),
-    ),
-  ),
-]
+function renderRunOptions(cards) {
+  const option = (/** @type {string} */ value, /** @type {string} */ label) => h('option', { value }, label)
+
+  const ownLessons = currentClassroom()?.frame?.assignments?.filter(({ name }) => isStoredLesson(name))
+  const lessonOptions = ownLessons?.map(({ name, title }) => option(name, `Assignment “${title}”`))
+  const draftOptions = listDrafts().map(({ title, text }) => option(DRAFT_PREFIX + text, `Draft “${title}”`))
+
+  const validCards = cards.filter(card => !card.errorCount)
+  const catalogGroups = groupCatalog(validCards).map(group => {
+    const label = group.tab.groups ? `${group.tab.title}: ${group.title}` : group.title
+    const options = group.cards.map(({ name, title }) => option(name, title))
+    return h('optgroup', { label }, options)
+  })
+
+  return [option('', 'A new five-node cluster'), lessonOptions, draftOptions, catalogGroups]
+}
 
 /**
  * Returns the session request for the named scenario or draft, or for a five-node cluster if the name is empty.

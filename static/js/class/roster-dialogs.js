@@ -148,20 +148,23 @@ class RosterDialog extends ClassDialog {
   }
 
   /**
+   * Asks the server what importing a file would change, and shows the changes or the error.
    * @param {Blob} file
    * @param {string} idColumn  a heading, or '' to let the server choose
    */
   async #preview(file, idColumn = '') {
     const { code, keys } = this.classroom
-    const number = ++this.#previews
+    const requestNumber = ++this.#previews
     this.#isLoading = true
     this.#error = ''
     this.refresh()
+
     const result = await importRoster(code, keys.key, file, { idColumn, preview: true }).then(
       changes => ({ changes, error: '' }),
       error => ({ changes: null, error: toSentence(errorMessage(error)) }),
     )
-    if (number !== this.#previews) return
+    if (requestNumber !== this.#previews) return // A later preview has replaced this one.
+
     this.#file = file
     this.#changes = result.changes
     this.#error = result.error
@@ -174,11 +177,13 @@ class RosterDialog extends ClassDialog {
     if (await this.classroom.request({ do: 'remove-roster' })) this.close()
   }
 
+  /** Previews the pasted roster, or imports the roster that was previewed. It returns whether the dialog is done. */
   async submit() {
     if (!this.#changes) {
       await this.#preview(new Blob([this.text]))
       return false
     }
+
     const { code, keys } = this.classroom
     try {
       const { students } = await importRoster(code, keys.key, this.#file, { idColumn: this.#changes.idColumn })

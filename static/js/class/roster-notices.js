@@ -29,6 +29,7 @@ export const renderRosterButton = () =>
   h('button', { class: 'btn', onclick: () => openDialog('rp-roster-dialog') }, 'Roster…')
 
 /**
+ * Renders a warning if the exported gradebook would leave out any students.
  * @param {Classroom} classroom
  * @param {Gradebook} book
  */
@@ -57,10 +58,12 @@ export async function confirmOmissions({ app, code, keys }, download, withDetail
   try {
     const book = await fetchGradebook(code, keys.key)
     const names = listOmittedStudents(book)
-    const warning = [describeOpenQuestion(book), !withDetails && describeBlankExcusals(book)].filter(Boolean).join(' ')
+    const warnings = [describeOpenQuestion(book), !withDetails && describeBlankExcusals(book)].filter(Boolean)
     const downloadAndWarn = async () => {
-      if ((await download()) && warning) app.showToast(warning, 'warn')
+      const isDownloaded = await download()
+      if (isDownloaded && warnings.length > 0) app.showToast(warnings.join(' '), 'warn')
     }
+
     if (names.length) await openDialog('rp-omitted-students-dialog', { names, download: downloadAndWarn })
     else await downloadAndWarn()
   } catch (error) {

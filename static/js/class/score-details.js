@@ -41,11 +41,15 @@ export class ScoreDetails extends Component {
     Object.assign(this, { popover: 'auto', role: 'dialog', tabIndex: -1 })
     this.setAttribute('aria-labelledby', 'score-title')
     this.setAttribute('aria-describedby', 'score-text')
-    this.addEventListener('beforetoggle', event =>
-      this.#selected?.cell.classList.toggle('selected', /** @type {ToggleEvent} */ (event).newState === 'open'),
-    )
+
+    this.addEventListener('beforetoggle', event => {
+      const isOpening = /** @type {ToggleEvent} */ (event).newState === 'open'
+      this.#selected?.cell.classList.toggle('selected', isOpening)
+    })
+    // The popover closes when the focus moves to an outside element other than its own cell.
     this.addEventListener('focusout', ({ relatedTarget: next }) => {
-      if (next instanceof Node && !this.contains(next) && next !== this.#selected?.cell) this.togglePopover(false)
+      const movesOutside = next instanceof Node && !this.contains(next)
+      if (movesOutside && next !== this.#selected?.cell) this.togglePopover(false)
     })
     super.connectedCallback()
   }
@@ -70,13 +74,17 @@ export class ScoreDetails extends Component {
     const classroom = currentClassroom()
     const selected = this.#selected
     if (!classroom || !selected) return
+
     const content = await fetchGradebook(classroom.code, classroom.keys.key, selected.studentId).then(
       book => this.#renderDetails(book, selected.columnId),
       error => [h('p', { id: 'score-title', class: 'warn' }, toSentence(errorMessage(error)))],
     )
-    if (selected !== this.#selected || !this.isConnected) return
+    const isOutdated = selected !== this.#selected || !this.isConnected
+    if (isOutdated) return
     this.#content = content
     this.refresh()
+
+    // The popover must be open before `place` can measure it.
     const shows = opens && document.activeElement === selected.cell
     if (shows) this.showPopover()
     this.place()
@@ -88,11 +96,14 @@ export class ScoreDetails extends Component {
     const cell = this.#selected?.cell
     if (!cell || !this.matches(':popover-open')) return
     const anchor = cell.getBoundingClientRect()
-    if (!cell.isConnected || anchor.bottom < 0 || anchor.top > innerHeight) return this.hidePopover()
+    const isOutOfView = anchor.bottom < 0 || anchor.top > innerHeight
+    if (!cell.isConnected || isOutOfView) return this.hidePopover()
+
     const { width, height } = this.getBoundingClientRect()
     const margin = (width - anchor.width) / 2 // Widening the anchor centers the popover.
     const wide = { top: anchor.top, bottom: anchor.bottom, left: anchor.left - margin, right: anchor.right + margin }
     const { left, top } = placeMenu(wide, { width, height }, innerWidth, innerHeight)
+
     const arrow = findArrow({ left, top, right: left + width, bottom: top + height }, anchor)
     this.dataset.arrow = arrow?.side ?? 'none'
     this.style.cssText = `left: ${left}px; top: ${top}px; --arrow-offset: ${arrow?.offset}px`
@@ -149,6 +160,8 @@ export class ScoreDetails extends Component {
   }
 
   /**
+   * Renders a button that undoes each of the teacher's adjustments. A request replaces all adjustments of the score,
+   * so each button sends those that it keeps.
    * @param {GradebookRow} row
    * @param {GradebookColumn} column
    * @param {Score|null} score
@@ -190,7 +203,10 @@ defineComponent('rp-score-details', ScoreDetails)
 const getRunHref = (payload, name = '') =>
   isStoredLesson(name) ? `#/class/${currentClassroom()?.code}?run=${payload}` : formatRoute({ page: 'link', payload })
 
-/** @param {NonNullable<Score['answers']>[0]} answer */
+/**
+ * Renders a lecture's question with the student's answer, and with the correct answer if that differs.
+ * @param {NonNullable<Score['answers']>[0]} answer
+ */
 function renderAnswer({ prompt, answer, points, correctAnswer }) {
   const result = answer
     ? h('span', { class: points ? 'success' : 'warn' }, `${pluralize(points, 'point')}: ${stripMarkup(answer)}`)

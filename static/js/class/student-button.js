@@ -7,6 +7,7 @@ import { openStudentActionsMenu } from './class-menus.js'
 /** @import { Student } from '../net/classes.js' */
 
 /**
+ * Renders a student's badge and name as a button that opens the teacher's menu for that student.
  * @param {Parameters<typeof openStudentActionsMenu>[0]} classroom
  * @param {Student} student
  */

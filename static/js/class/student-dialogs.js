@@ -17,26 +17,16 @@ import { renderAssignments, renderOwnScore } from './student-controls.js'
  */
 function renderOtherScore(item) {
   const { column, score } = item
-  const answers = score?.answers?.map(({ prompt, answer, points }) =>
-    h(
-      'p',
-      { class: 'small score-answer' },
-      stripMarkup(prompt),
-      h('br'),
-      h('span', { class: 'muted' }, answer ? `${pluralize(points, 'point')}: ${stripMarkup(answer)}` : 'Not answered'),
-    ),
-  )
-  return h(
-    'li',
-    { key: column.id },
-    h(
-      'div',
-      { class: 'grow' },
-      h('strong', null, column.title),
-      h('p', { class: 'small' }, renderOwnScore(item, Boolean(score))),
-      answers && h('details', null, h('summary', { class: 'small' }, 'My answers'), answers),
-    ),
-  )
+  const answers = score?.answers?.map(({ prompt, answer, points }) => {
+    const resultText = answer ? `${pluralize(points, 'point')}: ${stripMarkup(answer)}` : 'Not answered'
+    const result = h('span', { class: 'muted' }, resultText)
+    return h('p', { class: 'small score-answer' }, stripMarkup(prompt), h('br'), result)
+  })
+
+  const title = h('strong', null, column.title)
+  const total = h('p', { class: 'small' }, renderOwnScore(item, Boolean(score)))
+  const details = answers && h('details', null, h('summary', { class: 'small' }, 'My answers'), answers)
+  return h('li', { key: column.id }, h('div', { class: 'grow' }, title, total, details))
 }
 
 class MyWorkDialog extends ClassDialog {
@@ -111,6 +101,7 @@ class LeaveClassDialog extends ClassDialog {
     return onRoster ? 'Give back this ID' : 'Leave'
   }
 
+  /** The text that says what leaving the class does, or why the student cannot leave. */
   get #explanation() {
     const { mustStay, onRoster, name, schoolId } = this.classroom.frame?.self ?? {}
     if (onRoster && mustStay) {

@@ -63,14 +63,15 @@ export function renderLessonControls(classroom) {
   const { page, scenario } = app.store.view
   const asked = frame?.question
   if (page !== 'session' && !asked) return null
+
   const next = questionFlow.nextCommand
   const isAtScriptEnd = app.store.atEnd && Boolean(app.store.branch?.info.script?.done)
   const isFinished = !next && !asked && isAtScriptEnd
-  const nextLesson = isFinished && scenario && classroom.getNextAction(scenario)
-  return [
-    renderLessonButtons(classroom, next, nextLesson || null),
-    (!asked || asked.lesson) && renderLessonNotes(classroom, isFinished),
-  ]
+  const nextLesson = isFinished && scenario ? classroom.getNextAction(scenario) : null
+
+  // The notes are hidden during a question that is not part of the lesson.
+  const showsNotes = !asked || asked.lesson
+  return [renderLessonButtons(classroom, next, nextLesson), showsNotes && renderLessonNotes(classroom, isFinished)]
 }
 
 /**
@@ -146,10 +147,13 @@ function renderStopNotes({ questionFlow: flow, frame, app: { store } }) {
    * @param {string} key
    */
   const link = (label, key) => h('button', { class: 'link', key, onclick: () => void flow.moveTo(key) }, label)
+
+  const prompt = stop?.question?.prompt ?? stop?.task?.goal ?? ''
+  const wasAsked = stop?.question && isAskedInClass(store.view, stop.key)
   return [
-    stop && h('p', null, h('strong', null, renderInline(stop.question?.prompt ?? stop.task?.goal ?? '', scenario))),
+    stop && h('p', null, h('strong', null, renderInline(prompt, scenario))),
     stop?.task && h('p', { class: 'muted' }, 'Play shows the solution. To solve this step yourself, press P first.'),
-    stop?.question && isAskedInClass(store.view, stop.key) && link('Ask again', stop.key),
+    wasAsked && link('Ask again', stop.key),
     flow.nextCommand && upcoming?.task && link('Go to the task first', upcoming.key),
   ]
 }
@@ -168,6 +172,9 @@ export function renderPrivateViewNotice(classroom) {
    */
   const button = (label, run, className = '') =>
     h('button', { class: `btn ${className}`, onclick: () => void run() }, label)
+  const showWithName = () => classroom.presentStudentRun(classroom.viewedStudent, /* named */ true)
+  const showAnonymously = () => classroom.presentStudentRun(classroom.viewedStudent, /* named */ false)
+
   return h(
     'section',
     { class: 'class-step class-notice', key: 'student-run', 'aria-label': `${name}’s run` },
@@ -181,8 +188,8 @@ export function renderPrivateViewNotice(classroom) {
       'div',
       { class: 'row' },
       button('Back to the presented run', () => classroom.leaveStudentRun(), 'primary'),
-      session && button('Show it to the class', () => classroom.presentStudentRun(classroom.viewedStudent, true)),
-      session && button('Show it anonymously', () => classroom.presentStudentRun(classroom.viewedStudent, false)),
+      session && button('Show it to the class', showWithName),
+      session && button('Show it anonymously', showAnonymously),
       button('Continue with a copy', () => classroom.presentCopy()),
     ),
   )

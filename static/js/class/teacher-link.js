@@ -15,6 +15,7 @@ import { parsePastedLink } from './class-code.js'
 import { ClassDialog } from './class-dialogs.js'
 import { formatLinkFile, listLinkAdvice } from './teacher-link-text.js'
 
+/** @import { Child } from '../components/vdom.js' */
 /** @import { ClassFrame } from '../net/classes.js' */
 
 /**
@@ -66,19 +67,22 @@ class TeacherLinkDialog extends ClassDialog {
     const details = { code, link, title: keys.title, retention: frame?.retention ?? 0 }
     const text = formatLinkFile(details)
     const saveFile = () => download(new Blob([text], { type: 'text/plain' }), `raftplay-teacher-link-${code}.txt`)
-    /** @param {() => unknown} take */
-    const takeWith = take => () => void this.#takeLink(take)
+
+    /** @type {(take: () => unknown, ...label: Child[]) => Child} */
+    const button = (take, ...label) =>
+      h('button', { class: 'btn', type: 'button', onclick: () => void this.#takeLink(take) }, ...label)
+    const waysToSave = h(
+      'div',
+      { class: 'row' },
+      button(saveFile, icon('download'), 'Download'),
+      button(() => this.#copy(link), 'Copy link'),
+      button(() => print(), 'Print…'),
+      h('span', { class: 'small', role: 'status' }, this.#copyStatus),
+    )
 
     return [
       h('p', null, 'This link is your password for the class and its grades. Save it outside this browser.'),
-      h(
-        'div',
-        { class: 'row' },
-        h('button', { class: 'btn', type: 'button', onclick: takeWith(saveFile) }, icon('download'), 'Download'),
-        h('button', { class: 'btn', type: 'button', onclick: takeWith(() => this.#copy(link)) }, 'Copy link'),
-        h('button', { class: 'btn', type: 'button', onclick: takeWith(() => print()) }, 'Print…'),
-        h('span', { class: 'small', role: 'status' }, this.#copyStatus),
-      ),
+      waysToSave,
       this.#renderLinkField(link),
       listLinkAdvice(details).map(([topic, advice]) =>
         h('p', { class: 'small muted' }, h('strong', null, topic), ` ${advice}`),

@@ -76,10 +76,12 @@ export class TeacherView {
    */
   update(stage) {
     if (this.#broadcastInFlight || isSameView(stage, this.state)) return
+
     const sessionChanged = stage.session !== this.state?.session
     const positionLost = !sessionChanged && stage.at === undefined && this.state?.at !== undefined
     this.state = stage
     if (!this.active) return
+
     if (positionLost) {
       this.#needsBroadcast = true // The server restarted and lost the position, so the teacher's page resends it.
       this.#onStoreChange()
@@ -96,12 +98,17 @@ export class TeacherView {
     const { app, keyOf } = this.#options
     const { session = '', viewKey = '', key } = this.state ?? {}
     this.active = true
+
+    const isOpen = app.store.view.session === session && app.store.view.page === 'session'
     if (!session) {
       app.closeSession()
       app.store.set({ page: 'class', branches: null, session: '' })
-    } else if (app.store.view.session !== session || app.store.view.page !== 'session') {
-      if (keyOf(session)) app.ownSession = session
-      app.openSession(session, keyOf(session) ?? key ?? viewKey, this.#options.isTeacher() ? 'playground' : 'follower')
+    } else if (!isOpen) {
+      // The read-only key is the last resort, after the write keys from this browser and from the server.
+      const storedKey = keyOf(session)
+      if (storedKey) app.ownSession = session
+      const screen = this.#options.isTeacher() ? 'playground' : 'follower'
+      app.openSession(session, storedKey ?? key ?? viewKey, screen)
     }
     this.follow()
   }
@@ -134,11 +141,10 @@ export class TeacherView {
     const { store } = app
     const { branches, session } = store.view
     if (!branches || session !== this.state?.session) return
-    const {
-      branch: id = branches.list().find(candidate => candidate.info.last)?.info.id ?? 1,
-      at,
-      viewName,
-    } = this.state
+
+    // If the teacher's position is unknown, use the end of the branch that changed last, or else of the first branch.
+    const { at, viewName } = this.state
+    const id = this.state.branch ?? branches.list().find(({ info }) => info.last)?.info.id ?? 1
     const branch = branches.get(id)
     if (!branch) return
 
@@ -148,7 +154,7 @@ export class TeacherView {
     const cursor = Math.min(target, loaded)
     this.#reachedTeacherCursor = loaded >= Math.min(target, end)
     this.#isMissingEvents = cursor < target
-    this.#lastNavigationCount = app.navigationCount
+    this.#lastNavigationCount = app.navigationCount // #onStoreChange must ignore the user's earlier seeks.
     store.set({ branch: id, cursor, followEnd: false, ...(viewName ? { viewMode: viewName } : {}) })
   }
 
@@ -177,6 +183,7 @@ export class TeacherView {
       return
     }
 
+    // A student who seeks away from the teacher's position stops following. Otherwise the page catches up.
     if (!this.following) return
     if (userSeeked && this.#reachedTeacherCursor) {
       this.following = this.#isAtTeacherPosition()
@@ -214,16 +221,24 @@ export class TeacherView {
   /** Sends this page's position to the class if it has changed. At most one update is in flight at a time. */
   async #broadcastPosition() {
     const { session, viewKey, branch, cursor: at, viewMode, page } = this.#options.app.store.view
-    const now = /** @type {const} */ ({ type: 'teacher-view', session, viewKey, branch, at, viewName: viewMode })
     if (this.#broadcastInFlight || page !== 'session' || !viewKey) return
     this.#needsBroadcast = false
-    this.#isMissingEvents = false
-    if (isSameView(now, this.state)) return
-    const { owner, key } = /** @type {Partial<TeacherViewFrame>} */ (this.state?.session === session ? this.state : {})
-    this.state = { ...now, ...(owner ? { owner } : {}), ...(key ? { key } : {}) }
+    this.#isMissingEvents = false // This page now defines the position, so it has all events up to there.
+
+    const position = { session, viewKey, branch, at, viewName: viewMode }
+    /** @type {TeacherViewFrame} */
+    const next = { type: 'teacher-view', ...position }
+    if (isSameView(next, this.state)) return
+
+    // The owner and the write key belong to the run, so they carry over within a session.
+    const previous = this.state?.session === session ? this.state : null
+    if (previous?.owner) next.owner = previous.owner
+    if (previous?.key) next.key = previous.key
+    this.state = next
     this.#lastPositions.set(session, { branch, at })
+
     this.#broadcastInFlight = true
-    await this.#options.send({ session, viewKey, branch, at, viewName: viewMode })
+    await this.#options.send(position)
     this.#broadcastInFlight = false
     // The position changed again while the update was in flight.
     if (this.#needsBroadcast) void this.#broadcastPosition()
