@@ -89,8 +89,10 @@ const longerCopies = new WeakMap()
  */
 function extendOriginal(original, replay) {
   const { parent, continuation } = replay.info
+  // A continuation holds the events that would follow the original. It applies only if the original has not grown.
   if (parent !== original.info.id || continuation?.from !== original.journal.length) return original
 
+  // The journal is built once for each replay, but the original's description can change, so it is copied every time.
   let copy = longerCopies.get(replay)
   if (!copy) {
     copy = { ...original, journal: original.journal.prefix(continuation.from), landmarks: new Landmarks() }

@@ -29,10 +29,8 @@ export async function downloadExport(app, format, cursor) {
   const extension = EXPORT_FORMATS.find(entry => entry.format === format)?.extension ?? 'txt'
   try {
     await app.playback.save()
-    download(
-      await api.exportRun(session, key, { format, branch, cursor, ...heading }),
-      `${scenario?.name ?? 'raftplay'}.${extension}`,
-    )
+    const file = await api.exportRun(session, key, { format, branch, cursor, ...heading })
+    download(file, `${scenario?.name ?? 'raftplay'}.${extension}`)
   } catch (error) {
     app.showToast(api.errorMessage(error), 'warn')
   }

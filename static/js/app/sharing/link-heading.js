@@ -22,10 +22,15 @@ const UNSAFE_TEXT = /(?![\u200c\u200d])[\p{C}\p{Zl}\p{Zp}]|\p{M}{5}/u
 export async function readLinkHeading(payload) {
   if (!payload.startsWith(FORMAT)) return null
   try {
-    const base64 = payload.slice(1).replaceAll('-', '+').replaceAll('_', '/')
+    // After the format's character, the payload is in URL-safe Base64, which atob does not accept.
+    const base64 = payload.slice(FORMAT.length).replaceAll('-', '+').replaceAll('_', '/')
     const reader = new ByteReader(Uint8Array.from(atob(base64), char => char.charCodeAt(0)))
+
+    // Skip the checksum and the digest, which precede the compressed fields.
     reader.readBytes(CHECKSUM_BYTES)
-    reader.readBytes(reader.readUvarint()) // The digest is not compressed.
+    const digestLength = reader.readUvarint()
+    reader.readBytes(digestLength)
+
     const fields = readByteFields(await inflate(reader.rest))
     const title = decodeLine(fields.get(TITLE_FIELD), HEADING_LIMITS.title)
     const note = decodeLine(fields.get(NOTE_FIELD), HEADING_LIMITS.note)

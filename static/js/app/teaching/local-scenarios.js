@@ -23,7 +23,8 @@ export async function watchLocalScenarios(app) {
       const next = await api.fetchLocalScenarios(localScenarios?.revision)
       if (!next) return
       app.store.set({ localScenarios: next })
-      if (localScenarios && next.revision !== localScenarios.revision) reloadIfChanged(app, localScenarios.scenarios)
+      const hasNewRevision = localScenarios && next.revision !== localScenarios.revision
+      if (hasNewRevision) reloadIfChanged(app, localScenarios.scenarios)
     } catch {
       await new Promise(done => setTimeout(done, RETRY_DELAY_MS))
     }
@@ -71,7 +72,7 @@ async function restartScenario(app, { name, file }) {
 
   const { session, cursor } = view
   const { section = 0, step = 0 } = branch?.info.script ?? {}
-  const isStarted = await app.startSession({ scenario: name, section, step }, true)
+  const isStarted = await app.startSession({ scenario: name, section, step }, /* replace */ true)
   if (!isStarted) return
 
   app.showToast(`Reloaded ${file}.`)

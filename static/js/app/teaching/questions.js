@@ -59,14 +59,9 @@ export function getQuestion(scenario, script, key) {
   if (!asked || !scenario) return null
   const question = findInScenario(scenario, key)?.question
   if (!question || !isAnswerable(question)) return null
-  const all = listQuestions(scenario).map(listed => listed.key)
-  return {
-    key,
-    question,
-    seq: asked.event,
-    message: asked.message ?? 0,
-    number: all.indexOf(key) + 1,
-  }
+
+  const number = listQuestions(scenario).findIndex(listed => listed.key === key) + 1
+  return { key, question, seq: asked.event, message: asked.message ?? 0, number }
 }
 
 /**
