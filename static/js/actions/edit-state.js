@@ -6,6 +6,8 @@ import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { nodeName } from '../model/text/names.js'
 
+/** @import { Action } from '../model/journal/types.js' */
+
 const QUEUE_LABELS = { '': 'no', inbox: 'inbox', outbox: 'outbox', both: 'both' }
 
 class EditStateDialog extends Dialog {
@@ -83,17 +85,15 @@ class EditStateDialog extends Dialog {
 
   /** Sends the fields that the user filled in, and resolves to whether the server accepted them. */
   submit() {
-    const edit = {
-      ...(this.term ? { term: Number(this.term) } : {}),
-      ...(this.vote ? { vote: Number(this.vote) } : {}),
-      ...(this.truncate ? { truncateFrom: Number(this.truncate) } : {}),
-    }
-    const action = {
-      do: 'edit',
-      node: this.args.node,
-      ...(Object.keys(edit).length ? { edit } : {}),
-      ...(this.clear ? { clear: this.clear } : {}),
-    }
+    const edit = {}
+    if (this.term) edit.term = Number(this.term)
+    if (this.vote) edit.vote = Number(this.vote)
+    if (this.truncate) edit.truncateFrom = Number(this.truncate)
+
+    /** @type {Action} */
+    const action = { do: 'edit', node: this.args.node }
+    if (Object.keys(edit).length > 0) action.edit = edit
+    if (this.clear) action.clear = this.clear
     return this.app.act(action).then(done => done !== null)
   }
 }
