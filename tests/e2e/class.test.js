@@ -475,7 +475,7 @@ serverTest(
     await page.getByRole('dialog', { name: /^Student 1: 0 of \d+ points$/ }).waitFor()
     await press('Escape', 'Home', 'Enter')
     await teacher.menuItem('Edit name and ID…').press('Enter')
-    await teacher.dialog.getByLabel('Student ID').fill('930')
+    await teacher.dialog.getByLabel('Student ID').fill('９３ 0') // The server ignores spaces and the width of digits.
     await teacher.button('Save').click()
     await teacher.button('Merge').click() // Student 70 has that ID.
     await teacher.dialog.waitFor({ state: 'detached' })

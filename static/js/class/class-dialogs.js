@@ -8,6 +8,7 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { spellPhonetically } from './class-code.js'
 import { currentClassroom } from './class-component.js'
+import { normalizeSchoolId } from './class-membership.js'
 import { renderInvitation } from './invitation.js'
 
 /** @import { Classroom } from './classroom.js' */
@@ -112,7 +113,7 @@ class NameDialog extends ClassDialog {
    * @param {string} schoolId
    */
   #findOtherHolder(schoolId) {
-    const sought = schoolId.replace(/\s/g, '').toLowerCase()
+    const sought = normalizeSchoolId(schoolId)
     const students = [...this.classroom.students.values()]
     return students.find(other => other !== this.#student && other.schoolId?.toLowerCase() === sought)
   }

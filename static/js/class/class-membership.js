@@ -100,7 +100,7 @@ async function fetchClassFrame(code, key) {
  * Normalizes a student ID as the server does before it compares two.
  * @param {string} id
  */
-const normalizeSchoolId = id => id.replace(/\s/g, '').normalize('NFKC').toLowerCase()
+export const normalizeSchoolId = id => id.replace(/\s/g, '').normalize('NFKC').toLowerCase()
 
 /**
  * Asks the class whether `key` belongs to the student who is signed in. The result is 'unknown' if either key is a
