@@ -73,6 +73,7 @@ export class Component extends HTMLElement {
     return this.app.store.view
   }
 
+  /** Renders the component, and updates it once for each change of the store that affects any of its watched keys. */
   connectedCallback() {
     const watched = new Set(/** @type {typeof Component} */ (this.constructor).watchedKeys)
     this.#unsubscribe = this.app.store.subscribe(changed => {

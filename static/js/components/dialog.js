@@ -67,6 +67,7 @@ export class Dialog extends Component {
     return true
   }
 
+  /** Renders the dialog, opens it as a modal, and focuses its first control or else its title. */
   connectedCallback() {
     this.#closeWithSession()
     super.connectedCallback()
@@ -77,7 +78,7 @@ export class Dialog extends Component {
     dialog.addEventListener('keydown', event => {
       if (dialog.open) event.stopPropagation()
     })
-    dialog.addEventListener('input', () => (this.#hasInput = true), true)
+    dialog.addEventListener('input', () => (this.#hasInput = true), { capture: true })
 
     dialog.showModal()
     const control = dialog.querySelector('[autofocus]') ?? dialog.querySelector(INITIAL_FOCUS_SELECTOR)

@@ -138,9 +138,9 @@ function captureTyping() {
     event.stopPropagation()
   }
 
-  addEventListener('keydown', capture, true)
+  addEventListener('keydown', capture, { capture: true })
   return () => {
-    removeEventListener('keydown', capture, true)
+    removeEventListener('keydown', capture, { capture: true })
     return typed
   }
 }

@@ -47,7 +47,7 @@ export class Menu extends HTMLElement {
     // An 'auto' popover would close as soon as the finger lifts from the long press that opened it.
     this.popover = 'manual'
     this.addEventListener('keydown', event => this.#handleKey(event))
-    document.addEventListener('pointerdown', event => this.#closeOnOutsideClick(event), true)
+    document.addEventListener('pointerdown', event => this.#closeOnOutsideClick(event), { capture: true })
 
     // The browser's Back button can leave the run or the class that the items refer to.
     addEventListener('hashchange', () => {

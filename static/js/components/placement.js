@@ -30,6 +30,7 @@ export function placeMenu(anchor, { width, height }, windowWidth, windowHeight) 
   if (height <= below) return { left, top: anchor.bottom + MENU_GAP }
   if (height <= above) return { left, top: anchor.top - MENU_GAP - height }
 
+  // Try the right of the anchor, and then its left.
   const beside = [anchor.right + MENU_GAP, anchor.left - MENU_GAP - width].find(
     x => x >= MARGIN && x + width <= windowWidth - MARGIN,
   )
@@ -95,8 +96,10 @@ export function placePopover(anchor, { width, height }, bounds, obstacles, docke
   /** @param {Box} box */
   const getDistanceCost = box => {
     if (docked) return area.bottom - box.bottom
-    // The small terms break ties in favor of a place that is centered beside the anchor.
-    return distanceBetween(box, anchor) + Math.abs(box.left - centeredLeft) / 100 + Math.abs(box.top - centeredTop) / 10
+    // These small costs break ties in favor of a place that is centered beside the anchor.
+    const horizontalTieCost = Math.abs(box.left - centeredLeft) / 100
+    const verticalTieCost = Math.abs(box.top - centeredTop) / 10
+    return distanceBetween(box, anchor) + horizontalTieCost + verticalTieCost
   }
 
   let best = { box: area, cost: Infinity }
