@@ -172,7 +172,8 @@ function listSteps(run, heights) {
     const takesSpace = heights.yOf(seq) > heights.yOf(seq - 1) || heights.isDrawn(seq)
     if (!takesSpace) continue
 
-    // Two runs can reach the same millisecond after different numbers of moves.
+    // Two runs can reach the same millisecond after different numbers of moves, so the moment of a scheduled event
+    // has only its time, and 0 for its action and move.
     const isScheduled = action === waitingAction && !run.ignoresTime
     /** @type {Moment} */
     const moment = isScheduled ? [time, 0, 0] : momentOf(run, seq)
@@ -200,7 +201,11 @@ export function alignHeights(runs, heights) {
   /** The height of the latest event in either run. */
   let floor = 0
   for (;;) {
-    const next = sides.flatMap(side => side.steps.slice(-1).map(step => ({ ...side, ...step })))
+    // A run that has no steps left drops out.
+    const next = sides.flatMap(side => {
+      const step = side.steps.at(-1)
+      return step ? [{ ...side, ...step }] : []
+    })
     if (next.length === 0) return sides.map(({ padded }) => padded)
 
     // If both runs have a step at the earliest moment, the two get the same height.

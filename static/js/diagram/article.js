@@ -55,7 +55,10 @@ export class Article {
     return /** @type {HTMLElement[]} */ ([...this.steps.children])
   }
 
-  /** @param {ArticleText} [text]  If it is absent, the diagram has no text. */
+  /**
+   * Renders the article's text if it has changed, and watches the sizes of its steps.
+   * @param {ArticleText} [text]  If it is absent, the diagram has no text.
+   */
   update(text) {
     const key = JSON.stringify(text)
     if (key === this.#key) return

@@ -43,9 +43,15 @@ export function layoutMilestones(index, { from, to }, yOf, minSpacing) {
 
     const milestone = { seq, kind, text, term: index.nodeAt(seq).term, y: yOf(seq) }
     const last = shown.at(-1)
-    const fitsInPlaceOfLast = milestone.y - (shown.at(-2)?.y ?? -minSpacing) >= minSpacing
-    if (!last || milestone.y - last.y >= minSpacing) shown.push(milestone)
-    else if (priorityOf(milestone) > priorityOf(last) && fitsInPlaceOfLast) shown.splice(-1, 1, milestone)
+    if (!last || milestone.y - last.y >= minSpacing) {
+      shown.push(milestone)
+      continue
+    }
+
+    // The two would overlap, so only the more important one is shown.
+    const secondLastY = shown.at(-2)?.y ?? -minSpacing
+    const fitsInPlaceOfLast = milestone.y - secondLastY >= minSpacing
+    if (priorityOf(milestone) > priorityOf(last) && fitsInPlaceOfLast) shown[shown.length - 1] = milestone
   }
   return shown
 }

@@ -71,12 +71,14 @@ export class Overlay {
     this.#moreButton.hidden = !scene.omittedCount
     setText(this.#moreButton, `+${scene.omittedCount} more`)
     setText(this.#moreButton, `Show ${scene.omittedCount} more pending messages`, 'aria-label')
-    this.#moreButton.style.transform = `translateY(${scene.omittedY - 16}px)`
+    const moreButtonLift = 16
+    this.#moreButton.style.transform = `translateY(${scene.omittedY - moreButtonLift}px)`
 
     this.#divergenceMarker.hidden = !divergence || divergence > cursor
     if (!this.#divergenceMarker.hidden) {
+      const textIndent = 10
       this.#divergenceMarker.style.transform = `translateY(${toPixels(view, heights.yOf(divergence))}px)`
-      this.#divergenceMarker.style.paddingLeft = `${metrics.gutter + 10}px`
+      this.#divergenceMarker.style.paddingLeft = `${metrics.gutter + textIndent}px`
     }
 
     if (!this.#sectionTitle.isConnected) this.body.before(this.#sectionTitle)

@@ -87,9 +87,14 @@ function listPositions({ message, outbox }, metrics) {
   const gap = (SLOT_GAP * metrics.scale) / 2
 
   if (isClient(owner)) {
-    const width = Math.max(metrics.laneGap, MIN_CLIENT_WIDTH * metrics.scale)
-    const left = Math.max(gap, Math.min(x, metrics.x(0.5)) - width * 0.8)
-    return [[left, Math.max(left + width * 0.8, x + 3 * gap) - gap]]
+    // A client's slot extends to the left of its lifeline, as far as the diagram's edge allows.
+    const laneFraction = 0.8
+    const width = Math.max(metrics.laneGap, MIN_CLIENT_WIDTH * metrics.scale) * laneFraction
+    const firstLaneEdge = metrics.x(0.5)
+    const overhang = 3 * gap
+    const left = Math.max(gap, Math.min(x, firstLaneEdge) - width)
+    const right = Math.max(left + width, x + overhang) - gap
+    return [[left, right]]
   }
 
   const left = x - metrics.laneGap / 2 + gap

@@ -83,7 +83,8 @@ export function trackDrag(button, downEvent, handles, onDragStart) {
     const dropTarget = findDropTarget(event)
     const box = (dropTarget ?? button).getBoundingClientRect()
     dropIndicator.hidden = !dropTarget
-    dropIndicator.style.transform = `translateY(${box.bottom + 3 - list.getBoundingClientRect().top}px)`
+    const indicatorGap = 3
+    dropIndicator.style.transform = `translateY(${box.bottom + indicatorGap - list.getBoundingClientRect().top}px)`
   }
 
   /** @param {PointerEvent} event */
