@@ -67,17 +67,22 @@ const RECORDED_SECTION = 'Recording'
 export function buildRecordingSource(doc, position) {
   const { section = Infinity, step = 0 } = position ?? {}
   const begun = listSections(doc).slice(0, section + 1)
-  const first = Math.max(
-    0,
-    begun.findLastIndex(holder => holder?.startOver),
-  )
+
+  // The run begins at the latest section that starts over, with that section's setup steps and settings.
+  const lastStartOver = begun.findLastIndex(holder => holder?.startOver)
+  const first = Math.max(0, lastStartOver)
   const { steps: setup, ...changes } = begun[first]?.startOver ?? {}
-  const played = begun.flatMap((holder, i) =>
-    i < first ? [] : listOf(holder?.steps).slice(0, i < section ? Infinity : step),
-  )
+  const played = begun.flatMap((holder, i) => {
+    if (i < first) return []
+    const sectionSteps = listOf(holder?.steps)
+    return i < section ? sectionSteps : sectionSteps.slice(0, step)
+  })
+
+  // Only actions are played, so a task is replaced by its solution.
   const steps = [...listOf(setup), ...played]
     .flatMap(item => (item?.task ? listOf(item.task.solution) : [item]))
     .filter(item => !item?.question && !item?.expect)
+
   const settings = { ...doc, challenge: undefined, title: 'Recording' }
   for (const [key, value] of Object.entries(changes)) settings[key] = mergeSetting(key, doc[key], value)
   return JSON.stringify({ ...settings, steps, sections: [{ title: RECORDED_SECTION, steps: [] }] })

@@ -176,6 +176,7 @@ export class EditQueue {
   }
 
   /**
+   * Schedules a retry of a field's edit that failed for a transient reason, and rejects any other failed edit.
    * @param {QueuedEdit} item
    * @param {Error} error
    * @returns {boolean} true if sending must stop until the retry timer fires
@@ -186,10 +187,13 @@ export class EditQueue {
       item.resolve(false)
       return false
     }
+
     // Edits that add or remove steps fail instead of being retried, because their callers are waiting for a result.
     const structural = this.#queued.filter(other => !other.isFieldEdit)
     this.#queued = this.#queued.filter(other => other.isFieldEdit)
+    // A newer edit to the same field has its full value, and so supersedes this one.
     if (!this.hasPendingEditFor(item.fieldName)) this.#queued.unshift(item)
+
     this.#owner.onUnreachable(error.message)
     for (const other of structural) {
       other.onRejected(error.message)

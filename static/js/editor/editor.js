@@ -356,8 +356,10 @@ export class Editor extends Component {
   #listErrors() {
     const { errors, warnings, outline } = this.scenarioText
     if (this.tab !== 'text' && outline) {
-      return (this.form ? [] : this.problems).map(problem => ({ ...problem, ...this.#locate(outline, problem) }))
+      if (this.form) return []
+      return this.problems.map(problem => ({ ...problem, ...this.#locate(outline, problem) }))
     }
+
     return [...errors, ...warnings].map(({ line, column, text }, i) => ({
       place: `${line}:${column}`,
       text,

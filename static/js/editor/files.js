@@ -25,10 +25,14 @@ export const ASSIGN_LABEL = 'Assign to my class…'
 export async function openFileMenu(editor, opener, narrow) {
   const cards = await api.fetchScenarios().catch(() => [])
   const drafts = listDrafts().filter(({ text }) => text !== editor.scenarioText.text)
+
   /** @type {MenuItem[]} */
-  const items = [
-    ...(narrow && !site.static ? [{ label: ASSIGN_LABEL, run: () => void assignScenario(editor) }] : []),
-    ...(narrow ? [{ label: 'Download scenario', run: () => void downloadScenario(editor) }] : []),
+  const items = []
+  if (narrow) {
+    if (!site.static) items.push({ label: ASSIGN_LABEL, run: () => void assignScenario(editor) })
+    items.push({ label: 'Download scenario', run: () => void downloadScenario(editor) })
+  }
+  items.push(
     {
       label: 'Open a file…',
       separatorBefore: narrow,
@@ -37,17 +41,14 @@ export async function openFileMenu(editor, opener, narrow) {
     },
     { label: 'New scenario', note: 'Starts from a template', run: () => editor.open(SCENARIO_TEMPLATE) },
     { label: 'Record a new lesson', note: 'Starts from a run in the playground', run: recordNewScenario },
-    ...drafts.map(({ title, text }, i) => ({
-      label: `Draft “${title}”`,
-      separatorBefore: i === 0,
-      run: () => editor.open(text),
-    })),
-    ...cards.map((card, i) => ({
-      label: `Copy of “${card.title}”`,
-      separatorBefore: i === 0,
-      run: () => void openCatalogCopy(editor, card.name),
-    })),
-  ]
+  )
+
+  for (const [i, { title, text }] of drafts.entries()) {
+    items.push({ label: `Draft “${title}”`, separatorBefore: i === 0, run: () => editor.open(text) })
+  }
+  for (const [i, { title, name }] of cards.entries()) {
+    items.push({ label: `Copy of “${title}”`, separatorBefore: i === 0, run: () => void openCatalogCopy(editor, name) })
+  }
   openMenu({ title: narrow ? 'File' : 'Open', opener, items })
 }
 

@@ -78,6 +78,7 @@ const renderProblems = (editor, place) =>
   )
 
 /**
+ * Renders the scenario's challenge with the buttons that edit and remove it, or else a button that adds one.
  * @param {Editor} editor
  * @param {any} challenge
  */
@@ -162,14 +163,16 @@ function renderTextField(editor, name, label, source, edit, hint) {
   const typed = editor.lastInput.name === name ? editor.lastInput.text : ''
   const showsTyped = edits.hasPendingEditFor(name) || typed.trim() === value || trimTrailingWhitespace(typed) === value
 
+  const maxRows = 8
+  const maxLineLength = 200
   const input = h(isMultiline ? 'textarea' : 'input', {
     type: isMultiline ? null : 'text',
-    rows: isMultiline ? Math.min(8, value.split('\n').length + 1) : null,
+    rows: isMultiline ? Math.min(maxRows, value.split('\n').length + 1) : null,
     name,
     'aria-label': visibleLabel === label ? null : label,
     placeholder: hint ?? (isTitle ? 'Enter a title' : null),
     'aria-invalid': isTitle && !value ? 'true' : null,
-    maxlength: isMultiline ? null : 200,
+    maxlength: isMultiline ? null : maxLineLength,
     readonly: disabledReason !== '',
     title: disabledReason || null,
     '.value': showsTyped ? typed : value,
@@ -285,21 +288,18 @@ const STAGE_LABELS = { '': 'Default', cluster: 'Cluster', diagram: 'Sequence dia
  * @param {number} displayedNumber
  */
 function renderStageSelector(editor, { stage }, index, displayedNumber) {
-  return labeledField(
-    'Stage',
-    h(
-      'select',
-      {
-        'aria-label': `Stage of section ${displayedNumber}`,
-        disabled: Boolean(stage?.locked || editor.editBlockedReason),
-        onchange: (/** @type {any} */ event) =>
-          editor.applyEdit({ do: 'stage', section: index, text: event.currentTarget.value }),
-      },
-      Object.entries(STAGE_LABELS).map(([value, label]) =>
-        h('option', { value, '.selected': value === (stage?.value ?? '') }, label),
-      ),
-    ),
+  const selected = stage?.value ?? ''
+  const options = Object.entries(STAGE_LABELS).map(([value, label]) =>
+    h('option', { value, '.selected': value === selected }, label),
   )
+
+  const props = {
+    'aria-label': `Stage of section ${displayedNumber}`,
+    disabled: Boolean(stage?.locked || editor.editBlockedReason),
+    onchange: (/** @type {any} */ event) =>
+      editor.applyEdit({ do: 'stage', section: index, text: event.currentTarget.value }),
+  }
+  return labeledField('Stage', h('select', props, options))
 }
 
 /**
@@ -362,14 +362,13 @@ function getStepRow(editor, outlineStep, position) {
   const isSelected = editor.selectedStep?.section === position.section && editor.selectedStep.step === position.step
   const mark = editor.stepStatuses.get(key)
   const step = getStep(editor.scenarioText.outline?.document, position)
-  const signature = JSON.stringify([
-    mark,
-    step,
-    outlineStep.comment,
-    editor.problems.filter(({ place }) => place === key),
-  ])
+  const problems = editor.problems.filter(({ place }) => place === key)
+
+  const signature = JSON.stringify([mark, step, outlineStep.comment, problems])
   const cached = editor.rowCache.get(key)
   if (!isSelected && cached?.signature === signature) return cached.row
+
+  // The selected row is not cached, because its buttons depend on more than the signature.
   const row = renderStepRow(editor, outlineStep, position, mark, isSelected)
   if (isSelected) editor.rowCache.delete(key)
   else editor.rowCache.set(key, { signature, row })
@@ -377,6 +376,7 @@ function getStepRow(editor, outlineStep, position) {
 }
 
 /**
+ * Renders a step as a button that selects it, followed by its problems. The selected step also has its actions.
  * @param {Editor} editor
  * @param {OutlineStep} outlineStep
  * @param {StepPosition} position

@@ -59,17 +59,16 @@ export function highlightsByLine(outline) {
  */
 export function mapToParsedLines(lines, parsedLines) {
   const minLength = Math.min(lines.length, parsedLines.length)
-  let before = 0
-  while (before < minLength && lines[before] === parsedLines[before]) before++
-  let after = 0
-  while (
-    after < minLength - before &&
-    lines[lines.length - 1 - after] === parsedLines[parsedLines.length - 1 - after]
-  ) {
-    after++
-  }
+  let prefix = 0
+  while (prefix < minLength && lines[prefix] === parsedLines[prefix]) prefix++
+
+  // The common suffix must not overlap the common prefix.
+  let suffix = 0
+  while (suffix < minLength - prefix && lines.at(-1 - suffix) === parsedLines.at(-1 - suffix)) suffix++
+
   return line => {
-    if (line <= before) return line
-    return line > lines.length - after ? line - lines.length + parsedLines.length : 0
+    if (line <= prefix) return line
+    const isInSuffix = line > lines.length - suffix
+    return isInSuffix ? line - lines.length + parsedLines.length : 0
   }
 }

@@ -13,6 +13,7 @@ const PREVIEW_TAB_LABELS = { diagram: 'Diagram', expected: 'Expectations', forma
 /** @typedef {keyof typeof PREVIEW_TAB_LABELS} View */
 
 /**
+ * Renders the preview below its tabs, with a note if it does not show the whole of the current text.
  * @param {Editor} editor
  * @param {boolean} hidden
  */
@@ -35,7 +36,10 @@ export function renderPreviewPane(editor, hidden) {
   )
 }
 
-/** @param {Editor} editor */
+/**
+ * Renders the selected tab of the preview: the format reference, the diagram or the results of the expectations.
+ * @param {Editor} editor
+ */
 function renderPreviewContent(editor) {
   if (editor.view === 'format') {
     return h(
@@ -53,38 +57,27 @@ function renderPreviewContent(editor) {
 }
 
 /**
+ * Renders a read-only diagram of a run, above a slider that moves its cursor.
  * @param {Editor} editor
  * @param {PreviewRun} run
  */
 function renderDiagramPreview(editor, { journal, played }) {
   const cursor = Math.min(editor.cursor, journal.length)
+  const { config, violations, warnings } = played
+  const model = { journal, cursor, config, violations, warnings, access: 'look', live: cursor === journal.length }
+
+  const slider = h('input', {
+    type: 'range',
+    min: 0,
+    max: journal.length,
+    '.value': String(cursor),
+    'aria-label': 'Current event',
+    oninput: (/** @type {any} */ event) => editor.seek(event.currentTarget.valueAsNumber),
+  })
+  const position = h('span', { class: 'small muted tabular-nums' }, `event ${cursor} of ${journal.length}`)
   return [
-    h('rp-diagram', {
-      key: 'diagram',
-      id: 'diagram',
-      '.model': {
-        journal,
-        cursor,
-        config: played.config,
-        violations: played.violations,
-        warnings: played.warnings,
-        access: 'look',
-        live: cursor === journal.length,
-      },
-    }),
-    h(
-      'label',
-      { class: 'editor-position', key: 'position' },
-      h('input', {
-        type: 'range',
-        min: 0,
-        max: journal.length,
-        '.value': String(cursor),
-        'aria-label': 'Current event',
-        oninput: (/** @type {any} */ event) => editor.seek(event.currentTarget.valueAsNumber),
-      }),
-      h('span', { class: 'small muted tabular-nums' }, `event ${cursor} of ${journal.length}`),
-    ),
+    h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': model }),
+    h('label', { class: 'editor-position', key: 'position' }, slider, position),
   ]
 }
 

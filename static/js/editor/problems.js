@@ -110,22 +110,29 @@ function findPlace(outline, lines, line) {
 }
 
 /**
+ * Lists the errors, failures and warnings with their places in the outline. It returns none until the server has
+ * checked the current text.
  * @param {ScenarioText} scenarioText
  * @returns {Problem[]}
  */
 export function listProblems({ errors, warnings, preview, text, outline, outlineIsCurrent, checking }) {
   if (checking || !outlineIsCurrent) return []
-  const failures = (preview?.text === text ? preview.played.failures : []).map(failure => {
+
+  // A failure has the form "scenario.yaml:line:column: message". One without a position gets line 0.
+  const currentFailures = preview?.text === text ? preview.played.failures : []
+  const failures = currentFailures.map(failure => {
     const [, line = 0, message = failure] = /^scenario\.yaml(?::(\d+):\d+)?: (.*)/.exec(failure) ?? []
     return { line: Number(line), text: message }
   })
+
   const lines = text.split('\n')
-  return [...errors, ...failures, ...warnings].map(({ line, text }, i) => {
+  return [...errors, ...failures, ...warnings].map(({ line, text: message }, i) => {
     const position = stepAtLine(outline, line)
     const { place, section } = position
       ? { place: stepKey(position), section: position.section }
       : findPlace(outline, lines, line)
     const isWarning = i >= errors.length + failures.length
-    return { text: place === 'yaml' ? text : rewordProblem(text), line, place, section, position, isWarning }
+    // A key that can be edited only as YAML keeps the server's wording.
+    return { text: place === 'yaml' ? message : rewordProblem(message), line, place, section, position, isWarning }
   })
 }

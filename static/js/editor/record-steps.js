@@ -22,6 +22,7 @@ export async function recordSteps(editor, position) {
   if (!played) return
   if (played.errors.length > 0) return app.showToast('Fix the marked steps before you record after them.', 'warn')
 
+  // Section 1 has the earlier steps, and section 2 is the empty one that receives the recording.
   const hasStarted = await app.startSession({ source, section: 2 })
   if (!hasStarted) return
   const route = parseRoute(currentHash())
@@ -36,6 +37,7 @@ export async function recordSteps(editor, position) {
 export async function resumeAfterRecording(editor, { session, position, form, run }) {
   await editor.scenarioText.check()
   if (!session) {
+    // The recording started without a draft, so its run is the whole scenario and needs only a first section.
     const isSplit = await editor.applyEdit({ do: 'split', text: 'New section' })
     if (isSplit) editor.focusTitle(0)
     return

@@ -110,14 +110,15 @@ export class ScenarioFields extends FormFields {
     const renderMenu = (value, i) => {
       const oninput = this.handle(control => change(list.toSpliced(i, 1, control.value).filter(Boolean)))
       const names = [...new Set([...choices, value])].filter(name => name === value || unused.includes(name))
-      const name = i > 0 ? `${label} ${i + 1}` : label
-      return h(
-        'select',
-        { 'aria-label': value ? name : `Add ${label.toLowerCase()}`, '.value': value, oninput },
-        !value && h('option', { value: '', key: '' }, '+'),
-        names.filter(Boolean).map(name => h('option', { value: name, key: name }, name)),
-        value && list.length > 1 && h('option', { value: '', key: '' }, 'Remove'),
-      )
+      const options = names.filter(Boolean).map(name => h('option', { value: name, key: name }, name))
+
+      // The empty value means that the menu has no node. The only node of a list cannot be removed.
+      const placeholder = !value && h('option', { value: '', key: '' }, '+')
+      const removeOption = value && list.length > 1 && h('option', { value: '', key: '' }, 'Remove')
+
+      const numberedLabel = i > 0 ? `${label} ${i + 1}` : label
+      const menuLabel = value ? numberedLabel : `Add ${label.toLowerCase()}`
+      return h('select', { 'aria-label': menuLabel, '.value': value, oninput }, placeholder, options, removeOption)
     }
     return h('span', { class: 'node-list' }, [...list, ''].map(renderMenu))
   }

@@ -74,18 +74,21 @@ function findListBlank(pattern) {
  * @returns {any}
  */
 export function fillBlanks(pattern, blanks) {
-  if (typeof pattern === 'string') {
-    const name = findListBlank(pattern)
-    const isList = name && (findBlank(name).kind === 'list' || listValues(name, blanks).length > 1)
-    if (isList) return listValues(name, blanks)
-    return inflect(pattern, blanks).replace(PLACEHOLDER, (_, name) =>
-      findBlank(name).kind === 'list'
-        ? listValues(name, blanks).join(', ') || 'none'
-        : formatList(listValues(name, blanks)),
-    )
-  }
   if (Array.isArray(pattern)) return pattern.map(item => fillBlanks(item, blanks))
-  return Object.fromEntries(Object.entries(pattern).map(entry => fillBlanks(entry, blanks)))
+  if (typeof pattern !== 'string') {
+    // An entry is a list of a key and a value, so both get filled in.
+    return Object.fromEntries(Object.entries(pattern).map(entry => fillBlanks(entry, blanks)))
+  }
+
+  const listName = findListBlank(pattern)
+  const becomesList = listName && (findBlank(listName).kind === 'list' || listValues(listName, blanks).length > 1)
+  if (becomesList) return listValues(listName, blanks)
+
+  return inflect(pattern, blanks).replace(PLACEHOLDER, (_, name) => {
+    const values = listValues(name, blanks)
+    if (findBlank(name).kind === 'list') return values.join(', ') || 'none'
+    return formatList(values)
+  })
 }
 
 /**

@@ -45,10 +45,12 @@ export class SourceEditor extends HTMLElement {
     area.setAttribute('autocorrect', 'off')
     area.setAttribute('aria-label', 'Scenario YAML')
     area.setAttribute('aria-describedby', 'editor-shortcuts editor-errors')
+
     this.#highlightLayer.className = 'source-highlights'
     this.#highlightLayer.translate = false
     this.#highlightLayer.ariaHidden = 'true'
     this.append(this.#highlightLayer, area)
+
     area.addEventListener('input', () => this.#onInput())
     area.addEventListener('keydown', event => this.#onKeyDown(event))
     area.addEventListener('blur', () => (this.#tabMovesFocus = false))
@@ -140,8 +142,11 @@ export class SourceEditor extends HTMLElement {
       const { value, selectionStart: at } = this.#textarea
       const line = value.slice(value.lastIndexOf('\n', at - 1) + 1, at)
       event.preventDefault()
-      insertAtCaret(`\n${/^ */.exec(line)?.[0] ?? ''}`)
+      const indentation = /^ */.exec(line)?.[0] ?? ''
+      insertAtCaret(`\n${indentation}`)
     }
+
+    // Shift must not cancel an Escape, because it is the first half of Shift+Tab.
     if (!['Escape', 'Tab', 'Shift'].includes(event.key)) this.#tabMovesFocus = false
   }
 
@@ -156,27 +161,37 @@ export class SourceEditor extends HTMLElement {
       insertAtCaret('  ')
       return
     }
+
+    // Extend the selection to whole lines. One that ends at the start of a line does not include that line.
     const from = value.lastIndexOf('\n', selectionStart - 1) + 1
     const to = value.indexOf('\n', Math.max(selectionStart, selectionEnd - 1))
     const lines = value.slice(from, to < 0 ? value.length : to)
     const changed = outdent ? lines.replace(/^ {1,2}/gm, '') : lines.replace(/^(?=.)/gm, '  ')
     if (changed === lines) return
+
+    // Replacing a selection, unlike setting the value, preserves the browser's undo history.
     area.setSelectionRange(from, from + lines.length)
     insertAtCaret(changed)
+
+    // A caret moves with its text, and a selection covers the changed lines.
     const at = Math.max(from, selectionStart + changed.length - lines.length)
     if (selectionStart === selectionEnd) area.setSelectionRange(at, at)
     else area.setSelectionRange(from, from + changed.length)
   }
 
+  /** Sizes the textarea to its text, and draws the highlights of the lines in and near the viewport. */
   #draw() {
     if (!this.isConnected) return
     const height = this.#lineHeight
-    const longest = this.#lines.reduce(
-      (longestSoFar, line) => Math.max(longestSoFar, line.length + (line.match(/[^ -~]/g)?.length ?? 0)),
-      0,
-    )
-    this.#textarea.style.height = `${this.#lines.length * height + 40}px`
-    this.#textarea.style.width = `calc(${longest + 4}ch + 4em)`
+
+    // A character outside printable ASCII may be twice as wide, so it counts as two columns.
+    const countColumns = (/** @type {string} */ line) => line.length + (line.match(/[^ -~]/g)?.length ?? 0)
+    const columns = this.#lines.reduce((most, line) => Math.max(most, countColumns(line)), 0)
+    const spareHeight = 40
+    const spareColumns = 4
+    this.#textarea.style.height = `${this.#lines.length * height + spareHeight}px`
+    this.#textarea.style.width = `calc(${columns + spareColumns}ch + 4em)`
+
     const first = Math.max(0, Math.floor(this.scrollTop / height) - OVERSCAN_LINES)
     const last = Math.min(this.#lines.length, Math.ceil((this.scrollTop + this.clientHeight) / height) + OVERSCAN_LINES)
     this.#highlightLayer.style.top = `${first * height}px`
@@ -185,22 +200,22 @@ export class SourceEditor extends HTMLElement {
   }
 
   /**
+   * Renders a line of the highlight layer, with its number.
    * @param {string} text
    * @param {number} at  the 0-based line index
    */
   #renderLine(text, at) {
     const line = at + 1
     const errorOffsets = this.#errors.filter(item => item.line === line).map(item => columnToOffset(text, item.column))
-    return h(
-      'div',
-      { class: `source-line${errorOffsets.length > 0 ? ' invalid' : ''}${line === this.#caretLine ? ' current' : ''}` },
-      h('span', { class: 'source-line-number' }, line),
-      h(
-        'span',
-        { class: 'source-code' },
-        highlightLine(text, errorOffsets, this.#highlights.get(this.#toParsedLine(line))),
-      ),
-    )
+    const highlights = this.#highlights.get(this.#toParsedLine(line))
+
+    const classes = ['source-line']
+    if (errorOffsets.length > 0) classes.push('invalid')
+    if (line === this.#caretLine) classes.push('current')
+
+    const number = h('span', { class: 'source-line-number' }, line)
+    const code = h('span', { class: 'source-code' }, highlightLine(text, errorOffsets, highlights))
+    return h('div', { class: classes.join(' ') }, number, code)
   }
 }
 /**

@@ -100,6 +100,7 @@ function renderExpectation(fields, legend, owner) {
 }
 
 /**
+ * Renders the fields that edit a task's hints in place.
  * @param {ScenarioFields} fields
  * @param {any} task
  */
@@ -117,12 +118,14 @@ function renderHints(fields, task) {
 }
 
 /**
+ * Renders the fields that edit a task's mistakes in place. `record` records the steps of the mistake at an index.
  * @param {ScenarioFields} fields
  * @param {any} task
  * @param {(mistake: number) => void} record
  */
 function renderMistakes(fields, task, record) {
   const mistakes = listOf(task.mistakes)
+  // A mistake's `until` is the 1-based number of a condition. The menu uses '0' for a mistake without one.
   const periods = Object.fromEntries([
     ['0', 'During the whole task'],
     ...listOf(task.conditions).map((_, i) => [i + 1, `Until condition ${i + 1} has been met`]),
@@ -154,6 +157,7 @@ function renderMistakes(fields, task, record) {
 }
 
 /**
+ * Renders the fields that edit the condition at index `i` in place.
  * @param {ScenarioFields} fields
  * @param {any[]} conditions
  * @param {number} i
@@ -205,24 +209,22 @@ function renderAllowedActions(fields, allowed) {
 }
 
 /**
+ * Renders the fields that only a challenge has: its move limits, its success message and its difficulty.
  * @param {ScenarioFields} fields
  * @param {any} challenge
  */
 function renderChallengeFields(fields, challenge) {
+  // `stars` holds the move limits for three stars, two stars and one star. Each must exceed the one before it.
   const stars = listOf(challenge.stars)
+  const [threeStarLimit, twoStarLimit] = stars.map(Number)
+  const limitFields = stars.length > 0 && [
+    h('p', null, `The limit for three stars is ${pluralize(threeStarLimit, 'move')}, the length of your solution.`),
+    fields.number('Move limit for two stars', stars, 1, threeStarLimit + 1),
+    fields.number('Move limit for one star', stars, 2, twoStarLimit + 1),
+  ]
+
   return [
-    stars.length > 0 &&
-      fields.group(
-        'Stars',
-        '',
-        h(
-          'p',
-          null,
-          `The limit for three stars is ${pluralize(Number(stars[0]), 'move')}, the length of your solution.`,
-        ),
-        fields.number('Move limit for two stars', stars, 1, Number(stars[0]) + 1),
-        fields.number('Move limit for one star', stars, 2, Number(stars[1]) + 1),
-      ),
+    limitFields && fields.group('Stars', '', ...limitFields),
     fields.text('Message for a student who solves it', challenge, 'successMessage'),
     fields.select('Difficulty', DIFFICULTIES, challenge.difficulty, level => (challenge.difficulty = level)),
   ]
@@ -249,7 +251,8 @@ const finishDraft = ({ draft, ...owner }) => ({ ...owner, expect: draft ? finish
  * @param {any} task
  */
 export function finishTask(task) {
-  const [hints, mistakes] = [listOf(task.hints), listOf(task.mistakes)]
+  const hints = listOf(task.hints)
+  const mistakes = listOf(task.mistakes)
   return {
     ...task,
     conditions: listOf(task.conditions)

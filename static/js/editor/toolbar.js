@@ -52,6 +52,7 @@ async function startInteractiveRun(editor) {
 }
 
 /**
+ * Renders a button that calls `run`. If it has a `disabledReason`, a click shows that reason instead.
  * @param {Editor} editor
  * @param {string} label
  * @param {string} disabledReason
