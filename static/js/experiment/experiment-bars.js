@@ -13,6 +13,10 @@ import { drawText, seriesColor } from './experiment-chart.js'
 
 const TITLE_HEIGHT = 28
 const LABEL_HEIGHT = 17
+const TITLE_BASELINE = 14
+const LABEL_GAP = 5
+const NARROW_WIDTH = 500
+const MIN_BAR_HEIGHT = 4
 const MAX_ROW_HEIGHT = 64
 
 /**
@@ -22,10 +26,11 @@ const MAX_ROW_HEIGHT = 64
  * @param {{width: number, height: number}} size
  */
 export function drawBars(labels, panels, { width, height }) {
-  const margin = width < 500 ? 12 : 24
+  const margin = width < NARROW_WIDTH ? 12 : 24
   const panelWidth = (width - margin) / panels.length - margin
   const rowHeight = Math.min((height - TITLE_HEIGHT) / labels.length, MAX_ROW_HEIGHT)
-  const barHeight = Math.max((rowHeight - LABEL_HEIGHT) / 2, 4)
+  const barHeight = Math.max((rowHeight - LABEL_HEIGHT) / 2, MIN_BAR_HEIGHT)
+
   return panels.flatMap(({ title, max, bars }, column) => {
     const x = margin + column * (panelWidth + margin)
     const rows = bars.flatMap(({ value, text }, row) => {
@@ -33,8 +38,8 @@ export function drawBars(labels, panels, { width, height }) {
       const track = { x, y, width: panelWidth, height: barHeight, rx: 3, fill: '--border', opacity: 0.5 }
       const bar = { x, y, width: (panelWidth * value) / max, height: barHeight, rx: 3, fill: seriesColor(row) }
       const caption = column === 0 ? `${labels[row]}: ${text}` : text
-      return [shape('rect', track), shape('rect', bar), drawText(caption, x, y - 5, { fill: '--text' })]
+      return [shape('rect', track), shape('rect', bar), drawText(caption, x, y - LABEL_GAP, { fill: '--text' })]
     })
-    return [drawText(title, x, 14), ...rows]
+    return [drawText(title, x, TITLE_BASELINE), ...rows]
   })
 }

@@ -21,6 +21,7 @@ import { formatClock } from '../model/text/format.js'
 
 const FONT_SIZE = 12
 const LABEL_HEIGHT = 16
+const LABEL_PADDING = 8
 const COLORS = [4, 2, 3, 1, 5, 6, 7, 8]
 const DASHES = ['2 4', '9 3 2 3', '7 4', 'none', '14 4', '4 2', '9 3 2 3 2 3', '2 2 2 8']
 
@@ -95,19 +96,39 @@ const round = (/** @type {number} */ n) => Math.round(n * 10) / 10
  * @param {Box} plot
  */
 function createAxis(min, max, { left, right }) {
-  const isLog = min > 0 && max >= 8 * min
+  const minLogRatio = 8
+  const isLog = min > 0 && max >= minLogRatio * min
   const transform = isLog ? Math.log : Number
-  const [from, to] = isLog ? [min / 1.3, max * 1.3].map(transform) : [0, Math.max(max * 1.05, 1)]
+
+  // The axis extends beyond the times by these factors.
+  const logMargin = 1.3
+  const linearMargin = 1.05
+  const from = isLog ? Math.log(min / logMargin) : 0
+  const to = isLog ? Math.log(max * logMargin) : Math.max(max * linearMargin, 1)
   const x = (/** @type {number} */ value) => round(left + ((transform(value) - from) / (to - from)) * (right - left))
-  const steps = Array.from({ length: 21 }, (_, i) => [1, 2, 5][i % 3] * 10 ** Math.floor(i / 3))
-  const room = estimateTextWidth(formatClock(max), FONT_SIZE) + 8
-  const choices = isLog
-    ? [steps, ...[3, 6].map(n => steps.filter((_, i) => i % n === 0))]
-    : steps.map(step => Array.from({ length: 13 }, (_, i) => i * step)).filter(ticks => ticks[12] > to)
-  const ticks = choices
-    .map(values => values.filter(value => x(value) >= left && x(value) <= right - room / 4))
-    .find(values => values.every((value, i) => i === 0 || x(value) - x(values[i - 1]) >= room))
+
+  // Use the densest ticks whose labels do not overlap.
+  const labelWidth = estimateTextWidth(formatClock(max), FONT_SIZE) + LABEL_PADDING
+  const isInPlot = (/** @type {number} */ value) => x(value) >= left && x(value) <= right - labelWidth / 4
+  const ticks = listTickChoices(isLog, to)
+    .map(values => values.filter(isInPlot))
+    .find(values => values.every((value, i) => i === 0 || x(value) - x(values[i - 1]) >= labelWidth))
   return { x, isLog, ticks: ticks ?? [] }
+}
+
+/**
+ * Returns alternative lists of round times for the ticks of an axis, from the densest to the sparsest.
+ * @param {boolean} isLog
+ * @param {number} end  The time at which a linear axis ends.
+ */
+function listTickChoices(isLog, end) {
+  const powersOfTen = [1, 10, 100, 1e3, 1e4, 1e5, 1e6]
+  const roundTimes = powersOfTen.flatMap(power => [power, 2 * power, 5 * power])
+  if (isLog) return [roundTimes, powersOfTen, powersOfTen.filter((_, i) => i % 2 === 0)]
+
+  const maxIntervals = 12
+  const steps = roundTimes.filter(step => maxIntervals * step > end)
+  return steps.map(step => Array.from({ length: maxIntervals + 1 }, (_, i) => i * step))
 }
 
 /**
@@ -179,7 +200,7 @@ function placeLabels(curves, lines, { plot, x, y }, width) {
   /** @type {Box[]} */
   const taken = []
   return curves.map(({ label, sorted, runs }, index) => {
-    const labelWidth = estimateTextWidth(label, FONT_SIZE) + 8
+    const labelWidth = estimateTextWidth(label, FONT_SIZE) + LABEL_PADDING
     const reachedShares = LABEL_SHARES.filter(share => sorted.length > 0 && share * runs <= sorted.length)
     const candidates = reachedShares.flatMap(share =>
       LABEL_OFFSETS.map(offset => {
@@ -247,16 +268,21 @@ export function drawChart(curves, options) {
  */
 function drawAxes({ plot, axis, y }, measure) {
   const centered = { 'text-anchor': 'middle' }
+  const timeLabelY = plot.bottom + 18
+  const titleY = plot.bottom + 42
+  const shareLabelX = plot.left - 8
+  const baselineOffset = 4
+
   const timeTicks = axis.ticks.flatMap(value => [
     shape('path', { d: `M${axis.x(value)} ${plot.top}V${plot.bottom}`, stroke: '--border', opacity: 0.6 }),
-    drawText(formatClock(value), axis.x(value), plot.bottom + 18, centered),
+    drawText(formatClock(value), axis.x(value), timeLabelY, centered),
   ])
   const shareTicks = [0, 0.25, 0.5, 0.75, 1].flatMap(share => [
     shape('path', { d: `M${plot.left} ${y(share)}H${plot.right}`, stroke: share ? '--border' : '--border-strong' }),
-    drawText(`${share * 100}%`, plot.left - 8, y(share) + 4, { 'text-anchor': 'end' }),
+    drawText(`${share * 100}%`, shareLabelX, y(share) + baselineOffset, { 'text-anchor': 'end' }),
   ])
   const title = measure + (axis.isLog ? ' (log scale)' : '')
-  return [...timeTicks, ...shareTicks, drawText(title, (plot.left + plot.right) / 2, plot.bottom + 42, centered)]
+  return [...timeTicks, ...shareTicks, drawText(title, (plot.left + plot.right) / 2, titleY, centered)]
 }
 
 /**

@@ -42,14 +42,16 @@ export function renderFields(settings, form, problem, onChange) {
       onChange()
     }
 
-    if (i === 0) {
+    const isVaried = i === 0
+    if (isVaried) {
       const legend = h('legend', null, label, kind === 'range' && ' ranges')
       const renderValues = choices ? renderChoices : renderList
       const values = renderValues(setting, form, attributes, set)
       return h('fieldset', { class: 'field wide', key: name }, legend, values, error)
     }
 
-    const isWide = label.length > 20
+    const maxShortLabelLength = 20
+    const isWide = label.length > maxShortLabelLength
     const control = renderSingleValue(setting, form, attributes, set)
     return h('div', { class: isWide ? 'field wide' : 'field', key: name }, labeledField(label, control), error)
   })

@@ -194,8 +194,11 @@ export class ExperimentResults {
       const summary = summarizeRuns(this.experiment, runs)
       const { mean, median, p99, worst, details, sorted, aborted } = summary
       const unfinished = `${formatCount(runs.length - sorted.length)} of ${formatCount(runs.length)}`
-      const cells = [mean.text, median, p99, worst, ...details.map(({ text }) => text), unfinished].slice(0, columns)
-      const stopped = `${formatCount(aborted)} of ${formatCount(runs.length)} runs reached the event limit. The time of such a run is unknown.`
+      const detailTexts = details.map(({ text }) => text)
+      const cells = [mean.text, median, p99, worst, ...detailTexts, unfinished].slice(0, columns)
+
+      const abortedShare = `${formatCount(aborted)} of ${formatCount(runs.length)}`
+      const stopped = `${abortedShare} runs reached the event limit. The time of such a run is unknown.`
       const warnings = [this.warnings[i], aborted ? stopped : ''].filter(Boolean)
       return { ...summary, label: labelValue(this.experiment.settings[0], this.values[i]), cells, warnings }
     })
@@ -213,12 +216,15 @@ export class ExperimentResults {
       const shapes = drawChart(rows, { ...size, measure, limit })
       return { shapes, description: 'Chart of the results. The table lists the values.' }
     }
+
+    // The first panel has the share, and each detail that is a mean gets another.
     const counts = details.flatMap(({ label, statistic }, i) => {
       if (statistic !== 'mean') return []
       const bars = rows.map(row => ({ value: row.details[i].mean, text: row.details[i].text }))
       return { title: label, max: Math.max(MIN_COUNT_SCALE, ...bars.map(({ value }) => value)), bars }
     })
     const panels = [{ title: measure, max: limit, bars: rows.map(({ mean }) => mean) }, ...counts]
+
     const labels = rows.map(({ label }) => label)
     const sentences = labels.map((label, i) => {
       const values = panels.map(({ title, bars }) => `${title.toLowerCase()} ${bars[i].text}`)
@@ -237,8 +243,11 @@ export class ExperimentResults {
       const fields = { milliseconds: time, percent: toPercent(this.experiment, time), ...values }
       return [true, ...measures.map(name => fields[name])]
     }
+
+    const header = [settings[0].name, 'seed', 'finished', ...measures]
+    // The runs of each value are in the order of their seeds, which start at 1.
     const rows = this.runs.flatMap((runs, i) => runs.map((run, j) => [this.values[i], j + 1, ...formatRun(run)]))
-    return `${[[settings[0].name, 'seed', 'finished', ...measures], ...rows].join('\n')}\n`
+    return [header, ...rows].map(row => `${row.join(',')}\n`).join('')
   }
 
   /**
@@ -271,20 +280,28 @@ export class ExperimentResults {
 
     const width = 1200
     const margin = 24
+    const titleY = 34
+    const captionY = 56
+    const chartTop = 70
+    const chart = this.draw(curves, { width, height: 350 })
+
     const legendTop = 440
+    const sampleWidth = 38
+    const sampleLift = 4
+    const notesGap = 6
     const lineHeight = 22
     const lineY = (/** @type {number} */ line) => legendTop + lineHeight * line
 
     // Shares are drawn as bars, so their rows need no sample of a curve.
-    const samples = isShare ? [] : rows.map((_, i) => drawSample(i, margin, lineY(i) - 4))
-    const rowX = isShare ? margin : 62
+    const samples = isShare ? [] : rows.map((_, i) => drawSample(i, margin, lineY(i) - sampleLift))
+    const rowX = isShare ? margin : margin + sampleWidth
     const elements = [
-      drawText(question, margin, 34, { 'font-size': 18, 'font-weight': 700, fill: '--text' }),
-      drawText(this.caption, margin, 56),
-      shape('g', { transform: 'translate(0 70)' }, ...this.draw(curves, { width, height: 350 }).shapes),
+      drawText(question, margin, titleY, { 'font-size': 18, 'font-weight': 700, fill: '--text' }),
+      drawText(this.caption, margin, captionY),
+      shape('g', { transform: `translate(0 ${chartTop})` }, ...chart.shapes),
       ...samples,
       ...rows.map((row, i) => drawText(row, rowX, lineY(i), { fill: '--text' })),
-      ...notes.map((note, i) => drawText(note, margin, lineY(rows.length + i) + 6)),
+      ...notes.map((note, i) => drawText(note, margin, lineY(rows.length + i) + notesGap)),
     ]
 
     const height = lineY(rows.length + notes.length)
