@@ -122,25 +122,32 @@ export function drawParagraph({ text, size = FONT_SIZE, isBold = false, color = 
  */
 export function drawChips(chips, width) {
   const { fontSize, height, padding, gap } = CHIP
-  let [x, y] = [0, 0]
-  const elements = chips.flatMap(({ text, isWarning }) => {
+  const elements = []
+  let x = 0
+  let y = 0
+  for (const { text, isWarning } of chips) {
     const label = truncateText(text, width - 2 * padding, fontSize, estimateTextWidth)
     const chipWidth = Math.ceil(estimateTextWidth(label, fontSize)) + 2 * padding
-    if (x > 0 && x + chipWidth > width) [x, y] = [0, y + height + gap]
+    const needsNewLine = x > 0 && x + chipWidth > width
+    if (needsNewLine) {
+      x = 0
+      y += height + gap
+    }
+
     const colors = isWarning
       ? { fill: '--warn-soft', stroke: '--warn' }
       : { fill: '--surface', stroke: '--border-strong' }
-    const shapes = [
+    elements.push(
       make('rect', { x, y, width: chipWidth, height, rx: height / 2, ...colors }),
       drawText(make, label, x + chipWidth / 2, y + height / 2, fontSize, { fill: '--text', 'text-anchor': 'middle' }),
-    ]
+    )
     x += chipWidth + gap
-    return shapes
-  })
-  return { elements, height: chips.length && y + height }
+  }
+  return { elements, height: chips.length > 0 ? y + height : 0 }
 }
 
 /**
+ * Draws a title and sentences in a box that has the color of their tone. Without a callout, the block is empty.
  * @param {Callout | undefined} callout
  * @param {number} width
  * @returns {Block}
@@ -152,12 +159,14 @@ export function drawCallout(callout, width) {
     { text: title, size: 15, isBold: true, color: TONE_COLORS[tone] },
     ...sentences.map(text => ({ text })),
   ]
-  const content = stackBlocks(
-    paragraphs.map(paragraph => drawParagraph(paragraph, width - 3 * CALLOUT_PADDING)),
-    3,
-  )
+
+  const sidePadding = 1.5 * CALLOUT_PADDING
+  const paragraphGap = 3
+  const blocks = paragraphs.map(paragraph => drawParagraph(paragraph, width - 2 * sidePadding))
+  const content = stackBlocks(blocks, paragraphGap)
+
   const height = Math.ceil(content.height) + 2 * CALLOUT_PADDING
   const fill = { good: '--surface', bad: '--warn-soft', '': '--accent-soft' }[tone]
   const box = make('rect', { x: 0, y: 0, width: roundToTenth(width), height, rx: 8, fill })
-  return { elements: [box, translate(1.5 * CALLOUT_PADDING, CALLOUT_PADDING, content.elements)], height }
+  return { elements: [box, translate(sidePadding, CALLOUT_PADDING, content.elements)], height }
 }

@@ -58,6 +58,7 @@ export function drawLogKey(items, headingWidth, width, measure) {
   /** @param {KeyItem[]} line */
   const measureLine = line =>
     line.reduce((sum, { text }) => sum + SYMBOL_WIDTH + measure(text, FONT_SIZE) + ITEM_GAP, 0)
+
   /** @type {KeyItem[][]} */
   const lines = [[]]
   for (const item of items) {
@@ -65,9 +66,12 @@ export function drawLogKey(items, headingWidth, width, measure) {
     if (measureLine([...line, item]) <= width - headingWidth) line.push(item)
     else lines.push([item])
   }
+
   const elements = lines.flatMap((line, row) =>
     line.flatMap(({ symbol, text }, i) => {
-      const [x, y] = [Math.floor(width + ITEM_GAP - measureLine(line.slice(i))), FIRST_LINE_Y + row * LINE_HEIGHT]
+      // The rest of the line ends at the right edge, without the gap after its last item.
+      const x = Math.floor(width + ITEM_GAP - measureLine(line.slice(i)))
+      const y = FIRST_LINE_Y + row * LINE_HEIGHT
       return [...drawSymbol(symbol, x, y), drawText(make, text, x + SYMBOL_WIDTH, y, FONT_SIZE, { fill: '--muted' })]
     }),
   )

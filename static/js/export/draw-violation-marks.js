@@ -31,10 +31,14 @@ function drawBox(bounds, style) {
 export function drawViolationMarks({ rows, columns, violatedColumns }, { edges, top, rowHeight }) {
   /** @param {number} row */
   const topOf = row => top + row * rowHeight
-  const inset = 0.14 * rowHeight - 3
   const tints = violatedColumns.map(i =>
     drawBox([edges[i], top - INDEX_HEIGHT, edges[i + 1], topOf(rows.length)], { fill: '--warn-soft' }),
   )
+
+  const cellInset = 0.14 * rowHeight
+  const overhang = { x: 1, y: 3 }
+  const inset = cellInset - overhang.y
+  const headerLeft = -4
 
   // An outline can span several rows. It is drawn once, from its top cell.
   const outlines = rows.flatMap(({ cells, isViolated }, row) => {
@@ -43,9 +47,14 @@ export function drawViolationMarks({ rows, columns, violatedColumns }, { edges, 
       const column = columns.findIndex(({ from }) => from === cell.from)
       let end = row + 1
       while (sharesOutline(cell, rows[end])) end++
-      return [edges[column] - 1, topOf(row) + inset, edges[column + cell.span] + 1, topOf(end) - inset]
+      return [
+        edges[column] - overhang.x,
+        topOf(row) + inset,
+        edges[column + cell.span] + overhang.x,
+        topOf(end) - inset,
+      ]
     })
-    if (isViolated) boxes.push([-4, topOf(row) + inset, edges[0] - 1, topOf(row + 1) - inset])
+    if (isViolated) boxes.push([headerLeft, topOf(row) + inset, edges[0] - overhang.x, topOf(row + 1) - inset])
     return boxes.map(box => drawBox(box, OUTLINE))
   })
   return { tints, outlines }

@@ -36,6 +36,7 @@ function isVisible(e) {
 }
 
 /**
+ * Returns the markup of a node and its visible descendants.
  * @param {SvgNode | string} e
  * @param {Record<string, string>} colors  The theme's colors, which replace attribute values such as "--text".
  * @returns {string}
@@ -49,11 +50,14 @@ export function serializeSvg(e, colors) {
     .filter(isVisible)
     .map(child => serializeSvg(child, colors))
     .join('')
+
+  // A group needs its tags only if it gives its content attributes or a tooltip.
   const affectsContent = content && (attributes || content.startsWith('<title>'))
   if (e.name === 'g' && !affectsContent) return content
-  return content
-    ? `<${e.name}${attributes}>${content}</${e.name}>${e.name === 'svg' ? '' : '\n'}`
-    : `<${e.name}${attributes}/>\n`
+
+  if (!content) return `<${e.name}${attributes}/>\n`
+  const lineEnd = e.name === 'svg' ? '' : '\n'
+  return `<${e.name}${attributes}>${content}</${e.name}>${lineEnd}`
 }
 
 const XML_ENTITIES = /** @type {Record<string, string>} */ ({

@@ -15,6 +15,7 @@ import {
   nodeIconName,
 } from '../diagram/node-header.js'
 import { termColorVar } from '../diagram/shape-styles.js'
+import { translate } from './blocks.js'
 import { element as make } from './markup.js'
 
 /** @import { Metrics } from '../diagram/metrics.js' */
@@ -43,6 +44,7 @@ export const drawOverridesIcon = (node, x, y) =>
     : []
 
 /**
+ * Draws a header's box. Its outline shows the node's role, and its fill shows whether the node can take part.
  * @param {NodeState} node
  * @param {number} width
  * @param {number} height
@@ -92,7 +94,17 @@ function drawTermChip(node, text, x, y, size, metrics, anchor) {
   ]
 }
 
+// These lengths are in pixels at scale 1.
 const HEADER_HEIGHTS = { wide: 37, mid: 50, slim: 50 }
+const ONE_LINE_LAYOUT = {
+  iconX: 17,
+  nameX: 30,
+  nameSize: 13,
+  overridesGap: 10,
+  rightPadding: 7,
+  widthForOverrides: 112,
+}
+const TWO_LINE_LAYOUT = { iconX: 12, iconWidth: 14, nameY: 15, nameSize: 12, termY: 36 }
 
 /**
  * @param {number} fraction
@@ -174,32 +186,30 @@ function drawHeader(node, width, metrics, { partitioned, memberStatuses }) {
   const box = drawHeaderFrame(node, width, HEADER_HEIGHTS[size], partitioned.includes(node.id), memberStatus)
   const name = headerName(node.id, width)
   const nameStyle = { fill: '--text', 'font-weight': 600 }
-  /**
-   * @param {number} x
-   * @param {number} y
-   */
-  const drawIcon = (x, y) =>
-    make('g', { transform: `translate(${x} ${y})` }, drawRoleIcon(make, node, nodeIconName(node, memberStatus), 0, 1))
+  const term = headerTerm(node, width)
+  const termSize = 11
+  const icon = drawRoleIcon(make, node, nodeIconName(node, memberStatus), 0, 1)
 
   if (size === 'wide') {
+    const { iconX, nameX, nameSize, overridesGap, rightPadding, widthForOverrides } = ONE_LINE_LAYOUT
     const y = HEADER_HEIGHTS.wide / 2
-    const hasRoomForOverrides = width > 112
+    const overridesX = nameX + overridesGap + metrics.measure(name, nameSize, nameStyle['font-weight'])
     return [
       box,
-      drawIcon(17, y),
-      drawText(make, name, 30, y, 13, nameStyle),
-      ...(hasRoomForOverrides ? drawOverridesIcon(node, 40 + metrics.measure(name, 13, 600), y) : []),
-      ...drawTermChip(node, headerTerm(node, width), width - 7, y, 11, metrics, 'end'),
+      translate(iconX, y, [icon]),
+      drawText(make, name, nameX, y, nameSize, nameStyle),
+      ...(width > widthForOverrides ? drawOverridesIcon(node, overridesX, y) : []),
+      ...drawTermChip(node, term, width - rightPadding, y, termSize, metrics, 'end'),
     ]
   }
 
+  const { iconX, iconWidth, nameY, nameSize, termY } = TWO_LINE_LAYOUT
   const hasIcon = size === 'mid'
-  const nameX = hasIcon ? width / 2 + 7 : width / 2
-  const nameY = 15
+  const nameX = hasIcon ? width / 2 + iconWidth / 2 : width / 2
   return [
     box,
-    ...(hasIcon ? [drawIcon(12, nameY)] : []),
-    drawText(make, name, nameX, nameY, 12, { ...nameStyle, 'text-anchor': 'middle' }),
-    ...drawTermChip(node, headerTerm(node, width), width / 2, 36, 11, metrics, 'middle'),
+    ...(hasIcon ? [translate(iconX, nameY, [icon])] : []),
+    drawText(make, name, nameX, nameY, nameSize, { ...nameStyle, 'text-anchor': 'middle' }),
+    ...drawTermChip(node, term, width / 2, termY, termSize, metrics, 'middle'),
   ]
 }

@@ -31,19 +31,15 @@ export const printWidth = nodes => Math.max(720, 140 + 115 * nodes)
 export function drawPages(journal, options, pageHeight, firstPageHeight, maxPages) {
   const { to, width } = options
   const { heights, metrics } = selectExcerpt(journal, options, width)
-  /**
-   * @param {number} from
-   * @param {number} end
-   */
+
+  /** @type {(from: number, end: number) => string} */
   const drawRange = (from, end) => drawPicture(journal, { ...options, from, to: end, cursor: to })
-  /**
-   * @param {number} from
-   * @param {number} end
-   */
+  /** @type {(from: number, end: number) => number} */
   const measureRange = (from, end) => {
     const { top, bottom } = selectExcerpt(journal, { ...options, from, to: end, cursor: to }, width)
     return bottom - top
   }
+
   /** @type {{svg: string, availableHeight: number}[]} */
   const pages = []
   let { from } = options
@@ -55,6 +51,7 @@ export function drawPages(journal, options, pageHeight, firstPageHeight, maxPage
     const fitsRest = measureRange(from, to) <= availableHeight * MAX_SHRINK_FACTOR - overhead
     const isPageNearlyFull = availableHeight < pageHeight && room < MIN_EVENTS_HEIGHT
     if (!fitsRest && isPageNearlyFull) {
+      // Try the same events again on a new page.
       availableHeight = pageHeight
       continue
     }
@@ -62,7 +59,10 @@ export function drawPages(journal, options, pageHeight, firstPageHeight, maxPage
     let end = fitsRest ? to : clamp(heights.findEventAt(heights.topOf(from) + room / metrics.stretch), from, to)
     let svg = drawRange(from, end)
     // The page's title and legend depend on its events, so only the image itself shows whether it fits.
-    while (end > from && parseSvgSize(svg).height > availableHeight * (end < to ? 1 : MAX_SHRINK_FACTOR)) {
+    while (end > from) {
+      const maxHeight = end < to ? availableHeight : availableHeight * MAX_SHRINK_FACTOR
+      if (parseSvgSize(svg).height <= maxHeight) break
+      // Leave the last row of events for the next page.
       end = Math.max(from, heights.findEventAt(heights.yOf(end) - 1))
       svg = drawRange(from, end)
     }

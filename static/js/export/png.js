@@ -24,6 +24,7 @@ export function choosePngScale({ width, height }) {
 }
 
 /**
+ * Renders an SVG document as a PNG image that is `scale` times as large.
  * @param {string} svg  An SVG document returned by drawPicture.
  * @param {number} scale
  * @returns {Promise<Blob>}
@@ -35,17 +36,16 @@ export async function convertToPng(svg, scale) {
     const image = new Image(width, height)
     image.src = url
     await image.decode()
+
     const canvas = document.createElement('canvas')
     canvas.width = width * scale
     canvas.height = height * scale
     canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
-    return await new Promise((resolve, reject) =>
-      canvas.toBlob(blob =>
-        blob
-          ? resolve(blob)
-          : reject(new Error('The browser could not create this PNG. Choose a shorter range, or use SVG.')),
-      ),
-    )
+
+    /** @type {Blob | null} */
+    const blob = await new Promise(resolve => canvas.toBlob(resolve))
+    if (!blob) throw new Error('The browser could not create this PNG. Choose a shorter range, or use SVG.')
+    return blob
   } finally {
     URL.revokeObjectURL(url)
   }

@@ -122,9 +122,11 @@ export function drawSideBySide(sides, options) {
   const endsEarly = excerpts.some(({ events, cursor }) => events.to < cursor)
   const remarks = endsEarly ? [{ text: 'The logs are from a later moment than the diagrams.' }] : []
   const heading = drawHeading(options, width, remarks)
-  const labels = drawRow(sides, sideWidth, 3, drawLabel)
-  const introductions = drawRow(sides, sideWidth, 3, ({ aboveRun }, room) => drawParagraphs(aboveRun, room))
-  const above = stackBlocks([heading, emptyBlock(6), labels, introductions])
+  const headingGap = 6
+  const rowPadding = 3
+  const labels = drawRow(sides, sideWidth, rowPadding, drawLabel)
+  const introductions = drawRow(sides, sideWidth, rowPadding, ({ aboveRun }, room) => drawParagraphs(aboveRun, room))
+  const above = stackBlocks([heading, emptyBlock(headingGap), labels, introductions])
 
   const logHeight = hasDiagrams ? 28 : 36
   const results = drawResults(sides, sideWidth, logHeight)
@@ -132,15 +134,16 @@ export function drawSideBySide(sides, options) {
   const { elements, height } = arrangeDiagrams(above, diagrams, stackBlocks([results, legend]), width)
 
   const [top, bottom] = [heading.height, height - legend.height].map(roundToTenth)
-  const lines = make('path', {
+  const dividers = make('path', {
     d: `M0 ${top}H${width}M${sideWidth} ${top}V${bottom}`,
     fill: 'none',
     stroke: '--border',
   })
+
   const description = joinSentences([
     ...describeHeading(options),
     `The ${hasDiagrams ? 'sequence diagrams and logs' : 'logs'} of two runs, side by side`,
     ...sides.map((side, i) => `${i ? 'Right' : 'Left'}: ${joinSentences(describeSide(side))}`),
   ])
-  return serializePicture([...elements, lines], { width, height, description }, options)
+  return serializePicture([...elements, dividers], { width, height, description }, options)
 }

@@ -42,6 +42,12 @@ import { estimateTextWidth } from './text-width.js'
 const SLIDE_WIDTH = 1280
 /** The width at which the heading is drawn before it is magnified, in pixels. */
 const HEADING_WIDTH = 854
+/** The width of the canvas for the logs, in pixels. */
+const LOGS_WIDTH = { base: 90, perColumn: 70, min: 400, max: 720 }
+/** The width of the canvas for the diagram, and the step by which it grows, in pixels. */
+const DIAGRAM_WIDTH = { base: 260, perNode: 120, min: 560, step: 120 }
+/** The width at which that canvas stops growing, which is greater for more nodes. */
+const WIDEST_DIAGRAM = { min: 800, max: 960 }
 const ASPECT_RATIO = 16 / 9
 /** The number of pending messages that a slide lists. */
 const MAX_PENDING = 8
@@ -58,7 +64,10 @@ function drawClusterPart(journal, options) {
   return { elements: drawRing(scene), width, height, description: `The cluster after event ${options.to}.` }
 }
 
-/** @type {PartDrawer} */
+/**
+ * Draws the logs after event `options.to` on a canvas that is just large enough for them.
+ * @type {PartDrawer}
+ */
 function drawLogsPart(journal, options) {
   const model = { ...options, journal, cursor: options.to }
   const logs = journal
@@ -73,7 +82,7 @@ function drawLogsPart(journal, options) {
   // The canvas widens with the columns, up to a limit. At 16:9 it must also be tall enough for the rows.
   const minRowHeight = 29
   const maxRowHeight = comparison ? 34 : 56
-  const widthForColumns = clamp(90 + 70 * columns, 400, 720)
+  const widthForColumns = clamp(LOGS_WIDTH.base + LOGS_WIDTH.perColumn * columns, LOGS_WIDTH.min, LOGS_WIDTH.max)
   const widthForRows = (padding + minRowHeight * logs.length) * ASPECT_RATIO
   const width = Math.max(widthForColumns, widthForRows)
   const rowHeight = Math.min((width / ASPECT_RATIO - padding) / logs.length, maxRowHeight)
@@ -93,9 +102,9 @@ function drawLogsPart(journal, options) {
  * @type {PartDrawer}
  */
 function drawDiagramPart(journal, options) {
-  const preferredWidth = 260 + 120 * journal.nodes
-  const widest = clamp(preferredWidth, 800, 960)
-  let width = clamp(preferredWidth, 560, widest)
+  const preferredWidth = DIAGRAM_WIDTH.base + DIAGRAM_WIDTH.perNode * journal.nodes
+  const widest = clamp(preferredWidth, WIDEST_DIAGRAM.min, WIDEST_DIAGRAM.max)
+  let width = clamp(preferredWidth, DIAGRAM_WIDTH.min, widest)
   let { from = 1 } = options
   let omittedTo = 0
 
@@ -113,8 +122,9 @@ function drawDiagramPart(journal, options) {
         omittedTo,
       }
     }
+
     if (width < widest) {
-      width = Math.min(width + 120, widest)
+      width = Math.min(width + DIAGRAM_WIDTH.step, widest)
     } else {
       omittedTo = clamp(view.heights.findEventAt(view.top + excess), from, options.to - 1)
       from = omittedTo + 1
@@ -125,6 +135,7 @@ function drawDiagramPart(journal, options) {
 const PARTS = { cluster: drawClusterPart, logs: drawLogsPart, diagram: drawDiagramPart }
 
 /**
+ * Draws the part that `options.only` names as a 16:9 image, below a heading.
  * @param {Journal} journal
  * @param {SlideOptions} options
  * @returns {{svg: string, omittedTo: number}} the SVG document, and the last event that a long diagram leaves out at
@@ -136,15 +147,21 @@ export function drawSlide(journal, options) {
   if (!Object.keys(PARTS).includes(only)) {
     throw new RangeError(`unknown part "${only}" (expected cluster, logs or diagram)`)
   }
+
   const { from = 1, cursor = journal.length, to = cursor } = resolveEventRange(journal, options)
   const canvas = PARTS[only](journal, { ...options, section: 0, from, to, cursor })
   const heading = scaleBlock(drawHeading(options, HEADING_WIDTH), width / HEADING_WIDTH)
   const description = joinSentences([...describeHeading(options), canvas.description])
   const size = { width: Math.round(width), height: Math.round(width / ASPECT_RATIO), description }
+
   const room = size.height - heading.height
-  if (room < size.height / 3) throw new RangeError('the title, the note and the changed rules leave no room on a slide')
+  const minRoom = size.height / 3
+  if (room < minRoom) throw new RangeError('the title, the note and the changed rules leave no room on a slide')
+
+  // The canvas is magnified to fit the room below the heading, and centered in it.
   const scale = Math.min(size.width / canvas.width, room / canvas.height)
-  const [x, y] = [(size.width - scale * canvas.width) / 2, heading.height + (room - scale * canvas.height) / 2]
+  const x = (size.width - scale * canvas.width) / 2
+  const y = heading.height + (room - scale * canvas.height) / 2
   const elements = [translate(x, y, canvas.elements, scale), drawBackgroundRect(0, y, size), ...heading.elements]
   return { svg: serializePicture(elements, size, options), omittedTo: canvas.omittedTo ?? 0 }
 }

@@ -45,17 +45,19 @@ export function drawSummary(journal, summary, { answer, ...options }) {
     omitsUnselected: true,
     followsDiagram: true,
   }
+  const padding = { outcome: 8, answer: 6, logs: 10, footnote: 6 }
   const logHeight = 30
   const results = stackBlocks([
-    padBlock(drawParagraph({ text: outcome, size: 14, isBold: true }, room), 8),
-    padBlock(drawCallout(answer, room), 6),
-    padBlock(drawLogs(logsModel, room, logHeight, 'key'), 10),
+    padBlock(drawParagraph({ text: outcome, size: 14, isBold: true }, room), padding.outcome),
+    padBlock(drawCallout(answer, room), padding.answer),
+    padBlock(drawLogs(logsModel, room, logHeight, 'key'), padding.logs),
   ])
+
   const footnote = drawParagraph({ text: summary.footnote, size: 12, color: '--muted' }, room)
   const footer = stackBlocks([
     scaleBlock(results, scale),
     drawLegend([diagram], width),
-    scaleBlock(padBlock(footnote, 6), scale),
+    scaleBlock(padBlock(footnote, padding.footnote), scale),
     drawDeviationNotes(diagram, width),
   ])
   const { elements, height } = arrangeDiagrams(scaleBlock(heading, scale), [diagram], footer, width)

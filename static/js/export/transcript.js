@@ -34,6 +34,7 @@ export class Transcript {
   }
 
   /**
+   * Describes the events that were appended to the journal since the last call.
    * @param {boolean} isComplete  whether the journal has all of its events
    * @returns {Line[]} the new lines
    */
@@ -42,12 +43,16 @@ export class Transcript {
     const repeats = getRepeatIndex(journal)
     // An event's line can depend on the next event.
     const end = isComplete ? journal.length : journal.length - 1
+
     /** @type {Line[]} */
     const lines = []
     for (; this.#next <= end; this.#next++) {
       const seq = this.#next
       if (this.#stretch.length < MIN_SUMMARIZED_LINES && hasLine(journal.event(seq), journal)) this.#stretch.push(seq)
-      if (repeats.has(seq) && repeats.has(seq + 1)) continue
+
+      // Consecutive repeats form a stretch, which is described only once it has ended.
+      const stretchContinues = repeats.has(seq) && repeats.has(seq + 1)
+      if (stretchContinues) continue
       lines.push(...this.#describeStretch(seq, repeats.listRevealedRounds(seq + 1)))
       this.#stretch = []
     }
@@ -55,6 +60,7 @@ export class Transcript {
   }
 
   /**
+   * Returns the lines of the current stretch. A long stretch gets a one-line summary.
    * @param {number} last  the last event of the stretch, which is its only one unless it is a repeat
    * @param {number[]} revealed  the rounds that must not be summarized
    * @returns {Line[]}
@@ -64,10 +70,13 @@ export class Transcript {
     const [first = last + 1] = this.#stretch
     /** @param {number} seq */
     const toLine = seq => ({ seq, text: captionOf(journal, seq)?.text ?? '' })
+
+    // The summary ends before the first revealed round. The later events are listed one by one.
     const end = Math.max(first, Math.min(last + 1, ...revealed)) - 1
     const summarized = this.#stretch.filter(seq => seq <= end)
     const listed = journal.events(end, last).flatMap(event => (hasLine(event, journal) ? [toLine(event.seq)] : []))
     if (summarized.length < MIN_SUMMARIZED_LINES) return [...summarized.map(toLine), ...listed]
+
     const [summary] = describeRepeats(journal, first, end)
     return [{ seq: first, text: `Through event ${end}: ${summary}` }, ...listed]
   }
