@@ -40,7 +40,7 @@ document.addEventListener(
  * @param {GlossaryEntry} term
  * @param {HTMLElement} anchor
  */
-export function showDefinition({ name, definition: definition, section }, anchor) {
+export function showDefinition({ name, definition, section }, anchor) {
   popover.setAttribute('aria-label', name)
   patch(popover, [
     h('p', null, h('strong', null, name), ' ', h('span', { class: 'small muted' }, section)),
@@ -70,8 +70,7 @@ function positionPopover(anchor) {
     left = text.right + POPOVER_GAP
   } else if (text.left > requiredWidth) {
     left = text.left - width - POPOVER_GAP
-  }
-  if (!left) {
+  } else {
     const spaceBelow = innerHeight - anchorBox.bottom
     const goesAbove = spaceBelow < height + 2 * POPOVER_GAP && anchorBox.top > spaceBelow
     top = goesAbove ? top - height : anchorBox.bottom + POPOVER_GAP

@@ -110,7 +110,10 @@ function memoize(compute) {
 
 const getLegendSymbols = memoize(() => drawLegendSymbols(measureText))
 
-/** @param {LegendSymbol[]} signs */
+/**
+ * Renders each symbol beside its name and description.
+ * @param {LegendSymbol[]} signs
+ */
 function renderLegendList(signs) {
   return h(
     'dl',

@@ -164,6 +164,19 @@ function arrowSymbol(family, more) {
  * @param {Metrics} metrics
  */
 function drawNodeSymbols(metrics) {
+  const drawFollowerWith = (/** @type {VNode[]} */ ...shapes) => drawNode({}, '', ...shapes)
+  const now = 0
+  const timerRing = drawTimerRing(createSvgNode, { ringDuration: 300, timeout: 240, due: 200 }, NODE_RADIUS, now)
+
+  const leftSide = -1
+  const rightSide = 1
+  const badgeScale = 0.8
+  const overridesBadge = drawBadge(createSvgNode, OVERRIDES_ICON, NODE_RADIUS, leftSide, badgeScale, '--accent')
+  const diskBadge = drawBadge(createSvgNode, DISK_ICON, NODE_RADIUS, rightSide, badgeScale, '--text')
+
+  const header = { x: -34, y: -13, width: 68, height: 26, rx: 7, fill: '--panel', stroke: '--border-strong' }
+  const timerBar = { x: -28, y: 8, width: 36, height: 3, rx: 1.5, fill: '--accent' }
+
   return {
     leader: drawNode({ role: LEADER }),
     candidate: drawNode({ role: CANDIDATE }),
@@ -174,27 +187,12 @@ function drawNodeSymbols(metrics) {
     unknown: drawNode({ unknown: STATE_PARTS.role }),
     client: renderSymbolSvg(...drawClient(createSvgNode, NODE_RADIUS)),
     term: chipSymbol('t1', termStyle(SAMPLE_TERM), metrics),
-    timer: drawNode(
-      {},
-      '',
-      ...drawTimerRing(createSvgNode, { ringDuration: 300, timeout: 240, due: 200 }, NODE_RADIUS, 0),
-    ),
+    timer: drawFollowerWith(...timerRing),
     value: renderSymbolSvg(...drawAnnotation(createSvgNode, SAMPLE_VALUE)),
-    overrides: drawNode({}, '', drawBadge(createSvgNode, OVERRIDES_ICON, NODE_RADIUS, -1, 0.8, '--accent')),
-    disk: drawNode({}, '', drawBadge(createSvgNode, DISK_ICON, NODE_RADIUS, 1, 0.8, '--text')),
-    highlight: drawNode({}, '', highlightRing),
-    'timer bar': renderSymbolSvg(
-      createSvgNode('rect', {
-        x: -34,
-        y: -13,
-        width: 68,
-        height: 26,
-        rx: 7,
-        fill: '--panel',
-        stroke: '--border-strong',
-      }),
-      createSvgNode('rect', { x: -28, y: 8, width: 36, height: 3, rx: 1.5, fill: '--accent' }),
-    ),
+    overrides: drawFollowerWith(overridesBadge),
+    disk: drawFollowerWith(diskBadge),
+    highlight: drawFollowerWith(highlightRing),
+    'timer bar': renderSymbolSvg(createSvgNode('rect', header), createSvgNode('rect', timerBar)),
   }
 }
 
@@ -241,38 +239,39 @@ function drawMessageSymbols(metrics) {
 
 /** Draws the symbols for partitions and cut links. */
 function drawNetworkSymbols() {
-  const [left, right] = [-24, 26].map((x, i) => ({ id: i + 1, x, y: 0, radius: 7 }))
-  const ends = [left, right].map(({ x, radius }) =>
-    createSvgNode('circle', { cx: x, r: radius, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }),
-  )
+  const radius = 7
+  const nodeStyle = { r: radius, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }
+
+  // A partition is a horizontal barrier above one node.
+  const halfWidth = 36
+  const barrierY = -4
+  const barrierScale = 0.8
+  /** @type {[number, number][]} */
+  const line = [
+    [-halfWidth, barrierY],
+    [halfWidth, barrierY],
+  ]
+  const barrier = drawBarrier(createSvgNode, line, barrierScale)
+  const isolatedNode = createSvgNode('circle', { cy: 12, ...nodeStyle })
+
+  // A cut link joins the two nodes of a minimal ring.
+  const nodes = [
+    { id: 1, x: -24, y: 0, radius },
+    { id: 2, x: 26, y: 0, radius },
+  ]
+  const ends = nodes.map(({ x }) => createSvgNode('circle', { cx: x, ...nodeStyle }))
+  const link = drawCutLink(createSvgNode, { from: 1, to: 2, holds: false }, /** @type {any} */ ({ nodes, scale: 0.7 }))
+
+  // A band covers the middle one of three lanes, so that it has both of its edges.
+  const middle = 2
+  const laneGap = 36
+  const lanes = { nodes: 3, x: (/** @type {number} */ id) => laneGap * (id - middle) }
+  const band = drawPartition(createSvgNode, { first: middle, last: middle, holds: false, ...SPAN }, lanes)
 
   return {
-    partition: renderSymbolSvg(
-      drawBarrier(
-        createSvgNode,
-        [
-          [-36, -4],
-          [36, -4],
-        ],
-        0.8,
-      ),
-      createSvgNode('circle', { cy: 12, r: 7, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }),
-    ),
-    cut: renderSymbolSvg(
-      ...ends,
-      drawCutLink(
-        createSvgNode,
-        { from: 1, to: 2, holds: false },
-        /** @type {any} */ ({ nodes: [left, right], scale: 0.7 }),
-      ),
-    ),
-    band: renderSymbolSvg(
-      ...drawPartition(
-        createSvgNode,
-        { first: 2, last: 2, holds: false, ...SPAN },
-        { nodes: 3, x: id => 36 * (id - 2) },
-      ),
-    ),
+    partition: renderSymbolSvg(barrier, isolatedNode),
+    cut: renderSymbolSvg(...ends, link),
+    band: renderSymbolSvg(...band),
   }
 }
 
@@ -283,8 +282,10 @@ function drawQuorumSymbols() {
     renderSymbolSvg(
       createSvgNode('rect', { x: -26, y: -12, width: 52, height: 24, rx: 12, ...outlineStyle(verdict, '--vote', 1) }),
     )
+  /** @type {(state: VoterResponse, circle: {x: number, radius: number}) => VNode[]} */
+  const drawVoter = (state, { x, radius }) => drawVoterIndicator(createSvgNode, state, '--vote', x, 0, radius)
   /** @param {VoterResponse} state */
-  const voterSymbol = state => renderSymbolSvg(...drawVoterIndicator(createSvgNode, state, '--vote', 0, 0, 10))
+  const voterSymbol = state => renderSymbolSvg(...drawVoter(state, { x: 0, radius: 10 }))
 
   return {
     quorum: outlineSymbol('majority'),
@@ -298,10 +299,10 @@ function drawQuorumSymbols() {
     'vote noInFlight': voterSymbol('noInFlight'),
     'vote no': voterSymbol('no'),
     majority: renderSymbolSvg(
-      ...drawVoterIndicator(createSvgNode, 'yes', '--vote', -23, 0, 8),
-      ...drawVoterIndicator(createSvgNode, 'yesInFlight', '--vote', -3, 0, 8),
+      ...drawVoter('yes', { x: -23, radius: 8 }),
+      ...drawVoter('yesInFlight', { x: -3, radius: 8 }),
       createSvgNode('path', { d: 'M8 -14V14', stroke: '--text', 'stroke-width': 2.4 }),
-      ...drawVoterIndicator(createSvgNode, 'pending', '--vote', 19, 0, 8),
+      ...drawVoter('pending', { x: 19, radius: 8 }),
     ),
   }
 }
@@ -333,20 +334,20 @@ function drawDiagramSymbols(metrics) {
    */
   const markSymbol = (shape, more) =>
     renderSymbolSvg(drawMark(createSvgNode, { shape, ...ORIGIN, width: 12, height: 12, ...more }, metrics))
-  /** @param {boolean} isTick */
-  const foldSymbol = isTick =>
-    renderSymbolSvg(
-      ...drawFold(createSvgNode, { open: false, isTick, text: '9 …', ...ORIGIN, width: 56, height: 22 }, metrics),
-    )
+  const fold = { open: false, text: '9 …', ...ORIGIN, width: 56, height: 22 }
+
+  const roles = /** @type {const} */ (['follower', 'candidate', 'leader', 'down'])
+  const firstLaneX = -30
+  const laneGap = 20
+  const lifelines = roles.flatMap((role, i) => {
+    const segment = { role, term: SAMPLE_TERM, isPaused: false, ...SPAN }
+    return drawLifeline(createSvgNode, segment, firstLaneX + i * laneGap, metrics.scale)
+  })
 
   return {
-    lifeline: renderSymbolSvg(
-      .../** @type {const} */ (['follower', 'candidate', 'leader', 'down']).flatMap((role, i) =>
-        drawLifeline(createSvgNode, { role, term: SAMPLE_TERM, isPaused: false, ...SPAN }, 20 * i - 30, 1),
-      ),
-    ),
-    fold: foldSymbol(false),
-    tick: foldSymbol(true),
+    lifeline: renderSymbolSvg(...lifelines),
+    fold: renderSymbolSvg(...drawFold(createSvgNode, { ...fold, isTick: false }, metrics)),
+    tick: renderSymbolSvg(...drawFold(createSvgNode, { ...fold, isTick: true }, metrics)),
     'mark cross': markSymbol('cross'),
     'mark pause': markSymbol('pause'),
     'mark deviation': markSymbol('deviation'),

@@ -152,6 +152,7 @@ class Palette extends Dialog {
   }
 
   /**
+   * Returns the options of a group. If there are several groups, a long one ends early, with an option that expands it.
    * @param {CommandGroup} group
    * @param {Command[]} commands
    * @param {number} groupCount
@@ -159,11 +160,15 @@ class Palette extends Dialog {
    */
   #listOptions(group, commands, groupCount) {
     /** @type {Option[]} */
-    const options = commands.map(command => ({
-      ...command,
-      id: `command-${`${group} ${command.label} ${command.id ?? ''}`.replaceAll(' ', '_')}`,
-    }))
-    if (groupCount === 1 || this.#expandedGroups.has(group) || options.length <= GROUP_PREVIEW_SIZE + 1) return options
+    const options = commands.map(command => {
+      const name = `${group} ${command.label} ${command.id ?? ''}`
+      return { ...command, id: `command-${name.replaceAll(' ', '_')}` }
+    })
+
+    // Hiding a single option would save no room, because "Show 1 more" would take its row.
+    const isShort = options.length <= GROUP_PREVIEW_SIZE + 1
+    if (groupCount === 1 || this.#expandedGroups.has(group) || isShort) return options
+
     const expand = () => {
       this.#expandedGroups.add(group)
       this.#highlight(options[GROUP_PREVIEW_SIZE])
@@ -174,37 +179,34 @@ class Palette extends Dialog {
   }
 
   /**
+   * Renders a row of the list. The active row is the one that Enter runs.
    * @param {Option} option
    * @param {boolean} active
    */
   #renderOption(option, active) {
     const { id, group, label, detail, shortcut, disabledReason, keepsOpen } = option
+    const activate = () => {
+      if (active) return
+      this.#activeId = id
+      this.refresh()
+    }
+    const props = {
+      id,
+      key: id,
+      class: `palette-option ${keepsOpen ? 'muted' : ''}`,
+      role: 'option',
+      'aria-selected': String(active),
+      'aria-disabled': disabledReason ? 'true' : null,
+      onclick: () => this.#run(option),
+      onmousemove: activate,
+    }
+
+    // Only the "Show more" row keeps the palette open. It is not a search result, so it has no matches to highlight.
+    const symbol = icon(keepsOpen ? 'more' : GROUP_ICONS[group])
+    const title = h('span', { class: 'palette-label' }, highlightMatches(label, keepsOpen ? '' : this.#query))
     const description = disabledReason ? capitalize(disabledReason) : detail
-    return h(
-      'div',
-      {
-        id,
-        key: id,
-        class: `palette-option ${keepsOpen ? 'muted' : ''}`,
-        role: 'option',
-        'aria-selected': String(active),
-        'aria-disabled': disabledReason ? 'true' : null,
-        onclick: () => this.#run(option),
-        onmousemove: () => {
-          if (active) return
-          this.#activeId = id
-          this.refresh()
-        },
-      },
-      icon(keepsOpen ? 'more' : GROUP_ICONS[group]),
-      h('span', { class: 'palette-label' }, highlightMatches(label, keepsOpen ? '' : this.#query)),
-      h(
-        'span',
-        { class: 'palette-detail' },
-        description && h('span', null, description),
-        shortcut && renderKeys(shortcut),
-      ),
-    )
+    const details = [description && h('span', null, description), shortcut && renderKeys(shortcut)]
+    return h('div', props, symbol, title, h('span', { class: 'palette-detail' }, details))
   }
 
   /** @param {string} query */
@@ -223,7 +225,10 @@ class Palette extends Dialog {
     document.getElementById(id)?.scrollIntoView({ block: 'nearest' })
   }
 
-  /** @param {KeyboardEvent} event */
+  /**
+   * Moves through the options on Up and Down, runs the active one on Enter, and closes on Ctrl+K or Cmd+K.
+   * @param {KeyboardEvent} event
+   */
   #handleKey(event) {
     if (event.isComposing || !this.dialog.open) return
     const active = this.#active
@@ -234,7 +239,8 @@ class Palette extends Dialog {
     } else if (active && event.key === 'Enter') {
       this.#run(active)
     } else if (active && offset) {
-      this.#highlight(this.#options[(this.#options.indexOf(active) + offset + length) % length])
+      const wrappedIndex = (this.#options.indexOf(active) + offset + length) % length
+      this.#highlight(this.#options[wrappedIndex])
     } else {
       return
     }
