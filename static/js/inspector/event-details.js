@@ -30,6 +30,7 @@ class EventDetails extends Component {
   /** @type {Pseudocode|null} */
   #pseudocode = null
 
+  /** Finds the inspected event, tells the other views which entries and message it is about, and renders it. */
   refresh() {
     // During playback the pseudocode would change too quickly to read, so show the cluster view instead.
     if (this.state.playing) return this.app.showPanel('cluster')
@@ -84,6 +85,7 @@ class EventDetails extends Component {
     ]
   }
 
+  /** Renders the button that switches between the pseudocode and the fields. */
   #renderFooter() {
     const onclick = () => {
       this.#showsFields = !this.#showsFields

@@ -142,20 +142,16 @@ class WhyPanel extends Component {
    * @param {string} text
    */
   #renderStep(event, text) {
-    return h(
-      'li',
-      null,
-      h(
-        'button',
-        {
-          class: 'explanation-step',
-          'aria-current': event.seq === this.state.cursor ? 'true' : null,
-          onclick: () => this.app.visitCause(event.seq),
-        },
-        h('span', null, deviationTexts(event).length > 0 && icon('deviation'), noWrapNames(text)),
-        h('span', { class: 'tabular-nums muted small' }, formatEventTime(event)),
-      ),
-    )
+    const deviates = deviationTexts(event).length > 0
+    const description = h('span', null, deviates && icon('deviation'), noWrapNames(text))
+    const time = h('span', { class: 'tabular-nums muted small' }, formatEventTime(event))
+
+    const props = {
+      class: 'explanation-step',
+      'aria-current': event.seq === this.state.cursor ? 'true' : null,
+      onclick: () => this.app.visitCause(event.seq),
+    }
+    return h('li', null, h('button', props, description, time))
   }
 }
 defineComponent('rp-explanation', WhyPanel)
