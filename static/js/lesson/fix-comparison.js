@@ -58,7 +58,10 @@ class FixComparison extends Component {
     return [this.#renderStrip(), headings, this.#renderPanes([0, 1])]
   }
 
-  /** @param {number} side */
+  /**
+   * Renders the button that shows one run. Side 0 is the original, and side 1 is its replay with the fix.
+   * @param {number} side
+   */
   #renderTab(side) {
     const isShown = side === this.#shownSide
     const onclick = () => {

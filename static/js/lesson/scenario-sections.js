@@ -34,7 +34,10 @@ export function renderSectionDetails({ store }, { section, number, expectations 
   )
 }
 
-/** @param {Expectation} item */
+/**
+ * Renders an expectation with its state, and with the reason if it has failed.
+ * @param {Expectation} item
+ */
 const renderExpectation = item =>
   h(
     'li',

@@ -74,6 +74,7 @@ export function listStops(run, { from, to, followsQuestion = false }) {
   for (const [i, stop] of stops.entries()) finishAction(run, stop, stops[i + 1]?.seq ?? Infinity, to)
 
   const last = stops.at(-1)
+  // The remaining events get a stop of their own if they need one. Otherwise the last stop extends over them.
   const rest = journal.events(last?.seq ?? from, to).filter(event => event.kind !== 'section')
   const needsFinalStop = rest.some(event => !last || needsOwnStop(event, last, journal))
   if (needsFinalStop) stops.push({ seq: to, moments: [], event: 0 })
