@@ -164,6 +164,16 @@ chromiumTest(
   },
 )
 
+chromiumTest('the only part of a scenario has no number, even if it starts over', async (openPage, server) => {
+  const source = `title: One part
+steps: [{timeout: N-1}]
+sections: [{title: Afresh, startOver: {}, steps: [{timeout: N-2}]}]`
+  const app = await openPage({}, await createSession(server, { source }))
+  await app.button(/^Back to the/).click()
+  await app.page.getByRole('heading', { name: 'Afresh' }).waitFor()
+  assert.equal(await app.page.locator('#step-eyebrow').textContent(), 'A new run')
+})
+
 chromiumTest('what follows a goal is counted from one, and the task stays done', async (openPage, server) => {
   const source = `${SOURCE}      - {crash: N-4}\n      - {crash: N-5}\n`
   const app = await openPage({}, await createSession(server, { source }))
