@@ -22,6 +22,7 @@ import { getConfigAt } from './current-config.js'
 const DEFAULT_ELECTION_TIMEOUT = [150, 300]
 
 /**
+ * Computes the state of each node's election timer.
  * @param {Journal} journal
  * @param {State} state
  * @param {{timers?: {electionTimeout?: [number, number]}}} [config]
@@ -39,8 +40,10 @@ export function computeTimers(journal, state, config = {}) {
 
     const overrides = parseNodeOverrides(node.overrides)
     const [, longest] = overrides.electionTimeout ?? timers?.electionTimeout ?? DEFAULT_ELECTION_TIMEOUT
+    // The journal gives a clock's speed in thousandths. Dividing by that integer avoids floating-point error.
     const clockPerMille = Math.round(1000 * (overrides.clockSpeed ?? 1))
     const longestAtClockSpeed = Math.ceil((longest * 1000) / clockPerMille)
+
     const timeout = due - findChangeTime(journal, state, node, 'electionDue')
     return {
       ringDuration: Math.max(longestAtClockSpeed, timeout),
@@ -59,6 +62,7 @@ export function computeTimers(journal, state, config = {}) {
 const lastSearches = new WeakMap()
 
 /**
+ * Searches backward from `state` for a change of a node's field. It skips the events that its last search covered.
  * @param {Journal} journal
  * @param {State} state
  * @param {NodeState} node

@@ -16,7 +16,7 @@
  *   layout of the clients' operations. `omitted` is the number of older operations that are not shown.
  */
 
-import { listClientRequests } from './requests.js'
+import { ALL_CLIENTS, listClientRequests } from './requests.js'
 import { CLIENT } from '../journal/types.js'
 
 /** @import { Journal } from '../journal/journal.js' */
@@ -24,9 +24,6 @@ import { CLIENT } from '../journal/types.js'
 
 /** The number of recent operations that are shown. */
 const MAX_OPERATIONS = 40
-
-/** Makes `listClientRequests` list the requests of every client. */
-const ALL_CLIENTS = 0
 
 /**
  * Returns the client that sent a request. The top 8 bits of a serial are the client's index.

@@ -289,7 +289,9 @@ export class RepeatIndex {
    */
   #isRepeatedTimeout(event, node) {
     const term = changedValue(event, 'term')
+    // A timeout that keeps the term, as a pre-vote does, is new only if it is the node's first and sends requests.
     if (term === undefined) return node.hasTimedOut || !event.newMessages
+
     const attempt = term - Math.max(node.baseTerm, this.#leaderTerm)
     if (attempt === 1) return false
     if (attempt > CONTESTED_TERMS) return true

@@ -66,11 +66,14 @@ function endRequest(request, journal, seq) {
   request.mayBeApplied = Boolean(resent) || !response.notApplied
 }
 
+/** Makes `listClientRequests` list the requests of every client. */
+export const ALL_CLIENTS = 0
+
 /**
  * Lists the clients' requests with their outcomes. Sending a request again reopens it.
  * @param {Journal} journal
  * @param {number} upTo  the last event to include
- * @param {number} client  the client's ID, or 0 for all clients
+ * @param {number} client  the client's ID, or ALL_CLIENTS
  * @param {boolean} autoRetry  whether clients retry automatically, so that a redirect or a retry response does not
  *   end the request
  * @returns {ClientRequest[]} the requests in the order in which they were first sent

@@ -163,6 +163,7 @@ export class Journal {
     const isUnchanged = members === allVoters && node.learners === learners && node.term <= term
     if (isUnchanged) return
 
+    // Find the index of the latest uncommitted configuration entry. A forced configuration gets no index.
     const uncommitted = forced ? [] : node.log.slice(node.commitIndex + 1)
     const distanceFromEnd = uncommitted.reverse().findIndex(entry => entry.kind === 'members')
     const index = distanceFromEnd < 0 ? undefined : node.log.lastIndex - distanceFromEnd

@@ -85,6 +85,7 @@ const PART_NAMES = {
 const scans = new WeakMap()
 
 /**
+ * Warns about the parts of another implementation's state that Raftplay infers.
  * @param {Journal} journal
  * @returns {string} a sentence that names each part that is a guess anywhere in the run, or '' if there is none
  */
@@ -99,7 +100,8 @@ export function describeInferredParts(journal) {
     const event = journal.event(scan.length)
     const inferred = changedValue(event, 'inferred') ?? 0
     scan.inferred |= inferred
-    if (changedValue(event, 'up') !== 0) scan.whileUp |= inferred
+    const stopsNode = changedValue(event, 'up') === 0
+    if (!stopsNode) scan.whileUp |= inferred
   }
 
   const parts = /** @type {StatePart[]} */ (Object.keys(STATE_PARTS)).filter(part => scan.inferred & STATE_PARTS[part])

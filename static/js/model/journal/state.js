@@ -75,6 +75,7 @@ export function changedPeerValue(event, field, peer) {
 }
 
 /**
+ * Searches every node's queues and the clients' inbox for a pending message.
  * @param {State} state
  * @param {number} id
  * @param {number} [firstNode]  the ID of the node whose inbox and outbox are searched first
@@ -88,14 +89,18 @@ function findPacket(state, id, firstNode = 0) {
    */
   const searchQueue = (queue, outbox) => {
     // Most events concern a recent message.
-    for (let i = queue.length - 1; i >= 0; i--) if (queue[i].message.id === id) return { queue, position: i, outbox }
+    for (let i = queue.length - 1; i >= 0; i--) {
+      if (queue[i].message.id === id) return { queue, position: i, outbox }
+    }
     return null
   }
   /** @param {NodeState | undefined} node */
   const searchNode = node => node && (searchQueue(node.outbox, true) ?? searchQueue(node.inbox, false))
 
-  let found = searchNode(state.nodes[firstNode]) ?? null
-  for (let i = 1; !found && i < state.nodes.length; i++) found = searchNode(state.nodes[i]) ?? null
+  let found = searchNode(state.nodes[firstNode])
+  for (let nodeId = 1; !found && nodeId < state.nodes.length; nodeId++) {
+    found = searchNode(state.nodes[nodeId])
+  }
   return found ?? searchQueue(state.clientInbox, false)
 }
 
@@ -324,7 +329,7 @@ export function applyEvent(state, event) {
 }
 
 /** The length of arrays indexed by node ID: one slot for each of up to 15 nodes, plus the unused slot 0. */
-const NODE_SLOTS = 16
+export const NODE_SLOTS = 16
 
 /**
  * Returns the state of a node that has not started yet.

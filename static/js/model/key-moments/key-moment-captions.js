@@ -67,8 +67,8 @@ function captionDefeat(journal, defeat) {
   const inTerm = isPreVote ? '' : unlessHidden('terms', ` in ${contest}`)
   const sentences = [`${name} has ${total}${inTerm}.`]
 
-  const refusers = tallies.flatMap(({ voters }) => voters.filter(({ status }) => status === 'no').map(({ id }) => id))
-  if (refusers.length > 0) sentences.push(`${listNames(refusers)} rejected it.`)
+  const rejecters = tallies.flatMap(({ voters }) => voters.filter(({ status }) => status === 'no').map(({ id }) => id))
+  if (rejecters.length > 0) sentences.push(`${listNames(rejecters)} rejected it.`)
 
   const unreached = listUnreached(journal, defeat)
   if (unreached.length === 1) sentences.push(`Its request to ${listNames(unreached)} was lost.`)
@@ -82,6 +82,7 @@ function captionDefeat(journal, defeat) {
  * @param {KeyMoment} defeat
  */
 function listUnreached(journal, { node, seq }) {
+  // Collect the requests back to the event in which the candidate started this election or pre-vote.
   const requests = []
   for (let n = seq; n > 0; n--) {
     const event = journal.event(n)

@@ -170,11 +170,13 @@ export function analyzeDefeat(journal, { node, seq }) {
   const candidate = journal.at(givesUp ? seq - 1 : seq).nodes[node]
 
   const tallies = tallyQuorums(candidate, candidate.granted, candidate.rejected)
-  // The candidate is refused if too few voters remain for a majority, even if all of them grant their votes.
-  const isRefused = tallies.some(({ voters, needed }) => voters.filter(({ status }) => status !== 'no').length < needed)
+  // The candidate is rejected if too few voters remain for a majority, even if all of them grant their votes.
+  const isRejected = tallies.some(
+    ({ voters, needed }) => voters.filter(({ status }) => status !== 'no').length < needed,
+  )
   const isPreVote = candidate.role === PRE_CANDIDATE
   const contest = isPreVote ? 'its pre-vote' : unlessHidden('terms', `term ${candidate.term}`, 'the election')
-  return { givesUp, isRefused, isPreVote, tallies, contest, votes: isPreVote ? 'pre-votes' : 'votes' }
+  return { givesUp, isRejected, isPreVote, tallies, contest, votes: isPreVote ? 'pre-votes' : 'votes' }
 }
 
 /**
@@ -183,8 +185,8 @@ export function analyzeDefeat(journal, { node, seq }) {
  */
 function labelDefeat(journal, defeat) {
   const name = nodeName(defeat.node)
-  const { givesUp, isRefused, tallies, contest, votes } = analyzeDefeat(journal, defeat)
-  if (givesUp || isRefused) return `${name} loses ${contest}`
+  const { givesUp, isRejected, tallies, contest, votes } = analyzeDefeat(journal, defeat)
+  if (givesUp || isRejected) return `${name} loses ${contest}`
   if (tallies.length !== 1) return `${name} has not won ${contest}`
   return `${name} gets ${tallies[0].count} of ${tallies[0].voters.length} ${votes}`
 }

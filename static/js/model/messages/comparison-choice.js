@@ -64,8 +64,7 @@ function rateDelivery(journal, event) {
 }
 
 /**
- * Returns the most interesting delivery of the last action in which a node took a step. After a later step of the node,
- * only an overwritten log is still worth showing, or a rejection that no other type of request has followed.
+ * Returns the most interesting delivery of the last action in which a node took a step.
  * @param {Journal} journal
  * @param {Event[]} steps  The node's steps, newest first.
  * @param {number} current  An event that takes precedence, or 0.
@@ -83,7 +82,9 @@ function chooseDelivery(journal, steps, current) {
   /** @param {Candidate} delivery */
   const typeOf = ({ id }) => journal.message(id).message.type
   const shown = deliveries.filter(delivery => {
-    if (delivery.seq === steps[0].seq || delivery.interest > INTEREST.rejection) return true
+    const isLatestStep = delivery.seq === steps[0].seq
+    if (isLatestStep || delivery.interest > INTEREST.rejection) return true
+    // An earlier rejection is still worth showing if the node's latest request has the same type.
     return delivery.interest === INTEREST.rejection && typeOf(delivery) === typeOf(deliveries[0])
   })
   return shown.sort((a, b) => b.interest - a.interest)[0]

@@ -22,10 +22,12 @@ export function listMessageChoices(messages) {
   return sorted.map(pending => {
     const { message, hold, outbox } = pending
     const term = messageTerm(message)
+    const [label] = messageLabels(message)
+    const [entryRange] = entryChips(message, 1) // A limit of one chip merges all entries into one range.
     const name = [
-      messageLabels(message)[0].word,
+      label.word,
       hasSeveralTerms && term >= 0 && `t${term}`,
-      entryChips(message, 1)[0]?.text,
+      entryRange?.text,
       message.type === 'AppendEntriesReply' && message.matchIndex && `through #${message.matchIndex}`,
     ]
 

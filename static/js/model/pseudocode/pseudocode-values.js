@@ -33,6 +33,7 @@ const EMPTY_MESSAGE = {
  */
 export class Variables {
   /**
+   * Sets the variables to the values that the event's node had just before the event.
    * @param {Journal} journal
    * @param {Event} event
    * @param {Record<string, boolean>} rules  the cluster-wide rules

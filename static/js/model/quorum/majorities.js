@@ -9,7 +9,7 @@
  *   count: number,
  *   voters: {id: number, status: VoterStatus}[],
  * }} QuorumTally A count of the nodes that agree, toward a majority. `voters` lists the nodes that agreed first, then
- *   those that have not replied, then those that refused.
+ *   those that have not replied, then those that rejected the request.
  */
 
 import { getVoterSets, majoritySize, countNodes } from './membership.js'
@@ -26,7 +26,7 @@ const STATUS_ORDER = ['yes', 'pending', 'no']
  * Counts the agreement among a node's voters.
  * @param {Pick<NodeState, 'voters'|'oldVoters'>} node
  * @param {number} yes  the nodes that agreed, as a bitset in which bit i represents node i
- * @param {number} [no]  the nodes that refused, in the same form
+ * @param {number} [no]  the nodes that rejected the request, in the same form
  * @returns {QuorumTally[]} one tally, or two during joint consensus (old voters, then new voters)
  */
 export function tallyQuorums(node, yes, no = 0) {
@@ -128,15 +128,27 @@ export const MAJORITY_COMMIT_NOTES = ['committed', 'committed-old-term']
  */
 export function commitTallies(journal, event, decision) {
   const { matchIndex, voters, oldVoters } = journal.at(event.seq - 1).nodes[event.node ?? 0]
-  const leader = { ...journal.at(event.seq).nodes[event.node ?? 0], matchIndex: matchIndex.slice(), voters, oldVoters }
-  for (const [name, ...args] of event.notes?.slice(0, event.notes.indexOf(decision)) ?? []) {
-    const [first, second] = args.map(Number)
-    if (/^(matched|match-assumed|match-index-lowered)$/.test(name)) leader.matchIndex[first] = second
-    // If a new leader kept its old progress, that progress appears in the journal only after the election event.
-    if (name === 'progress-kept') leader.matchIndex = journal.at(event.seq).nodes[event.node ?? 0].matchIndex.slice()
-    if (name === 'joint') Object.assign(leader, { oldVoters: first, voters: second })
-    if (name === 'membership-changed' || name === 'learners') Object.assign(leader, { oldVoters: 0, voters: first })
+  const after = journal.at(event.seq).nodes[event.node ?? 0]
+  const leader = { ...after, matchIndex: matchIndex.slice(), voters, oldVoters }
+
+  // Start from the progress and the configuration before the event, and replay the notes that precede the decision.
+  const earlierNotes = event.notes?.slice(0, event.notes.indexOf(decision)) ?? []
+  for (const [name, ...args] of earlierNotes) {
+    if (name === 'matched' || name === 'match-assumed' || name === 'match-index-lowered') {
+      const [peer, matched] = args.map(Number)
+      leader.matchIndex[peer] = matched
+    } else if (name === 'progress-kept') {
+      // If a new leader kept its old progress, that progress appears in the journal only after the election event.
+      leader.matchIndex = after.matchIndex.slice()
+    } else if (name === 'joint') {
+      const [outgoing, incoming] = args.map(Number)
+      Object.assign(leader, { oldVoters: outgoing, voters: incoming })
+    } else if (name === 'membership-changed' || name === 'learners') {
+      const [incoming] = args.map(Number)
+      Object.assign(leader, { oldVoters: 0, voters: incoming })
+    }
   }
+
   const [, index] = decision
   return replicationTallies(leader, Number(index))
 }

@@ -22,23 +22,28 @@ function connectedComponent(state, id) {
 }
 
 /**
+ * Finds the nodes that are partitioned from a majority. During joint consensus, either majority is enough.
  * @param {State} state
- * @returns {boolean[]} for each node ID, whether the node is partitioned from a majority. The majority is that of
- *   the node's own configuration (old or new during joint consensus), or of a peer's configuration if the node has
- *   none. If two groups each have a majority, which violates Raft, the smaller group counts as partitioned.
+ * @returns {boolean[]} indexed by node ID
  */
 export function findMinorityNodes(state) {
-  const sets = state.nodes.map((_, id) => (id ? connectedComponent(state, id) : 0))
+  // Each node's group is the bitset of the nodes that it is connected to. Index 0 is not a node.
+  const groups = state.nodes.map((_, id) => (id ? connectedComponent(state, id) : 0))
   const reachesOwnMajority = state.nodes.map((node, id) =>
-    getVoterSets(node).some(voters => countNodes(sets[id] & voters) >= majoritySize(voters)),
+    getVoterSets(node).some(voters => countNodes(groups[id] & voters) >= majoritySize(voters)),
   )
-  const inMajority = state.nodes.map(({ voters }, id) =>
-    voters ? reachesOwnMajority[id] : reachesOwnMajority.some((won, b) => won && sets[id] & (1 << b)),
-  )
-  return sets.map(
-    (set, id) =>
-      id > 0 &&
-      (!inMajority[id] ||
-        sets.some((other, b) => inMajority[b] && !(set & other) && countNodes(other) > countNodes(set))),
-  )
+
+  const inMajority = state.nodes.map(({ voters }, id) => {
+    if (voters) return reachesOwnMajority[id]
+    // A node without a configuration is in the majority if a node in its group is.
+    return reachesOwnMajority.some((reaches, peer) => reaches && groups[id] & (1 << peer))
+  })
+
+  const majorityGroups = groups.filter((_, id) => inMajority[id])
+  return groups.map((group, id) => {
+    if (id === 0) return false
+    if (!inMajority[id]) return true
+    // If two separate groups each have a majority, which violates Raft, the smaller one counts as partitioned.
+    return majorityGroups.some(other => !(group & other) && countNodes(other) > countNodes(group))
+  })
 }

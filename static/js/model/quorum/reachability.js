@@ -10,20 +10,25 @@ import { isReply } from '../text/format.js'
 export const isRunning = node => node.up && !node.paused
 
 /**
+ * Lists the nodes from which node `id` can still get a reply.
  * @param {State} state
  * @param {number} id
  * @returns {number[]} the IDs of the other nodes that can receive the node's requests and reply, or none
  *   if it is down or paused
  */
 export function listResponders(state, id) {
+  if (!isRunning(state.nodes[id])) return []
+
   /** @param {Packet} packet */
   const isRequest = ({ message, hold }) => message.from === id && !isReply(message) && hold !== HELD_AT_LINK
-  // A node with unflushed writes may be withholding a reply to an earlier request.
-  /** @param {NodeState} other */
-  const getsRequest = other => !linkStatus(state, id, other.id) || other.inbox.some(isRequest) || other.unflushedWrites
-  if (!isRunning(state.nodes[id])) return []
-  return state.nodes
-    .filter(other => other.id !== id && isRunning(other))
-    .filter(other => getsRequest(other) && !linkStatus(state, other.id, id))
-    .map(other => other.id)
+  /** @type {(from: number, to: number) => boolean} */
+  const isOpen = (from, to) => !linkStatus(state, from, to)
+
+  const responders = state.nodes.filter(other => {
+    if (other.id === id || !isRunning(other)) return false
+    // A node with unflushed writes may be withholding a reply to an earlier request.
+    const getsRequest = isOpen(id, other.id) || other.inbox.some(isRequest) || other.unflushedWrites
+    return getsRequest && isOpen(other.id, id)
+  })
+  return responders.map(other => other.id)
 }

@@ -28,7 +28,11 @@ const NUMERIC_SETTINGS = /** @type {const} */ ([
   'retainEntries',
 ])
 
+/** The journal gives a clock's speed in thousandths. */
+const NORMAL_CLOCK_SPEED = 1000
+
 /**
+ * Parses a node's overrides from the text that sim.NodeConfig writes into the journal. It throws if one is unknown.
  * @param {string} text  text such as "preVote off, election timeout 300 to 400 ms", or '' for no overrides
  * @returns {NodeOverrides}
  */
@@ -36,15 +40,17 @@ export function parseNodeOverrides(text) {
   /** @type {NodeOverrides} */
   const overrides = {}
   for (const part of text ? text.split(', ') : []) {
-    const [first, second] = (part.match(/\d+/g) ?? []).map(Number)
-    const rule = /^(\w+) (on|off)$/.exec(part)
-    const number = NUMERIC_SETTINGS.find(name => part.startsWith(`${name} `))
-    if (rule) overrides.rules = { ...overrides.rules, [rule[1]]: rule[2] === 'on' }
-    else if (number) overrides[number] = first
-    else if (part.startsWith('election')) overrides.electionTimeout = [first, second ?? first]
-    else if (part.startsWith('disk latency')) overrides.disk = { latency: [first, second ?? first] }
-    else if (part.startsWith('heartbeat')) overrides.heartbeatInterval = first
-    else if (part.startsWith('clock at')) overrides.clockSpeed = first / 1000
+    // A part has a rule's state, a single number, or the two bounds of a range.
+    const [, rule, ruleState] = /^(\w+) (on|off)$/.exec(part) ?? []
+    const [value, upperBound = value] = (part.match(/\d+/g) ?? []).map(Number)
+    const setting = NUMERIC_SETTINGS.find(name => part.startsWith(`${name} `))
+
+    if (rule) overrides.rules = { ...overrides.rules, [rule]: ruleState === 'on' }
+    else if (setting) overrides[setting] = value
+    else if (part.startsWith('election')) overrides.electionTimeout = [value, upperBound]
+    else if (part.startsWith('disk latency')) overrides.disk = { latency: [value, upperBound] }
+    else if (part.startsWith('heartbeat')) overrides.heartbeatInterval = value
+    else if (part.startsWith('clock at')) overrides.clockSpeed = value / NORMAL_CLOCK_SPEED
     else throw new Error(`unknown per-node override "${part}"`)
   }
   return overrides

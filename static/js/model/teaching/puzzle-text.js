@@ -70,24 +70,23 @@ export function parsePuzzle(text) {
 }
 
 /**
- * Returns the text form of a puzzle.
+ * Returns the text form of a puzzle, such as "1,1,2 1,1 - terms=2,3,_ leader=2".
  * @param {Puzzle} puzzle
  */
 export function formatPuzzle({ logs, unspecified, terms, commits, leader, crashed }) {
-  /**
-   * @param {string} name
-   * @param {number[]} values
-   */
-  const perNode = (name, values) => values.some(Boolean) && `${name}=${values.map(value => value || '_')}`
-  return [
-    ...logs.map((log, i) => (unspecified[i] ? '_' : log.map(term => term || '_').join() || '-')),
-    perNode('terms', terms),
-    perNode('commits', commits),
-    leader && `leader=${leader}`,
-    crashed.includes(true) && `crashed=${crashed.flatMap((isCrashed, i) => (isCrashed ? i + 1 : []))}`,
-  ]
-    .filter(Boolean)
-    .join(' ')
+  // "_" stands for a gap or for something that is not given, and "-" for an empty log.
+  const formatNumbers = (/** @type {number[]} */ values) => values.map(value => value || '_').join(',')
+  const words = logs.map((log, i) => {
+    if (unspecified[i]) return '_'
+    return log.length > 0 ? formatNumbers(log) : '-'
+  })
+
+  const crashedIds = crashed.flatMap((isCrashed, i) => (isCrashed ? i + 1 : []))
+  if (terms.some(Boolean)) words.push(`terms=${formatNumbers(terms)}`)
+  if (commits.some(Boolean)) words.push(`commits=${formatNumbers(commits)}`)
+  if (leader) words.push(`leader=${leader}`)
+  if (crashedIds.length > 0) words.push(`crashed=${formatNumbers(crashedIds)}`)
+  return words.join(' ')
 }
 
 /**

@@ -101,6 +101,7 @@ export function formatMessageTemplate(template, message) {
 }
 
 /**
+ * Formats a message's field for a placeholder in a template.
  * @param {Message} message
  * @param {string} key
  * @param {string} [format]  "singular|plural" for entries, a maximum width for text, or "yes|no" wordings for a flag

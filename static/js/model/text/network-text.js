@@ -23,11 +23,15 @@ function linksInState(state, kind) {
 }
 
 /**
+ * Groups the nodes that are connected in at least one direction, directly or through other nodes.
  * @param {State} state
  * @returns {number[][]} the partition's groups of node IDs; every link between two groups is cut in both directions
  */
 export function partitionGroups(state) {
   const ids = state.nodes.slice(1).map(node => node.id)
+  /** @type {(a: number, b: number) => boolean} */
+  const areLinked = (a, b) => !linkStatus(state, a, b) || !linkStatus(state, b, a)
+
   /** @type {number[][]} */
   const groups = []
   for (const id of ids) {
@@ -35,8 +39,9 @@ export function partitionGroups(state) {
 
     // The loop also visits the nodes that it adds.
     const group = [id]
-    for (const a of group) {
-      group.push(...ids.filter(b => !group.includes(b) && !(linkStatus(state, a, b) && linkStatus(state, b, a))))
+    for (const member of group) {
+      const neighbors = ids.filter(other => !group.includes(other) && areLinked(member, other))
+      group.push(...neighbors)
     }
     groups.push(group.sort((a, b) => a - b))
   }
@@ -66,15 +71,21 @@ function formatLinks(links) {
  *   every link is open
  */
 export function describeNetwork(state) {
-  const [lost, held] = [linksInState(state, CUT), linksInState(state, HOLDING)]
+  const lost = linksInState(state, CUT)
+  const held = linksInState(state, HOLDING)
   if (lost.length + held.length === 0) return ''
-  const groups = partitionGroups(state)
-  const within = [...lost, ...held].filter(([a, b]) => groups.some(group => group.includes(a) && group.includes(b)))
+
   const parts = []
+  const groups = partitionGroups(state)
   if (groups.length > 1) {
-    parts.push(`partitioned into ${formatList(groups.map(group => `{${group.map(nodeName).join(', ')}}`))}`)
+    const groupNames = groups.map(group => `{${group.map(nodeName).join(', ')}}`)
+    parts.push(`partitioned into ${formatList(groupNames)}`)
   }
+
+  // The partition implies the cuts between groups, so only those within a group are named.
+  const within = [...lost, ...held].filter(([a, b]) => groups.some(group => group.includes(a) && group.includes(b)))
   if (within.length > 0) parts.push(`cut ${formatLinks(within)}`)
+
   if (lost.length === 0 || held.length === 0) {
     parts.push(`messages on cut links are ${held.length > 0 ? 'held' : 'dropped'}`)
   } else {

@@ -37,9 +37,11 @@ export function scoreMatch(query, title, otherText) {
   if (queryWords.length === 0) return 1
   if (queryWords.join() === titleWords.join()) return Number.MAX_SAFE_INTEGER
 
+  // A title that begins with the query's first word gets an extra point.
   let score = titleWords[0]?.startsWith(queryWords[0]) ? 1 : 0
   for (const word of queryWords) {
-    const wordScore = TITLE_WEIGHT * scoreWord(word, titleWords) || scoreWord(word, otherWords)
+    const titleScore = scoreWord(word, titleWords)
+    const wordScore = titleScore > 0 ? TITLE_WEIGHT * titleScore : scoreWord(word, otherWords)
     if (wordScore === 0) return 0
     score += wordScore
   }

@@ -23,7 +23,7 @@
 import { findMinorityNodes } from '../quorum/minorities.js'
 import { markValue } from '../journal/reported-state.js'
 import { isClient } from '../journal/types.js'
-import { applyEvent, cloneState, linkStatus } from '../journal/state.js'
+import { NODE_SLOTS, applyEvent, cloneState, linkStatus } from '../journal/state.js'
 import { EVENTS, ROLES } from '../schema/schema.js'
 import { formatMessageTemplate, findMessageFormat } from '../text/message-format.js'
 
@@ -134,22 +134,26 @@ export class TraceTableBuilder {
    * @param {Event} event
    */
   addNetworkRows(event) {
-    for (const [from, to, state] of event.links ?? []) this.recorded.links[16 * from + to] = state
+    // Bring the recorded links and configurations up to date, because they determine who has a majority.
+    for (const [from, to, status] of event.links ?? []) this.recorded.links[from * NODE_SLOTS + to] = status
     this.recorded.nodes.forEach((node, id) => {
       const { voters, oldVoters } = this.state.nodes[id]
       Object.assign(node, { voters, oldVoters })
     })
-    const split = this.minority
-    const now = findMinorityNodes(this.recorded)
-    this.minority = now.map((minority, id) => minority || split[id])
-    now.forEach((minority, id) => {
-      if (minority === split[id]) return
-      this.minority[id] = minority
-      this.addRow(event, id, minority ? 'NETSPLIT' : 'NETJOIN')
-    })
+
+    const wasInMinority = this.minority
+    const isInMinority = findMinorityNodes(this.recorded)
+    // addRow reads `this.minority` to mark the partitioned nodes.
+    this.minority = isInMinority.map((isCutOff, id) => isCutOff || wasInMinority[id])
+    for (const [id, isCutOff] of isInMinority.entries()) {
+      if (isCutOff === wasInMinority[id]) continue
+      this.minority[id] = isCutOff
+      this.addRow(event, id, isCutOff ? 'NETSPLIT' : 'NETJOIN')
+    }
   }
 
   /**
+   * Returns what an event's row shows in the Op column, and under which node.
    * @param {Event} event
    * @returns {[number, string]} the node and the operation text of the event's row; the text is ''
    *   if the event has no row
@@ -157,6 +161,7 @@ export class TraceTableBuilder {
   describeOperation(event) {
     const at = event.node ?? 0
     if (event.kind !== 'send' && event.kind !== 'handle') return [at, EVENTS[event.kind].row]
+
     const { message } = this.journal.message(event.messageId ?? 0)
     const { sent, handled, atSender } = findMessageFormat(message).row
     if (event.kind === 'send') {

@@ -23,6 +23,7 @@ export function wasFiredEarly(journal, event) {
 }
 
 /**
+ * Explains a read that a leader serves under its lease. If a newer leader exists by then, it also says why.
  * @param {Journal} journal
  * @param {Event} event  the event in which the leader served the read
  * @param {number} until  the time at which the lease expires, in ms
@@ -48,6 +49,7 @@ export function explainLeaseRead(journal, event, until) {
 }
 
 /**
+ * Explains how a voter broke the assumption of a lease, which is that followers wait out their election timeouts.
  * @param {Journal} journal
  * @param {number} voter  a node that voted for the new leader, possibly that leader itself
  * @param {Event} elected  the event in which the new leader won

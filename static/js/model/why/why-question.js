@@ -15,17 +15,19 @@ import { LEADER } from '../journal/types.js'
  */
 export function phraseWhyQuestion(state, target) {
   const nodes = state?.nodes ?? []
+
+  // The target's key names the kind of question. Except for 'event', its value is the node's ID.
   if ('event' in target) return 'Why did this happen?'
   if ('commit' in target) return `Why is entry ${target.index} committed on ${nodeName(target.commit)}?`
   if ('vote' in target) return `Why did ${nodeName(target.vote)} vote for ${nodeName(nodes[target.vote].votedFor)}?`
   if ('term' in target) return `Why is ${nodeName(target.term)} in term ${nodes[target.term].term}?`
   if ('role' in target) return `Why is ${nodeName(target.role)} ${phraseRole(nodes[target.role])}?`
-  if (target.index > nodes[target.entry].log.lastIndex) {
-    return `Why doesn’t ${nodeName(target.entry)} have entry ${target.index}?`
-  }
-  const isCompacted = target.index <= nodes[target.entry].log.snapshotIndex
-  const noun = isCompacted ? 'a snapshot through index' : 'entry'
-  return `Why does ${nodeName(target.entry)} have ${noun} ${target.index}?`
+
+  const name = nodeName(target.entry)
+  const { log } = nodes[target.entry]
+  if (target.index > log.lastIndex) return `Why doesn’t ${name} have entry ${target.index}?`
+  const noun = target.index <= log.snapshotIndex ? 'a snapshot through index' : 'entry'
+  return `Why does ${name} have ${noun} ${target.index}?`
 }
 
 /** @param {NodeState} node */
