@@ -68,9 +68,10 @@ export async function apiFetch(path, init) {
   try {
     response = await transport.fetch(path, init)
   } catch (error) {
-    throw new ApiError(errorMessage(error), 0)
+    throw new ApiError(errorMessage(error), 0) // Status 0 means that the server could not be reached.
   }
   if (response.ok) return response
+
   let message = `The request failed with HTTP status ${response.status}.`
   try {
     const { error } = await response.json()

@@ -213,6 +213,7 @@ export class LiveConnection {
    */
   #handleFrame(frame) {
     if (frame.type === 'done' || frame.type === 'rejected') {
+      // A rejection that answers no request is kept as the reason to report if the connection closes.
       const pending = this.#pendingRequests.get(frame.id)
       this.#pendingRequests.delete(frame.id)
       if (frame.type === 'done') pending?.resolve(frame)
@@ -239,6 +240,7 @@ export class LiveConnection {
   }
 
   /**
+   * Fails the pending requests, and reconnects with exponential backoff unless the close code is fatal.
    * @param {number} code
    * @param {string} reason
    */

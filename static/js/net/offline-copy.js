@@ -16,16 +16,23 @@ export function keepOfflineCopy(transport) {
   startAfterDownload(transport).catch(() => {})
 }
 
-/** @param {WorkerTransport} transport */
+/**
+ * Caches the simulator's module when `transport` has downloaded it, and then registers the service worker.
+ * @param {WorkerTransport} transport
+ */
 async function startAfterDownload(transport) {
   const scope = new URL('.', location.href).href
   const version = document.querySelector('script[data-version]')?.getAttribute('data-version')
   navigator.serviceWorker.controller?.postMessage('page loaded') // The worker then deletes unused caches.
+
+  // The module is downloaded before the transport is ready, so by then `storing` is the write of that module.
+  const cacheName = `raftplay ${scope} ${version}`
   let storing = Promise.resolve()
   transport.onModuleDownloaded = (path, bytes) => {
-    storing = storeFile(`raftplay ${scope} ${version}`, scope + path, bytes).catch(() => {})
+    storing = storeFile(cacheName, scope + path, bytes).catch(() => {})
   }
   const stored = transport.waitUntilReady().then(() => storing)
+
   // After a new deployment, the browser installs its service worker without being asked. That
   // worker waits for this lock.
   await navigator.locks.request(`raftplay ${scope} download`, { mode: 'shared' }, () => stored)

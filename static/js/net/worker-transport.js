@@ -125,8 +125,10 @@ export class WorkerTransport extends EventTarget {
 
   /** Downloads and starts the worker, unless it is already loading or running. It also retries after a failure. */
   async start() {
+    // If only etcd's module failed to download, the worker is running and still waits for it.
     if (this.status.etcd === 'failed') return this.#sendEtcd(this.#etcdRequest, { cache: 'reload' })
     if (this.status.phase !== 'idle' && this.status.phase !== 'failed') return
+
     this.#crashTimes = []
     if (!this.#download) {
       // The browser's cache may hold the damaged file that caused the last failure.
@@ -242,13 +244,15 @@ export class WorkerTransport extends EventTarget {
     const { responses } = this.#options.files
     try {
       this.#responseIndex ??= this.#fetchFile(responses).then(async file => new Map(Object.entries(await file.json())))
-      const file = (await this.#responseIndex).get(path)
+      const filesByPath = await this.#responseIndex
+      const file = filesByPath.get(path)
       if (!file) return null
+
       const response = await this.#fetchFile(file)
-      await response.clone().json() // The host may have sent part of the file, or its home page.
+      await response.clone().json() // This throws if the host has sent part of the file, or its home page.
       return response
     } catch {
-      this.#responseIndex = null
+      this.#responseIndex = null // The next request downloads the index again.
       return null
     }
   }
@@ -341,7 +345,7 @@ export class WorkerTransport extends EventTarget {
     if (this.status.phase === 'ready') {
       this.#worker?.postMessage({ ...channel.opening, id })
     } else {
-      this.#setStatus({})
+      this.#setStatus({}) // This recomputes `isAwaited`, now that a channel is waiting.
       // After repeated crashes, automatic reconnections must not restart the worker.
       if (!this.#download || this.status.phase === 'idle') void this.start()
     }
@@ -383,7 +387,10 @@ export class WorkerTransport extends EventTarget {
     return response
   }
 
-  /** @param {RequestInit} init */
+  /**
+   * Downloads the worker's script, its module and the scenarios. It returns the script and the message that starts it.
+   * @param {RequestInit} init
+   */
   async #downloadFiles(init) {
     const { files, database } = this.#options
     // Wait for all three downloads even if one fails, so that a failed attempt cannot report progress during a retry.
@@ -394,6 +401,7 @@ export class WorkerTransport extends EventTarget {
     ])
     await Promise.allSettled(downloads)
     const [script, bytes, scenarios] = await Promise.all(downloads)
+
     /** @type {StartMessage} */
     const start = { type: 'start', bytes, scenarios, noLibrary: Boolean(files.noLibrary), database }
     return { script, start }
@@ -407,13 +415,16 @@ export class WorkerTransport extends EventTarget {
    * @returns {Promise<ArrayBuffer>}
    */
   async #downloadModule(path, rawBytes, init) {
-    const { signal } = (this.#moduleDownload = new AbortController())
+    this.#moduleDownload = new AbortController()
+    const { signal } = this.#moduleDownload
     try {
-      const bytes = await this.#readModule(await this.#fetchFile(path, { ...init, signal }), rawBytes)
+      const response = await this.#fetchFile(path, { ...init, signal })
+      const bytes = await this.#readModule(response, rawBytes)
       this.onModuleDownloaded(path, bytes)
       return bytes
     } catch (error) {
       if (!signal.aborted) throw error
+      // An abort comes from `restartDownload`, so start over.
       this.#setStatus({ progress: 0 })
       return this.#downloadModule(path, rawBytes, init)
     }
@@ -423,7 +434,7 @@ export class WorkerTransport extends EventTarget {
    * Reads a module's response. Its headers do not give the size of the body that the page receives, because a host may
    * omit Content-Length or make the browser decompress the file.
    * @param {Response} response
-   * @param {number} rawBytes
+   * @param {number} rawBytes  The module's size after decompression.
    */
   async #readModule(response, rawBytes) {
     const reader = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (response.body).getReader()
@@ -431,15 +442,18 @@ export class WorkerTransport extends EventTarget {
     let received = 0
     let total = this.downloadSize
     for (let read = await reader.read(); !read.done; read = await reader.read()) {
-      if (received === 0 && read.value[0] === WASM_FIRST_BYTE) total = rawBytes
+      const startsDecompressed = received === 0 && read.value[0] === WASM_FIRST_BYTE
+      if (startsDecompressed) total = rawBytes
       chunks.push(read.value)
       received += read.value.length
       this.#setStatus({ progress: Math.min(1, received / total) })
     }
+
     if (received < total) throw new Error('the module is incomplete')
     return new Blob(chunks).arrayBuffer()
   }
 
+  /** Creates a worker from the downloaded files. A failure to do so counts as a crash. */
   #startWorker() {
     if (!this.#download) return
     this.#setStatus({ phase: 'starting' })
@@ -459,7 +473,10 @@ export class WorkerTransport extends EventTarget {
     }
   }
 
-  /** @param {WorkerMessage} message */
+  /**
+   * Handles a message about the worker itself, or passes it on to the request or connection that it belongs to.
+   * @param {WorkerMessage} message
+   */
   #handleMessage(message) {
     if (message.type === 'crashed') {
       this.#handleCrash(message.message)

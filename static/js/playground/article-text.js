@@ -27,6 +27,7 @@ const describeRule = ({ name, enable }) =>
   `Rule ${enable ? 'off' : 'on'}: ${RULES.find(rule => rule.name === name)?.title}`
 
 /**
+ * Returns the text that explains a shared violation, or undefined unless the cursor has reached an explained one.
  * @param {Store} store
  * @returns {ArticleText|undefined}
  */
@@ -34,14 +35,18 @@ function describeViolation(store) {
   const { violation, keyEvents, cursor, isSharedViolation } = store.view
   if (!isSharedViolation || getShownFinding(store) || !keyEvents) return undefined
   if (!violation?.explanation || cursor < violation.event) return undefined
+
   const { invariant, evidence, cause, keyEvents: statements } = violation.explanation
   const causeLabel = cause.kind === 'unknown' ? 'Root cause unknown.' : 'Root cause:'
+  const ruleParagraphs = (cause.changes ?? []).flatMap(({ rule }) =>
+    rule ? { kind: 'muted', text: describeRule(rule) } : [],
+  )
   return {
     lead: [
       { kind: 'article-verdict', text: `${invariant} is violated.` },
       { kind: 'article-cause', text: `${causeLabel} ${cause.summary}` },
       { kind: 'muted', text: evidence.map(({ text }) => text).join(' ') },
-      ...(cause.changes ?? []).flatMap(({ rule }) => (rule ? { kind: 'muted', text: describeRule(rule) } : [])),
+      ...ruleParagraphs,
     ],
     // The diagram's own key events are shortened to fit beside their rows.
     steps: keyEvents.map((keyEvent, i) => ({ ...keyEvent, text: statements[i].text })),

@@ -12,25 +12,28 @@ import { h } from '../components/vdom.js'
 export const FIX_NAMES = ['Without the fix', 'With the fix']
 
 /**
+ * Returns the texts that tell a branch apart from the one that it is compared with.
  * @param {ComparedBranch} run
  * @param {ComparedBranch} other
- * @returns {{name: string, summary: string, rules: string}} `summary`, such as "Rule off", and `rules`
- *   describe the rules that differ from the closest profile, and are empty if none does. `name` is empty if
- *   they identify the branch.
+ * @returns {{name: string, summary: string, rules: string}} `summary`, such as "Rule off", and `rules` describe the
+ *   rules that differ from the closest profile, if any. `name` is empty if those rules already identify the branch.
  */
 export function describeComparedBranch({ branch, config }, other) {
-  const [own, others] = [config, other.config].map(resolveRules)
-  const differing = diffRules(others, own)
-  const changed = Object.keys(branch.info.changedRules ?? {})
-  changed.sort((a, b) => Number(b in differing) - Number(a in differing))
+  const ownRules = resolveRules(config)
+  const differing = diffRules(resolveRules(other.config), ownRules)
   const differsInRules = config.implementation === other.config.implementation && Object.keys(differing).length > 0
+
+  // The rules in which the two branches differ come first.
+  const ruleNames = Object.keys(branch.info.changedRules ?? {})
+  const changed = [...ruleNames.filter(rule => rule in differing), ...ruleNames.filter(rule => !(rule in differing))]
   if (changed.length === 0) {
     const profile = findProfile(config.profile)
     const profileName = profile.name === 'paper' ? 'Standard Raft' : `Profile ${profile.name}`
     return { name: differsInRules ? profileName : branch.info.name, summary: '', rules: '' }
   }
+
   /** @param {string} rule */
-  const stateOf = rule => (own[rule] ? 'on' : 'off')
+  const stateOf = rule => (ownRules[rule] ? 'on' : 'off')
   const name = differsInRules ? '' : branch.info.name
   if (changed.length === 1) return { name, summary: `Rule ${stateOf(changed[0])}`, rules: getRuleTitle(changed[0]) }
   const rules = changed.map(rule => `${getRuleTitle(rule)} (${stateOf(rule)})`).join(', ')
@@ -38,6 +41,7 @@ export function describeComparedBranch({ branch, config }, other) {
 }
 
 /**
+ * Renders a compared branch's name and its changed rules, with a warning icon if a safety rule is off.
  * @param {ComparedBranch} run
  * @param {ComparedBranch} other
  */

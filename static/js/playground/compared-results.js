@@ -8,7 +8,7 @@
 import { capitalize, toSentence } from '../model/text/format.js'
 import { nodeName } from '../model/text/names.js'
 import { listOutcomes } from '../model/comparison/verdict.js'
-import { listClientRequests } from '../model/history/requests.js'
+import { ALL_CLIENTS, listClientRequests } from '../model/history/requests.js'
 
 /** @import { ClientRequest } from '../model/history/requests.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
@@ -33,7 +33,8 @@ function describeResponse(request) {
  */
 export function compareResponses(runs, cursors) {
   const requestsByRun = runs.map(({ journal, config }, side) => {
-    const requests = listClientRequests(journal, cursors[side], 0, Boolean(config.clients?.timeout))
+    const autoRetry = Boolean(config.clients?.timeout)
+    const requests = listClientRequests(journal, cursors[side], ALL_CLIENTS, autoRetry)
     return new Map(requests.map(request => [`${request.serial} ${request.command}`, request]))
   })
 
@@ -86,6 +87,7 @@ function describeViolation(journal, { invariant, event, nodes = [], entries = []
   const [offender, other] = nodes.map(id => nodeName(id))
   const [cited, earlier] = entries
   const { term, log } = journal.at(event).nodes[nodes[0]]
+
   if (invariant === 'Election Safety') return `${other} and ${offender} have both won term ${term}.`
   if (invariant === 'Linearizability') return 'No order of the requests explains the responses that clients received.'
   if (invariant === 'Leader Completeness' && log.at(cited.index)?.term !== cited.term) {

@@ -28,6 +28,10 @@ import { findDifferingDecisions } from './first-difference.js'
 /** The number of key moments, counted from the end of a run, that the story includes. */
 const MAX_MOMENTS = 200
 
+// The directions of `findStepEdge`.
+const STEP_START = -1
+const STEP_END = 1
+
 /**
  * Returns the first or the last event of the delivery or other step that contains event `seq`.
  * @param {Journal} journal
@@ -55,19 +59,19 @@ function identifyEvent(journal, seq) {
 }
 
 /**
- * Returns the cursor of `to` that corresponds to the step of event `seq` in `from`. An action that
- * delivers many messages takes another course under other rules, so the result is where the same thing
- * happens in it, or else its end.
+ * Returns the cursor of run `to` that corresponds to the step of event `seq` in run `from`.
  * @param {Run} from
  * @param {number} seq
  * @param {Run} to
  */
 function alignStep(from, seq, to) {
-  if (!from.ignoresTime) return alignCursor(from, findStepEdge(from.journal, seq, 1), to)
+  if (!from.ignoresTime) return alignCursor(from, findStepEdge(from.journal, seq, STEP_END), to)
 
+  // Under other rules, an action that delivers many messages can take another course. Search that action in `to` for
+  // the closest event in which the same thing happens, and fall back on the action's end.
   const [time, action, move] = momentOf(from, seq)
   const end = findEventAtMoment(to, [time, action, Infinity])
-  const wanted = identifyEvent(from.journal, findStepEdge(from.journal, seq, -1))
+  const wanted = identifyEvent(from.journal, findStepEdge(from.journal, seq, STEP_START))
   /** @param {number} candidate */
   const distance = candidate => {
     const [, , candidateMove] = momentOf(to, candidate)
@@ -80,7 +84,7 @@ function alignStep(from, seq, to) {
     const isCloser = !closest || distance(candidate) < distance(closest)
     if (isCloser && identifyEvent(to.journal, candidate) === wanted) closest = candidate
   }
-  return closest ? findStepEdge(to.journal, closest, 1) : end
+  return closest ? findStepEdge(to.journal, closest, STEP_END) : end
 }
 
 /**
@@ -102,7 +106,7 @@ function listMoments(runs, side, differences) {
    * @param {number} otherCursor
    */
   const add = (chip, otherCursor) => {
-    const seq = findStepEdge(journal, chip.seq, 1)
+    const seq = findStepEdge(journal, chip.seq, STEP_END)
     moments.set(seq, { ...chip, seq, cursors: side === 0 ? [seq, otherCursor] : [otherCursor, seq] })
   }
 
@@ -112,14 +116,14 @@ function listMoments(runs, side, differences) {
   }
 
   if (differences.length > 0) {
-    const otherCursor = findStepEdge(other.journal, differences[1 - side].seq, 1)
+    const otherCursor = findStepEdge(other.journal, differences[1 - side].seq, STEP_END)
     add({ seq: differences[side].seq, label: 'The runs differ', kind: 'fork' }, otherCursor)
   }
 
   // A violation keeps the label of the key moment that it replaces.
   if (violations.length > 0) {
     const [{ event, invariant }] = violations
-    const sameStep = moments.get(findStepEdge(journal, event, 1))
+    const sameStep = moments.get(findStepEdge(journal, event, STEP_END))
     const label = sameStep && sameStep.kind !== 'fork' ? sameStep.label : `${invariant} is violated`
     add({ seq: event, label, kind: 'violation' }, alignStep(runs[side], event, other))
   }
@@ -137,6 +141,7 @@ function listMoments(runs, side, differences) {
 const stories = new WeakMap()
 
 /**
+ * Returns the differences and the key moments of two runs. The result is cached until either run changes.
  * @param {Run[]} runs  The current run and the run beside it.
  * @returns {ComparedStory}
  */
@@ -145,12 +150,16 @@ export function getComparedStory(runs) {
   const inputs = runs.flatMap(({ journal, violations }) => [journal, journal.length, violations.length])
   const cached = stories.get(journals[0])
   if (cached?.inputs.every((input, i) => input === inputs[i])) return cached.story
+
   const divergence = findDivergence(runs)
   const differences = divergence ? findDifferingDecisions(journals, divergence) : []
+
+  // The story follows the run that violates an invariant, or else the current run.
   const violatingSide = runs.findIndex(({ violations }) => violations.length > 0)
   const side = Math.max(0, violatingSide)
   const moments = listMoments(runs, side, differences)
   const opening = moments.find(({ kind }) => kind === 'violation') ?? moments[moments.length - 1]
+
   const story = { side, differences, moments, opening }
   stories.set(journals[0], { inputs, story })
   return story

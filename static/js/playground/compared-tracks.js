@@ -7,7 +7,7 @@ import { h } from '../components/vdom.js'
 import { alignCursor, momentOf } from '../model/comparison/alignment.js'
 import { describeComparedBranch } from './branch-label.js'
 import { getComparedStory } from './compared-story.js'
-import { TimelineLayout } from './timeline-layout.js'
+import { FULL_WIDTH, TimelineLayout } from './timeline-layout.js'
 import { renderPeriod } from './timeline.js'
 
 /** @import { ComparedRun } from '../model/comparison/alignment.js' */
@@ -22,20 +22,23 @@ import { renderPeriod } from './timeline.js'
 function listAlignedPeriods(layout, [current, other]) {
   const end = alignCursor(current, current.journal.length, other)
   const own = new TimelineLayout(other.journal, 1, end)
+
   /** @param {number} position  A position on the other run's own timeline. */
   const translate = position => {
     if (position === 0) return 0
-    if (position >= 100 && end < other.journal.length) return 100
+    if (position >= FULL_WIDTH && end < other.journal.length) return FULL_WIDTH
     const seq = own.eventAt(position)
     const [time] = momentOf(other, seq)
     return layout.positionOf(alignCursor(other, seq, current), time)
   }
+
   return own.listPeriods().map(({ term, left, right }) => ({ term, left: translate(left), right: translate(right) }))
 }
 
 class ComparedTracks extends Component {
   static watchedKeys = stateKeys('revision', 'branch', 'branches', 'comparedBranch')
 
+  /** Renders a row of leaders' terms for each branch, and a mark at their first difference. */
   render() {
     const runs = getComparedBranches(this.app.store)
     const { branch } = this.app.store

@@ -36,6 +36,7 @@ export function openBranchMenu(app, opener) {
 }
 
 /**
+ * Lists a menu item for each branch, followed by the commands that act on the current one.
  * @param {App} app
  * @returns {MenuItem[]}
  */

@@ -89,6 +89,7 @@ export function alignLaneLogs({ target, detail: { metrics } }) {
 }
 
 /**
+ * Describes a node's log cells at `indexes`. An index past the log's end gets a cell only if it shows a violation.
  * @param {NodeState} node
  * @param {number[]} indexes
  * @param {CommitView} commits
@@ -104,6 +105,7 @@ function listCells(node, indexes, commits, markedIndex, violatedIndex) {
     if (index <= log.snapshotIndex) {
       return { kind: 'snapshot', name: `entry ${index}, in the snapshot`, term: log.snapshotTerm }
     }
+
     const cell = buildLogCell(node, index, commits)
     const { term, status, labels } = cell
     const marks = { decided: index === markedIndex, isViolated: index === violatedIndex }
@@ -117,7 +119,10 @@ function describeMissingEntries(node) {
   return node.log.lastIndex ? `Ends at #${node.log.lastIndex}` : 'Empty'
 }
 
-/** @param {LaneCell} cell */
+/**
+ * Renders a log cell in its term's color. A screen reader gets the cell's name instead of its box.
+ * @param {LaneCell} cell
+ */
 function renderCell({ kind, name, term = 0, status, text, decided, isViolated }) {
   const classes = [kind, status, decided && 'decisive', isViolated && 'violated']
     .filter(Boolean)

@@ -40,6 +40,7 @@ export class LatestRequest {
     this.#latest = null
   }
 
+  /** Sends the latest question until a result arrives for one that is still the latest, and reports that result. */
   async #sendLatest() {
     while (this.#latest) {
       const sent = this.#latest
@@ -49,7 +50,8 @@ export class LatestRequest {
         error => ({ error }),
       )
       this.#isSending = false
-      if (sent !== this.#latest) continue
+
+      if (sent !== this.#latest) continue // The question was replaced or canceled in the meantime.
       this.#latest = null
       return this.#onResult(result)
     }

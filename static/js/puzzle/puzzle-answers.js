@@ -137,9 +137,8 @@ const renderCard = (question, result, ...rest) =>
  */
 function renderEntryCard(question, result, selected) {
   const { node = 0, index = 0 } = selected ?? {}
-  const reason = result?.ranges.find(
-    range => range.node === node && range.first <= index && index <= range.last,
-  )?.reason
+  const selectedRange = result?.ranges.find(range => range.node === node && range.first <= index && index <= range.last)
+  const reason = selectedRange?.reason
   const detail = h(
     'p',
     { class: reason ? null : 'muted' },

@@ -105,7 +105,7 @@ class ExportPuzzleDialog extends Dialog {
 
   /**
    * Downloads the exam or its answer key. Only the key's name has the seed, which gives the answers.
-   * @param {boolean} key
+   * @param {boolean} key  Whether to download the answer key.
    */
   async #download(key) {
     const { source, format, seed, count, nodes } = this

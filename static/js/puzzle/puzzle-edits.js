@@ -93,7 +93,7 @@ export function typeCharacter(draft, character) {
   const log = puzzle.logs[row]
   if (/[ ,.]/.test(character)) return { ...draft, typed: 'separator' }
   if (character === '_' && log.length === 0) return placeCursor(setNodeStatus(puzzle, row, 'unspecified'), row, 0)
-  if (character === '_') return replaceLog(draft, log.toSpliced(column, 1, 0), column + 1)
+  if (character === '_') return replaceLog(draft, log.toSpliced(column, 1, 0), column + 1) // Term 0 is a gap.
   if (!/\d/.test(character)) return draft
 
   const digit = Number(character)
@@ -106,7 +106,7 @@ export function typeCharacter(draft, character) {
   if (digit === 0) return draft
 
   const next = replaceLog(draft, log.toSpliced(column, 1, digit), column + 1)
-  const exceedsLimit = next.puzzle === puzzle
+  const exceedsLimit = next.puzzle === puzzle // replaceLog keeps the puzzle if the new log does not fit.
   if (exceedsLimit) return next
   return { ...next, typed: typed === 'separator' ? 'separatedDigit' : 'digit' }
 }
@@ -142,6 +142,7 @@ export function pasteText(draft, text) {
     return terms.includes(0) || exceedsLimit ? null : next
   }
 
+  // Try the lines as one log each, where "-" is an empty log, and then the text as a link or a puzzle.
   const link = /#\/puzzle\S*/.exec(text)?.[0]
   const table = lines.length > 1 && parsePuzzle(logs.map(log => log.join() || '-').join(' '))
   const puzzle = table || parsePuzzle(link ? parsePuzzleAddress(link).text : text)

@@ -85,7 +85,7 @@ function markConcealingPages(pages) {
 }
 
 /**
- * Lists the exercises of each section.
+ * Lists the exercises of each section. Questions and tasks are numbered separately, across all sections.
  * @param {Scenario} scenario
  * @param {Parameters<typeof planHandout>[1]} script
  * @returns {Exercise[][]}
@@ -95,9 +95,12 @@ function listExercises({ sections }, script) {
   return sections.map(({ steps }, i) =>
     steps.flatMap(({ question, task }, j) => {
       if (!question && !task) return []
+
+      // The script records the event at which it reached each exercise. It numbers sections and steps from 1.
       const isHere = (/** @type {{section: number, step: number}} */ at) => at.section === i + 1 && at.step === j + 1
       const asked = script?.questions?.find(isHere)
       const { event } = asked ?? script?.tasks?.find(isHere) ?? {}
+
       const kind = question ? 'Question' : 'Task'
       counts[kind]++
       return { label: `${kind} ${counts[kind]}`, question, task, event, message: asked?.message ?? 0 }

@@ -45,6 +45,7 @@ class RecordedRun extends Component {
     return passTimeToViews(this, changed)
   }
 
+  /** Renders the run below its notices, or the link's status until the run has loaded. */
   render() {
     const { linkError, captions, keyEvents, cursor, viewMode } = this.state
     const { branch } = this.app.store

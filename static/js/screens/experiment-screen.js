@@ -38,6 +38,8 @@ const MARKED_PERCENTILES = [0, 50, 99]
 /** The widths of the symbols in the table, in pixels. */
 const MARKER_WIDTH = 12
 const SAMPLE_WIDTH = 28
+/** Where the sample of a curve starts within its symbol, in pixels. */
+const SAMPLE_START = { x: 1, y: 6 }
 
 /**
  * Converts a shape to virtual DOM. An attribute value such as "--muted" refers to a CSS variable.
@@ -389,7 +391,7 @@ class ExperimentScreen extends Component {
     const { headings } = results
 
     const rows = curves.map(({ label, cells, worst, warnings, worstSeed }, index) => {
-      const lineSample = !isShare && renderSymbol(SAMPLE_WIDTH, drawSample(index, 1, 6))
+      const lineSample = !isShare && renderSymbol(SAMPLE_WIDTH, drawSample(index, SAMPLE_START.x, SAMPLE_START.y))
       const rowHeading = h('th', { scope: 'row' }, lineSample, label, warnings.length > 0 && icon('deviation'))
       const statistics = cells.map((cell, column) => h('td', { 'data-heading': headings[column] }, cell))
 

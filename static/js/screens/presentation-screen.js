@@ -134,7 +134,10 @@ class Presentation extends Component {
     return text && h('div', { class: 'presentation-context', key: 'context' }, renderMarkdown(text, scenario))
   }
 
-  /** @param {Model} model */
+  /**
+   * Renders the stage, the diagram, or the ring beside the diagram.
+   * @param {Model} model
+   */
   #renderViews(model) {
     const view = getPresentedView(this.app.store)
     return h(

@@ -42,6 +42,8 @@ const KEYBOARD_HELP =
 /** The selected row while nothing is selected. */
 const NO_ROW = -1
 
+const HTTP_BAD_REQUEST = 400
+
 class PuzzleScreen extends Component {
   static watchedKeys = QUIZ_KEYS
 
@@ -238,6 +240,7 @@ class PuzzleScreen extends Component {
     ]
   }
 
+  /** Renders the page for a link that has no valid puzzle, with the reason once it is known. */
   #renderBadLink() {
     return h(
       'div',
@@ -343,7 +346,7 @@ class PuzzleScreen extends Component {
     const error = this.#error
     if (!error) return null
 
-    const isInvalid = error instanceof ApiError && error.status === 400
+    const isInvalid = error instanceof ApiError && error.status === HTTP_BAD_REQUEST
     return h(
       'p',
       { class: 'link-error', role: 'alert', key: 'error' },

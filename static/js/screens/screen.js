@@ -63,6 +63,7 @@ class Screen extends Component {
     return this.#renderSession()
   }
 
+  /** Renders the page that creates or shows a class. A static site has no classes, so it explains the alternatives. */
   #renderClassPage() {
     if (location.hash.startsWith('#/class/new')) {
       const content = this.#renderLazy(site.static ? 'site-teach-page' : 'class-page', 'class-page')

@@ -23,6 +23,7 @@ export const STATE_GOAL_GROUP = GOALS.find(({ text }) => text.startsWith('{'))?.
  */
 export function listGoalsForNode(state, id, entry = 0) {
   const node = state.nodes[id] ?? state.nodes[1]
+  // Terms and indexes start at 1. `other` is the first node apart from this one.
   /** @type {Record<string, string>} */
   const values = {
     node: nodeName(node.id),
@@ -208,6 +209,7 @@ function describeNoTrace({ depth, states, stopReason, truncated, random, scope }
  * @returns {ReturnType<typeof describeResult>}
  */
 function describeFoundTrace(trace, answer, goal) {
+  // The first group of goals has the violations. The trace names the goal that it reached by its label.
   const violationGroup = GOALS[0].group
   const invariant = GOALS.find(({ group, label }) => group === violationGroup && label === trace.goal)?.text
   const length = pluralize(trace.steps, 'step')

@@ -213,7 +213,10 @@ class NewClusterPopover extends Dialog {
     void openDialog('rp-settings', { newCluster: { draft: this.#draft, point: this.#point } })
   }
 
-  /** @param {SubmitEvent} event */
+  /**
+   * Starts the cluster and closes the popover. After a failure, the popover stays open for another attempt.
+   * @param {SubmitEvent} event
+   */
   async #start(event) {
     event.preventDefault()
     if (this.#isStarting) return

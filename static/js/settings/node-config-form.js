@@ -37,6 +37,9 @@ const SETTING_NAMES = /** @type {const} */ ([
   'clockDrift',
 ])
 
+/** The simulator's default durations, in milliseconds. */
+const DEFAULT_TIMING = { electionTimeout: [150, 300], heartbeatInterval: 50, diskLatency: [1, 10] }
+
 /**
  * Returns the cluster-wide values that apply to a node without overrides.
  * @param {Config} config
@@ -45,10 +48,10 @@ function clusterDefaults(config) {
   const profile = findProfile(config.profile)
   const configuredSizes = SIZES.filter(({ name }) => config[name] !== undefined).map(({ name }) => [name, config[name]])
   return {
-    electionTimeout: config.timers?.electionTimeout ?? [150, 300],
-    heartbeatInterval: config.timers?.heartbeatInterval ?? 50,
+    electionTimeout: config.timers?.electionTimeout ?? DEFAULT_TIMING.electionTimeout,
+    heartbeatInterval: config.timers?.heartbeatInterval ?? DEFAULT_TIMING.heartbeatInterval,
     clockSpeed: 1,
-    disk: { latency: config.disk?.latency ?? [1, 10] },
+    disk: { latency: config.disk?.latency ?? DEFAULT_TIMING.diskLatency },
     ...profile.sizes,
     .../** @type {Partial<typeof profile.sizes>} */ (Object.fromEntries(configuredSizes)),
   }

@@ -12,10 +12,13 @@ class KeyEventsSwitch extends Component {
     super.refresh()
   }
 
+  /** Renders the switch between a violation's key events and the whole run. */
   render() {
     const { store } = this.app
     const keyEvents = getShownKeyEvents(store)
     if (!keyEvents) return []
+
+    // A finding of "raftplay check" calls its key events steps.
     const labels = getShownFinding(store)?.event
       ? { key: 'Steps', all: 'All events' }
       : { key: 'Key events', all: 'All steps' }
