@@ -653,7 +653,7 @@ func (m *logModel) checkHiddenLog(s *step, before fullLog) {
 }
 
 // checkEndOfLog ends the analysis if the last entry that a node has revealed is not the last one of expected. A shorter
-// log confirms that the node has removed entries, and any other difference that it has kept stale ones.
+// log confirms the tentative diagnosis in m.removed, and any other difference confirms the one in m.kept.
 func (m *logModel) checkEndOfLog(id raft.NodeID, expected fullLog, lastIndex, lastTerm uint64) {
 	if lastIndex < expected.lastIndex() {
 		m.conclude(m.removed[id])

@@ -401,7 +401,7 @@ func TestIndexesFromZeroAreDescribedFromOne(t *testing.T) {
 	}
 }
 
-// A node need not show its terms, and its entries then have term 0 in the log model.
+// If a node does not show its term, its entries have term 0 in the log model.
 func TestCandidateThatShowsNoTermIsNotBlamedForAWrongVote(t *testing.T) {
 	node := labNode()
 	node.Rules = without("voteComparesLogs", node.Rules)

@@ -530,8 +530,8 @@ func (r *run) describeStall(p *problem, described []Step, normalized []step) []S
 	return described
 }
 
-// describeShownStep returns the text for one of the few steps of the stall that a finding shows. The word "Later" marks
-// the places at which steps are left out. followsStart is true if s is listed right after the start of the check.
+// describeShownStep returns the text for one of the few steps of the stall that a finding shows. followsStart is true
+// if s is listed right after the start of the check.
 func (e *stall) describeShownStep(s *step, followsStart bool) string {
 	startsCycle := len(e.cycle) > 0 && s.ID == e.cycle[0]
 	rejectsCommand := s.ID == e.rejection

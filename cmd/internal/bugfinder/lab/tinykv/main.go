@@ -64,7 +64,7 @@ func (n *node) runPeer(request *nodeproto.Request, reply *nodeproto.Reply) error
 	n.watchHandler(request)
 
 	var err error
-	maxSleep := 2 * time.Duration(request.Ms) * time.Millisecond // With its jitter, a tick sleeps longer than Ms.
+	maxSleep := 2 * time.Duration(request.Ms) * time.Millisecond // With its jitter, a tick can sleep longer than Ms.
 	fault := n.runner.Run(maxSleep, func() { err = n.peer.handle(request) })
 	if fault != nil {
 		reply.Fault = fault

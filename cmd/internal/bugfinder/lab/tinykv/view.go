@@ -122,7 +122,7 @@ func listVariables(r *raft.Raft) (variables []nodeproto.Variable) {
 
 	// Show the indexes and terms in relation to the origin.
 	for i, v := range variables {
-		const maxIndexBits = 31
+		const maxIndexBits = 31 // A value above maxIndex fails to parse, and stays as it is.
 		n, err := strconv.ParseUint(v.Value, 10, maxIndexBits)
 		if err == nil && positionPattern.MatchString(v.Name) {
 			variables[i].Value = formatPosition(n)
