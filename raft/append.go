@@ -23,7 +23,7 @@ func (n *Node) handleAppendEntries(m *Message) {
 	if !n.logMatchesAt(m.PrevLogIndex, m.PrevLogTerm) && n.Rules.ChecksPrevLog {
 		n.notePrevLogMismatch(m)
 		n.raftengineTruncateAtMismatch(m)
-		n.rejectAppend(m, isStale)
+		n.rejectAppend(m, false) // The request is not stale, so the leader may lower nextIndex.
 		return
 	}
 

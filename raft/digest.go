@@ -29,20 +29,6 @@ func MixString(h uint64, s string) uint64 {
 	return Mix(h, uint64(length))
 }
 
-// packedWord holds several small fields, so that one call of [Mix] can hash them all. Each method appends a
-// field below the earlier ones.
-type packedWord uint64
-
-func (w packedWord) withFlag(b bool) packedWord     { return w<<1 | packedWord(bit(b)) }
-func (w packedWord) withNode(id NodeID) packedWord  { return w<<8 | packedWord(id) }
-func (w packedWord) withRole(r Role) packedWord     { return w<<8 | packedWord(r) }
-func (w packedWord) withNodes(s NodeSet) packedWord { return w<<16 | packedWord(s) }
-func (w packedWord) withUint16(v uint16) packedWord { return w<<16 | packedWord(v) }
-func (w packedWord) withUint32(v uint32) packedWord { return w<<32 | packedWord(v) }
-
-// mixPacked folds w into the running hash h.
-func mixPacked(h uint64, w packedWord) uint64 { return Mix(h, uint64(w)) }
-
 // Digest returns a hash of the entry.
 func (e Entry) Digest() uint64 { return e.digest(0) }
 
@@ -105,7 +91,7 @@ func (n *Node) Fingerprint() uint64 {
 		h = Mix(h, n.pendingDigest())
 	}
 	if n.membershipRequestState != (membershipRequestState{}) || n.deferredSnapshot != 0 {
-		h = mixPacked(h, packedWord(n.requester).withFlag(n.leaving).withFlag(n.stopped))
+		h = Mix(h, uint64(n.requester)<<2|bit(n.leaving)<<1|bit(n.stopped)) // Each flag takes one bit.
 		h = Mix(h, uint64(n.deferredSnapshot))
 	}
 	if n.Role == Leader {
@@ -116,10 +102,11 @@ func (n *Node) Fingerprint() uint64 {
 	return h
 }
 
-// coreDigest returns a hash of the node's election state, log, state machine and configuration.
+// coreDigest returns a hash of the node's election state, log, state machine and configuration. Small
+// fields share a word without overlapping: a node ID or a role takes 8 bits, and a set of nodes 16.
 func (n *Node) coreDigest() uint64 {
-	election := packedWord(n.Votes).withNode(n.ID).withRole(n.Role).withNode(n.VotedFor).withNode(n.Leader)
-	h := Mix(uint64(election), uint64(n.CurrentTerm))
+	election := uint64(n.Votes)<<32 | uint64(n.ID)<<24 | uint64(n.Role)<<16 | uint64(n.VotedFor)<<8 | uint64(n.Leader)
+	h := Mix(election, uint64(n.CurrentTerm))
 
 	h = Mix(h, n.Log.Digest())
 	h = Mix(h, n.Log.compactionDigest())
@@ -127,12 +114,12 @@ func (n *Node) coreDigest() uint64 {
 	h = Mix(h, uint64(n.CommitIndex))
 	h = Mix(h, uint64(n.LastApplied))
 	h = Mix(h, n.StateMachine.digest)
-	h = mixPacked(h, packedWord(n.ContactUntil).withFlag(n.Forced))
+	h = Mix(h, uint64(n.ContactUntil)<<1|bit(n.Forced))
 
 	config := &n.Configuration
-	h = mixPacked(h, packedWord(n.Granted).withNodes(n.Rejected).withNodes(n.Active).withNodes(config.Voters))
+	h = Mix(h, uint64(n.Granted)<<48|uint64(n.Rejected)<<32|uint64(n.Active)<<16|uint64(config.Voters))
 	if config.isJoint() || config.Learners != 0 {
-		h = mixPacked(h, packedWord(config.Learners).withNodes(config.Old))
+		h = Mix(h, uint64(config.Learners)<<16|uint64(config.Old))
 	}
 	return h
 }
@@ -151,14 +138,15 @@ func (n *Node) progressDigest(h uint64) uint64 {
 		h = Mix(h, uint64(progress.NextIndex))
 		h = Mix(h, uint64(progress.MatchIndex))
 
+		// Each shift makes room for the fields to its right. Round and Offset have 16 bits, and AckedReadRound has 32.
 		flow := &n.Replication[id]
-		h = mixPacked(h, packedWord(flow.Sent).withUint16(flow.Round).withFlag(flow.Probing))
+		h = Mix(h, uint64(flow.Sent)<<17|uint64(flow.Round)<<1|bit(flow.Probing))
 
 		// The remaining fields are hashed only while they are in use.
 		sendsSnapshot := flow.Snapshot != 0 || flow.Offset != 0
 		if sendsSnapshot || flow.AckedReadRound != 0 || flow.Wipes != 0 {
 			h = Mix(h, uint64(flow.Snapshot))
-			h = mixPacked(h, packedWord(flow.Wipes).withUint32(flow.AckedReadRound).withUint16(flow.Offset))
+			h = Mix(h, uint64(flow.Wipes)<<48|uint64(flow.AckedReadRound)<<16|uint64(flow.Offset))
 		}
 	}
 	return h
@@ -176,15 +164,15 @@ func (l *Log) compactionDigest() uint64 {
 }
 
 // leaderMembershipDigest folds a leader's record of membership changes into the hash h. It skips the
-// parts that are not in use.
+// parts that are not in use, and packs small fields into one word, with 16 bits for a set of nodes,
+// a round or an incarnation, and 32 for a request.
 func (s *State) leaderMembershipDigest(h uint64) uint64 {
 	isChanging := s.Change != (PendingMembershipChange{}) || s.Joining != 0 || s.Leaving != 0
 	if isChanging {
 		change := &s.Change
-		nodes := packedWord(s.Joining).withNodes(s.Leaving).withNodes(change.Voters)
-		h = mixPacked(h, nodes.withUint16(uint16(change.Round)))
+		h = Mix(h, uint64(s.Joining)<<48|uint64(s.Leaving)<<32|uint64(change.Voters)<<16|uint64(change.Round))
 		h += bit(change.Resent)
-		h = mixPacked(h, packedWord(change.Learners).withUint32(uint32(change.Request)))
+		h = Mix(h, uint64(change.Learners)<<32|uint64(change.Request))
 		h = Mix(h, uint64(change.End))
 		h = Mix(h, uint64(change.StartTime))
 	}
@@ -193,12 +181,11 @@ func (s *State) leaderMembershipDigest(h uint64) uint64 {
 	}
 
 	if s.FirstIncarnation != 0 {
-		const highHalf = 32 // The shift tells this value from Removed and Inherited.
-		h = Mix(h, uint64(s.FirstIncarnation)<<highHalf)
+		h = Mix(h, uint64(s.FirstIncarnation)<<32) // The shift tells this value from Removed and Inherited.
 	}
 	for id := range s.Replication { // The number also matters for nodes that are no longer peers.
 		if incarnation := s.Replication[id].Incarnation; incarnation != 0 {
-			h = mixPacked(h, packedWord(id).withUint16(incarnation))
+			h = Mix(h, uint64(id)<<16|uint64(incarnation))
 		}
 	}
 
@@ -209,15 +196,15 @@ func (s *State) leaderMembershipDigest(h uint64) uint64 {
 }
 
 // transferAndReadDigest folds a leader's leadership transfer, read rounds and lease into the hash h.
-// It skips the parts that are not in use.
+// It skips the parts that are not in use. Where fields share a word, a flag takes 1 bit and a round 32.
 func (s *State) transferAndReadDigest(h uint64) uint64 {
 	if s.TransferTarget != None || s.TimeoutNowSent || s.LeaseRevoked {
-		h = mixPacked(h, packedWord(s.TransferTarget).withFlag(s.TimeoutNowSent).withFlag(s.LeaseRevoked))
+		h = Mix(h, uint64(s.TransferTarget)<<2|bit(s.TimeoutNowSent)<<1|bit(s.LeaseRevoked))
 	}
 
 	hasReadRounds := s.ReadRound != 0 || s.ConfirmedRound != 0 || s.ReadRoundStart != 0
 	if hasReadRounds || s.LeaseUntil != 0 {
-		h = mixPacked(h, packedWord(s.ReadRound).withUint32(s.ConfirmedRound))
+		h = Mix(h, uint64(s.ReadRound)<<32|uint64(s.ConfirmedRound))
 		h = Mix(h, uint64(s.ReadRoundStart))
 		h = Mix(h, uint64(s.LeaseUntil))
 	}
@@ -230,8 +217,7 @@ func (s *State) transferAndReadDigest(h uint64) uint64 {
 // pendingDigest returns a hash of the pending reads, the unflushed writes, the progress saved from
 // an earlier term as leader, and the partially received snapshot.
 func (n *Node) pendingDigest() uint64 {
-	counts := packedWord(len(n.reads)).withUint32(uint32(len(n.writes)))
-	h := uint64(counts)
+	h := uint64(len(n.reads))<<32 | uint64(len(n.writes))
 
 	incoming := &n.incomingSnapshot
 	h = Mix(h, uint64(len(incoming.StateMachine.pairs)))
@@ -245,10 +231,11 @@ func (n *Node) pendingDigest() uint64 {
 		}
 	}
 
+	// Each shift makes room for the fields to its right. A round has 32 bits, and a node ID has 8.
 	for i := range n.reads {
 		read := &n.reads[i]
-		h = mixPacked(h, packedWord(read.request).withUint32(read.round))
-		h = mixPacked(h, packedWord(read.index).withNode(read.follower).withFlag(read.hasIndex))
+		h = Mix(h, uint64(read.request)<<32|uint64(read.round))
+		h = Mix(h, uint64(read.index)<<9|uint64(read.follower)<<1|bit(read.hasIndex))
 		h = Mix(h, uint64(read.resendAt))
 	}
 
@@ -256,11 +243,11 @@ func (n *Node) pendingDigest() uint64 {
 }
 
 // diskDigest folds the unflushed writes, the messages that wait for them and the state on disk into
-// the hash h.
+// the hash h. Where fields share a word, a vote takes 8 bits.
 func (n *Node) diskDigest(h uint64) uint64 {
 	for i := range n.writes {
 		write := &n.writes[i]
-		h = mixPacked(h, packedWord(write.term).withNode(write.vote).withFlag(write.done))
+		h = Mix(h, uint64(write.term)<<9|uint64(write.vote)<<1|bit(write.done))
 		h = Mix(h, write.log.Digest())
 		h = Mix(h, write.log.compactionDigest())
 		for k := range write.held {
@@ -274,7 +261,7 @@ func (n *Node) diskDigest(h uint64) uint64 {
 	}
 
 	status := &n.Disk
-	h = mixPacked(h, packedWord(status.Writes).withNode(status.VotedFor))
+	h = Mix(h, uint64(status.Writes)<<8|uint64(status.VotedFor))
 	return Mix(h, Mix(uint64(status.Term), uint64(status.LastIndex)))
 }
 

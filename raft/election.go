@@ -382,6 +382,7 @@ func (n *Node) becomeLeader() {
 
 	n.initLeaderProgress()
 	n.inheritJointRequest()
+	n.raftengineRestoreProgress()
 
 	if n.Rules.LeaderNoOp {
 		n.propose(Entry{Term: n.CurrentTerm, Kind: NoOpEntry})
@@ -397,7 +398,6 @@ func (n *Node) initLeaderProgress() {
 		n.Progress[id] = Progress{NextIndex: n.Log.LastIndex() + 1}
 		n.Replication[id] = ReplicationState{}
 	}
-	n.raftengineRestoreProgress()
 }
 
 // inheritJointRequest sets [State.Inherited] on a leader that was elected during joint consensus.

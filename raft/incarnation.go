@@ -119,7 +119,7 @@ func (n *Node) checkRemoval(m *Message, oldCommit Index) {
 // incarnationDigest folds the node's committed configuration, wipes and admission into the hash h.
 func (n *Node) incarnationDigest(h uint64) uint64 {
 	h = Mix(h, uint64(n.committedConfig.index))
-	h = mixPacked(h, packedWord(n.wipedTerm).withUint16(n.wipes))
+	h = Mix(h, uint64(n.wipedTerm)<<16|uint64(n.wipes)) // The count of wipes takes the low 16 bits.
 
 	// The term affects the node only while its configuration is outdated; see forgetDiscardedConfiguration.
 	if n.hasOutdatedConfiguration() {

@@ -73,7 +73,7 @@ func (n *Node) LeaseRound() uint32 {
 // SymmetricFingerprint returns a fingerprint that ignores the node's own ID. ok is false if the
 // rest of the state may treat the nodes a and b differently.
 //
-// The IDs a and b can be swapped if ok is true on every node and the two nodes have the same fingerprint.
+// If ok is true on every node, and a and b have the same fingerprint, swapping their IDs changes no node's state.
 func (n *Node) SymmetricFingerprint(a, b NodeID) (fingerprint uint64, ok bool) {
 	if n.hasPendingWork() || n.hasMembershipHistory() {
 		return 0, false // Such state can name nodes in places that the checks below do not cover.

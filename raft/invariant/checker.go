@@ -308,7 +308,7 @@ func (c *Checker) checkLocalInvariants(e *trace.Event, old, n *node) {
 		})
 	}
 
-	// A running node may change a key of its state machine only by applying an entry.
+	// A running node may change a key of its state machine only if lastApplied changes too.
 	mayApply := e.Kind == trace.Handle || e.Kind == trace.Timeout || e.Kind == trace.Heartbeat
 	writesKey := len(e.Writes) > 0 && e.Writes[0].Request == 0
 	if mayApply && writesKey && n.applied == old.applied {

@@ -333,7 +333,15 @@ func waitActions(run *sim.Run, ms int64) []sim.Action {
 
 // wouldActInWait reports whether running n would flush a write or deliver a message.
 func wouldActInWait(n trace.NodeState) bool {
-	return n.Paused == trace.NotPaused && (n.Disk.Writes > 0 || len(delayActions(&n.Inbox)) > 0)
+	if n.Paused != trace.NotPaused {
+		return false
+	}
+	for _, p := range n.Inbox.All() {
+		if p.Hold == trace.NotHeld {
+			return true
+		}
+	}
+	return n.Disk.Writes > 0
 }
 
 // chooseNodeForWait returns the node that needs the fewest delay actions to stay idle while it runs, and those

@@ -34,7 +34,7 @@ func localViolations(prev, cur *nodeState, in packedInput) outcomeSet {
 	keepsRunning := prev.up && !crashes
 	commitDecreased := keepsRunning && after.Knows(raft.CommitPart) && after.CommitIndex < before.CommitIndex
 
-	// On a timeout or a message, the state machine may change only by applying an entry.
+	// On a timeout or a message, the state machine may change only if lastApplied does too.
 	mayApply := in == inputElectionTimeout || in == inputHeartbeat || in >= inputMessage
 	appliedNothing := mayApply && after.LastApplied == before.LastApplied
 	changedWithoutApplying := appliedNothing && len(after.Pairs) > 0 && !slices.Equal(before.Pairs, after.Pairs)
