@@ -178,7 +178,8 @@ func (p Puzzle) findCommits(tree *logTree, occurrence Verdict, work *workLimit) 
 func (p Puzzle) explainMissedCommit(tree *logTree, prefix []raft.Term) string {
 	ownTerm := tipOf(prefix).term
 
-	// Every later leader has a committed entry, so look for one that lacked it, first among those that left entries.
+	// A committed entry is in every later leader's log, so look for a leader that lacked this one. Those that left
+	// entries come first.
 	if term := tree.findTermElectedWithout(tree.find(prefix), ownTerm); term != 0 {
 		first := p.cellsOfTerm(term)[0]
 		entry := nameEntry(first.Node, p.Logs[first.Node-1][:first.Index])

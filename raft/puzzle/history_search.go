@@ -618,7 +618,8 @@ func (s *historySearch) listCommitOptions(choice *termChoice) (inherited, commit
 
 // listCommitsForFollowers returns the committed prefixes with which the chosen leader can give some follower the commit
 // index that it requires. The leader either inherits such a prefix from an earlier term, or commits it. Both sets also
-// contain emptyLog, which stands for none. base and end are the leader's log at the start and the end of its term.
+// contain emptyLog, which stands for none. base and end are the leader's log at the start and the end of its term,
+// without lost entries.
 func (s *historySearch) listCommitsForFollowers(choice *termChoice, base, end logID) (inherited, committed logSet) {
 	inherited = logSetOf(emptyLog)
 	committed = logSetOf(emptyLog)

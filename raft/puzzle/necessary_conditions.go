@@ -356,7 +356,8 @@ func canLearnCommit(p Puzzle, tree *logTree, i int, prefix []raft.Term) (ok bool
 			return true, 0
 		}
 
-		// Report the first failure, which is in the term of the last entry of prefix.
+		// Report the first failure, which is in the term of the last entry of prefix. A majority may store that
+		// entry, so the failure is due to a later leader, and lackingTerm is not 0.
 		if conflictingTerm == 0 {
 			conflictingTerm = lackingTerm
 		}

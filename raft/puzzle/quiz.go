@@ -243,7 +243,7 @@ func explainSafeEntry(node raft.NodeID, prefix []raft.Term) string {
 	return fmt.Sprintf("Every node that can win, now or later, has %s.", nameEntry(node, prefix))
 }
 
-// askSafeEntry asks whether entry is safe. It returns an error if the entry does not exist or the answer is unknown.
+// askSafeEntry asks whether entry is safe. The quiz is valid only if the error is nil.
 func askSafeEntry(p Puzzle, entry Cell, yield func()) (Quiz, error) {
 	if err := p.validateEntry(entry); err != nil {
 		return Quiz{}, err
@@ -252,10 +252,6 @@ func askSafeEntry(p Puzzle, entry Cell, yield func()) (Quiz, error) {
 	index := int(entry.Index)
 	prefix := p.Logs[entry.Node-1][:index]
 	safe, reason, err := measureSafePrefix(p, entry.Node, prefix, yield)
-	if err != nil {
-		return Quiz{}, err
-	}
-
 	isSafe := safe == index
 	if isSafe {
 		reason = explainSafeEntry(entry.Node, prefix)
@@ -264,11 +260,11 @@ func askSafeEntry(p Puzzle, entry Cell, yield func()) (Quiz, error) {
 	}
 
 	prompt := fmt.Sprintf("Is entry %d in %v's log safe from being overwritten?", index, entry.Node)
-	return newYesNoQuiz(prompt, isSafe, reason), nil
+	return newYesNoQuiz(prompt, isSafe, reason), err
 }
 
 // askSafePrefix asks how many entries of the longest log are safe. The choices are consecutive
-// lengths. It returns an error if the logs are empty or the answer is unknown.
+// lengths. The quiz is valid only if the error is nil.
 func askSafePrefix(p Puzzle, yield func()) (Quiz, error) {
 	node := slices.MaxFunc(p.nodeIDs(), func(a, b raft.NodeID) int { return len(p.Logs[a-1]) - len(p.Logs[b-1]) })
 	log := p.Logs[node-1]
@@ -276,9 +272,6 @@ func askSafePrefix(p Puzzle, yield func()) (Quiz, error) {
 		return Quiz{}, errors.New("the logs have no entries to ask about; add one")
 	}
 	safe, loss, err := measureSafePrefix(p, node, log, yield)
-	if err != nil {
-		return Quiz{}, err
-	}
 
 	// Put the correct length at the picked position, as far as the lengths from 0 to len(log) allow.
 	possibleLengths := len(log) + 1
@@ -290,7 +283,7 @@ func askSafePrefix(p Puzzle, yield func()) (Quiz, error) {
 	for length := shortest; length < shortest+count; length++ {
 		q.Choices = append(q.Choices, newSafePrefixChoice(node, log, length, safe, loss))
 	}
-	return q, nil
+	return q, err
 }
 
 // newSafePrefixChoice returns the choice that claims that the first length entries in the log of node are safe. safe is

@@ -79,7 +79,8 @@ func (s *clientState) mixFingerprint(h uint64) uint64 {
 	}
 
 	const nodeIDBits = 8
-	for _, r := range s.pending {
+	for i := range s.pending {
+		r := &s.pending[i]
 		h = raft.Mix(h, uint64(r.id)<<nodeIDBits|uint64(r.target))
 	}
 

@@ -121,22 +121,23 @@ func isTimingChange(c stall.Change) bool { return c.Kind == stall.TimingChange }
 // describeCause states the rules and settings that the remedy in d corrects. It returns nil if they are not the whole
 // cause, or if the remedy changes timing that does no harm.
 func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
+	h := c.readHistory()
+	timing := ""
+	if slices.ContainsFunc(d.Changes, isTimingChange) {
+		var isHarmful bool
+		if timing, isHarmful = c.describeHarmfulTiming(h); !isHarmful {
+			return nil
+		}
+	}
+
 	// The checklist already names a fault such as a crash as the obstacle, unless it has found only unstable leaders.
 	if !c.isUnstable && slices.ContainsFunc(d.Changes, endsReportedFault) {
 		return nil
 	}
 
-	timing := ""
-	if slices.ContainsFunc(d.Changes, isTimingChange) {
-		var isHarmful bool
-		if timing, isHarmful = c.describeHarmfulTiming(); !isHarmful {
-			return nil
-		}
-	}
 	if timing != "" {
 		cause = append(cause, timing)
 	}
-
 	for _, change := range d.Changes {
 		statesFault := change.Kind != stall.InputChange && change.Fact != ""
 		repeatsTiming := isTimingChange(change) && timing != "" && !change.IsLocal
@@ -158,8 +159,7 @@ func endsReportedFault(change stall.Change) bool {
 
 // describeHarmfulTiming names the timing settings that keep the cluster from having a stable leader, if it finds any.
 // isHarmful is false if the cluster has such a leader. Faster links can still help it, such as by clearing a backlog.
-func (c *checklist) describeHarmfulTiming() (text string, isHarmful bool) {
-	h := c.readHistory()
+func (c *checklist) describeHarmfulTiming(h history) (text string, isHarmful bool) {
 	isHarmful = c.isUnstable || h.keepsLosingLeaders() || h.leaderlessMs > 0
 	if !isHarmful {
 		return "", false
