@@ -64,20 +64,17 @@ func (p *Player) evaluateCondition(
 		}
 	}
 	results, err := p.evaluateExpectations(expected, m)
-	if err != nil {
-		return false, "", err
-	}
 
 	texts := make([]string, len(expected))
 	for i, e := range expected {
 		texts[i] = e.when.prefix() + strings.Replace(e.Text, inThisSection, "", 1)
 	}
-	for i, result := range results {
+	for i, result := range results { // There are no results after an error.
 		if !result.Held {
 			return false, fmt.Sprintf("expected %s; got %s", texts[i], result.Got), nil
 		}
 	}
-	return true, strings.Join(texts, "; "), nil
+	return err == nil, strings.Join(texts, "; "), err
 }
 
 // prediction is a question whose outcomes the player has yet to check.

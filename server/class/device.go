@@ -174,7 +174,7 @@ func (r *deviceRequest) isOpenToStudent() bool {
 }
 
 // buildDeviceEntry returns the entry that makes the applicant a pending device of a row. isMismatch is true if name
-// differs from the row's name on the roster.
+// does not match the row's name on the roster.
 func (r joinRequest) buildDeviceEntry(s *State, row int, name string, isMismatch bool) (Entry, error) {
 	if s.isRowFull(row, isMismatch) {
 		return Entry{}, api.Errorf(api.LimitReached,

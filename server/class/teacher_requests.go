@@ -92,8 +92,7 @@ type RemoveStudent struct {
 
 // buildEntry returns the entry that removes the students. It is empty if all of them have already left.
 func (r RemoveStudent) buildEntry(s *State, _ int) (Entry, error) {
-	hasLeft := func(id int) bool { return s.Student(id) == nil }
-	ids := slices.DeleteFunc(slices.Clone(r.StudentIDs), hasLeft)
+	ids := slices.Clone(r.StudentIDs)
 
 	// StudentID is optional only if the request has a list. Unlike a listed student, this one must exist.
 	if r.StudentID != 0 || r.StudentIDs == nil {
@@ -102,6 +101,9 @@ func (r RemoveStudent) buildEntry(s *State, _ int) (Entry, error) {
 		}
 		ids = append(ids, r.StudentID)
 	}
+
+	hasLeft := func(id int) bool { return s.Student(id) == nil }
+	ids = slices.DeleteFunc(ids, hasLeft)
 	if len(ids) == 0 {
 		return Entry{}, nil
 	}
@@ -210,11 +212,8 @@ type SetTeacherView struct {
 // buildEntry returns the entry that presents a position in a run, or that clears the view if r names no run.
 func (r SetTeacherView) buildEntry(s *State, _ int) (Entry, error) {
 	run, err := newRunRef(r.Session, r.ViewKey)
-	if err != nil {
-		return Entry{}, err
-	}
-	if run == nil {
-		return Entry{Do: entryTeacherView}, nil
+	if err != nil || run == nil {
+		return Entry{Do: entryTeacherView}, err
 	}
 	if len(r.ViewName) > maxIDLength || len(r.Key) > maxIDLength {
 		return Entry{}, api.Errorf(api.Malformed, "the value of \"shows\" or \"key\" is too long")

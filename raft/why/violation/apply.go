@@ -33,18 +33,16 @@ func (a *analysis) analyzeStateMachineSafety(v invariant.Violation) diagnosis {
 func (a *analysis) analyzeRollback(v invariant.Violation) diagnosis {
 	id := v.Nodes[0]
 	old := a.stateAt(id, v.Event-1)
+	current := a.stateAt(id, v.Event)
 
 	// The evidence is the node's earlier progress, and the change that undoes it.
-	var progress Statement
-	var change string
+	change := fmt.Sprintf("lowers its commit index from %d to %d", old.commit, current.commit)
+	reached := a.lastChange(id, old.seq, func(before, after state) bool { return before.commit != after.commit })
+	progress := a.say(reached.seq, "%s %s.", id, a.describeCommitAdvance(a.previous(reached), reached))
 	if v.Invariant == invariant.StateNeverGoesBack {
 		change = a.describeOverwrite(id, v.Event)
-		applied := a.lastChange(id, old.seq, func(before, after state) bool { return before.applied != after.applied })
-		progress = a.say(applied.seq, "%s applies the log through index %d.", id, old.applied)
-	} else {
-		change = fmt.Sprintf("lowers its commit index from %d to %d", old.commit, a.stateAt(id, v.Event).commit)
-		committed := a.lastChange(id, old.seq, func(before, after state) bool { return before.commit != after.commit })
-		progress = a.say(committed.seq, "%s %s.", id, a.describeCommitAdvance(a.previous(committed), committed))
+		reached = a.lastChange(id, old.seq, func(before, after state) bool { return before.applied != after.applied })
+		progress = a.say(reached.seq, "%s applies the log through index %d.", id, old.applied)
 	}
 
 	rollback := a.say(v.Event, "%s and %s.", a.trigger(v.Event), change)
