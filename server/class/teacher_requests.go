@@ -216,7 +216,7 @@ func (r SetTeacherView) buildEntry(s *State, _ int) (Entry, error) {
 		return Entry{Do: entryTeacherView}, err
 	}
 	if len(r.ViewName) > maxIDLength || len(r.Key) > maxIDLength {
-		return Entry{}, api.Errorf(api.Malformed, "the value of \"shows\" or \"key\" is too long")
+		return Entry{}, api.Errorf(api.Malformed, "the value of \"viewName\" or \"key\" is too long")
 	}
 
 	run.Key = r.Key
