@@ -162,8 +162,8 @@ func fromPlayedLink(
 	return replay, err
 }
 
-// playUnplayed returns a run of the whole scenario, or of as much as limits allow, for a link that was shared before
-// its lesson got under way. It returns nil if run has advanced past the lesson's opening screen, if run does not
+// playUnplayed plays the first run of scenario to its end, or as far as limits allow, for a link that was shared
+// before its lesson got under way. It returns nil if run has advanced past the lesson's opening screen, if run does not
 // follow scenario, or if scenario cannot be played.
 func playUnplayed(run *sim.Run, scenario *lang.Scenario, limits api.Limits) *sim.Run {
 	if scenario == nil || scenario.RunNumber() > 1 {

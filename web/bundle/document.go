@@ -82,7 +82,10 @@ func parseDocument(name string, text []byte) (*htmlDocument, error) {
 		}
 
 		token := tokens.Token()
-		wasAdded := kind == html.StartTagToken && d.addSourceTag(token)
+		wasAdded := false
+		if kind == html.StartTagToken {
+			wasAdded = d.addSourceTag(token)
+		}
 		if !wasAdded {
 			d.parts = append(d.parts, documentPart{text: raw})
 		} else if token.Data == "script" {

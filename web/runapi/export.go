@@ -152,8 +152,8 @@ func (req exportRequest) writeText(to io.Writer, job *session.Job, sess *session
 	return writeErr
 }
 
-// encodeRun passes run to emit in the requested text format. A scenario, JSON or CSV can have any length. For the other
-// formats, encodeRun returns an error if the run has more than maxEvents events.
+// encodeRun passes run to emit in the requested text format. Unless that is a scenario, JSON or CSV, it returns an
+// error if the run has more than maxEvents events.
 func (req exportRequest) encodeRun(emit func([]byte), run *sim.Run, scenario *lang.Scenario, maxEvents int) error {
 	if req.format == "scenario" {
 		source, err := lang.Encode(scenario, run.Actions())
