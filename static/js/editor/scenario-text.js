@@ -208,7 +208,19 @@ export class ScenarioText {
     this.cancelCheck()
     const { text } = this
     const size = new TextEncoder().encode(text).length
-    const result = size > LARGEST ? { checkError: tooLargeMessage('The scenario', size) } : await this.#play(text)
+
+    /** @type {{played?: PlayedRun, checkError?: string, shouldRetry?: boolean}} */
+    let result
+    if (size > LARGEST) {
+      result = { checkError: tooLargeMessage('The scenario', size) }
+    } else {
+      try {
+        const [played] = await Promise.all([this.#dependencies.play(text), this.#fetchOutline(text)])
+        result = { played }
+      } catch (error) {
+        result = { checkError: /** @type {Error} */ (error).message, shouldRetry: isTransientError(error) }
+      }
+    }
     if (text !== this.text) return
 
     this.checking = false
@@ -218,20 +230,6 @@ export class ScenarioText {
     // A text that produces no events keeps the previous preview.
     if (result.played?.events?.length) this.#setPreview(result.played)
     this.onChange()
-  }
-
-  /**
-   * Runs `text` on the server and updates the outline. It returns the run, or else why a request failed.
-   * @param {string} text
-   * @returns {Promise<{played?: PlayedRun, checkError?: string, shouldRetry?: boolean}>}
-   */
-  async #play(text) {
-    try {
-      const [played] = await Promise.all([this.#dependencies.play(text), this.#fetchOutline(text)])
-      return { played }
-    } catch (error) {
-      return { checkError: /** @type {Error} */ (error).message, shouldRetry: isTransientError(error) }
-    }
   }
 
   /** @param {string} text */

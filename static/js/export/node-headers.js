@@ -44,7 +44,7 @@ export const drawOverridesIcon = (node, x, y) =>
     : []
 
 /**
- * Draws a header's box. Its outline shows the node's role, and its fill shows whether the node can take part.
+ * Draws a header's box. Its outline shows the node's role, and its fill marks a partitioned, down or nonvoting node.
  * @param {NodeState} node
  * @param {number} width
  * @param {number} height
@@ -188,17 +188,18 @@ function drawHeader(node, width, metrics, { partitioned, memberStatuses }) {
   const nameStyle = { fill: '--text', 'font-weight': 600 }
   const term = headerTerm(node, width)
   const termSize = 11
-  const icon = drawRoleIcon(make, node, nodeIconName(node, memberStatus), 0, 1)
+  /** @type {(x: number, y: number) => SvgNode} */
+  const drawIcon = (x, y) => translate(x, y, [drawRoleIcon(make, node, nodeIconName(node, memberStatus), 0, 1)])
 
   if (size === 'wide') {
     const { iconX, nameX, nameSize, overridesGap, rightPadding, widthForOverrides } = ONE_LINE_LAYOUT
     const y = HEADER_HEIGHTS.wide / 2
-    const overridesX = nameX + overridesGap + metrics.measure(name, nameSize, nameStyle['font-weight'])
+    const measureName = () => metrics.measure(name, nameSize, nameStyle['font-weight'])
     return [
       box,
-      translate(iconX, y, [icon]),
+      drawIcon(iconX, y),
       drawText(make, name, nameX, y, nameSize, nameStyle),
-      ...(width > widthForOverrides ? drawOverridesIcon(node, overridesX, y) : []),
+      ...(width > widthForOverrides ? drawOverridesIcon(node, nameX + overridesGap + measureName(), y) : []),
       ...drawTermChip(node, term, width - rightPadding, y, termSize, metrics, 'end'),
     ]
   }
@@ -208,7 +209,7 @@ function drawHeader(node, width, metrics, { partitioned, memberStatuses }) {
   const nameX = hasIcon ? width / 2 + iconWidth / 2 : width / 2
   return [
     box,
-    ...(hasIcon ? [translate(iconX, nameY, [icon])] : []),
+    ...(hasIcon ? [drawIcon(iconX, nameY)] : []),
     drawText(make, name, nameX, nameY, nameSize, { ...nameStyle, 'text-anchor': 'middle' }),
     ...drawTermChip(node, term, width / 2, termY, termSize, metrics, 'middle'),
   ]

@@ -70,7 +70,8 @@ function positionPopover(anchor) {
     left = text.right + POPOVER_GAP
   } else if (text.left > requiredWidth) {
     left = text.left - width - POPOVER_GAP
-  } else {
+  }
+  if (!left) {
     const spaceBelow = innerHeight - anchorBox.bottom
     const goesAbove = spaceBelow < height + 2 * POPOVER_GAP && anchorBox.top > spaceBelow
     top = goesAbove ? top - height : anchorBox.bottom + POPOVER_GAP
