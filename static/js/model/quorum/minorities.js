@@ -22,7 +22,7 @@ function connectedComponent(state, id) {
 }
 
 /**
- * Finds the nodes that are partitioned from a majority. During joint consensus, either majority is enough.
+ * Finds the nodes that are partitioned from a majority. During joint consensus, that means from both majorities.
  * @param {State} state
  * @returns {boolean[]} indexed by node ID
  */
