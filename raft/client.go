@@ -111,19 +111,18 @@ func (n *Node) failPendingRequests(leaderTerm Term, change PendingMembershipChan
 	// The change is not in the log yet, so only an earlier attempt can have been applied.
 	fail(change.Request, !change.Resent)
 
-	// Every other request is in the log, where a later leader may still commit it (§8).
-	const notApplied = false
+	// The outcome of every other request is unknown: it is in the log, where a later leader may still commit it (§8).
 
 	// An applied configuration is still joint if a leadership transfer kept the change from finishing.
 	config, configIndex := n.Log.Configuration()
 	if config.isJoint() && configIndex <= n.LastApplied {
-		fail(n.StateMachine.jointRequest, notApplied)
+		fail(n.StateMachine.jointRequest, false)
 	}
 
 	firstUnapplied := max(n.LastApplied+1, n.Log.FirstIndex())
 	for i := firstUnapplied; i <= n.Log.LastIndex(); i++ {
 		if e := n.Log.Entry(i); e.Term == leaderTerm {
-			fail(e.Serial, notApplied)
+			fail(e.Serial, false)
 		}
 	}
 }

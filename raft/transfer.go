@@ -121,6 +121,9 @@ func (n *Node) isBlockedByTransfer() bool {
 
 // handleTimeoutNow makes the target of a leadership transfer start "a new election, incrementing
 // its term" without waiting for its election timer.
+//
+// The raftengine calls emulate that library, which acknowledges the request, but ignores it unless its term and last
+// log entry match the target's exactly. They have no effect unless [Rules.TimeoutNowReply] is set.
 func (n *Node) handleTimeoutNow(m *Message) {
 	n.maybeStepDown(m)
 

@@ -160,7 +160,8 @@ func (o *exploreOptions) searchRandomly(query modelcheck.Options, exhaustedDepth
 		attempt.States += best.States // The result counts the states of all successful attempts.
 		best = attempt
 
-		// Try for a shorter trace, unless there is none. A search for particular logs already heads straight for them.
+		// Search again for a shorter trace, unless the breadth-first search has ruled one out. Also stop if the goal
+		// requires particular logs, because that search is guided toward them and takes few detours.
 		query.Bounds.Depth = found.Steps - 1
 		if query.Bounds.Depth <= exhaustedDepth || found.Goal.Requires.Logs != nil {
 			return best, nil

@@ -102,7 +102,8 @@ func (n *node) finishStep(in *engine.Input, before nodeproto.State) {
 
 // beginStep prepares the node for the input in, by clearing the record of the previous one.
 func (n *node) beginStep(in *engine.Input) {
-	// Creating a node has no output, so the first step reports its effects, unless a crash loses them.
+	// The effects of starting the node wait in n.out and are reported with its first step. If that step is a crash,
+	// they are discarded.
 	keepsStartEffects := n.unreported && in.Kind != engine.Crash
 	if !keepsStartEffects {
 		n.out = engine.Output{}

@@ -266,18 +266,21 @@ type nodeTest struct {
 // parseNodeTests parses the value of key k as a mapping from nodes, variables, "all" or "some" to
 // values.
 func (s *scenarioReader) parseNodeTests(k nodeKey, v yaml.Value, add addExpectationFunc) {
-	readOne := func(node nodeRef, v yaml.Value) {
-		test := s.parseNodeTest(k, v)
+	readOne := func(node nodeRef, expected yaml.Value) {
+		test := s.parseNodeTest(k, expected)
 		holds := func(m *evalContext) bool { return test.holds(m, node.state(m)) }
 		describe := func(m *evalContext) string { return node.name + ": " + test.describeActual(m, node.state(m)) }
 		addForNode := s.withRequirements(add, k.name, s.subjectNamed(node.name))
-		addForNode(v, node.name+" "+test.text, predicate{holds: holds, describeActual: describe, reads: test.reads})
+		check := predicate{holds: holds, describeActual: describe, reads: test.reads}
+		addForNode(expected, node.name+" "+test.text, check)
 	}
-	readAll := func(v yaml.Value) {
-		s.parseNodeTest(k, v).addForNodes(everyNodeKeyword, v, s.withRequirements(add, k.name, invariant.EveryNode))
+	readAll := func(expected yaml.Value) {
+		test := s.parseNodeTest(k, expected)
+		test.addForNodes(everyNodeKeyword, expected, s.withRequirements(add, k.name, invariant.EveryNode))
 	}
-	readSome := func(v yaml.Value) {
-		s.parseNodeTest(k, v).addForNodes(anyNodeKeyword, v, s.withRequirements(add, k.name, invariant.Subject{}))
+	readSome := func(expected yaml.Value) {
+		test := s.parseNodeTest(k, expected)
+		test.addForNodes(anyNodeKeyword, expected, s.withRequirements(add, k.name, invariant.Subject{}))
 	}
 
 	s.parseByNodeRef(v, k.name, readOne, keySpec{"all", readAll}, keySpec{anyNodeKeyword, readSome})

@@ -23,10 +23,12 @@ func (p *Player) PlayThrough(section, step int) error {
 		return fmt.Errorf("there is no step %d in section %d", step, section)
 	}
 
-	// Count back from the section's end, because its own steps follow its setup and the step that begins it.
-	end, _ := slices.BinarySearch(p.sections, section+1)
-	last := end - len(parts[section].Steps) + step
-	for p.next <= last {
+	// p.sections holds the section of each of p.steps, in ascending order. Count back from the section's end, because
+	// its own steps follow its setup and the step that begins it.
+	sectionEnd, _ := slices.BinarySearch(p.sections, section+1)
+	firstOwnStep := sectionEnd - len(parts[section].Steps)
+	target := firstOwnStep + step
+	for p.next <= target {
 		if err := p.stepIfAllowed(); err != nil {
 			return err
 		}

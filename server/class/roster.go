@@ -132,13 +132,19 @@ func (s *State) applyRelease(e *Entry) {
 // that p's student has joined.
 func (p *Student) applyRosterEntry(e *Entry) {
 	p.active = true // The seat must not go to a newcomer.
-	if e.Do == entryClaim {
+
+	if e.Do == entryClaim { // The student has joined.
 		p.Key = e.Key
 		p.Unclaimed = false
 		return
 	}
+
+	// An entry with a line puts p on the roster, and one without a line removes p from it.
 	p.setRosterLine(e.Line)
-	p.Unclaimed = p.Unclaimed || e.On
+	isNewRow := e.On
+	if isNewRow {
+		p.Unclaimed = true
+	}
 }
 
 // absorbRosterLine gives p the roster line of from, if any, when from is merged or moved into p.

@@ -179,23 +179,28 @@ func (k Kind) isSafetyViolation() bool {
 	return slices.Contains([]Kind{TwoLeaders, DivergentApply, LostCommit, WrongIndex, NotLinearizable}, k)
 }
 
-// isSameBug reports whether two findings probably have one cause. Two safety violations count as one bug if the
-// cause of either is unknown, and so do two panics or races at one statement. This avoids reporting one bug twice,
-// at the cost of sometimes hiding a second bug until the first is fixed. A race needs a different fix from a bug
-// that shows without a pause.
+// isSameBug reports whether two findings probably have one cause. It avoids reporting one bug twice, at the cost of
+// sometimes hiding a second bug until the first is fixed.
 func isSameBug(a, b *Finding) bool {
+	// Two panics, or two races, at one statement are one bug.
 	if a.site != "" && a.site == b.site {
 		return true
 	}
 	if a.releasedAt != "" && a.releasedAt == b.releasedAt {
 		return true
 	}
+
+	// A race needs a different fix from a bug that shows without a pause.
 	if a.isRace != b.isRace {
 		return false
 	}
+
+	// Findings with the same signature or with related causes are one bug.
 	if a.Saved.isAbout(b.ID) {
 		return true
 	}
+
+	// Almost any bug can violate safety, so two violations count as one unless both causes are known.
 	hasUnknownCause := a.Cause == "" || b.Cause == ""
 	return hasUnknownCause && a.Kind.isSafetyViolation() && b.Kind.isSafetyViolation()
 }

@@ -70,8 +70,8 @@ export function chooseLanes({ journal, cursor, focusedMessage = 0, explanation, 
     highlights,
   })
 
-  // Another receiver could answer the question in the opposite way. The frames that lead to the
-  // question narrate any node.
+  // While a question is open, hide the comparisons that it is not about, because they could suggest the wrong answer.
+  // This applies only at the end of the run, since the narration of earlier events can be about any node.
   const showsOnlySubjects = isAsking && highlights.length > 0 && cursor === journal.length
   const ranked = new Set([
     ...comparisons.filter(({ message }) => message.id === focusedMessage),

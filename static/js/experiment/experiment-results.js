@@ -74,9 +74,12 @@ export class ExperimentResults {
       const values = isVaried ? splitValues(text) : [text]
       return [setting.name, values.map(value => normalizeValue(setting, value)).join()]
     })
-    // The first `known` puts the address in the order of the form, and the second restores the normalized values.
+
+    // The address lists the known settings in the order of the form, and then the unknown ones.
+    const knownNames = experiment.settings.map(({ name }) => name)
+    const unknown = Object.entries(given).filter(([name]) => !knownNames.includes(name))
     /** @type {Record<string, string>} */
-    const settings = Object.fromEntries([...known, ...Object.entries(given), ...known])
+    const settings = Object.fromEntries([...known, ...unknown])
 
     this.experiment = experiment
     this.settings = settings
@@ -195,6 +198,7 @@ export class ExperimentResults {
       const { mean, median, p99, worst, details, sorted, aborted } = summary
       const unfinished = `${formatCount(runs.length - sorted.length)} of ${formatCount(runs.length)}`
       const detailTexts = details.map(({ text }) => text)
+      // The order must match `headings`. The slice drops `unfinished`, which has no heading if every run has finished.
       const cells = [mean.text, median, p99, worst, ...detailTexts, unfinished].slice(0, columns)
 
       const abortedShare = `${formatCount(aborted)} of ${formatCount(runs.length)}`

@@ -25,13 +25,15 @@ async function startAfterDownload(transport) {
   const version = document.querySelector('script[data-version]')?.getAttribute('data-version')
   navigator.serviceWorker.controller?.postMessage('page loaded') // The worker then deletes unused caches.
 
-  // The module is downloaded before the transport is ready, so by then `storing` is the write of that module.
   const cacheName = `raftplay ${scope} ${version}`
-  let storing = Promise.resolve()
+  let latestWrite = Promise.resolve()
   transport.onModuleDownloaded = (path, bytes) => {
-    storing = storeFile(cacheName, scope + path, bytes).catch(() => {})
+    // The write only saves a second download, so its failure must not prevent the registration.
+    latestWrite = storeFile(cacheName, scope + path, bytes).catch(() => {})
   }
-  const stored = transport.waitUntilReady().then(() => storing)
+
+  // The transport calls onModuleDownloaded before it becomes ready, so `latestWrite` must not be read until then.
+  const stored = transport.waitUntilReady().then(() => latestWrite)
 
   // After a new deployment, the browser installs its service worker without being asked. That
   // worker waits for this lock.

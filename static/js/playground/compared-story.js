@@ -110,13 +110,16 @@ function listMoments(runs, side, differences) {
     moments.set(seq, { ...chip, seq, cursors: side === 0 ? [seq, otherCursor] : [otherCursor, seq] })
   }
 
-  const other = runs[1 - side]
+  const otherSide = 1 - side
+  const other = runs[otherSide]
+
+  // Moments are added from lowest to highest precedence: key moments, the first difference, and the first violation.
   for (const chip of listMomentChips(journal, journal.length, { limit: MAX_MOMENTS })) {
     add(chip, alignStep(runs[side], chip.seq, other))
   }
 
   if (differences.length > 0) {
-    const otherCursor = findStepEdge(other.journal, differences[1 - side].seq, STEP_END)
+    const otherCursor = findStepEdge(other.journal, differences[otherSide].seq, STEP_END)
     add({ seq: differences[side].seq, label: 'The runs differ', kind: 'fork' }, otherCursor)
   }
 

@@ -74,7 +74,7 @@ class RuleList extends Component {
       this.refresh()
     }
 
-    // A parent that passes a query has the search field itself.
+    // If the parent component supplies the query, it also renders the search field, so this list omits its own.
     const hasOwnSearch = this.#model.query === undefined
     const searchControls = hasOwnSearch && [
       renderSearchField('Search rules', query, search),

@@ -114,8 +114,10 @@ func (s *instance) beginCall(to int) *call {
 	return c
 }
 
-// send encodes value and sends it in e. For a reply, args holds the arguments of the call.
+// send encodes value and sends it in e. If e is the reply to an RPC, args holds the arguments of the call. A message
+// to another node is added to s.reply, which is the host's response in the node protocol and not an RPC reply.
 func (s *instance) send(to int, e envelope, value any, args reflect.Value) {
+	// An RPC reply is sent even if it cannot be encoded. The calling node reports the failure to decode it.
 	var body bytes.Buffer
 	if err := s.glue.Encode(&body, value); err != nil && !e.reply {
 		panic(fmt.Sprintf("labrpc cannot encode the arguments of %s: %v", e.method, err))
@@ -127,6 +129,7 @@ func (s *instance) send(to int, e envelope, value any, args reflect.Value) {
 		return
 	}
 	if len(s.reply.Messages) >= maxMessages {
+		// Both calls below require the schedulers' global lock, which is released while they wait.
 		mu.Lock()
 		defer mu.Unlock()
 		t := waitForTurnLocked()
