@@ -1,5 +1,5 @@
 // Package raft implements one Raft node as a deterministic state machine, following Figure 2 of the
-// paper.
+// paper. To find the function for each rule of that figure, see docs/reading-raft.md.
 //
 // A [Node] processes one input at a time, such as a message or a timeout. After each input,
 // [Node.Output] returns the messages to send, the timers to reset, and notes that explain the

@@ -52,7 +52,7 @@ func (c *Cluster) beginAction(a Action) {
 }
 
 // dispatchAction passes a validated action to its handler. It has no case for [RunPolicy], which
-// [Cluster.Apply] handles separately.
+// [Cluster.Apply] and [Run] handle separately.
 func (c *Cluster) dispatchAction(a Action) error {
 	switch a.Do {
 	case Deliver, Drop, Delay, Release, Duplicate, Reorder:

@@ -17,6 +17,8 @@ import (
 // The expectations that use the variables are met if the "some" variables can be bound to nodes so
 // that the expectations hold for every binding of the "every" variables. Different variables always
 // stand for different nodes.
+
+// everyNodeKeyword is the word that makes an expectation apply to every node.
 const everyNodeKeyword = "every"
 
 const (
