@@ -98,10 +98,12 @@ chromiumTest('a violation’s marks do not cover the label of a partition', asyn
   await app.waitForStep()
   await app.skipCaptions()
   await app.page.locator('rp-stage .log-divided .log-tinted').first().waitFor()
-  const isOnTop = await app.page.locator('.stage-divider span').evaluate(label => {
+  // The stage replaces the label after each resize, so it must be found and tested in one step.
+  await app.page.waitForFunction(() => {
+    const label = document.querySelector('.stage-divider span')
+    if (!(label instanceof HTMLElement)) return false
     label.style.pointerEvents = 'auto' // Hit testing skips the label otherwise.
     const { x, y, width, height } = label.getBoundingClientRect()
     return [0.1, 0.5, 0.9].every(share => document.elementFromPoint(x + share * width, y + height / 2) === label)
   })
-  assert.ok(isOnTop)
 })
