@@ -89,12 +89,7 @@ serverTest('students see the goal of a task, and the feedback on the teacher’s
   await lynx.waitForText('Following the teacher')
   await teacher.runCommand('Present')
   const [presented, followed] = [teacher, lynx].map(({ page }) => page.getByRole('region', { name: 'Task' }))
-  await teacher.eventually(async () => {
-    await teacher.page.locator('.presentation-footer[aria-busy="false"]').waitFor({ state: 'attached' })
-    if (await presented.isVisible()) return
-    await teacher.page.keyboard.press('PageDown')
-    assert.fail('the presentation should stop at the task')
-  })
+  await teacher.presentUntil(presented)
   await followed.waitFor()
   assert.equal(await followed.locator('.task-feedback > p').count(), 0)
   await lynx.page.locator('[data-pending-message]:visible').first().dispatchEvent('click')

@@ -230,12 +230,7 @@ chromiumTest('a lesson’s log puzzle fills the screen in presentation mode', as
   const app = await openPage({}, `${server.url}/#/scenario/log-repair`)
   await app.page.locator('rp-player').waitFor()
   await app.runCommand('Present')
-  await app.eventually(async () => {
-    await app.page.locator('.puzzle-stage, .presentation-footer[aria-busy="false"]').waitFor({ state: 'attached' })
-    if (await app.page.locator('.puzzle-stage').isVisible()) return
-    await app.page.keyboard.press('PageDown')
-    assert.fail('the presentation should stop at the puzzle')
-  })
+  await app.presentUntil(app.page.locator('.puzzle-stage'))
   await assertOnlyPuzzle(app.page, 40)
   await app.page.keyboard.press('PageDown')
   await app.page.locator('.answer.correct').waitFor()

@@ -30,15 +30,7 @@ crossBrowserTest('a remote steps through a whole lesson in large type, with two 
   const { page } = app
   await present(app)
   await page.getByRole('heading', { name: 'A stale leader' }).waitFor()
-  // The limit counts presses rather than seconds, because a busy machine takes long to draw a whole lesson.
-  const pressUntil = async (/** @type {import('playwright-core').Locator} */ target) => {
-    for (let presses = 0; !(await target.isVisible()); presses++) {
-      assert.ok(presses < 300, `could not reach ${target} with Page Down`)
-      await page.keyboard.press('PageDown')
-      await target.waitFor({ timeout: 150 }).catch(() => {})
-    }
-  }
-  await pressUntil(page.locator('.question'))
+  await app.presentUntil(page.locator('.question'))
   await page.getByText('Network partition').waitFor()
   await assertLargeType(app)
   await assertAccessible(app, 'a question in presentation mode')
@@ -55,7 +47,7 @@ crossBrowserTest('a remote steps through a whole lesson in large type, with two 
 
   await page.keyboard.press('v')
   await page.keyboard.press('v')
-  await pressUntil(app.button('End'))
+  await app.presentUntil(app.button('End'))
   await page.getByRole('heading', { name: 'The takeaway' }).waitFor()
   const hidden = await page.locator('.stage-side').evaluate(side => side.scrollHeight - side.clientHeight)
   assert.ok(hidden <= 1, `${hidden} pixels of the logs are hidden`)
@@ -76,10 +68,7 @@ chromiumTest(
     const { page } = app
     const question = page.locator('.question')
     await present(app)
-    await app.eventually(async () => {
-      if (!(await question.isVisible())) await page.keyboard.press('ArrowRight')
-      await question.waitFor({ timeout: 300 })
-    })
+    await app.presentUntil(question)
     await page.locator('.quorum-outline.none').first().waitFor()
     assert.equal(await app.quorumVerdicts.count(), 0, 'a verdict on the majority would give away the answer')
     await app.pressChoiceLetter('Yes, N-5 will store the third copy')
