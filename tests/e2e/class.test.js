@@ -378,6 +378,7 @@ serverTest(
     await assertAccessible(otter, 'assignment')
 
     await otter.button('Start Elect N-2').click()
+    await otter.waitForStep() // The teacher's nodes stay on screen until the student's run opens.
     await otter.page.route('**/api/sessions/*/*', route => route.abort())
     await electWithOneVote(otter, 2, 1)
     await otter.waitForText('Submitting…')
@@ -420,6 +421,7 @@ serverTest(
     await otter.waitForText('Split votes')
 
     await otter.button(/^Start Have two leaders/).click()
+    await otter.waitForStep()
     await otter.chooseNodeAction(1, 'Isolate')
     await otter.waitForText('1 move used')
     await electWithOneVote(otter, 3, 2)
