@@ -196,5 +196,8 @@ chromiumTest('a new cluster can start with per-node overrides', async openPage =
   await app.dialog.locator('summary', { hasText: /Per-node overrides\s*N-3/ }).waitFor()
   await assertAccessible(app, 'new cluster with per-node overrides')
   await app.dialog.getByRole('button', { name: 'Start' }).click()
+  // The new cluster plays, so N-3 soon leaves term 0.
+  await app.button('Pause').click()
+  await app.page.keyboard.press('Home')
   await app.diagram.getByRole('button', { name: 'N-3, follower, term 0, has overrides' }).waitFor()
 })
