@@ -67,16 +67,25 @@ chromiumTest('a vote is not counted until its animation reaches the candidate', 
   await page.locator('.cluster-pill[inert]').waitFor({ state: 'detached' })
   await page.evaluate(() => {
     const seen = /** @type {string[]} */ ([])
-    const sample = () => {
+    const record = () => {
       const motion = document.querySelector('.cluster-pill[inert]') ? 'in flight' : 'at rest'
       const counted = document.querySelector('.quorum-label')?.textContent?.endsWith('a majority')
         ? 'counted'
         : 'not counted'
       const now = `${motion}, ${counted}`
       if (now !== seen.at(-1)) seen.push(now)
+    }
+    const sample = () => {
+      record()
       requestAnimationFrame(sample)
     }
     sample()
+    // One slow frame can outlast the whole animation, so also record its start.
+    new MutationObserver((_, observer) => {
+      if (!document.querySelector('.cluster-pill[inert]')) return
+      observer.disconnect()
+      record()
+    }).observe(document.body, { childList: true, subtree: true })
     Object.assign(window, { seen })
   })
   await app.button('RequestVote reply from N-2 to N-1, pending: success').click()
