@@ -78,12 +78,14 @@ chromiumTest(
     // (c) N-5 crashes. N-1 is elected, and replicates its old entry to N-3, which first rejects the no-op.
     await crash(app, 5)
     await app.chooseNodeAction(1, 'Restart')
+    await app.waitForRole(1, 'follower', 1)
     await campaign(app, 1, 2, 3)
     await win(app, 1, [2, 3])
     for (const follower of [2, 3, 3]) await exchange(app, 1, follower)
     // (d) N-1 crashes, and N-5 is elected without the committed entry.
     await crash(app, 1)
     await app.chooseNodeAction(5, 'Restart')
+    await app.waitForRole(5, 'follower', 2)
     await campaign(app, 5, 3, 4)
     await win(app, 5, [3, 4])
     await app.page.getByRole('article', { name: /^Leader Completeness is violated/ }).waitFor()
