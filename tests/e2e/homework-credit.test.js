@@ -208,6 +208,7 @@ serverTest(
     const repeatLastMove = async () => {
       await leader.waitFor()
       await student.eventually(async () => {
+        await student.waitForDrawing() // A ring that lags behind the cursor would cause one step too many.
         if (await vote.isVisible()) return
         await student.page.keyboard.press('ArrowLeft')
         assert.fail('the vote is not in flight yet')
