@@ -56,6 +56,7 @@ serverTest(
     const student = await openPage(PHONE, `${url}/#/c/${code}`)
     await student.page.getByLabel('Your nickname').fill('Ada')
     await student.page.getByLabel('Your nickname').press('Enter')
+    await student.page.getByRole('heading', { name: 'Waiting for approval' }).waitFor()
     await openTab(teacher, 'Live')
     await teacher
       .button(/^Admit/)
