@@ -77,7 +77,8 @@ chromiumTest('a lesson continues after its fix, without the marks of that failur
   await app.leaveStep()
   await app.page.locator('.section-step').waitFor()
   await app.page.locator('rp-stage rp-logs td').first().waitFor()
-  assert.equal(await app.page.locator('.log-violated, .violation-halo').count(), 0)
+  // The stage shows the failed run while the new one loads, and redraws in a later frame.
+  await app.eventually(async () => assert.equal(await app.page.locator('.log-violated, .violation-halo').count(), 0))
   await app.button('Back').click()
   await findSide(app, 'With the fix').getByRole('heading', { name: 'No violation', exact: true }).waitFor()
 })
