@@ -26,6 +26,7 @@ chromiumTest(
   'a solution that is copied by keyboard after an undo grades as the page said',
   async (openPage, { url }) => {
     const app = await openPage({ permissions: ['clipboard-read', 'clipboard-write'] }, `${url}/#/scenario/elect-n2`)
+    await app.waitForStep()
     await app.chooseNodeAction(1, 'Time out')
     await app.waitForText('1 move used')
     await app.button('Undo').click()
@@ -53,6 +54,7 @@ serverTest('a solution to a private challenge can be copied without the clipboar
     const app = await openPage({}, `${server.url}/#/scenario/homework-1`, async page => {
       await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard')) // as on plain HTTP
     })
+    await app.waitForStep()
     await app.chooseNodeAction(3, 'Time out')
     await deliver(app, 3, 2)
     await deliver(app, 2, 3)
