@@ -85,6 +85,7 @@ chromiumTest('a configuration is forced on the only surviving node', async openP
   const app = await openPage()
   await app.elect(1)
   for (const id of [1, 2]) await app.chooseNodeAction(id, 'Crash')
+  await app.waitForRole(2, 'down', 1) // The dialog selects the nodes that are running when it opens.
   await app.chooseNodeAction(3, 'Force a new configuration…')
   await app.dialog.getByLabel('N-2 (down)').waitFor()
   await assertAccessible(app, 'force dialog')
