@@ -213,6 +213,7 @@ chromiumTest(
   'a challenge counts moves, undoes them, survives a reload and lets a host replace its navigation',
   async (openPage, { url }) => {
     const app = await openPage({}, `${url}/#/scenario/elect-n2`)
+    await app.waitForStep() // The nodes appear before the setup has loaded.
     await app.button('Hint 1 of 3').click()
     await app.chooseNodeAction(1, 'Time out')
     await app.waitForText('1 move used')
@@ -247,6 +248,7 @@ chromiumTest(
 
 chromiumTest('the model checker’s solution to a challenge is not the student’s', async (openPage, { url }) => {
   const app = await openPage({}, `${url}/#/scenario/two-leaders`)
+  await app.waitForStep() // The nodes appear before the setup has loaded.
   await electWithOneVote(app, 3, 2)
   await app.waitForText('Solved in 3 moves')
   await app.replayModelCheckerSolution()
