@@ -118,6 +118,7 @@ chromiumTest('a reload keeps the session if the address changes while the page i
   await app.elect(1)
   await stepBack(app)
   await app.chooseNodeAction(3, 'Crash')
+  await app.waitForText('Created a new branch')
   await waitForAddress(app)
   await host.reloadWhileSteppingBack(app.page)
   await app.button(/, 2 total$/).waitFor()
