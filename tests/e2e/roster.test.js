@@ -58,6 +58,7 @@ serverTest(
     await ada.button('Class menu').click()
     await ada.menuItem('Leave class…').click()
     await ada.button('Give back this ID').click()
+    await ada.page.waitForURL(/#\/learn/) // Her page keeps the old key until the server responds.
     await teacher.waitForText('3 students, 2 not joined')
     await ada.page.goto(`${url}/c/${code}`)
     await ada.page.getByLabel('Your full name').fill('Ada Byron')
