@@ -87,6 +87,7 @@ serverTest(
       await app.elect(1)
       const events = await app.events()
       await server.stop()
+      await app.waitForAlert(/Reconnecting…/)
       server = await startServer('--data', data, '--addr', host)
       await app.button('Retry now').waitFor({ state: 'detached' })
       await app.chooseNodeAction(3, 'Crash')
