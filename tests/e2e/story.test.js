@@ -112,8 +112,8 @@ chromiumTest(
     await waitForChips(app, 'Your moves', ['Start', 'N-4 times out', '[N-4 wins term 3]'])
 
     await app.button('Continue').click()
-    assert.match(await card.innerText(), /^Done[^]*This is the lesson’s solution/)
     await waitForChips(app, 'The lesson’s solution', ['N-1 restarts', '[N-3 wins term 3]'])
+    assert.match(await card.innerText(), /^Done[^]*This is the lesson’s solution/)
     await app.button('Start over').click()
     await app.chooseNodeAction(3, 'Time out')
     await waitForChips(app, 'Your moves', ['Start', '[N-3 times out]'])
