@@ -222,7 +222,11 @@ chromiumTest('the card never covers the diagram in a challenge', async (openPage
       .click()
   for (const candidate of [1, 3]) {
     await app.chooseNodeAction(candidate, 'Time out')
-    if (candidate === 3) await app.chooseNodeAction(2, 'Restart')
+    if (candidate === 3) {
+      await app.waitForStep() // N-2 offers Restart only after the server has confirmed its crash.
+      await app.chooseNodeAction(2, 'Restart')
+      await app.waitForStep() // No message can be delivered to N-2 until it is up.
+    }
     await deliver(candidate, 2)
     await deliver(2, candidate)
     if (candidate === 1) await app.chooseNodeAction(2, 'Crash')
