@@ -130,8 +130,8 @@ serverTest(
         await direct.waitForPending()
         proxy.restore()
         const retryButton = proxied.button('Retry now')
-        // The page may reconnect automatically before the click.
-        await Promise.any([retryButton.click(), retryButton.waitFor({ state: 'detached' })])
+        // The page may reconnect automatically, so a click that waits for the button could land in the next round.
+        await retryButton.evaluateAll(buttons => /** @type {HTMLElement|undefined} */ (buttons[0])?.click())
         await retryButton.waitFor({ state: 'detached' })
         await proxied.eventually(async () => assert.deepEqual(await proxied.events(), await direct.exportedEvents()))
         assert.deepEqual(await direct.events(), await direct.exportedEvents())
