@@ -28,7 +28,14 @@ const deliverAll = async app => {
 const STEPS = [
   ['start the lesson', continueLesson],
   ['continue the lesson', continueLesson],
-  ['finish the run in the playground', app => app.skipAll()],
+  [
+    'finish the run in the playground',
+    async app => {
+      await app.openInPlayground()
+      await app.waitForDrawing() // A diagram does not announce its first picture, and both pages must announce the end.
+      await app.skipAll()
+    },
+  ],
   ['bring N-2 up to date, so that it can win', deliverAll],
   ['time out a node', app => app.chooseNodeAction(2, 'Time out')],
   ['deliver the messages', deliverAll],
