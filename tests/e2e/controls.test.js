@@ -83,6 +83,18 @@ chromiumTest('Ctrl+Z undoes one action at a time, and the run then continues wit
   await app.waitForRole(1, 'follower', 0)
 })
 
+chromiumTest('each undo takes back one action, even if the server has not answered yet', async openPage => {
+  const app = await openPage()
+  await app.waitForRole(1, 'follower', 0)
+  await app.page.locator('rp-screen').evaluate(async screen => {
+    const { app } = /** @type {import('../../static/js/components/component.js').Component} */ (screen)
+    const crashes = [1, 2, 3].map(node => app.act({ do: 'crash', node }))
+    await Promise.all([...crashes, app.undo(), app.undo()])
+  })
+  const { nodes } = await app.stableSnapshot()
+  assert.deepEqual(nodes.slice(0, 3), ['N-1, down, term 0', 'N-2, follower, term 0', 'N-3, follower, term 0'])
+})
+
 chromiumTest('the step buttons appear only while paused, and nothing else moves', async (...args) => {
   const app = await openCluster(...args)
   const measure = () =>
