@@ -103,11 +103,6 @@ chromiumTest(
     await keyboard.press('Control+z')
     assert.equal(await editor.text(), 'title: T\nsteps:\n    - timeout: N-1\n    - drain')
     await keyboard.press('Control+y')
-    // After a pause in typing, the status can be that of an earlier text.
-    await app.page.waitForFunction(() => {
-      const { scenarioText } = /** @type {any} */ (document.querySelector('rp-editor'))
-      return !scenarioText.checking
-    })
     await editor.waitForStatus(/^\d+ events$/)
     await keyboard.press('Escape')
     await keyboard.press('Tab')

@@ -231,6 +231,7 @@ chromiumTest('the focus stays nearby when a button removes itself', async openPa
   await app.elect(1)
   for (const node of [2, 3]) await app.chooseNodeAction(node, 'Crash')
   await app.button('Restart N-2').press('Enter')
+  await app.button('Restart N-2').waitFor({ state: 'detached' })
   await app.page.locator('.caption-bar:focus-within').waitFor()
 
   await app.nodeHeader(2).press('h')

@@ -82,6 +82,7 @@ crossBrowserTest(
     const app = await openPage({}, await createSession(server, { config: { rules: { votesOncePerTerm: false } } }))
     const { page } = app
     await app.button('Invariants hold').click()
+    await app.button('Run model checker').waitFor()
     assert.equal(await page.getByLabel('election timeouts').isVisible(), false, 'advanced options start collapsed')
     await app.button('Run model checker').click()
     const heading = page.getByRole('heading', { name: 'Election Safety is violated in 6 steps' })

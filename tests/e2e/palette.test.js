@@ -66,6 +66,7 @@ crossBrowserTest('one search finds rules and other settings, and a new run keeps
   const app = await openPage()
   await app.elect(1)
   await app.button('Settings').click()
+  await app.dialog.getByRole('searchbox').waitFor()
   assert.equal(await app.dialog.getByRole('switch').count(), 0, 'the groups should start collapsed')
   await app.dialog.getByRole('searchbox').fill('heartbeat')
   await app.dialog.getByRole('switch', { name: 'Serve reads under a lease' }).waitFor()

@@ -21,6 +21,11 @@ export class ScenarioEditor {
 
   /** @param {string|RegExp} status  the status text to wait for */
   async waitForStatus(status) {
+    // The editor keeps the status of the previous text until it has checked the new one.
+    await this.page.waitForFunction(() => {
+      const editor = /** @type {any} */ (document.querySelector('rp-editor'))
+      return editor?.scenarioText?.checking === false
+    })
     await this.page.locator('.editor-bar').getByRole('status').getByText(status).waitFor()
   }
 
