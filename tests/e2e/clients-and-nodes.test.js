@@ -198,6 +198,7 @@ chromiumTest('a new cluster can start with per-node overrides', async openPage =
   await app.dialog.getByRole('button', { name: 'Start' }).click()
   // The new cluster plays, so N-3 soon leaves term 0.
   await app.button('Pause').click()
+  await app.waitForIdle()
   await app.page.keyboard.press('Home')
   await app.diagram.getByRole('button', { name: 'N-3, follower, term 0, has overrides' }).waitFor()
 })
