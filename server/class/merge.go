@@ -156,7 +156,8 @@ func (s *State) redirectRequests(e *Entry) {
 // discardsWork reports whether e moves a row without its work.
 func (e *Entry) discardsWork() bool { return e.Do == entryMove && e.On }
 
-// absorbWork adds the second student's work to the first student's, and keeps the better result where both have one.
+// absorbWork adds the work of the student "from" to the student "into", and keeps the better result where both
+// have one.
 func (s *State) absorbWork(into, from *Student) {
 	into.answers = slices.Clone(into.answers) // Earlier states share the array.
 	for _, given := range from.answers {

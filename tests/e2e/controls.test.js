@@ -83,7 +83,7 @@ chromiumTest('Ctrl+Z undoes one action at a time, and the run then continues wit
   await app.waitForRole(1, 'follower', 0)
 })
 
-chromiumTest('each undo takes back one action, even if the server has not answered yet', async openPage => {
+chromiumTest('two undos take back two actions, even if the server has not answered yet', async openPage => {
   const app = await openPage()
   await app.waitForRole(1, 'follower', 0)
   await app.page.locator('rp-screen').evaluate(async screen => {

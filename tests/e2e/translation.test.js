@@ -32,7 +32,8 @@ const STEPS = [
     'finish the run in the playground',
     async app => {
       await app.openInPlayground()
-      await app.waitForDrawing() // A diagram does not announce its first picture, and both pages must announce the end.
+      // The compared text includes the diagram's announcements, which start only after its first drawing.
+      await app.waitForDrawing()
       await app.skipAll()
     },
   ],
