@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
 import { chromiumTest, createSession } from './harness.js'
 
+/** @import { Component } from '../../static/js/components/component.js' */
 /** @import { AppPage } from './app-page.js' */
 
 const LAPTOP = { viewport: { width: 1366, height: 657 } }
@@ -106,4 +107,30 @@ chromiumTest('Back takes back a change of rules after a reload', async (openPage
   await app.page.evaluate(() => history.back())
   await app.page.locator('rp-comparison').waitFor({ state: 'detached' })
   await app.button(/^branch main/).waitFor()
+})
+
+chromiumTest('a diagram can be replaced by that of a shorter branch while it scrolls', async (openPage, server) => {
+  const app = await openPage(LAPTOP, await createSession(server, { source: REJOIN }))
+  await replayWithChange(app, 'Hold a pre-vote before an election')
+  await app.page.locator('#verdict').waitFor()
+  const screen = app.page.locator('rp-screen')
+  const shortBranch = await screen.evaluate(async element => {
+    const { app, state } = /** @type {Component} */ (element)
+    const { branch, comparedBranch, cursor } = state
+    app.store.set({ comparedBranch: 0 })
+    app.seek(0)
+    const done = await app.act({ do: 'crash', node: 1 })
+    app.store.set({ branch, comparedBranch })
+    app.seek(cursor)
+    return done?.branch
+  })
+  await app.page.locator('#compared-diagram .mark', { hasText: 'Network heals' }).waitFor()
+
+  // The browser sends the scroll event in the next frame, when the diagram is no longer on the page.
+  await screen.evaluate((element, comparedBranch) => {
+    const { app } = /** @type {Component} */ (element)
+    element.querySelector('#compared-diagram .diagram-scroll')?.scrollTo(0, 0)
+    app.store.set({ comparedBranch })
+  }, shortBranch)
+  await app.page.locator('#compared-diagram').getByRole('button', { name: 'N-1, down' }).waitFor()
 })
