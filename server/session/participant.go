@@ -36,6 +36,8 @@ type Participant struct {
 	wantsHistory bool // whether the client asked for history frames
 	sentHistory  int  // number of changes that the last history frame covers
 
+	lastChange lastChange // used only by ExecuteRequest, which the connection calls for one request at a time
+
 	caughtUpTo atomic.Int64 // sum of the branches' lengths when the participant last had all events
 }
 
