@@ -22,7 +22,7 @@ const events = (first, last) =>
 /** Creates a session of nine events that was opened from a link to event `cursor`. @param {number} cursor */
 function openSessionAt(cursor) {
   const store = new Store()
-  const session = new Session(store, 's', 'k', () => {}, cursor)
+  const session = new Session(store, 's', 'k', { showToast() {}, discardInputs: () => false }, cursor)
   session.receive(
     /** @type {any} */ ({
       type: 'welcome',
@@ -141,7 +141,7 @@ test('the page discards its events and branches after the server loses changes',
   const store = new Store()
   /** @type {string[]} */
   const toasts = []
-  const session = new Session(store, 's', 'k', text => toasts.push(text))
+  const session = new Session(store, 's', 'k', { showToast: text => toasts.push(text), discardInputs: () => false })
   t.after(() => session.stop())
   session.live.start()
   receive(welcome)

@@ -13,7 +13,9 @@ import { CUT, HOLDING } from '../model/journal/types.js'
 import { nodeName } from '../model/text/names.js'
 import { capitalize, toSentence } from '../model/text/format.js'
 import { percentInput } from '../settings/percent.js'
+import { isWaitingFor } from '../app/store.js'
 
+/** @import { Child, Props } from '../components/vdom.js' */
 /** @import { Store } from '../app/store.js' */
 /** @import { Action, State } from '../model/journal/types.js' */
 
@@ -71,7 +73,7 @@ const GROUP_NAMES = ['A', 'B', 'C']
 
 /** NetworkDialog partitions the network into two or three groups, and heals it. */
 class NetworkDialog extends Dialog {
-  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'connection')
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'connection', 'waitingInputs')
   drop = dropsInitially(this.app.store)
   /**
    * The group number (1 to 3) that is chosen for each node, in node order.
@@ -142,19 +144,22 @@ class NetworkDialog extends Dialog {
    * @param {string} faults  The description of the faults.
    */
   #renderHealing(faults) {
-    /** @param {Action} action */
-    const actAndClose = async action => {
-      const done = await this.app.act(action)
-      if (done) this.close()
+    /** @type {(label: string, action: Action, props: Props) => Child} */
+    const renderButton = (label, action, props) => {
+      const heal = async () => {
+        if (!this.dialog.open) return // An earlier click has healed the network.
+        const done = await this.app.applyAction(action)
+        if (done) this.close()
+      }
+      const onclick = () => this.app.enqueue(label, heal)
+      return h('button', { ...props, 'data-waiting': isWaitingFor(this.state, { name: label }), onclick }, label)
     }
-    const healAndDeliver = () => actAndClose({ do: 'heal', keep: true })
-    const healAndDrop = () => actAndClose({ do: 'heal' })
 
     const buttons = h(
       'div',
       { class: 'row' },
-      h('button', { class: 'btn primary', autofocus: true, onclick: healAndDeliver }, 'Heal'),
-      h('button', { class: 'btn', onclick: healAndDrop }, 'Heal and drop held messages'),
+      renderButton('Heal', { do: 'heal', keep: true }, { class: 'btn primary', autofocus: true }),
+      renderButton('Heal and drop held messages', { do: 'heal' }, { class: 'btn' }),
     )
     return h('div', { class: 'network-faults', key: 'faults' }, h('p', null, toSentence(faults)), buttons)
   }
@@ -207,7 +212,7 @@ const MAX_LATENCY_MS = 60_000
 
 /** LinksDialog cuts and restores single links, and overrides their latency and loss. */
 class LinksDialog extends Dialog {
-  static watchedKeys = stateKeys('cursor', 'revision', 'branch')
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'waitingInputs')
   drop = dropsInitially(this.app.store)
   /** The link whose settings the form changes. */
   from = 1
@@ -280,22 +285,25 @@ class LinksDialog extends Dialog {
    * @param {string} disabledReason  It is '' if the action is available.
    */
   #renderActionButton(label, action, disabledReason) {
+    const name = `${label} ${action.node} ${action.to}`
     const props = {
       class: 'btn',
       'aria-disabled': disabledReason ? 'true' : null,
       title: disabledReason || null,
-      onclick: () => this.#actOrWarn(action, disabledReason),
+      'data-waiting': isWaitingFor(this.state, { name }),
+      onclick: () => this.#actOrWarn(name, () => action, disabledReason),
     }
     return h('button', props, label)
   }
 
   /**
-   * @param {Action} action
+   * @param {string} name  Identifies the button.
+   * @param {() => Action} getAction  Is called when the earlier inputs have finished.
    * @param {string} disabledReason  It is '' if the action is available.
    */
-  #actOrWarn(action, disabledReason) {
+  #actOrWarn(name, getAction, disabledReason) {
     if (disabledReason) this.app.showToast(disabledReason, 'warn')
-    else void this.app.act(action)
+    else void this.app.enqueue(name, () => this.app.applyAction(getAction()))
   }
 
   /** The overrides that the form describes. A single latency bound stands for a fixed latency. */
@@ -381,15 +389,20 @@ class LinksDialog extends Dialog {
     const status = linkStatus(state, from, to) // An open link has the status 0.
     const { cssClass, label } = BLOCKED_LINK_STYLES[status] ?? OPEN_LINK_STYLE
 
-    /** @type {Action} */
-    const toggleLink = { do: status ? 'reconnect' : 'cut', node: from, to }
-    if (!this.drop) toggleLink.keep = true
+    const { drop } = this
+    /** @returns {Action} */
+    const getToggleAction = () => {
+      const isBlocked = linkStatus(this.app.store.state ?? state, from, to) !== 0
+      return { do: isBlocked ? 'reconnect' : 'cut', node: from, to, ...(!drop && { keep: true }) }
+    }
 
+    const name = `toggle-link ${from} ${to}`
     const buttonProps = {
       class: `btn link-state ${cssClass}`,
       'aria-label': `Link from ${nodeName(from)} to ${nodeName(to)}: ${label}`,
       'aria-disabled': blockedReason ? 'true' : null,
-      onclick: () => this.#actOrWarn(toggleLink, blockedReason),
+      'data-waiting': isWaitingFor(this.state, { name }),
+      onclick: () => this.#actOrWarn(name, getToggleAction, blockedReason),
     }
     return h('td', null, h('button', buttonProps, label))
   }

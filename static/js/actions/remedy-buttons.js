@@ -1,5 +1,6 @@
 // Renders the buttons that apply a remedy, for the stall notice and the checklist.
 
+import { isWaitingFor } from '../app/store.js'
 import { h } from '../components/vdom.js'
 import { replayButton } from './replay-button.js'
 
@@ -13,6 +14,15 @@ import { replayButton } from './replay-button.js'
  */
 export function renderRemedyButtons(app, { fix, rule }) {
   if (app.store.disabledReason) return null
-  const onclick = () => fix?.actions.forEach(action => void app.act(action))
-  return [fix && h('button', { class: 'btn', onclick }, fix.label), rule && replayButton(app, rule)]
+  const applyRemedy = async () => {
+    for (const action of fix?.actions ?? []) {
+      const done = await app.applyAction(action)
+      if (!done) return
+    }
+  }
+  // The button disappears with the stall, so a second click must not apply the remedy again.
+  const isWaiting = isWaitingFor(app.store.view, { name: 'remedy' })
+  const onclick = () => isWaiting || app.enqueue('remedy', applyRemedy)
+  const props = { class: 'btn', 'data-waiting': isWaiting, onclick }
+  return [fix && h('button', props, fix.label), rule && replayButton(app, rule)]
 }

@@ -1,11 +1,13 @@
 // Replays the current branch with rules changed.
 
+import { isWaitingFor } from '../app/store.js'
 import { h } from '../components/vdom.js'
 
 /** @import { App } from '../app/app.js' */
 
 /**
- * Replays the current branch's actions with some rules changed, and switches to the resulting branch.
+ * Replays the current branch's actions with some rules changed, and switches to the resulting branch. Only the task of
+ * an input may call it.
  * @param {App} app
  * @param {Record<string, boolean>} rules
  */
@@ -22,8 +24,12 @@ export async function replayWithRules(app, rules) {
  * @param {string} rule
  */
 export function replayButton(app, rule) {
-  return (
-    !app.store.disabledReason &&
-    h('button', { class: 'btn', onclick: () => replayWithRules(app, { [rule]: true }) }, 'Replay with the rule on')
+  if (app.store.disabledReason) return false
+  const onclick = () => app.enqueue('replay', () => replayWithRules(app, { [rule]: true }))
+  const isWaiting = isWaitingFor(app.store.view, { name: 'replay' })
+  return h(
+    'button',
+    { class: 'btn', 'data-waiting': isWaiting, onclick: isWaiting ? null : onclick },
+    'Replay with the rule on',
   )
 }

@@ -75,9 +75,16 @@ export const isAtStop = ({ view }, { branch, event }) =>
  * @returns {Promise<boolean>} False if a request failed or another run was opened.
  */
 export async function skipToStop(app, key) {
+  return Boolean(await app.enqueue('skip-to-stop', () => playToStop(app, key)))
+}
+
+/**
+ * @param {App} app
+ * @param {string} key
+ */
+async function playToStop(app, key) {
   const { store } = app
   const { view } = store
-  const { session } = view
   const section = key ? parseInt(key) : Infinity // A key is "section.step".
   const branch = view.scenario ? findSectionBranch(view.scenario, section) : 1
 
@@ -87,15 +94,11 @@ export async function skipToStop(app, key) {
   const needsMoreEvents = () => findEvent() === Infinity && !getScript()?.done
 
   app.playback.pause()
-  // Wait for playback's pending requests. One of them may reach the stop, and a further request would then go past it.
-  while (view.pendingRequests > 0) await waitForChange(store)
-
   store.set({ followEnd: false })
-  while (view.session === session && needsMoreEvents()) {
+  while (needsMoreEvents()) {
     const response = await app.request({ do: 'script', branch, to: 'end', stopAtQuestions: true })
     if (!response) return false
   }
-  if (view.session !== session) return false
 
   const event = Math.min(findEvent(), getScript()?.events ?? Infinity)
   app.comparison.close()
@@ -105,9 +108,3 @@ export async function skipToStop(app, key) {
   store.set({ followEnd: false }) // Seeking to the last event has turned it on again.
   return true
 }
-
-/** @param {Store} store */
-const waitForChange = store =>
-  new Promise(resolve => {
-    const stop = store.subscribe(() => resolve(stop()))
-  })

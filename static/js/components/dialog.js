@@ -148,12 +148,18 @@ export class Dialog extends Component {
 
   /** @param {string} reason  Why the form cannot be submitted, or '' if it can. */
   #renderFooter(reason) {
+    const submitProps = {
+      type: 'submit',
+      class: 'btn primary',
+      'aria-disabled': reason ? 'true' : null,
+      'data-waiting': this.#isSubmitting,
+    }
     return h(
       'footer',
       { class: 'dialog-footer' },
       h('p', { class: `small grow ${this.#hasInput ? 'warn' : 'muted'}`, role: 'status' }, reason),
       h('button', { class: 'btn', onclick: () => this.close() }, 'Cancel'),
-      h('button', { type: 'submit', class: 'btn primary', 'aria-disabled': reason ? 'true' : null }, this.submitLabel),
+      h('button', submitProps, this.submitLabel),
     )
   }
 
@@ -162,11 +168,13 @@ export class Dialog extends Component {
     event.preventDefault()
     if (this.disabledReason || this.#isSubmitting || !this.dialog.open) return
     this.#isSubmitting = true // A double click must not send the request twice.
+    this.refresh()
     try {
       const shouldClose = await this.submit()
       if (shouldClose) this.close()
     } finally {
       this.#isSubmitting = false
+      if (this.dialog.open) this.refresh()
     }
   }
 

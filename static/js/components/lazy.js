@@ -3,6 +3,7 @@
 
 import { getApp } from './component.js'
 
+/** @import { View } from '../app/store.js' */
 /** @import { Dialog } from './dialog.js' */
 
 /**
@@ -54,7 +55,7 @@ let loadingCount = 0
  * @param {Promise<T>} task
  * @returns {Promise<T>} the result of `task`
  */
-export async function showLoading(task) {
+async function showLoading(task) {
   const root = document.documentElement
   loadingCount++
   root.toggleAttribute('data-loading', true)
@@ -90,6 +91,9 @@ export async function loadComponent(element) {
   }
 }
 
+/** The dialogs that do not depend on the run's latest state. */
+const DIALOGS_WITHOUT_RUN = ['rp-help-dialog', 'rp-new-cluster-dialog']
+
 /** True while a dialog is loading, so that a double click does not open it twice. */
 let dialogLoading = false
 
@@ -107,7 +111,10 @@ export async function openDialog(element, args = {}) {
   const { store } = app
   const session = store.shownSession
 
-  const isLoaded = await loadComponent(element)
+  const loading = loadComponent(element)
+  const isLoaded = mustWaitForInputs(store.view, element)
+    ? await app.enqueue(element, () => app.wait(loading))
+    : await loading
   const typed = stopCapturing()
   dialogLoading = false
   const hasLeftSession = session && session !== store.shownSession
@@ -121,6 +128,16 @@ export async function openDialog(element, args = {}) {
   const dialog = /** @type {Dialog} */ (document.createElement(element))
   dialog.args = { typed, ...args }
   document.body.append(dialog)
+}
+
+/**
+ * Reports whether a dialog must wait for earlier inputs, because it reads the run when it opens. In a preview, those
+ * inputs can wait for a long download, so no dialog does.
+ * @param {View} view
+ * @param {string} element
+ */
+function mustWaitForInputs({ waitingInputs, preview }, element) {
+  return waitingInputs.length > 0 && !preview && !DIALOGS_WITHOUT_RUN.includes(element)
 }
 
 /**

@@ -17,7 +17,17 @@ import { isClient } from '../model/journal/types.js'
 /** @import { NodeDetailsView } from './node.js' */
 
 class Inspector extends Component {
-  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'config', 'access', 'connection', 'clock')
+  static watchedKeys = stateKeys(
+    'cursor',
+    'revision',
+    'branch',
+    'selection',
+    'config',
+    'access',
+    'connection',
+    'clock',
+    'waitingInputs',
+  )
 
   /** Called when the user presses the close button. */
   onClose = () => this.app.showPanel('cluster')

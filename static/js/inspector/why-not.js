@@ -11,7 +11,7 @@ import { errorMessage } from '../net/api.js'
 /** @import { WhyNotAnswer } from '../net/wire.js' */
 
 export class WhyNotChecklist extends Component {
-  static watchedKeys = stateKeys('explanation', 'cursor', 'branch', 'playing', 'connection')
+  static watchedKeys = stateKeys('explanation', 'cursor', 'branch', 'playing', 'connection', 'waitingInputs')
 
   /** Identifies the question and the state of the latest request. */
   #requested = ''

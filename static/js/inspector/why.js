@@ -32,10 +32,12 @@ export function whyButton(app, target, question = phraseWhyQuestion(app.store.st
 export function whyCaptionButton(app, seq) {
   const asksAboutStall = () => app.answersWhyNot && isStalled(app.store)
   const onclick = async () => {
-    // The server reports a stall only for the part of the run that has been saved. A preview has no server yet.
+    // The server reports a stall only for the part of the run that has been saved. The pause starts that save, and the
+    // input waits for it.
     app.playback.pause()
-    if (!app.store.view.preview) await app.playback.save()
-    app.explain({ event: seq }, undefined, asksAboutStall() ? { topic: 'leader' } : undefined)
+    await app.enqueue('why', () =>
+      app.explain({ event: seq }, undefined, asksAboutStall() ? { topic: 'leader' } : undefined),
+    )
   }
   const label = asksAboutStall() ? 'Why is there no progress?' : 'Why did this happen?'
   return h('button', { class: 'link small', 'aria-label': label, onclick }, 'Why?')

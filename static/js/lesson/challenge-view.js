@@ -6,7 +6,7 @@ import { renderInline } from '../components/markdown.js'
 import { starRating } from '../catalog/stars.js'
 import { computeStars, countSolutionMoves } from '../app/teaching/goal-status.js'
 import { capitalize } from '../model/text/format.js'
-import { listClusterActions, renderConditions } from './goal-view.js'
+import { getClusterButtonProps, listClusterActions, renderConditions } from './goal-view.js'
 import { pluralize } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
@@ -80,8 +80,8 @@ function renderAllowedAction(app, { do: verb, used, limit }) {
   const usesLeft = limit ? ` (${Math.max(0, limit - used)} left)` : ''
   const controls = listClusterActions(app, verb)
   if (controls.length > 0) {
-    return controls.map(({ label, run }) =>
-      h('li', null, h('button', { class: 'btn', type: 'button', onclick: run }, label + usesLeft)),
+    return controls.map(({ label }, index) =>
+      h('li', null, h('button', getClusterButtonProps(app, verb, index), label + usesLeft)),
     )
   }
 

@@ -12,8 +12,9 @@ import { findPartOfStep } from './parts.js'
  * Renders a segment for each section, which a mouse can click, and a list of all parts for other input devices.
  * @param {PlayerController} controller
  * @param {LessonPlan} plan
+ * @param {(index: number) => void} goTo  Moves to a step.
  */
-export function renderProgressBar(controller, plan) {
+export function renderProgressBar(controller, plan, goTo) {
   const { parts, index, missingParts } = controller
   const current = findPartOfStep(parts, index)
   const fractions = plan.sectionProgress(index)
@@ -30,14 +31,14 @@ export function renderProgressBar(controller, plan) {
         'aria-hidden': 'true',
         title: describe(part),
         style: { '--done': `${isSkipped(part) ? 0 : fractions[i] * 100}%` },
-        onclick: () => controller.goTo(part.index),
+        onclick: () => goTo(part.index),
       }),
     )
 
   const options = parts.map(part =>
     h('option', { value: part.index, label: describe(part), '.selected': part === current }),
   )
-  const onchange = (/** @type {any} */ event) => controller.goTo(Number(event.currentTarget.value))
+  const onchange = (/** @type {any} */ event) => goTo(Number(event.currentTarget.value))
   const partSelect = h('select', { 'aria-label': 'Go to part', onchange }, options)
   return h('div', { class: 'player-progress' }, segments, partSelect)
 }

@@ -3,6 +3,7 @@
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
+import { isWaitingFor } from '../app/store.js'
 import { getTaskStatus } from '../app/teaching/goal-status.js'
 import { findQuestionAtCursor, getQuestionAtCursor, submitAnswer } from '../app/teaching/questions.js'
 import { findUndoTarget } from './goal-view.js'
@@ -24,6 +25,7 @@ class QuestionCard extends Component {
     'scenario',
     'pickedAnswer',
     'taskHint',
+    'waitingInputs',
   )
 
   connectedCallback() {
@@ -53,19 +55,26 @@ class QuestionCard extends Component {
     const { app } = this
     if (app.store.disabledReason) return renderWatchedTask(app, status)
 
-    const restart = () => {
-      app.store.set({ taskHint: null })
-      app.seek(status.start)
-    }
-    const undo = () => app.seek(findUndoTarget(status))
+    /** @type {(name: string, move: (current: TaskStatus) => void) => void} */
+    const enqueueMove = (name, move) =>
+      void app.enqueue(name, () => {
+        const current = getTaskStatus(app.store)
+        if (current) move(current)
+      })
+    const restart = () =>
+      enqueueMove('restart-task', ({ start }) => {
+        app.store.set({ taskHint: null })
+        app.seek(start)
+      })
 
-    const undoButton = h(
-      'button',
-      { class: 'btn ghost muted', 'aria-disabled': status.actions.length > 0 ? null : 'true', onclick: undo },
-      icon('back'),
-      'Undo',
-    )
-    const helpButton = !status.solvedAt && renderTaskHelp(app, status, () => void app.showNextAction())
+    const undoProps = {
+      class: 'btn ghost muted',
+      'aria-disabled': status.actions.length > 0 ? null : 'true',
+      'data-waiting': isWaitingFor(this.state, { name: 'undo' }),
+      onclick: () => enqueueMove('undo', current => app.seek(findUndoTarget(current))),
+    }
+    const undoButton = h('button', undoProps, icon('back'), 'Undo')
+    const helpButton = !status.solvedAt && renderTaskHelp(app, status, async () => void (await app.showNextAction()))
     const footer = h('div', { class: 'row task-footer', key: 'footer' }, undoButton, helpButton)
     return [renderTask(app, status, restart), footer]
   }

@@ -3,15 +3,15 @@
 import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
-import { getGoalRestriction } from '../app/teaching/goal-status.js'
-import { toSentence } from '../model/text/format.js'
+import { getGoalRestriction, getTaskStatus } from '../app/teaching/goal-status.js'
 import { describeNetwork } from '../model/text/network-text.js'
 import { listPendingMessages } from '../model/messages/pending.js'
-import { countDeliverable } from '../app/store.js'
-import { listClusterActions } from './goal-view.js'
+import { countDeliverable, isWaitingFor } from '../app/store.js'
+import { getClusterButtonProps, listClusterActions } from './goal-view.js'
 import { chooseFeedback, countRevealedHints, describeStageActions } from './task-feedback.js'
 
 /** @import { App } from '../app/app.js' */
+/** @import { Store } from '../app/store.js' */
 /** @import { TaskStatus } from '../app/teaching/goal-status.js' */
 /** @import { IconName } from '../components/icons.js' */
 /** @import { Child } from '../components/vdom.js' */
@@ -100,12 +100,12 @@ function renderButtons(app, { allowed }) {
   const ordered = new Set([...BUTTON_ORDER.filter(verb => verbs.includes(verb)), ...verbs])
 
   const buttons = [...ordered].flatMap(verb =>
-    listClusterActions(app, verb).map(({ label, run }) => {
-      const reason = getDisabledReason(app, verb)
-      const onclick = reason ? () => app.showToast(toSentence(reason)) : run
+    listClusterActions(app, verb).map(({ label }, index) => {
+      const getReason = () => getDisabledReason(app, verb)
+      const props = getClusterButtonProps(app, verb, index, getReason)
       return h(
         'button',
-        { class: 'btn', key: label, type: 'button', 'aria-disabled': reason ? 'true' : null, onclick },
+        { ...props, key: label, 'aria-disabled': getReason() ? 'true' : null },
         ICONS[label] && icon(ICONS[label]),
         label,
       )
@@ -205,17 +205,34 @@ export function renderRevisitedTask(app, task, isDone) {
  * try, so it offers "Show me" at once.
  * @param {App} app
  * @param {TaskStatus} status
- * @param {() => unknown} showMe
+ * @param {() => Promise<void>} showMe  Runs as the task of an input.
  */
-export function renderTaskHelp({ store }, status, showMe) {
-  const { taskHint, branch, cursor, breakpoint } = store.view
-  const count = countRevealedHints(status, taskHint)
-  const hasHint = count < status.task.hints.length && !store.isRecording
-  const revealHint = () => store.set({ taskHint: { start: status.start, count: count + 1, branch, cursor } })
-  const hintLabel = breakpoint === 'phone' ? 'Hint' : 'Get a hint'
-  return h(
-    'button',
-    { class: 'btn large ghost task-help', key: 'help', type: 'button', onclick: hasHint ? revealHint : showMe },
-    hasHint ? [icon('bulb'), hintLabel] : 'Show me',
-  )
+export function renderTaskHelp(app, status, showMe) {
+  const { store } = app
+  const hintLabel = store.view.breakpoint === 'phone' ? 'Hint' : 'Get a hint'
+
+  // The earlier inputs decide whether the task is still open, and whether it has another hint.
+  const help = async () => {
+    const current = getTaskStatus(store)
+    if (!current || current.solvedAt) return
+    if (!hasMoreHints(store, current)) return showMe()
+
+    const { taskHint, branch, cursor } = store.view
+    store.set({ taskHint: { start: current.start, count: countRevealedHints(current, taskHint) + 1, branch, cursor } })
+  }
+  const props = {
+    class: 'btn large ghost task-help',
+    key: 'help',
+    type: 'button',
+    'data-waiting': isWaitingFor(store.view, { name: 'task-help' }),
+    onclick: () => app.enqueue('task-help', help),
+  }
+  return h('button', props, hasMoreHints(store, status) ? [icon('bulb'), hintLabel] : 'Show me')
 }
+
+/**
+ * @param {Store} store
+ * @param {TaskStatus} status
+ */
+const hasMoreHints = ({ view, isRecording }, status) =>
+  countRevealedHints(status, view.taskHint) < status.task.hints.length && !isRecording

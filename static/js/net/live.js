@@ -129,6 +129,11 @@ export class LiveConnection {
     this.#socket?.close(4000)
   }
 
+  /** The ID of the request that was sent last. */
+  get lastRequestId() {
+    return this.#lastRequestId
+  }
+
   /**
    * Sends a request to the server.
    * @param {Record<string, unknown>} frame

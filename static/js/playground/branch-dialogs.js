@@ -47,7 +47,8 @@ class RenameDialog extends Dialog {
   }
 
   async submit() {
-    await this.app.request({ do: 'name', branch: this.args.branch, name: this.name.trim() })
+    const request = { do: 'name', branch: this.args.branch, name: this.name.trim() }
+    await this.app.enqueue('rename', () => this.app.request(request))
     return true
   }
 }

@@ -10,6 +10,7 @@ import { chooseHint, isStalled } from '../app/diagnosis/hints.js'
 
 class HintLine extends Component {
   static watchedKeys = stateKeys(
+    'waitingInputs',
     'cursor',
     'revision',
     'branch',

@@ -3,11 +3,12 @@
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { advancePresentation, isScenarioFinished, setPresenting } from '../app/playback/presentation.js'
+import { isWaitingFor } from '../app/store.js'
 import { currentSection, getSectionStatuses } from '../app/teaching/scenario-progress.js'
 import { renderDisabledRules } from '../settings/disabled-rules-slot.js'
 
 class PresentationBar extends Component {
-  static watchedKeys = stateKeys('scenario', 'cursor', 'revision', 'branch', 'answers')
+  static watchedKeys = stateKeys('scenario', 'cursor', 'revision', 'branch', 'answers', 'waitingInputs')
 
   render() {
     const { scenario, cursor } = this.state
@@ -21,7 +22,11 @@ class PresentationBar extends Component {
     const isFinished = isScenarioFinished(this.app.store)
     const nextButton = h(
       'button',
-      { 'aria-disabled': isFinished ? 'true' : null, onclick: () => advancePresentation(this.app) },
+      {
+        'aria-disabled': isFinished ? 'true' : null,
+        'data-waiting': isWaitingFor(this.state, { name: 'advance' }),
+        onclick: () => advancePresentation(this.app),
+      },
       isFinished ? 'End' : ['Next', h('kbd', { 'aria-hidden': 'true' }, '→')],
     )
     const exitButton = h(

@@ -8,6 +8,7 @@ import { getDisabledReason, getMembershipCommands } from '../app/commands/comman
 import { findProblem } from '../app/diagnosis/finding.js'
 import { sendToLeaderCommand } from '../app/commands/menu-commands.js'
 import { listViolationsThrough } from '../app/diagnosis/violations.js'
+import { isWaitingFor } from '../app/store.js'
 import { toSentence } from '../model/text/format.js'
 import { describeNetwork, listLinkOverrides } from '../model/text/network-text.js'
 import { isForeignRun } from '../model/journal/reported-state.js'
@@ -90,11 +91,13 @@ const HEAL_COMMAND = { label: 'Heal', key: '', disabledReason: '', action: { do:
  * @param {App} app
  */
 export function renderSendButton(app) {
+  const findSend = () => {
+    const { state, branch } = app.store
+    return state && branch && sendToLeaderCommand(state, branch.landmarks.suggestCommand(state.seq))
+  }
   const { state, branch } = app.store
-  if (!state || !branch) return null
-  const command = branch.landmarks.suggestCommand(state.seq)
-  const send = sendToLeaderCommand(state, command)
-  return renderClusterCommand(app, 'send-button primary', 'arrowRight', send, ' ', h('samp', null, command))
+  const command = state && branch?.landmarks.suggestCommand(state.seq)
+  return renderClusterCommand(app, 'send-button primary', 'arrowRight', findSend, ' ', h('samp', null, command))
 }
 
 /**
@@ -109,14 +112,15 @@ export function renderClusterActions(app) {
   const cutsText = describeNetwork(state) // It is empty if no link is cut.
   const overrideTexts = listLinkOverrides(state).map(({ text }) => text)
   const faults = [cutsText, ...overrideTexts].filter(Boolean)
-  const [addNode] = getMembershipCommands(app)
+  const findHeal = () => (app.store.state && describeNetwork(app.store.state) ? HEAL_COMMAND : undefined)
+  const findAddNode = () => ({ ...getMembershipCommands(app)[0], label: 'Add node' })
 
   return h(
     'div',
     { class: 'cluster-actions', key: 'actions' },
     renderSendButton(app),
-    cutsText ? renderClusterCommand(app, 'network-button', 'heal', HEAL_COMMAND) : renderPartitionButton(),
-    renderClusterCommand(app, 'add-node-button', 'plus', { ...addNode, label: 'Add node' }),
+    cutsText ? renderClusterCommand(app, 'network-button', 'heal', findHeal) : renderPartitionButton(),
+    renderClusterCommand(app, 'add-node-button', 'plus', findAddNode),
     faults.length > 0 && renderEditNetworkButton(faults, cutsText ? 'rp-network-dialog' : 'rp-links-dialog'),
   )
 }
@@ -151,12 +155,19 @@ const renderEditNetworkButton = (faults, dialog) =>
 /**
  * Renders a button that runs a command with one click, or says why the command is unavailable.
  * @param {App} app
- * @param {string} classes  The classes of the button, which are also its key.
+ * @param {string} classes  The classes of the button, which are also its key and the name of its input.
  * @param {IconName} iconName
- * @param {MenuCommand} command
+ * @param {() => MenuCommand|undefined} findCommand  Returns the button's command in the current state, if it has one.
  * @param {...Child} details  The content after the label.
  */
-function renderClusterCommand(app, classes, iconName, command, ...details) {
+function renderClusterCommand(app, classes, iconName, findCommand, ...details) {
+  const command = findCommand()
+  if (!command) return null
+  const press = () => {
+    const current = findCommand()
+    if (current) runCommand(app, current, {})
+  }
+
   const disabledReason = getDisabledReason(app, command)
   return h(
     'button',
@@ -165,7 +176,8 @@ function renderClusterCommand(app, classes, iconName, command, ...details) {
       key: classes,
       'aria-disabled': disabledReason ? 'true' : null,
       title: toSentence(disabledReason) || null,
-      onclick: () => runCommand(app, command, {}),
+      'data-waiting': isWaitingFor(app.store.view, { name: classes }),
+      onclick: () => app.enqueue(classes, press),
     },
     icon(iconName),
     command.label,

@@ -111,15 +111,16 @@ export class SearchState {
   async search() {
     this.setOptions({}) // This cancels the previous search, and clears its result.
 
-    const { session, key, branch, cursor } = this.#app.store.view
+    const { view } = this.#app.store
+    const { session, key } = view
     const { goal, inOrder, budgets } = this
     this.#abortController = new AbortController()
     const { signal } = this.#abortController
-    this.from = { branch, at: this.fromCursor ? cursor : 0 }
+    const readStart = () => ({ branch: view.branch, at: this.fromCursor ? view.cursor : 0 })
+    this.from = readStart()
     this.notify()
 
     const request = {
-      ...this.from,
       goal: goal.text,
       budget: budgets.moves,
       bounds: budgets.bounds,
@@ -133,8 +134,11 @@ export class SearchState {
 
     // A canceled search must change nothing, because the fields may belong to a newer search by now.
     try {
-      await this.#app.playback.save() // The server lags behind a playing run.
-      const result = await streamSearch(session, key, request, signal, onProgress)
+      const from = await this.#app.withSavedRun('search', readStart) // Earlier inputs can move the start.
+      if (signal.aborted) return
+      this.from = from
+
+      const result = await streamSearch(session, key, { ...from, ...request }, signal, onProgress)
       if (signal.aborted) return // The search was canceled just as the result arrived.
       this.progress = result // A result includes the final statistics.
       this.result = result
@@ -187,7 +191,7 @@ export class SearchState {
     this.playing = true
     this.notify()
     if (this.#app.store.view.access === 'watch') await this.#app.startSession({ link: found.link })
-    else await this.#replayOnBranch(found)
+    else await this.#app.enqueue('trace', () => this.#replayOnBranch(found))
     this.playing = false
     this.notify()
   }

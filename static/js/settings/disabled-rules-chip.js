@@ -17,12 +17,14 @@ import { h } from '../components/vdom.js'
 import { listDisabledRules } from '../model/rules/disabled-rules.js'
 import { PROFILES, RULES } from '../model/schema/schema-rules.js'
 import { listShownChanges } from './disabled-rules-slot.js'
+import { isWaitingFor } from '../app/store.js'
 
 /** @import { ChangedRule } from '../model/rules/disabled-rules.js' */
 /** @import { Child } from '../components/vdom.js' */
 
 class RulesChip extends Component {
   static watchedKeys = stateKeys(
+    'waitingInputs',
     'answers',
     'askedInClass',
     'atChallenge',
@@ -76,8 +78,6 @@ class ChangedRulesChip extends RulesChip {
 defineComponent('rp-changed-rules', ChangedRulesChip)
 
 class DisabledRulesChip extends RulesChip {
-  #isRestoring = false
-
   render() {
     const { branch, config, state } = this.app.store
     const rules = state ? listDisabledRules(config.rules ?? {}, state) : []
@@ -101,8 +101,13 @@ class DisabledRulesChip extends RulesChip {
   /** @param {ChangedRule[]} rules */
   #renderRestoreButton(rules) {
     const label = rules.length > 1 ? `Turn the ${rules.length} rules back on` : 'Turn the rule back on'
-    const onclick = () => this.#restore(rules)
-    return h('button', { class: 'disabled-rules-restore', 'aria-label': label, title: label, onclick }, icon('close'))
+    const isWaiting = isWaitingFor(this.state, { name: 'restore-rules' })
+    const onclick = () => isWaiting || restoreRules(this.app, rules) // A double click must not create two branches.
+    return h(
+      'button',
+      { class: 'disabled-rules-restore', 'aria-label': label, title: label, 'data-waiting': isWaiting, onclick },
+      icon('close'),
+    )
   }
 
   /**
@@ -116,14 +121,6 @@ class DisabledRulesChip extends RulesChip {
     const onclick = (/** @type {any} */ event) =>
       openDifferences(this.app.store.config.rules ?? {}, event.currentTarget)
     return h('button', { ...attributes, 'aria-haspopup': 'menu', onclick }, text)
-  }
-
-  /** @param {ChangedRule[]} rules */
-  async #restore(rules) {
-    if (this.#isRestoring) return // A double click must not create two branches.
-    this.#isRestoring = true
-    await restoreRules(this.app, rules)
-    this.#isRestoring = false
   }
 }
 defineComponent('rp-disabled-rules', DisabledRulesChip)

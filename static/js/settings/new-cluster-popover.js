@@ -85,7 +85,16 @@ class NewClusterPopover extends Dialog {
       'div',
       { class: 'new-cluster-footer' },
       h('button', { class: 'btn ghost muted', onclick: () => this.#showMore() }, icon('settings'), 'More settings'),
-      h('button', { type: 'submit', class: 'btn primary', 'aria-disabled': this.#isStarting ? 'true' : null }, 'Start'),
+      h(
+        'button',
+        {
+          type: 'submit',
+          class: 'btn primary',
+          'aria-disabled': this.#isStarting ? 'true' : null,
+          'data-waiting': this.#isStarting,
+        },
+        'Start',
+      ),
     )
 
     const form = h('form', { onsubmit: (/** @type {SubmitEvent} */ event) => this.#start(event) }, header, body, footer)

@@ -84,6 +84,11 @@ export function isScenarioFinished(store) {
  * @param {Viewer} app
  */
 export function advancePresentation(app) {
+  void app.enqueue('advance', () => advance(app))
+}
+
+/** @param {Viewer} app */
+function advance(app) {
   const isCanceled = !document.dispatchEvent(new Event('rp-advance', { cancelable: true }))
   if (isCanceled) return
 

@@ -2,6 +2,7 @@
 
 import { accessToken } from '../../net/api.js'
 import { LiveConnection, RequestRejectedError } from '../../net/live.js'
+import { toSentence } from '../../model/text/format.js'
 import { Branches } from './branches.js'
 import { LiveRun } from '../playback/live-run.js'
 
@@ -19,8 +20,17 @@ const BACKLOG_NOTICE_DELAY_MS = 1000
 /** The error codes with which the server rejects a request because of a limit or a quota. */
 const LIMIT_CODES = ['limit-reached', 'rate-limited']
 
-/** The error codes after which a playing run repeats its request, so that the user need not be told. */
+/** The error codes after which the server's run may differ from the page's. A playing run repeats its request. */
 const TRANSIENT_CODES = ['stale', 'offline']
+
+const NOT_APPLIED_NOTICE = 'Your action was not applied, because the run changed or could not be saved. Try again.'
+
+/**
+ * The callbacks through which a session reports to the page.
+ * @typedef {object} SessionListener
+ * @property {(text: string, tone?: 'plain'|'warn') => void} showToast  Shows a message to the user.
+ * @property {() => boolean} discardInputs  Discards the user's queued inputs, and reports whether there were any.
+ */
 
 /**
  * Reports whether a connection ended because its session does not exist.
@@ -41,7 +51,7 @@ function skipEmptyRuns(branch, branches) {
 
 export class Session {
   #store
-  #showToast
+  #listener
   #lastStoreUpdateTime = 0
   /** The event to move the cursor to once it has loaded, or 0 to follow the end of the run. */
   #initialCursor
@@ -59,21 +69,27 @@ export class Session {
   #rolledBack = false
   #isStopped = false
   /**
-   * Releases the requests that wait while a recording plays.
-   * @type {(isConnected: boolean) => void}
+   * The request ID and the branch of a playing run's latest save, until its response arrives.
+   * @type {{id: number, branch: unknown}|null}
    */
-  #endPreview = () => {}
+  #openSave = null
+  /**
+   * While a recording plays, settles when the session has connected or has failed to. It is null at other times.
+   * @type {Promise<void>|null}
+   */
+  connecting = null
+  #resolveConnecting = () => {}
 
   /**
    * @param {Store} store
    * @param {string} id
    * @param {string} key
-   * @param {(text: string, tone?: 'plain'|'warn') => void} showToast Shows a message to the user.
+   * @param {SessionListener} listener
    * @param {number} [startAt] The event to show first, or 0 for the end of the run.
    */
-  constructor(store, id, key, showToast, startAt = 0) {
+  constructor(store, id, key, listener, startAt = 0) {
     this.#store = store
-    this.#showToast = showToast
+    this.#listener = listener
     this.#initialCursor = startAt
     this.liveRun = new LiveRun(store, frame => this.request(frame, true))
     this.live = this.#createConnection(id, key)
@@ -84,7 +100,13 @@ export class Session {
    * @param {Event[]} events  The events that follow those in the store.
    */
   useRecording(events) {
-    this.liveRun.useRecording(events, new Promise(resolve => (this.#endPreview = resolve)))
+    this.liveRun.useRecording(events)
+    this.connecting = new Promise(resolve => (this.#resolveConnecting = resolve))
+  }
+
+  #endPreview() {
+    this.connecting = null
+    this.#resolveConnecting()
   }
 
   /**
@@ -113,13 +135,13 @@ export class Session {
       onRollback: why => {
         this.#history = ''
         this.#rolledBack = true
-        this.#showToast(why, 'warn')
+        this.#listener.showToast(why, 'warn')
       },
       onFrame: frame => this.receive(frame),
       onChange: (connection, connectionError) => {
         store.set({ connection, connectionError })
         const isSettled = ['open', 'ended', 'outdated'].includes(connection)
-        if (isSettled) this.#endPreview(connection === 'open')
+        if (isSettled) this.#endPreview()
       },
     })
   }
@@ -128,7 +150,7 @@ export class Session {
   stop() {
     this.#isStopped = true
     this.liveRun.stop()
-    this.#endPreview(false)
+    this.#endPreview()
     this.#store.set({ pendingRequests: 0 })
     clearTimeout(this.#storeUpdateTimer)
     this.#clearBacklogNotice()
@@ -340,7 +362,7 @@ export class Session {
   }
 
   /**
-   * Sends a request. If it is rejected or cannot be sent, shows the reason and resolves to null.
+   * Sends a request at once. If it is rejected or cannot be sent, shows the reason and resolves to null.
    * @param {Record<string, unknown>} frame  A request frame, as described in docs/api.md.
    * @param {boolean} [isAutomatic]  Whether a playing run sends the request, rather than the user.
    * @returns {Promise<DoneFrame|null>}
@@ -354,37 +376,57 @@ export class Session {
     const isUserAction = frame.do === 'act' && !isAutomatic
     const disabledReason = isUserAction ? store.disabledReason : store.sessionDisabledReason
     if (disabledReason) {
-      this.#showToast(disabledReason, 'warn')
+      this.#listener.showToast(disabledReason, 'warn')
       return null
     }
 
+    // A change is meant for the moment on screen, so it must not apply unless the save of that moment has succeeded.
+    const followsSave = frame.do !== 'lookahead' && this.#openSave?.branch === frame.branch
+    const request = followsSave ? { ...frame, after: this.#openSave?.id } : frame
+
     store.set({ pendingRequests: store.view.pendingRequests + 1, limitNotice: '' })
+    const response = this.live.request(request)
+    const id = this.live.lastRequestId
+    if (isAutomatic && frame.do === 'act') this.#openSave = { id, branch: frame.branch }
     try {
-      return await this.live.request(frame)
+      return await response
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error
-      // Once the user has left, the store may describe another session.
-      if (!this.#isStopped) this.#reportRejection(error, frame, isAutomatic)
+      if (this.#isStopped) return null // The store may describe another session by now.
+      if (isAutomatic) this.#reportPlaybackRejection(error, request)
+      else this.#reportRejection(error, request)
       return null
     } finally {
+      if (this.#openSave?.id === id) this.#openSave = null
       if (!this.#isStopped) store.set({ pendingRequests: store.view.pendingRequests - 1 })
     }
   }
 
   /**
-   * Tells the user why a request was rejected, unless a playing run will repeat it.
+   * Tells the user why a request was rejected. If the run may differ from the one on screen, the inputs that wait for
+   * the request are discarded, because they would apply at another moment.
    * @param {RequestRejectedError} error
    * @param {Record<string, unknown>} frame  The rejected request.
-   * @param {boolean} isAutomatic  Whether a playing run sent the request, rather than the user.
    */
-  #reportRejection({ code, message }, frame, isAutomatic) {
-    const extendsRun = frame.do === 'act' || isAutomatic
-    if (extendsRun && LIMIT_CODES.includes(code)) {
-      this.#store.set({ limitNotice: message })
-      return
-    }
+  #reportRejection({ code, message }, frame) {
+    if (frame.do === 'act' && LIMIT_CODES.includes(code)) return this.#store.set({ limitNotice: message })
 
-    const willRetry = isAutomatic && TRANSIENT_CODES.includes(code)
-    if (!willRetry) this.#showToast(message, 'warn')
+    const reason = code === 'stale' && frame.after ? NOT_APPLIED_NOTICE : message
+    const hasDiscarded = TRANSIENT_CODES.includes(code) && this.#listener.discardInputs()
+    this.#listener.showToast(hasDiscarded ? `${toSentence(reason)} Your later inputs were ignored.` : reason, 'warn')
+  }
+
+  /**
+   * Tells the user why a playing run's request was rejected, unless the run will repeat it. A failed save discards the
+   * queued inputs, because they were meant for the moment that it contained.
+   * @param {RequestRejectedError} error
+   * @param {Record<string, unknown>} frame  The rejected request.
+   */
+  #reportPlaybackRejection({ code, message }, frame) {
+    const isSave = frame.do === 'act'
+    if (isSave && this.#listener.discardInputs()) this.#listener.showToast(NOT_APPLIED_NOTICE, 'warn')
+
+    if (LIMIT_CODES.includes(code)) this.#store.set({ limitNotice: message })
+    else if (!TRANSIENT_CODES.includes(code)) this.#listener.showToast(message, 'warn')
   }
 }

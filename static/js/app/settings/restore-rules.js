@@ -91,7 +91,13 @@ export function listRestoringActions(names, state) {
  * @param {App} app
  * @param {ChangedRule[]} rules
  */
-export async function restoreRules(app, rules) {
+export const restoreRules = (app, rules) => app.enqueue('restore-rules', () => turnRulesOn(app, rules))
+
+/**
+ * @param {App} app
+ * @param {ChangedRule[]} rules
+ */
+async function turnRulesOn(app, rules) {
   const { store } = app
   const clusterWide = rules.filter(rule => rule.isClusterWide)
   if (clusterWide.length > 0) {
@@ -102,7 +108,7 @@ export async function restoreRules(app, rules) {
 
   const names = rules.map(rule => rule.name)
   for (const action of listRestoringActions(names, store.state)) {
-    const done = await app.act(action)
+    const done = await app.applyAction(action)
     if (!done) return
   }
 }

@@ -25,11 +25,13 @@ export const EXPORT_FORMATS = [
  * @param {number} [cursor]  The event at which an HTML handout opens. The default is the first event.
  */
 export async function downloadExport(app, format, cursor) {
-  const { session, key, branch, scenario, heading } = app.store.view
+  const { view } = app.store
+  const { session, key, scenario, heading } = view
   const extension = EXPORT_FORMATS.find(entry => entry.format === format)?.extension ?? 'txt'
   try {
-    await app.playback.save()
-    const file = await api.exportRun(session, key, { format, branch, cursor, ...heading })
+    const file = await app.withSavedRun('export', () =>
+      api.exportRun(session, key, { format, branch: view.branch, cursor, ...heading }),
+    )
     download(file, `${scenario?.name ?? 'raftplay'}.${extension}`)
   } catch (error) {
     app.showToast(api.errorMessage(error), 'warn')

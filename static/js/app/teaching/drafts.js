@@ -143,10 +143,12 @@ export const finishRecorder = (app, recorder) =>
 
 /** @param {App} app */
 async function exportScenario(app) {
-  const { session, key, branch } = app.store.view
+  const { view } = app.store
   app.playback.pause()
-  await app.playback.save()
-  return (await api.exportRun(session, key, { format: 'scenario', branch })).text()
+  const file = await app.withSavedRun('export', () =>
+    api.exportRun(view.session, view.key, { format: 'scenario', branch: view.branch }),
+  )
+  return file.text()
 }
 
 /**

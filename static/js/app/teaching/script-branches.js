@@ -1,6 +1,8 @@
 // Finds the branches that follow a scenario's script. A scenario has one run, and another for each section that starts
 // over. Run number n is the branch with the ID n, and only these branches have no parent.
 
+import { isWaitingFor } from '../store.js'
+
 /** @import { Scenario } from '../../net/wire.js' */
 /** @import { App } from '../app.js' */
 /** @import { Store, View } from '../store.js' */
@@ -89,15 +91,24 @@ export function findNextRun({ view, atEnd, branch }) {
  * @param {number} id  The ID of the run's branch.
  */
 export async function showRun(app, id) {
+  if (isWaitingFor(app.store.view, { name: 'next-part' })) return // The second click would restart the run.
+  await app.enqueue('next-part', () => loadAndShowRun(app, id))
+}
+
+/**
+ * @param {Viewer} app
+ * @param {number} id
+ */
+async function loadAndShowRun(app, id) {
   const { store } = app
-  const { session, branches } = store.view
+  const { branches } = store.view
   app.playback.pause()
 
   const isUnplayed = branches?.info(id)?.script?.section === 0
   if (isUnplayed) {
     const sessionApp = /** @type {App} */ (app) // Only a session has an unplayed run.
     const done = await sessionApp.request({ do: 'script', branch: id, to: 'step' })
-    if (!done || store.view.session !== session) return
+    if (!done) return
   }
 
   store.set({ comparedBranch: 0, selection: null })
