@@ -2,6 +2,7 @@
 // focus when it closes.
 
 import { h, patch } from './vdom.js'
+import { markWaiting } from './waiting.js'
 import { Component } from './component.js'
 import { icon } from './icons.js'
 
@@ -148,12 +149,13 @@ export class Dialog extends Component {
 
   /** @param {string} reason  Why the form cannot be submitted, or '' if it can. */
   #renderFooter(reason) {
+    const state = { 'aria-disabled': reason ? 'true' : null, ...markWaiting(this.#isSubmitting) }
     return h(
       'footer',
       { class: 'dialog-footer' },
       h('p', { class: `small grow ${this.#hasInput ? 'warn' : 'muted'}`, role: 'status' }, reason),
       h('button', { class: 'btn', onclick: () => this.close() }, 'Cancel'),
-      h('button', { type: 'submit', class: 'btn primary', 'aria-disabled': reason ? 'true' : null }, this.submitLabel),
+      h('button', { type: 'submit', class: 'btn primary', ...state }, this.submitLabel),
     )
   }
 
@@ -162,11 +164,13 @@ export class Dialog extends Component {
     event.preventDefault()
     if (this.disabledReason || this.#isSubmitting || !this.dialog.open) return
     this.#isSubmitting = true // A double click must not send the request twice.
+    this.refresh()
     try {
       const shouldClose = await this.submit()
       if (shouldClose) this.close()
     } finally {
       this.#isSubmitting = false
+      if (this.dialog.open) this.refresh()
     }
   }
 
