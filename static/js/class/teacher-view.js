@@ -39,7 +39,8 @@ export class TeacherView {
    * Whether the teacher's cursor is past the events that this page has. The class and the run use separate connections.
    */
   #isMissingEvents = false
-  #broadcastInFlight = false
+  /** The number of updates that this page has sent and the server has yet to answer. */
+  #updatesInFlight = 0
   /** Whether playback is running or a user action is awaiting the server's response. */
   #isActing = false
   /** Whether the user changed the position on this page and it has not been sent to the class yet. */
@@ -75,7 +76,7 @@ export class TeacherView {
    * @param {TeacherViewFrame} stage
    */
   update(stage) {
-    if (this.#broadcastInFlight || isSameView(stage, this.state)) return
+    if (this.#updatesInFlight > 0 || isSameView(stage, this.state)) return
 
     const sessionChanged = stage.session !== this.state?.session
     const positionLost = !sessionChanged && stage.at === undefined && this.state?.at !== undefined
@@ -221,7 +222,8 @@ export class TeacherView {
   /** Sends this page's position to the class if it has changed. At most one update is in flight at a time. */
   async #broadcastPosition() {
     const { session, viewKey, branch, cursor: at, viewMode, page } = this.#options.app.store.view
-    if (this.#broadcastInFlight || page !== 'session' || !viewKey) return
+    if (this.#updatesInFlight > 0 || !this.active) return
+    if (page !== 'session' || !viewKey) return
     this.#needsBroadcast = false
     this.#isMissingEvents = false // This page now defines the position, so it has all events up to there.
 
@@ -237,9 +239,7 @@ export class TeacherView {
     this.state = next
     this.#lastPositions.set(session, { branch, at })
 
-    this.#broadcastInFlight = true
-    await this.#options.send(position)
-    this.#broadcastInFlight = false
+    await this.#send(position)
     // The position changed again while the update was in flight.
     if (this.#needsBroadcast) void this.#broadcastPosition()
   }
@@ -250,13 +250,22 @@ export class TeacherView {
    * @param {{branch?: number, at?: number}} [position]
    */
   async present({ session, key, viewKey }, position = this.#lastPositions.get(session)) {
-    this.#broadcastInFlight = true
     const { viewMode } = this.#options.app.store.view
     const stage = { session, viewKey, key, viewName: viewMode, ...position }
+    if (!(await this.#send(stage))) return
     this.state = { type: 'teacher-view', ...stage }
-    await this.#options.send(stage)
-    this.#broadcastInFlight = false
     this.enter()
+  }
+
+  /**
+   * Sends an update of the teacher's view, and returns whether the class accepted it.
+   * @param {Omit<TeacherViewFrame, 'type'>} stage
+   */
+  async #send(stage) {
+    this.#updatesInFlight++
+    const done = await this.#options.send(stage)
+    this.#updatesInFlight--
+    return Boolean(done)
   }
 }
 
