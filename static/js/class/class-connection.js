@@ -1,10 +1,13 @@
-// The WebSocket connection to a class, and the class state received over it.
+// The WebSocket connection to a class, the class state received over it, and the inputs that wait for a reply.
 
+import { markWaiting } from '../components/waiting.js'
 import { LiveConnection, RequestRejectedError } from '../net/live.js'
 import { updateStudents } from './student-status.js'
 
 /** @import { ClassDoneFrame, ClassFrame, Student, StudentsFrame, TeacherViewFrame } from '../net/classes.js' */
 /** @import { ConnectionState } from '../net/live.js' */
+
+/** @typedef {Record<string, unknown>} Input  Describes what the user chose. It is often the request frame itself. */
 
 export class ClassConnection {
   /**
@@ -28,6 +31,11 @@ export class ClassConnection {
   /** @type {Set<() => void>} */
   #listeners = new Set()
   #notifyScheduled = false
+  /**
+   * The latest input for each subject, until that input has finished. See `perform`.
+   * @type {Map<string, {input: Input, result: Promise<any>}>}
+   */
+  #waitingInputs = new Map()
   #socket
   #showWarning
   #reconnect = () => this.#socket.reconnectNow()
@@ -81,6 +89,7 @@ export class ClassConnection {
     document.removeEventListener('visibilitychange', this.#catchUp)
     this.#socket.stop()
     this.#listeners.clear()
+    this.#waitingInputs.clear()
   }
 
   /**
@@ -173,5 +182,72 @@ export class ClassConnection {
       if (this.connection !== 'ended') this.#showWarning(error.message)
       return null
     }
+  }
+
+  /**
+   * Performs a user's input, which counts as waiting until `operation` settles. A repeat of the waiting input shares
+   * its result. Any other input for the same subject supersedes it.
+   * @template T
+   * @param {string} subject  what the input changes, such as "answer" or "student 7"
+   * @param {Input} input
+   * @param {(isLatest: () => boolean) => Promise<T>} operation  `isLatest` returns false once the input is superseded
+   *   or the page has left the class
+   * @returns {Promise<T>}
+   */
+  perform(subject, input, operation) {
+    const earlier = this.getWaiting(subject)
+    const isRepeat = earlier && JSON.stringify(earlier.input) === JSON.stringify(input)
+    if (isRepeat) return earlier.result
+
+    /** @type {{input: Input, result: Promise<any>}} */
+    const waiting = { input, result: Promise.resolve() }
+    this.#waitingInputs.set(subject, waiting)
+    const isLatest = () => this.getWaiting(subject) === waiting
+    waiting.result = operation(isLatest).finally(() => {
+      if (isLatest()) this.#waitingInputs.delete(subject)
+      this.notify()
+    })
+    this.notify()
+    return waiting.result
+  }
+
+  /**
+   * Performs an input that consists of one request.
+   * @param {string} subject
+   * @param {Input} frame  a request frame of the class protocol
+   */
+  performRequest(subject, frame) {
+    return this.perform(subject, frame, () => this.request(frame))
+  }
+
+  /**
+   * Returns the subject's waiting input and its result, if there is one.
+   * @param {string} subject
+   */
+  getWaiting(subject) {
+    return this.#waitingInputs.get(subject)
+  }
+
+  /**
+   * Reports whether the subject has a waiting input with all the fields of `pattern`.
+   * @param {string} subject
+   * @param {Input} [pattern]
+   */
+  isWaiting(subject, pattern = {}) {
+    const input = this.getWaiting(subject)?.input
+    return input !== undefined && Object.entries(pattern).every(([field, value]) => input[field] === value)
+  }
+
+  /**
+   * Returns the click handler and the mark of a button that sends a request. The button ignores presses while its
+   * subject waits, because it was rendered from a state that is about to change.
+   * @param {string} subject
+   * @param {Input} frame  a request frame of the class protocol
+   */
+  bindRequest(subject, frame) {
+    const onclick = () => {
+      if (!this.isWaiting(subject)) void this.performRequest(subject, frame)
+    }
+    return { onclick, ...markWaiting(this.isWaiting(subject, { do: frame.do })) }
   }
 }

@@ -99,7 +99,7 @@ class ClassDashboard extends ClassComponent {
    * @param {Student[]} matches  the students who match the name filter
    */
   #renderHeader(joinedCount, counts, matches) {
-    const admitAll = () => void this.classroom.request({ do: 'admit' })
+    const admitAll = this.classroom.bindRequest('all students', { do: 'admit' })
     const rejectMatches = () => confirmRemoval(matches.filter(student => student.waiting))
     const setOrder = (/** @type {keyof typeof SORT_ORDERS} */ order) => {
       this.#order = order
@@ -112,7 +112,7 @@ class ClassDashboard extends ClassComponent {
       h('h2', null, 'Students'),
       h('p', { class: 'small muted grow' }, this.#summarize(joinedCount, counts)),
       h('p', { class: 'visually-hidden', role: 'status' }, attentionAnnouncement(counts)),
-      counts.waiting > 1 && h('button', { class: 'btn', onclick: admitAll }, `Admit all ${counts.waiting}`),
+      counts.waiting > 1 && h('button', { class: 'btn', ...admitAll }, `Admit all ${counts.waiting}`),
       counts.waiting > 1 && h('button', { class: 'btn', onclick: rejectMatches }, 'Reject all…'),
       joinedCount > MAX_INDIVIDUAL_TILES && this.#renderNameFilter(),
       joinedCount > SMALL_CLASS_SIZE && segmentedControl('Sort order', SORT_ORDERS, this.#order, setOrder),
@@ -164,7 +164,7 @@ class ClassDashboard extends ClassComponent {
         class: 'btn',
         'aria-pressed': String(isLocked),
         title: 'While student controls are locked, students can only watch your run',
-        onclick: () => void classroom.request({ do: 'lock', on: !isLocked }),
+        ...classroom.bindRequest('lock', { do: 'lock', on: !isLocked }),
       },
       'Lock controls',
     )
@@ -214,9 +214,9 @@ class ClassDashboard extends ClassComponent {
 
   /** @param {Student} student */
   #renderAdmitButton({ studentId, name }) {
-    const onclick = () => void this.classroom.request({ do: 'admit', studentId })
+    const admit = this.classroom.bindRequest(`student ${studentId}`, { do: 'admit', studentId })
     const spokenName = h('span', { class: 'visually-hidden' }, ` ${name}`)
-    return h('button', { class: 'btn primary tile-admit', onclick }, 'Admit', spokenName)
+    return h('button', { class: 'btn primary tile-admit', ...admit }, 'Admit', spokenName)
   }
 
   /**

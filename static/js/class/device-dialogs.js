@@ -53,11 +53,11 @@ class DeviceRequestsDialog extends ClassDialog {
   }
 
   #renderRejectMismatches() {
-    const onclick = () => void this.classroom.request({ do: 'reject-mismatches' })
+    const reject = this.classroom.bindRequest('mismatches', { do: 'reject-mismatches' })
     return h(
       'p',
       { class: 'row', key: 'mismatches' },
-      h('button', { class: 'btn', onclick }, 'Reject all mismatched names'),
+      h('button', { class: 'btn', ...reject }, 'Reject all mismatched names'),
       h('span', { class: 'small' }, 'You can then approve the rest.'),
     )
   }
@@ -71,11 +71,11 @@ class DeviceRequestsDialog extends ClassDialog {
     if (devices.length === 0) return null
 
     const skipped = requests.length - devices.length
-    const onclick = () => void this.classroom.request({ do: 'approve-devices', devices })
+    const approve = this.classroom.bindRequest('all devices', { do: 'approve-devices', devices })
     return h(
       'p',
       { class: 'row', key: 'all' },
-      h('button', { class: 'btn primary', onclick }, 'Approve all'),
+      h('button', { class: 'btn primary', ...approve }, 'Approve all'),
       skipped > 0 && h('span', { class: 'small' }, `Skips ${pluralize(skipped, 'request')} with a warning.`),
     )
   }

@@ -4,6 +4,7 @@ import { deleteClassKeys } from '../app/teaching/class-keys.js'
 import { defineComponent } from '../components/component.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { pluralize } from '../model/text/names.js'
 import { ClassComponent } from './class-component.js'
 import { listDeviceRequests } from './device-requests.js'
@@ -26,7 +27,7 @@ export const renderDecisionButtons = (classroom, { device, code }) =>
   Object.entries({ 'approve-device': 'Approve', 'reject-device': 'Reject' }).map(([action, label]) =>
     h(
       'button',
-      { class: 'btn', onclick: () => void classroom.request({ do: action, device }) },
+      { class: 'btn', ...classroom.bindRequest(`device ${device}`, { do: action, device }) },
       label,
       h('span', { class: 'visually-hidden' }, ` ${code}`),
     ),
@@ -66,12 +67,13 @@ function describeOwnRequest({ rejected, mismatch, unclaimed }) {
 export function renderOwnRequest(classroom, request) {
   const [heading, advice] = describeOwnRequest(request)
   const cancel = async () => {
-    const done = await classroom.request({ do: 'leave' })
+    const done = await classroom.performRequest('membership', { do: 'leave' })
     const hasLeft = done || classroom.connection === 'ended'
     if (!hasLeft) return
     deleteClassKeys(classroom.code)
     location.hash = `#/c/${classroom.code}`
   }
+  const mark = markWaiting(classroom.isWaiting('membership'))
   return [
     h('h2', null, heading),
     h('p', null, advice),
@@ -81,7 +83,7 @@ export function renderOwnRequest(classroom, request) {
       { class: 'muted' },
       'You can close this page and come back. The class opens here once the device is approved. The request expires after 24 hours.',
     ),
-    h('button', { class: request.mismatch ? 'btn primary' : 'btn', onclick: cancel }, 'Change ID or name'),
+    h('button', { class: request.mismatch ? 'btn primary' : 'btn', ...mark, onclick: cancel }, 'Change ID or name'),
   ]
 }
 

@@ -6,6 +6,7 @@ import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { openMenu } from '../components/menu.js'
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { clamp } from '../model/clamp.js'
 import { pluralize } from '../model/text/names.js'
 import { openStudentActionsMenu } from './class-menus.js'
@@ -253,7 +254,7 @@ class GradebookPage extends GradesPage {
     return h(
       'div',
       { class: 'grades-header' },
-      h('h2', null, 'Gradebook'),
+      h('h2', markWaiting(classroom.isWaiting('grades')), 'Gradebook'),
       h('p', null, book ? `${describeEnrollment(book)} · ${pluralize(book.maxPoints, 'point')}` : 'Loading…'),
       h('label', { class: 'search-field' }, icon('search'), h('input', { ...search, '.value': this.#query, oninput })),
       renderRosterButton(),
@@ -423,7 +424,7 @@ class GradebookPage extends GradesPage {
     const toggle = {
       label: column.excluded ? 'Include this column' : 'Exclude this column',
       note: 'affects the totals, the CSV file and students’ own scores',
-      run: () => void classroom.request({ do: 'count', column: column.id, counted }),
+      run: () => void classroom.performRequest('grades', { do: 'count', column: column.id, counted }),
     }
     const regrade = {
       label: 'Regrade this lecture…',

@@ -5,6 +5,7 @@ import { ApiError, fetchScenarios, errorMessage } from '../net/api.js'
 import { createClass } from '../net/classes.js'
 import { site } from '../net/site.js'
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Component, defineComponent } from '../components/component.js'
 import { groupCatalog } from '../catalog/catalog-groups.js'
@@ -161,7 +162,12 @@ class NewClassForm extends Component {
     })
     const submitButton = h(
       'button',
-      { type: 'submit', class: 'btn primary large', 'aria-disabled': this.#busy ? 'true' : null },
+      {
+        type: 'submit',
+        class: 'btn primary large',
+        'aria-disabled': this.#busy ? 'true' : null,
+        ...markWaiting(this.#busy),
+      },
       'Create class',
     )
 
@@ -250,7 +256,7 @@ class RunSelector extends Component {
     const buttonClass = currentClassroom() ? 'btn primary' : 'btn'
     const button = h(
       'button',
-      { type: 'submit', class: buttonClass, 'aria-disabled': this.#busy ? 'true' : null },
+      { type: 'submit', class: buttonClass, 'aria-disabled': this.#busy ? 'true' : null, ...markWaiting(this.#busy) },
       'Present',
     )
     return [h('form', { class: 'row', onsubmit }, select, button)]

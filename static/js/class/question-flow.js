@@ -12,7 +12,6 @@ const DOUBLE_PRESS_MS = 1500
 
 export class QuestionFlow {
   #classroom
-  #isMoving = false
   /** The timer that runs while a press would be a double press, or 0. */
   #doublePressTimer = 0
 
@@ -23,8 +22,10 @@ export class QuestionFlow {
 
   /** Whether presses are ignored, so that a double press does not end a question before anyone can answer it. */
   get isBusy() {
-    const question = this.#classroom.frame?.question
-    return this.#isMoving || (this.#doublePressTimer !== 0 && !question?.answered)
+    const classroom = this.#classroom
+    const question = classroom.frame?.question
+    const isMoving = classroom.isWaiting('question', { do: 'move' })
+    return isMoving || (this.#doublePressTimer !== 0 && !question?.answered)
   }
 
   /**
@@ -42,43 +43,59 @@ export class QuestionFlow {
     const isDue = stop && isAtStop(store, stop)
     const isAsking = frame.question || isDue
     const nextRun = findNextRun(store)
-    if (nextRun && !isAsking) return { label: 'Next part', run: () => void showRun(app, nextRun) }
+    if (nextRun && !isAsking) {
+      return {
+        label: 'Next part',
+        run: () => void this.#perform({ do: 'move', control: 'next' }, () => showRun(app, nextRun)),
+      }
+    }
 
     if (stop) {
       const label = isDue && !frame.question ? 'Ask the class' : 'Next question'
-      return { label, run: () => void this.moveTo(stop.key) }
+      return { label, run: () => this.moveTo(stop.key) }
     }
 
     const isFinished = store.atEnd && store.branch.info.script?.done && !nextRun
     if (isFinished) return null
     const hasQuestions = listStops(store).some(({ question }) => question)
-    return hasQuestions ? { label: 'Skip to the end', run: () => void this.moveTo('') } : null
+    return hasQuestions ? { label: 'Skip to the end', run: () => this.moveTo('') } : null
   }
 
   /**
    * Ends the current question and skips to a step of the lesson. If that step is a question, it asks the class.
    * @param {string} key  The step, as "section.step", or '' for the end of the lesson.
+   * @param {string} [control]  Names the control that shows that the move waits.
    */
-  async moveTo(key) {
-    if (this.isBusy) return
+  moveTo(key, control = 'next') {
+    if (!this.isBusy) void this.#perform({ do: 'move', control }, () => this.#move(key))
+  }
+
+  /** @param {string} key */
+  async #move(key) {
     const classroom = this.#classroom
     const { view } = classroom.app.store
-    this.#isMoving = true
-    classroom.notify()
-    try {
-      // The question must stop accepting answers before the run shows what happens.
-      const hasEnded = await this.#endQuestion()
-      if (!hasEnded) return
-      const hasArrived = await skipToStop(classroom.app, key)
-      if (!hasArrived) return
+    // The question must stop accepting answers before the run shows what happens.
+    const hasEnded = await this.#endQuestion()
+    if (!hasEnded) return
+    const hasArrived = await skipToStop(classroom.app, key)
+    if (!hasArrived) return
 
-      const question = getQuestion(view.scenario, findScriptOfStep(view, key), key)
-      if (question) await classroom.request({ do: 'ask', ...questionFromLesson(question) })
-      this.#restartDoublePressTimer()
-    } finally {
-      this.#isMoving = false
-      classroom.notify()
-    }
+    const question = getQuestion(view.scenario, findScriptOfStep(view, key), key)
+    if (question) await classroom.request({ do: 'ask', ...questionFromLesson(question) })
+    this.#restartDoublePressTimer()
+  }
+
+  /**
+   * Performs an input once the previous one has finished, so that `operation` reads the question as that one left it.
+   * @param {{do?: 'move', control: string}} input
+   * @param {() => Promise<unknown>} operation
+   */
+  #perform(input, operation) {
+    const previous = this.#classroom.getWaiting('question')
+    return this.#classroom.perform('question', input, async () => {
+      if (previous) await previous.result
+      await operation()
+    })
   }
 
   #restartDoublePressTimer() {
@@ -101,36 +118,40 @@ export class QuestionFlow {
 
   /** Reveals the answer to the current question, or hides it again. */
   toggleAnswer() {
-    const question = this.#classroom.frame?.question
-    if (question && !this.isBusy) {
-      void this.#classroom.request({ do: 'reveal', question: question.id, revealed: !question.revealed })
-    }
+    if (this.isBusy) return
+    void this.#perform({ control: 'reveal' }, async () => {
+      const question = this.#classroom.frame?.question
+      if (question) await this.#classroom.request({ do: 'reveal', question: question.id, revealed: !question.revealed })
+    })
   }
 
   /**
    * Ends the current question. If it was about the run and its answer was revealed, the run plays on, unless
    * another question is due.
    */
-  async finish() {
-    const { app, frame } = this.#classroom
-    const { revealed, puzzle, lesson } = frame?.question ?? {}
-    if (this.isBusy || !(await this.#endQuestion())) return
-    const isAboutRun = lesson || !puzzle
-    if (revealed && isAboutRun && !this.#dueQuestion) app.playback.play()
+  finish() {
+    if (this.isBusy) return
+    void this.#perform({ control: 'end' }, async () => {
+      const { app, frame } = this.#classroom
+      const { revealed, puzzle, lesson } = frame?.question ?? {}
+      if (!(await this.#endQuestion())) return
+      const isAboutRun = lesson || !puzzle
+      if (revealed && isAboutRun && !this.#dueQuestion) app.playback.play()
+    })
   }
 
   /**
    * Handles a press of the presentation remote. Successive presses ask the lesson's question, reveal the answer and
-   * resume playback.
+   * resume playback. A press is ignored while the previous one waits for the server.
    * @returns {boolean} whether the press was handled
    */
   advance() {
     const question = this.#classroom.frame?.question
     const due = this.#dueQuestion
-    if (this.isBusy) return true
-    if (question?.revealed) void this.finish()
+    if (this.isBusy || this.#classroom.isWaiting('question')) return true
+    if (question?.revealed) this.finish()
     else if (question) this.toggleAnswer()
-    else if (due) void this.moveTo(due.key)
+    else if (due) this.moveTo(due.key)
     return Boolean(question ?? due)
   }
 

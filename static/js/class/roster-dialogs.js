@@ -3,6 +3,7 @@
 import { defineComponent } from '../components/component.js'
 import { labeledField } from '../components/labeled-field.js'
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { toSentence } from '../model/text/format.js'
 import { errorMessage } from '../net/api.js'
 import { importRoster } from '../net/classes.js'
@@ -96,11 +97,12 @@ class RosterDialog extends ClassDialog {
   }
 
   #renderReplacementNote() {
+    const mark = markWaiting(this.classroom.isWaiting('roster'))
     return h(
       'p',
       { class: 'small muted' },
       'Include all current students. Those who have joined keep their scores, even if you ',
-      h('button', { class: 'link', onclick: () => void this.#removeRoster() }, 'stop using a roster'),
+      h('button', { class: 'link', ...mark, onclick: () => void this.#removeRoster() }, 'stop using a roster'),
       '.',
     )
   }
@@ -174,7 +176,10 @@ class RosterDialog extends ClassDialog {
   }
 
   async #removeRoster() {
-    if (await this.classroom.request({ do: 'remove-roster' })) this.close()
+    const removal = this.classroom.performRequest('roster', { do: 'remove-roster' })
+    this.refresh()
+    if (await removal) this.close()
+    else this.refresh()
   }
 
   /** Previews the pasted roster, or imports the roster that was previewed. It returns whether the dialog is done. */

@@ -171,7 +171,7 @@ export class ScoreDetails extends Component {
     /** @type {(label: string, kept: object) => Child} */
     const undo = (label, kept) =>
       this.#renderAction(label, () =>
-        currentClassroom()?.request({ do: 'adjust', studentId, column: column.id, ...kept }),
+        currentClassroom()?.performRequest('grades', { do: 'adjust', studentId, column: column.id, ...kept }),
       )
     return [
       points !== undefined && undo('Undo override', { extension }),

@@ -37,10 +37,12 @@ class MyWorkDialog extends ClassDialog {
   connectedCallback() {
     super.connectedCallback()
     const unsubscribe = this.classroom.subscribe(() => (this.isConnected ? this.refresh() : unsubscribe()))
-    this.addEventListener(
-      'click',
-      event => /** @type {Element} */ (event.target).matches('li > button') && this.close(),
-    )
+    this.addEventListener('click', async event => {
+      const opensAssignment = /** @type {Element} */ (event.target).matches('li > button')
+      if (!opensAssignment) return
+      await this.classroom.getWaiting('run')?.result // Until then, the button shows that it waits.
+      this.close()
+    })
   }
 
   renderBody() {

@@ -6,29 +6,33 @@ import { isAskedInClass } from '../app/teaching/questions.js'
 import { renderInline, renderMarkdown } from '../components/markdown.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { renderClassQuestion } from './class-question.js'
 import { isAtStop, listStops, listUpcomingStops } from './lesson-stops.js'
 
 /** @import { PlayerAction } from '../app/app.js' */
 /** @import { ClassQuestion } from '../net/classes.js' */
-/** @import { Classroom } from './classroom.js' */
+/** @import { ClassAction, Classroom } from './classroom.js' */
 
 /**
  * Renders the live results of the current question.
  * @param {Classroom} classroom
  * @param {ClassQuestion} question
  */
-export function renderQuestionResults({ app, frame, projector }, question) {
+export function renderQuestionResults(classroom, question) {
+  const { app, frame, projector } = classroom
   const { id, answered, revealed } = question
   // The server always sends teachers the counts and the correct answer, which the class must not see yet. Any of the
   // teacher's windows may be projected, so until the reveal none marks the answer. Only the dashboard shows the counts.
-  const counts = projector || app.store.view.presenting ? undefined : question.counts
+  const isProjected = projector || app.store.view.presenting
+  const counts = isProjected ? undefined : question.counts
+  const mark = markWaiting(isProjected && classroom.isWaiting('question')) // A presentation remote has no button.
   return h(
     'div',
     { class: 'class-result', key: `result ${id}` },
     h(
       'p',
-      { class: 'row small muted', 'aria-live': 'off' },
+      { class: 'row small muted', 'aria-live': 'off', ...mark },
       h('span', { class: 'grow' }, `Question ${id}`),
       h('strong', null, `${answered} of ${frame?.students ?? 0} answered`),
     ),
@@ -44,14 +48,25 @@ export function renderPresentedRunNotice(classroom) {
   const { access, connection, page, isDiverged } = classroom.app.store.view
   if (page !== 'session' || access === 'act' || connection !== 'open') return null
   const owner = classroom.teacherView.state?.owner ?? 'a student'
+  const mark = markWaiting(classroom.isWaiting('run', { do: 'previous' }))
   return h(
     'div',
     { class: 'class-step class-notice', key: 'notice' },
     h('p', null, isDiverged ? 'You are presenting a read-only run.' : `You are presenting ${owner}’s run.`),
-    h('button', { class: 'btn', onclick: () => void classroom.presentCopy() }, 'Continue with a copy'),
+    renderCopyButton(classroom),
     classroom.previousTeacherRun &&
-      h('button', { class: 'btn primary', onclick: () => void classroom.presentPreviousRun() }, 'Back to my run'),
+      h(
+        'button',
+        { class: 'btn primary', ...mark, onclick: () => void classroom.presentPreviousRun() },
+        'Back to my run',
+      ),
   )
+}
+
+/** @param {Classroom} classroom */
+function renderCopyButton(classroom) {
+  const mark = markWaiting(classroom.isWaiting('run', { do: 'copy' }))
+  return h('button', { class: 'btn', ...mark, onclick: () => void classroom.presentCopy() }, 'Continue with a copy')
 }
 
 /**
@@ -78,16 +93,18 @@ export function renderLessonControls(classroom) {
  * Renders the buttons that ask, reveal and end questions. The usual next step is the primary button.
  * @param {Classroom} classroom
  * @param {PlayerAction|null} next  The command that moves on within the lesson.
- * @param {PlayerAction|null} nextLesson  The command that opens the next lesson, if this one has finished.
+ * @param {ClassAction|null} nextLesson  The command that opens the next lesson, if this one has finished.
  */
-function renderLessonButtons({ questionFlow: flow, frame }, next, nextLesson) {
-  /** @param {{key: string, label: string, run: () => unknown, isPrimary?: boolean}} action */
-  const renderButton = ({ key, label, run, isPrimary }) => {
+function renderLessonButtons(classroom, next, nextLesson) {
+  const { questionFlow: flow, frame } = classroom
+  /** @param {{key: string, label: string, run: () => unknown, isPrimary?: boolean, isWaiting?: boolean}} action */
+  const renderButton = ({ key, label, run, isPrimary, isWaiting }) => {
     const props = {
       class: `btn ${key === 'next' ? 'next' : ''} ${isPrimary ? 'primary' : ''}`,
       key,
       'aria-disabled': flow.isBusy ? 'true' : null,
       'aria-keyshortcuts': run === next?.run ? 'N' : null,
+      ...markWaiting(isWaiting || classroom.isWaiting('question', { control: key })),
       onclick: () => {
         if (!flow.isBusy) run()
       },
@@ -109,7 +126,7 @@ function renderLessonButtons({ questionFlow: flow, frame }, next, nextLesson) {
   }
 
   const forward = next ?? nextLesson
-  if (forward) actions.push({ key: 'next', label: forward.label, run: forward.run, isPrimary: !awaitsReveal })
+  if (forward) actions.push({ key: 'next', ...forward, isPrimary: !awaitsReveal })
   return h('div', { class: 'class-step lesson-actions', key: 'actions' }, actions.map(renderButton))
 }
 
@@ -138,7 +155,9 @@ function renderLessonNotes(classroom, isFinished) {
  * Renders the question or task at the cursor, and the links that ask it again or go to the next task.
  * @param {Classroom} classroom
  */
-function renderStopNotes({ questionFlow: flow, frame, app: { store } }) {
+function renderStopNotes(classroom) {
+  const { questionFlow: flow, frame } = classroom
+  const { store } = classroom.app
   const { scenario } = store.view
   const stop = frame?.question ? null : listStops(store).findLast(candidate => isAtStop(store, candidate))
   const [upcoming] = listUpcomingStops(store)
@@ -146,7 +165,10 @@ function renderStopNotes({ questionFlow: flow, frame, app: { store } }) {
    * @param {string} label
    * @param {string} key
    */
-  const link = (label, key) => h('button', { class: 'link', key, onclick: () => void flow.moveTo(key) }, label)
+  const link = (label, key) => {
+    const mark = markWaiting(classroom.isWaiting('question', { control: label }))
+    return h('button', { class: 'link', key, ...mark, onclick: () => flow.moveTo(key, label) }, label)
+  }
 
   const prompt = stop?.question?.prompt ?? stop?.task?.goal ?? ''
   const wasAsked = stop?.question && isAskedInClass(store.view, stop.key)
@@ -167,13 +189,12 @@ export function renderPrivateViewNotice(classroom) {
   const { name, session } = classroom.students.get(classroom.viewedStudent) ?? { name: 'A student' }
   /**
    * @param {string} label
-   * @param {() => unknown} run
-   * @param {string} [className]
+   * @param {boolean} named
    */
-  const button = (label, run, className = '') =>
-    h('button', { class: `btn ${className}`, onclick: () => void run() }, label)
-  const showWithName = () => classroom.presentStudentRun(classroom.viewedStudent, /* named */ true)
-  const showAnonymously = () => classroom.presentStudentRun(classroom.viewedStudent, /* named */ false)
+  const renderShowButton = (label, named) => {
+    const onclick = () => void classroom.presentStudentRun(classroom.viewedStudent, named)
+    return h('button', { class: 'btn', ...markWaiting(classroom.isWaiting('run', { named })), onclick }, label)
+  }
 
   return h(
     'section',
@@ -187,10 +208,10 @@ export function renderPrivateViewNotice(classroom) {
     h(
       'div',
       { class: 'row' },
-      button('Back to the presented run', () => classroom.leaveStudentRun(), 'primary'),
-      session && button('Show it to the class', showWithName),
-      session && button('Show it anonymously', showAnonymously),
-      button('Continue with a copy', () => classroom.presentCopy()),
+      h('button', { class: 'btn primary', onclick: () => classroom.leaveStudentRun() }, 'Back to the presented run'),
+      session && renderShowButton('Show it to the class', /* named */ true),
+      session && renderShowButton('Show it anonymously', /* named */ false),
+      renderCopyButton(classroom),
     ),
   )
 }
