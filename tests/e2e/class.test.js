@@ -62,6 +62,20 @@ async function electWithOneVote(app, node, voter) {
     await app.page.locator('#diagram, main:not(:has(#diagram)) rp-cluster').getByRole('button', { name }).click()
 }
 
+/**
+ * Presses a button while the page's HTTP requests are held back, and waits until the button shows that it waits.
+ * @param {AppPage} app
+ * @param {import('playwright-core').Locator} button
+ */
+async function pressOnSlowNetwork({ page }, button) {
+  let release = () => {}
+  const released = new Promise(resolve => (release = () => resolve(null)))
+  await page.route('**/api/**', route => released.then(() => route.fallback()))
+  await button.click()
+  await button.and(page.locator('[data-waiting]')).waitFor()
+  release()
+}
+
 /** Returns an element's rectangle. @param {import('playwright-core').Locator} locator @returns {Promise<DOMRect>} */
 const boxOf = locator => locator.evaluate(element => element.getBoundingClientRect().toJSON())
 
@@ -261,7 +275,7 @@ serverTest(
     await teacher.dialog.getByLabel('Topic').selectOption('A log puzzle')
     await teacher.dialog.getByLabel('Link or logs').fill(`${server.url}/#/puzzle/1,1,2/1,1,1,3/1?answers=hidden`)
     await assertAccessible(teacher, 'puzzle question dialog')
-    await teacher.dialog.getByRole('button', { name: 'Ask', exact: true }).click()
+    await pressOnSlowNetwork(teacher, teacher.dialog.getByRole('button', { name: 'Ask', exact: true }))
 
     const question = otter.page.getByRole('region', { name: 'Which nodes can win the next election?' })
     await question.getByRole('row', { name: 'N-2 term 1 term 1 term 1 term 3' }).waitFor()
@@ -349,7 +363,7 @@ crossBrowserServerTest(
     await teacher.button('Exit').click()
 
     await chooseFromMenu(otter, 'My work…')
-    await otter.dialog.getByRole('button', { name: 'Start Elect N-2' }).click()
+    await pressOnSlowNetwork(otter, otter.dialog.getByRole('button', { name: 'Start Elect N-2' }))
     await otter.waitForText('Solve it to submit it automatically.')
     await electWithOneVote(otter, 2, 1)
     await otter.waitForText('Submitted. Your best is 3 of 3 stars.')
@@ -383,7 +397,7 @@ serverTest(
     await electWithOneVote(otter, 2, 1)
     await otter.waitForText('Submitting…')
     await assertAccessible(otter, 'solved challenge in a class')
-    await otter.button('Next assignment').click()
+    await pressOnSlowNetwork(otter, otter.button('Next assignment'))
     await otter.waitForText('Make two nodes leaders at the same time')
     await waitForFinished('Elect N-2', 0)
     await otter.page.reload()
