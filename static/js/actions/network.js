@@ -1,6 +1,7 @@
 // Dialogs for network faults: partitioning the cluster, and cutting or slowing individual links.
 
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
@@ -152,7 +153,7 @@ class NetworkDialog extends Dialog {
         if (done) this.close()
       }
       const onclick = () => this.app.enqueue(label, heal)
-      return h('button', { ...props, 'data-waiting': isWaitingFor(this.state, { name: label }), onclick }, label)
+      return h('button', { ...props, ...markWaiting(isWaitingFor(this.state, { name: label })), onclick }, label)
     }
 
     const buttons = h(
@@ -290,7 +291,7 @@ class LinksDialog extends Dialog {
       class: 'btn',
       'aria-disabled': disabledReason ? 'true' : null,
       title: disabledReason || null,
-      'data-waiting': isWaitingFor(this.state, { name }),
+      ...markWaiting(isWaitingFor(this.state, { name })),
       onclick: () => this.#actOrWarn(name, () => action, disabledReason),
     }
     return h('button', props, label)
@@ -401,7 +402,7 @@ class LinksDialog extends Dialog {
       class: `btn link-state ${cssClass}`,
       'aria-label': `Link from ${nodeName(from)} to ${nodeName(to)}: ${label}`,
       'aria-disabled': blockedReason ? 'true' : null,
-      'data-waiting': isWaitingFor(this.state, { name }),
+      ...markWaiting(isWaitingFor(this.state, { name })),
       onclick: () => this.#actOrWarn(name, getToggleAction, blockedReason),
     }
     return h('td', null, h('button', buttonProps, label))

@@ -2,6 +2,7 @@
 
 import { isWaitingFor } from '../app/store.js'
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { replayButton } from './replay-button.js'
 
 /** @import { App } from '../app/app.js' */
@@ -23,6 +24,6 @@ export function renderRemedyButtons(app, { fix, rule }) {
   // The button disappears with the stall, so a second click must not apply the remedy again.
   const isWaiting = isWaitingFor(app.store.view, { name: 'remedy' })
   const onclick = () => isWaiting || app.enqueue('remedy', applyRemedy)
-  const props = { class: 'btn', 'data-waiting': isWaiting, onclick }
+  const props = { class: 'btn', ...markWaiting(isWaiting), onclick }
   return [fix && h('button', props, fix.label), rule && replayButton(app, rule)]
 }

@@ -2,6 +2,7 @@
 
 import { isWaitingFor } from '../app/store.js'
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 
 /** @import { App } from '../app/app.js' */
 
@@ -29,7 +30,7 @@ export function replayButton(app, rule) {
   const isWaiting = isWaitingFor(app.store.view, { name: 'replay' })
   return h(
     'button',
-    { class: 'btn', 'data-waiting': isWaiting, onclick: isWaiting ? null : onclick },
+    { class: 'btn', ...markWaiting(isWaiting), onclick: isWaiting ? null : onclick },
     'Replay with the rule on',
   )
 }

@@ -2,6 +2,7 @@
 // focus when it closes.
 
 import { h, patch } from './vdom.js'
+import { markWaiting } from './waiting.js'
 import { Component } from './component.js'
 import { icon } from './icons.js'
 
@@ -148,18 +149,13 @@ export class Dialog extends Component {
 
   /** @param {string} reason  Why the form cannot be submitted, or '' if it can. */
   #renderFooter(reason) {
-    const submitProps = {
-      type: 'submit',
-      class: 'btn primary',
-      'aria-disabled': reason ? 'true' : null,
-      'data-waiting': this.#isSubmitting,
-    }
+    const state = { 'aria-disabled': reason ? 'true' : null, ...markWaiting(this.#isSubmitting) }
     return h(
       'footer',
       { class: 'dialog-footer' },
       h('p', { class: `small grow ${this.#hasInput ? 'warn' : 'muted'}`, role: 'status' }, reason),
       h('button', { class: 'btn', onclick: () => this.close() }, 'Cancel'),
-      h('button', submitProps, this.submitLabel),
+      h('button', { type: 'submit', class: 'btn primary', ...state }, this.submitLabel),
     )
   }
 

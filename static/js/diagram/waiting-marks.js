@@ -2,6 +2,9 @@
 
 /** @import { DiagramModel } from './diagram.js' */
 
+/** The attributes that stripe a control and tell a screen reader that it waits. */
+export const WAITING_ATTRIBUTES = { 'data-waiting': '', 'aria-description': 'Waiting for the server' }
+
 const MARKABLE_BUTTONS = 'button:is([data-node], [data-pending-message], [data-past-message], .deliver-all)'
 
 /**
@@ -11,7 +14,7 @@ const MARKABLE_BUTTONS = 'button:is([data-node], [data-pending-message], [data-p
 const markedViews = new WeakSet()
 
 /**
- * Updates the attribute `data-waiting` of a view's buttons. Call it at the end of each drawing.
+ * Updates the marks of a view's buttons. Call it at the end of each drawing.
  * @param {HTMLElement} view
  * @param {DiagramModel} model
  */
@@ -22,7 +25,10 @@ export function drawWaitingMarks(view, { waitingInputs = [] }) {
 
   for (const button of /** @type {NodeListOf<HTMLElement>} */ (view.querySelectorAll(MARKABLE_BUTTONS))) {
     const isWaiting = waitingInputs.some(input => isControlOf(input, button))
-    button.toggleAttribute('data-waiting', isWaiting)
+    for (const [name, value] of Object.entries(WAITING_ATTRIBUTES)) {
+      if (isWaiting) button.setAttribute(name, value)
+      else button.removeAttribute(name)
+    }
   }
 }
 

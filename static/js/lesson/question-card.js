@@ -1,6 +1,7 @@
 // Asks the lesson question, or shows the task, at the cursor in presentation mode, which has no steps.
 
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
 import { isWaitingFor } from '../app/store.js'
@@ -70,7 +71,7 @@ class QuestionCard extends Component {
     const undoProps = {
       class: 'btn ghost muted',
       'aria-disabled': status.actions.length > 0 ? null : 'true',
-      'data-waiting': isWaitingFor(this.state, { name: 'undo' }),
+      ...markWaiting(isWaitingFor(this.state, { name: 'undo' })),
       onclick: () => enqueueMove('undo', current => app.seek(findUndoTarget(current))),
     }
     const undoButton = h('button', undoProps, icon('back'), 'Undo')

@@ -1,6 +1,7 @@
 // Renders a lesson's task in the player and in a presentation: its goal, its buttons and one slot for feedback.
 
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
 import { getGoalRestriction, getTaskStatus } from '../app/teaching/goal-status.js'
@@ -224,7 +225,7 @@ export function renderTaskHelp(app, status, showMe) {
     class: 'btn large ghost task-help',
     key: 'help',
     type: 'button',
-    'data-waiting': isWaitingFor(store.view, { name: 'task-help' }),
+    ...markWaiting(isWaitingFor(store.view, { name: 'task-help' })),
     onclick: () => app.enqueue('task-help', help),
   }
   return h('button', props, hasMoreHints(store, status) ? [icon('bulb'), hintLabel] : 'Show me')

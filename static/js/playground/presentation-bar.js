@@ -1,6 +1,7 @@
 // The title bar of presentation mode, which shows the current section, the progress, and the Next and Exit buttons.
 
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { advancePresentation, isScenarioFinished, setPresenting } from '../app/playback/presentation.js'
 import { isWaitingFor } from '../app/store.js'
@@ -24,7 +25,7 @@ class PresentationBar extends Component {
       'button',
       {
         'aria-disabled': isFinished ? 'true' : null,
-        'data-waiting': isWaitingFor(this.state, { name: 'advance' }),
+        ...markWaiting(isWaitingFor(this.state, { name: 'advance' })),
         onclick: () => advancePresentation(this.app),
       },
       isFinished ? 'End' : ['Next', h('kbd', { 'aria-hidden': 'true' }, '→')],

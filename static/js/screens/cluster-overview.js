@@ -1,6 +1,7 @@
 // The playground's status of the invariants, and its buttons that act on the whole cluster.
 
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { runCommand } from '../actions/context-menus.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
@@ -176,7 +177,7 @@ function renderClusterCommand(app, classes, iconName, findCommand, ...details) {
       key: classes,
       'aria-disabled': disabledReason ? 'true' : null,
       title: toSentence(disabledReason) || null,
-      'data-waiting': isWaitingFor(app.store.view, { name: classes }),
+      ...markWaiting(isWaitingFor(app.store.view, { name: classes })),
       onclick: () => app.enqueue(classes, press),
     },
     icon(iconName),

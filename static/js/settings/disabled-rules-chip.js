@@ -14,6 +14,7 @@ import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { openMenu } from '../components/menu.js'
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { listDisabledRules } from '../model/rules/disabled-rules.js'
 import { PROFILES, RULES } from '../model/schema/schema-rules.js'
 import { listShownChanges } from './disabled-rules-slot.js'
@@ -105,7 +106,7 @@ class DisabledRulesChip extends RulesChip {
     const onclick = () => isWaiting || restoreRules(this.app, rules) // A double click must not create two branches.
     return h(
       'button',
-      { class: 'disabled-rules-restore', 'aria-label': label, title: label, 'data-waiting': isWaiting, onclick },
+      { class: 'disabled-rules-restore', 'aria-label': label, title: label, ...markWaiting(isWaiting), onclick },
       icon('close'),
     )
   }

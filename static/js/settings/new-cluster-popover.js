@@ -11,6 +11,7 @@ import { buildConfig, hasRules, listImplementations } from '../app/settings/sett
 import { pluralize } from '../model/text/names.js'
 import { STARTING_POINTS } from '../model/schema/schema-start.js'
 import { h } from '../components/vdom.js'
+import { markWaiting } from '../components/waiting.js'
 import { defineComponent } from '../components/component.js'
 import { Dialog } from '../components/dialog.js'
 import { icon } from '../components/icons.js'
@@ -91,7 +92,7 @@ class NewClusterPopover extends Dialog {
           type: 'submit',
           class: 'btn primary',
           'aria-disabled': this.#isStarting ? 'true' : null,
-          'data-waiting': this.#isStarting,
+          ...markWaiting(this.#isStarting),
         },
         'Start',
       ),
