@@ -256,3 +256,38 @@ for (const where of ['the same tab', 'another tab'])
     },
     CLOSED_EARLY,
   )
+
+serverTest(
+  'a winning move whose reply was lost counts after a reload',
+  async (openPage, { url }) => {
+    const { teacher, enroll } = await startCourse(openPage, url)
+    let isLosingReplies = false
+    let isSolvedOnServer = false
+    const student = await openPage({}, await enroll('Ada', 'A1'), page =>
+      page.routeWebSocket(/sessions\/.*\/live/, socket => {
+        socket.connectToServer().onMessage(message => {
+          if (isLosingReplies) isSolvedOnServer ||= String(message).includes('solvedAt')
+          else socket.send(message)
+        })
+      }),
+    )
+    await student.button('Start Elect N-2').click()
+    await student.waitForStep()
+    await student.chooseNodeAction(2, 'Time out')
+    const cluster = student.page.locator('rp-cluster')
+    const vote = cluster.getByRole('button', { name: 'from N-1 to N-2' })
+    await cluster.getByRole('button', { name: 'from N-2 to N-1' }).click()
+    await vote.waitFor()
+    await student.waitForStep()
+
+    isLosingReplies = true
+    await vote.click()
+    await student.eventually(async () => assert.ok(isSolvedOnServer))
+    isLosingReplies = false
+    await student.page.reload()
+    await student.waitForStep()
+    await vote.click()
+    await waitForFinished(teacher, 'Elect N-2', '1 of 1')
+  },
+  CLOSED_EARLY,
+)

@@ -3,6 +3,7 @@
 
 import { modelCheckerBranches } from '../app/session/branches.js'
 import { sessionScoped } from '../app/session/session-scoped.js'
+import { markBorrowed } from '../app/teaching/borrowed-moves.js'
 import { AUTO_SIZE, GOALS } from '../model/schema/schema-search.js'
 import { errorMessage } from '../net/api.js'
 import { streamSearch } from '../net/search.js'
@@ -205,6 +206,10 @@ export class SearchState {
     const forked = await app.request({ do: 'act', ...this.from, fork: true, forceFork: true, action: first.action })
     if (!forked) return
     const { branch } = forked
+
+    // If the replies below are lost, the next page must not take the trace for the user's own solution.
+    const { length } = rest.at(-1) ?? first
+    if (branch && app.store.challenge) markBorrowed(app.store.view.session, { id: branch, length })
 
     const position = this.traceIndex > 0 ? ` (${this.traceIndex + 1} of ${this.traces.length})` : ''
     const name = `Found: ${pluralize(steps, 'step')}${position}`

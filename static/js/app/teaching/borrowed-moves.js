@@ -25,7 +25,7 @@ const loadBorrowed = () => loadJSON(STORAGE_KEY) ?? {}
 /**
  * Records that the user did not make the moves that a branch has so far.
  * @param {string} session
- * @param {BranchInfo} info
+ * @param {Pick<BranchInfo, 'id'|'length'>} info
  */
 export function markBorrowed(session, { id, length }) {
   const borrowed = loadBorrowed()
