@@ -136,6 +136,59 @@ chromiumTest('a toast covers no control, and moves the page only if it must', as
   assert.deepEqual(await showToast(phone, long), { covered: [], hasMoved: true })
 })
 
+/**
+ * Counts how often the page measures the toast during ten frames in which only the drawing of the run changes.
+ * @param {AppPage} app
+ */
+const countToastMeasurements = app =>
+  app.page.locator('.toast.transient').evaluate(async toast => {
+    const nextFrame = () => new Promise(requestAnimationFrame)
+    await Promise.all(document.getAnimations().map(animation => animation.finished))
+    for (let frame = 0; frame < 3; frame++) await nextFrame()
+
+    let count = 0
+    const { offsetWidth } = /** @type {HTMLElement} */ (toast)
+    Object.defineProperty(toast, 'offsetWidth', { configurable: true, get: () => (count++, offsetWidth) })
+    for (let frame = 0; frame < 10; frame++) {
+      for (const part of document.querySelectorAll('.diagram-svg, rp-cluster, .position'))
+        part.toggleAttribute('data-test')
+      await nextFrame()
+    }
+    Reflect.deleteProperty(toast, 'offsetWidth')
+    return count
+  })
+
+chromiumTest('a toast is placed again only when the top of the page changes', async openPage => {
+  const app = await openPage(LAPTOP)
+  await app.elect(1)
+  // Unlike `showToast`, the store starts no timer that removes the toast.
+  await app.page.locator('rp-screen').evaluate(screen => {
+    const { store } = /** @type {import('../../static/js/components/component.js').Component} */ (screen).app
+    store.set({ toasts: [{ id: 0, text: 'Done', tone: 'plain' }] })
+  })
+  const toast = app.page.locator('.toast.transient')
+  assert.equal(await countToastMeasurements(app), 0)
+
+  await toast.evaluate(element => {
+    const button = Object.assign(document.createElement('button'), { id: 'late' })
+    button.style.cssText = `position: fixed; top: 8px; left: ${element.getBoundingClientRect().left}px; height: 20px`
+    document.querySelector('.header-start')?.append(button)
+  })
+  await app.eventually(async () => {
+    const [box, button] = [await toast.boundingBox(), await app.page.locator('#late').boundingBox()]
+    assert.ok(box && button && (box.x >= button.x + button.width || box.x + box.width <= button.x))
+  })
+
+  // Both widths leave no gap in the top bar, so the toast is centered in its own row.
+  for (const width of [393, 340]) {
+    await app.page.setViewportSize({ width, height: 659 })
+    await app.eventually(async () => {
+      const box = await toast.boundingBox()
+      assert.ok(box && Math.abs(box.x + box.width / 2 - width / 2) <= 1, `the toast should be centered in ${width} px`)
+    })
+  }
+})
+
 chromiumTest('the focus moves into a panel that replaces the overview, and returns when it closes', async openPage => {
   const app = await openPage()
   await app.button('Add node').focus()

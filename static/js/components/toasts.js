@@ -3,6 +3,7 @@
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { icon } from './icons.js'
+import { watchLayoutAbove } from './layout-watcher.js'
 import { openDialog } from './lazy.js'
 import { placeToast } from './placement.js'
 import { toSentence } from '../model/text/format.js'
@@ -37,8 +38,8 @@ const renderDismissButton = onclick =>
 class Toasts extends Component {
   static watchedKeys = stateKeys('toasts', 'connection', 'connectionError', 'isCatchingUp', 'limitNotice', 'page')
 
-  /** The ID of the animation frame that will look for covered controls again. */
-  #frame = 0
+  /** Cancels the wait for a change of layout that would place the toast again. */
+  #stopWatchingLayout = () => {}
 
   connectedCallback() {
     this.setAttribute('role', 'alert')
@@ -60,11 +61,11 @@ class Toasts extends Component {
 
   /**
    * Places a transient toast between the controls of the top bar, or moves the page down if there is no room.
-   * It checks in every frame, because the screen can change. The page stays down until the toast is gone, so
-   * that it moves only twice.
+   * It runs again whenever the top of the page changes. The page stays down until the toast is gone, so that it
+   * moves only twice.
    */
   #keepControlsClear() {
-    cancelAnimationFrame(this.#frame)
+    this.#stopWatchingLayout()
     const { style } = document.documentElement
     const toast = /** @type {HTMLElement|null} */ (this.querySelector('.transient'))
     if (!toast) {
@@ -78,7 +79,7 @@ class Toasts extends Component {
     toast.style.left = `${left ?? (innerWidth - toast.offsetWidth) / 2}px`
 
     if (left === undefined) style.setProperty('--toast-row', `${toast.offsetHeight + 2 * toast.offsetTop}px`)
-    else this.#frame = requestAnimationFrame(() => this.#keepControlsClear())
+    this.#stopWatchingLayout = watchLayoutAbove(toast.offsetTop + toast.offsetHeight, () => this.#keepControlsClear())
   }
 
   render() {
