@@ -13,7 +13,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/andybalholm/brotli"
 	"github.com/go-chi/chi/v5"
 	"github.com/goccy/go-yaml"
 
@@ -398,12 +397,6 @@ func TestAssetsAreCompressedAndCached(t *testing.T) {
 	gzipBody, _ := io.ReadAll(gzipResp.Body)
 	if gzipResp.Header.Get("Content-Encoding") != "gzip" || len(gzipBody) >= len(text) || gzipResp.Header.Get("ETag") == tag {
 		t.Errorf("gzip: %d bytes, uncompressed %d, %v", len(gzipBody), len(text), gzipResp.Header)
-	}
-	brotliResp := get("/index.html", "Accept-Encoding", "gzip, br")
-	brotliBody, _ := io.ReadAll(brotliResp.Body)
-	unpacked, err := io.ReadAll(brotli.NewReader(bytes.NewReader(brotliBody)))
-	if err != nil || brotliResp.Header.Get("Content-Encoding") != "br" || len(brotliBody) >= len(gzipBody) || !bytes.Equal(unpacked, text) {
-		t.Errorf("with Brotli: %d bytes, %d with gzip, %v, %v", len(brotliBody), len(gzipBody), brotliResp.Header, err)
 	}
 	_, script, _ := strings.Cut(string(text), `src="`)
 	script, _, _ = strings.Cut("/"+script, `"`)

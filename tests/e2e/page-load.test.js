@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { after } from 'node:test'
 import { createSession, serverTest } from './harness.js'
-import { startServer } from './server.js'
+import { startServer, waitForBrotli } from './server.js'
 import { CountingProxy } from './counting-proxy.js'
 
 /** @import { Page } from 'playwright-core' */
@@ -14,6 +14,7 @@ after(() => server.stop())
 
 /** @param {(address: string, proxy: CountingProxy) => Promise<void>} body */
 async function withCountingProxy(body) {
+  await waitForBrotli(server)
   const proxy = new CountingProxy(Number(new URL(server.url).port))
   try {
     await body(await proxy.open(), proxy)

@@ -3,6 +3,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
+import { setTimeout } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { findChromium } from '../find-chromium.js'
 
@@ -92,4 +93,27 @@ export async function startServerWithSecret(secret, ...flags) {
   }
   const printedURL = /http:\S+/.exec(output.find(line => line.includes(url)) ?? '')?.[0] ?? url
   return { url, printedURL, stop: () => terminate('SIGTERM'), kill: () => terminate('SIGKILL') }
+}
+
+/** The time between two requests for a file that the server has not compressed with Brotli yet, in milliseconds. */
+const BROTLI_POLL_INTERVAL_MS = 250
+
+/**
+ * Waits until a server that was started with --host sends both pages and all their scripts and style sheets with
+ * Brotli. Until then, the size of a page depends on how long the server has been running.
+ * @param {TestServer} server
+ */
+export async function waitForBrotli({ url }) {
+  const request = (/** @type {string} */ path, /** @type {string} */ method) =>
+    fetch(`${url}/${path}`, { method, headers: { 'Accept-Encoding': 'gzip, br' } })
+
+  // The loop also visits the paths that it adds. A file that is too small to compress has no encoding.
+  const paths = new Set(['index.html', 'embed.html'])
+  for (const path of paths) {
+    while ((await request(path, 'HEAD')).headers.get('Content-Encoding') === 'gzip') {
+      await setTimeout(BROTLI_POLL_INTERVAL_MS)
+    }
+    const text = await (await request(path, 'GET')).text()
+    for (const [name] of text.matchAll(/[\w-]+-[A-Z0-9]{8}\.(?:js|css|svg)\b/g)) paths.add(`v/${name}`)
+  }
 }

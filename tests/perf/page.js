@@ -5,7 +5,7 @@
 // else the machine is doing.
 
 import { chromium } from 'playwright-core'
-import { BROWSER, startServer } from '../e2e/server.js'
+import { BROWSER, startServer, waitForBrotli } from '../e2e/server.js'
 import { CountingProxy } from '../e2e/counting-proxy.js'
 import { sharedSite } from '../e2e/site.js'
 import { measureAim } from './aiming.js'
@@ -83,7 +83,7 @@ if (unknownName) {
 const server = await startServer('-max-events', String(2 * EVENTS), '-host', '127.0.0.1:*')
 const browser = await chromium.launch({ ...BROWSER, args: [...BROWSER.args, '--enable-precise-memory-info'] })
 try {
-  await waitForIdleServer()
+  await waitForBrotli(server) // The compression would also take CPU time from the browser.
   for (const [name, measure] of Object.entries(BENCHMARKS))
     if (names.length === 0 || names.includes(name)) await measure(browser)
 } finally {
@@ -91,17 +91,6 @@ try {
   await server.stop()
 }
 process.exitCode = results.every(({ met }) => met) ? 0 : 1
-
-/** Waits until the server has finished compressing the front end, which would take CPU time from the browser. */
-async function waitForIdleServer() {
-  for (let previous = -Infinity; ;) {
-    const metrics = await (await fetch(`${server.url}/metrics`)).text()
-    const seconds = Number(/^process_cpu_seconds_total (.*)$/m.exec(metrics)?.[1] ?? 0)
-    if (seconds - previous < 0.1) return
-    previous = seconds
-    await new Promise(resolve => setTimeout(resolve, 2000))
-  }
-}
 
 /**
  * Opens `address` in a new browser context and measures the milliseconds until the expression `readyCondition` is

@@ -63,12 +63,7 @@ func (a *Server) buildFiles(from fs.FS, localOnly bool) (map[string]*httpio.Asse
 
 	files := map[string]*httpio.Asset{}
 	for name, content := range bundled {
-		content := a.insertSite(name, content)
-		file := httpio.NewAsset(contentTypeOf(name), content)
-		if !localOnly {
-			file.BrotliBody = sync.OnceValue(func() []byte { return compressBrotli(content) })
-		}
-		files[name] = file
+		files[name] = httpio.NewAsset(contentTypeOf(name), a.insertSite(name, content))
 	}
 
 	if !localOnly {
@@ -112,14 +107,14 @@ func (a *Server) insertSite(name string, content []byte) []byte {
 	return bytes.Replace(content, []byte("<title>"), []byte(script+"<title>"), 1)
 }
 
-// precompress compresses all files except source maps with Brotli, so that the first requests do
-// not have to wait. It uses at most a quarter of one CPU, because a server that has just started is
-// often busy with reconnecting clients.
+// precompress compresses all files except source maps with Brotli. Until its turn, a file is sent with gzip.
+// It uses at most a quarter of one CPU, because a server that has just started is often busy with
+// reconnecting clients.
 func precompress(files map[string]*httpio.Asset) {
 	for name, file := range files {
 		if path.Ext(name) != ".map" {
 			start := time.Now()
-			file.BrotliBody()
+			file.AddBrotli(compressBrotli)
 			time.Sleep(3 * time.Since(start))
 		}
 	}

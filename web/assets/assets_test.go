@@ -1,13 +1,23 @@
 package assets
 
 import (
+	"bytes"
+	"io"
+	"io/fs"
 	"net/http"
 	"net/http/httptest"
+	"path"
 	"strings"
 	"testing"
 	"testing/fstest"
+	"testing/synctest"
+	"time"
+
+	"github.com/andybalholm/brotli"
 
 	"raftplay/server/api"
+	"raftplay/static"
+	"raftplay/web/httpio"
 )
 
 func TestContentTypeFollowsExtension(t *testing.T) {
@@ -35,16 +45,60 @@ func TestReloadModeRereadsAssets(t *testing.T) {
 	}
 }
 
-func TestLocalOnlyServerSkipsBrotli(t *testing.T) {
-	page := fstest.MapFS{"index.html": {Data: []byte("<!doctype html>" + strings.Repeat("<p>the same</p>", 100))}}
+// compressiblePage returns a front end that consists of a page and a module, both of which compress well.
+func compressiblePage() fstest.MapFS {
+	return fstest.MapFS{
+		"index.html": {Data: []byte(`<script type="module" src="a.js"></script>` + strings.Repeat("<p>the same</p>", 100))},
+		"a.js":       {Data: []byte(strings.Repeat("console.log('the same');", 100))},
+	}
+}
+
+// get requests the named file like a browser that accepts both encodings.
+func get(handler http.Handler, name string) *httptest.ResponseRecorder {
+	r := httptest.NewRequest(http.MethodGet, "/"+name, nil)
+	r.Header.Set("Accept-Encoding", "gzip, br")
+	w := httptest.NewRecorder()
+	handler.ServeHTTP(w, r)
+	return w
+}
+
+// A source map is never compressed in the background, so it shows whether a request starts Brotli and waits for it.
+func TestOnlyBackgroundCompressionUsesBrotli(t *testing.T) {
 	for _, localOnly := range []bool{false, true} {
-		a := New(page, false, localOnly, api.Site{}, "")
-		r := httptest.NewRequest(http.MethodGet, "/", nil)
-		r.Header.Set("Accept-Encoding", "gzip, br")
-		w := httptest.NewRecorder()
-		a.ServeHTTP(w, r)
-		if encoding := w.Header().Get("Content-Encoding"); encoding != map[bool]string{false: "br", true: "gzip"}[localOnly] {
-			t.Errorf("localOnly=%v: Content-Encoding is %q", localOnly, encoding)
-		}
+		synctest.Test(t, func(t *testing.T) {
+			a := New(compressiblePage(), false, localOnly, api.Site{}, "")
+			files, err := a.bundled()
+			if err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(time.Hour) // The fake clock advances only after the background compression has finished or paused.
+
+			for name := range files {
+				want := "br"
+				if localOnly || path.Ext(name) == ".map" {
+					want = "gzip"
+				}
+				if got := get(a, name).Header().Get("Content-Encoding"); got != want {
+					t.Errorf("localOnly=%v: %s has the encoding %q, want %q", localOnly, name, got, want)
+				}
+			}
+		})
+	}
+}
+
+func TestBrotliPreservesContentAndBeatsGzip(t *testing.T) {
+	plain, err := fs.ReadFile(static.Files, "index.html")
+	if err != nil {
+		t.Fatal(err)
+	}
+	compressed := compressBrotli(plain)
+	unpacked, err := io.ReadAll(brotli.NewReader(bytes.NewReader(compressed)))
+	if err != nil || !bytes.Equal(unpacked, plain) {
+		t.Errorf("got %q, %v after decompression", unpacked, err)
+	}
+
+	gzipped := get(httpio.NewAsset("text/html", plain), "").Body
+	if len(compressed) >= gzipped.Len() {
+		t.Errorf("got %d bytes with Brotli and %d with gzip", len(compressed), gzipped.Len())
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"raftplay/server/api"
 )
@@ -19,9 +20,8 @@ type Asset struct {
 	etag        string // hash of body, used for the ETag header
 	body        []byte
 	gzipBody    func() []byte // gzipBody compresses body on first use. It returns nil if gzip does not make it smaller.
-	// BrotliBody, if not nil, returns the Brotli-compressed body, which is about 12% smaller than gzip,
-	// or nil if there is none.
-	BrotliBody func() []byte
+	// brotliBody is about 12% smaller than the result of gzipBody. It is nil until [Asset.AddBrotli] has finished.
+	brotliBody atomic.Pointer[[]byte]
 }
 
 // CacheForever is the Cache-Control value for files with content-hashed names.
@@ -36,6 +36,14 @@ func NewAsset(contentType string, body []byte) *Asset {
 
 // JSONAsset returns an asset that holds the JSON encoding of value.
 func JSONAsset(value any) *Asset { return NewAsset("application/json", api.Encode(value)) }
+
+// AddBrotli calls compress with the asset's body, and offers the result to later requests unless it is nil. Requests do
+// not wait for compress, which can take seconds. They receive gzip in the meantime.
+func (a *Asset) AddBrotli(compress func(plain []byte) []byte) {
+	if compressed := compress(a.body); compressed != nil {
+		a.brotliBody.Store(&compressed)
+	}
+}
 
 // compressGzip returns plain compressed with gzip, or nil if the result is not smaller.
 func compressGzip(plain []byte) []byte {
@@ -75,10 +83,8 @@ func acceptsEncoding(header, encoding string) bool {
 // chooseEncoding returns the body in the best encoding that the Accept-Encoding header accepted allows. It also returns
 // the name of that encoding and the suffix for its ETag, which are both empty for the uncompressed body.
 func (a *Asset) chooseEncoding(accepted string) (content []byte, encoding, etagSuffix string) {
-	if a.BrotliBody != nil && acceptsEncoding(accepted, "br") {
-		if compressed := a.BrotliBody(); compressed != nil {
-			return compressed, "br", "-br"
-		}
+	if compressed := a.brotliBody.Load(); compressed != nil && acceptsEncoding(accepted, "br") {
+		return *compressed, "br", "-br"
 	}
 	if a.gzipBody != nil && acceptsEncoding(accepted, "gzip") {
 		if compressed := a.gzipBody(); compressed != nil {

@@ -9,7 +9,7 @@ import (
 
 func TestResponsesUseOnlyAcceptedEncodings(t *testing.T) {
 	asset := NewAsset("text/plain", make([]byte, 1000))
-	asset.BrotliBody = func() []byte { return []byte("compressed") }
+	asset.AddBrotli(func([]byte) []byte { return []byte("compressed") })
 
 	for _, test := range []struct{ header, wantAsset, wantBuffer string }{
 		{"", "", ""},
@@ -40,4 +40,32 @@ func TestResponsesUseOnlyAcceptedEncodings(t *testing.T) {
 			t.Errorf("%q: the buffer has encoding %q, want %q", test.header, got, test.wantBuffer)
 		}
 	}
+}
+
+// Each encoding has its own ETag, so a cache never takes one body for the other.
+func TestAssetIsSentWithGzipUntilBrotliIsReady(t *testing.T) {
+	asset := NewAsset("text/plain", make([]byte, 1000))
+	check := func(cachedTag string, wantStatus int, wantEncoding string) (tag string) {
+		t.Helper()
+		r := httptest.NewRequest(http.MethodGet, "/", nil)
+		r.Header.Set("Accept-Encoding", "gzip, br")
+		r.Header.Set("If-None-Match", cachedTag)
+		w := httptest.NewRecorder()
+		asset.ServeHTTP(w, r)
+
+		h := w.Header()
+		if w.Code != wantStatus || h.Get("Content-Encoding") != wantEncoding || h.Get("Vary") != "Accept-Encoding" {
+			t.Errorf("got status %d and %v, want status %d and the encoding %q", w.Code, h, wantStatus, wantEncoding)
+		}
+		return h.Get("ETag")
+	}
+
+	var gzipTag string
+	asset.AddBrotli(func([]byte) []byte {
+		gzipTag = check("", http.StatusOK, "gzip")
+		check(gzipTag, http.StatusNotModified, "")
+		return []byte("compressed")
+	})
+	brotliTag := check(gzipTag, http.StatusOK, "br")
+	check(brotliTag, http.StatusNotModified, "")
 }
