@@ -258,10 +258,23 @@ chromiumTest(
     for (const file of ['embed.html', 'index.html']) {
       const app = await openPage({}, new URL(`../../static/${file}`, import.meta.url).href)
       await app.page.getByText('This page does not work when opened as a local file.').waitFor()
+      assert.doesNotMatch(await app.page.locator('main').innerText(), /network/)
     }
   },
   { expected: /Access to script at 'file:|Failed to load resource: net::ERR_FAILED/ },
 )
+
+serverTest('a page whose scripts have not arrived blames the network, not a local file', async (openPage, { url }) => {
+  for (const path of ['', EMBED_PAGE]) {
+    const app = await openPage({}, `${url}/${path}`, async page => {
+      await page.route('**/*.js', route => route.fulfill({ contentType: 'text/javascript', body: '' }))
+    })
+    await app.page.evaluate(() => document.getAnimations().forEach(animation => animation.finish()))
+    const text = await app.page.locator('main').innerText()
+    assert.match(text, /Still loading\? The network may be slow\./)
+    assert.doesNotMatch(text, /local file/)
+  }
+})
 
 serverTest(
   'other sites can frame only the embed page',

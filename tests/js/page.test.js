@@ -42,7 +42,9 @@ for (const { name, main, text } of PAGES) {
   })
 
   test(`${name} has no inline code or styles and no external resources`, () => {
-    assert.doesNotMatch(text, /<style|\sstyle=|\son\w+=|<script(?![^>]*\ssrc=)/)
+    // The policy allows the script of the loading hint by its hash, which a test of web/assets checks.
+    const withoutHintScript = text.replace(/(loading-hint">.*?<\/p>)<script>[^<]*<\/script>/, '$1')
+    assert.doesNotMatch(withoutHintScript, /<style|\sstyle=|\son\w+=|<script(?![^>]*\ssrc=)/)
     assert.doesNotMatch(text, /(src|href)="https?:/)
   })
 }

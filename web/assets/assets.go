@@ -250,15 +250,14 @@ func (a *Server) ServeEmbed(w http.ResponseWriter, r *http.Request) {
 }
 
 // setDocumentHeaders sets the additional security headers of an HTML document. They forbid inline
-// scripts other than TrailingSlashScript, resources from other origins and, unless framable is true,
-// framing.
+// scripts other than those of [InlineScriptHashes], resources from other origins and, unless framable is
+// true, framing.
 func setDocumentHeaders(w http.ResponseWriter, r *http.Request, framable bool) {
 	// List the WebSocket URLs explicitly, because older browsers do not match them against 'self'.
 	// guard.Hosts.CheckOrigin has already validated r.Host.
 	sockets := "ws://" + r.Host + " wss://" + r.Host
-	scriptHash := bundle.HashSource([]byte(TrailingSlashScript))
 	policy := fmt.Sprintf("default-src 'none'; script-src 'self' %s; style-src 'self'; connect-src 'self' %s; "+
-		"img-src 'self' data: blob:; base-uri 'none'; form-action 'none'", scriptHash, sockets)
+		"img-src 'self' data: blob:; base-uri 'none'; form-action 'none'", InlineScriptHashes, sockets)
 	if !framable { // a framable page omits the directive, because "*" does not match file: URLs
 		policy += "; frame-ancestors 'none'"
 	}
@@ -275,3 +274,12 @@ func setDocumentHeaders(w http.ResponseWriter, r *http.Request, framable bool) {
 // after a redirect, which would otherwise loop on a host that removes trailing slashes.
 const TrailingSlashScript = `/(\/|\/index|\.html?)$/.test(location.pathname)||` +
 	`performance.getEntriesByType("navigation")[0]?.redirectCount||(location.pathname+="/")`
+
+// localFileScript follows the loading hint in index.html and embed.html. In a local file, it replaces the hint's advice
+// about the network with the advice for that case. It is inline, because the hint appears when no script has arrived.
+const localFileScript = `if(location.protocol=="file:")` +
+	`for(const e of document.querySelectorAll(".loading-hint>*"))e.hidden=!e.hidden`
+
+// InlineScriptHashes holds the Content Security Policy sources that allow the documents' inline scripts.
+var InlineScriptHashes = bundle.HashSource([]byte(TrailingSlashScript)) + " " +
+	bundle.HashSource([]byte(localFileScript))

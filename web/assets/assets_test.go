@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -17,6 +18,7 @@ import (
 
 	"raftplay/server/api"
 	"raftplay/static"
+	"raftplay/web/bundle"
 	"raftplay/web/httpio"
 )
 
@@ -100,5 +102,22 @@ func TestBrotliPreservesContentAndBeatsGzip(t *testing.T) {
 	gzipped := get(httpio.NewAsset("text/html", plain), "").Body
 	if len(compressed) >= gzipped.Len() {
 		t.Errorf("got %d bytes with Brotli and %d with gzip", len(compressed), gzipped.Len())
+	}
+}
+
+func TestPolicyAllowsEveryInlineScript(t *testing.T) {
+	a := New(static.Files, true, true, api.Site{}, "")
+	for _, name := range []string{"index.html", "embed.html"} {
+		w := httptest.NewRecorder()
+		a.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/"+name, nil))
+		scripts := regexp.MustCompile(`<script>(.*?)</script>`).FindAllSubmatch(w.Body.Bytes(), -1)
+		if len(scripts) == 0 {
+			t.Errorf("%s has no inline script", name)
+		}
+		for _, script := range scripts {
+			if !strings.Contains(w.Header().Get("Content-Security-Policy"), bundle.HashSource(script[1])) {
+				t.Errorf("the policy of %s blocks %s", name, script[0])
+			}
+		}
 	}
 }

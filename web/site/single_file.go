@@ -4,10 +4,19 @@ import (
 	"encoding/base64"
 	"fmt"
 	"html"
+	"regexp"
 	"strings"
 
 	"raftplay/web/bundle"
 )
+
+// singleFileLoadingHint is shown if the scripts have not started after a few seconds. It is true both on a network and
+// in a local file.
+const singleFileLoadingHint = "Still loading? This page is large, so it can take a while. If it does not start, " +
+	"download the file again and open it directly in a browser."
+
+// loadingHintPattern matches the text of the loading hint, and the script that adapts it to a local file.
+var loadingHintPattern = regexp.MustCompile(`Still loading\? <span>.*?</script>`)
 
 // BuildSingleFile returns one HTML document that contains the front end, the WebAssembly module
 // and the scenarios. Its Content Security Policy blocks all network requests.
@@ -30,7 +39,7 @@ func BuildSingleFile(o Options) ([]byte, error) {
 	policy := fmt.Sprintf("default-src 'none'; script-src %s 'wasm-unsafe-eval'; worker-src blob:; style-src %s; "+
 		"img-src data: blob:; base-uri 'none'; form-action 'none'",
 		strings.Join(page.ScriptHashes, " "), strings.Join(page.StyleHashes, " "))
-	document := replaceLoadingHint(page.HTML, singleFileLoadingHint)
+	document := loadingHintPattern.ReplaceAllLiteral(page.HTML, []byte(singleFileLoadingHint+"</p>"))
 	document = insertPolicy(document, policy)
 	document = config.InsertInto(document)
 	return embedFiles(document, files), nil

@@ -66,7 +66,7 @@ var notices string
 // contentPolicy is the server's Content Security Policy without WebSockets and with permission to
 // run the WebAssembly module. It lacks frame-ancestors, which browsers ignore in a meta tag.
 var contentPolicy = "default-src 'none'; " +
-	"script-src 'self' 'wasm-unsafe-eval' " + bundle.HashSource([]byte(assets.TrailingSlashScript)) + "; " +
+	"script-src 'self' 'wasm-unsafe-eval' " + assets.InlineScriptHashes + "; " +
 	"worker-src 'self' blob:; style-src 'self'; connect-src 'self'; img-src 'self' data: blob:; " +
 	"base-uri 'none'; form-action 'none'"
 
@@ -113,7 +113,7 @@ func addFrontEnd(files Files, o Options, config api.Site) error {
 	maps.Copy(files, frontEnd)
 
 	for _, name := range []string{indexFile, embedFile} {
-		document := replaceLoadingHint(files[name], siteLoadingHint)
+		document := adaptLoadingHint(files[name])
 		document = insertPolicy(document, contentPolicy)
 		files[name] = config.InsertInto(document)
 	}
@@ -274,20 +274,19 @@ func insertPolicy(document []byte, policy string) []byte {
 		`<meta name="referrer" content="no-referrer">`+"\n")
 }
 
-// The hints that a document shows if its scripts have not started after a few seconds.
-const (
-	siteLoadingHint = "Still loading? Check the address and reload the page. " +
-		"This page does not work when opened as a local file. " +
-		"To preview the site, run <code>python3 -m http.server</code> in its directory."
-	singleFileLoadingHint = "Still loading? If this page does not start, " +
-		"download the file again and open it directly in a browser."
-)
+// siteLocalFileAdvice replaces the advice to start a server, which a document shows if it is opened as a local file.
+const siteLocalFileAdvice = "To preview the site, run <code>python3 -m http.server</code> in its directory."
 
-var loadingHintPattern = regexp.MustCompile(`Still loading\? .*?</p>`)
+var localFileAdvicePattern = regexp.MustCompile(`Run <code>raftplay</code> [^<]*`)
 
-// replaceLoadingHint returns document with hint in place of the advice to start a server.
-func replaceLoadingHint(document []byte, hint string) []byte {
-	return loadingHintPattern.ReplaceAllLiteral(document, []byte(hint+"</p>"))
+// proxyAdvicePattern matches the part of the loading hint that applies only to a server.
+var proxyAdvicePattern = regexp.MustCompile(` If you use a proxy [^<]*`)
+
+// adaptLoadingHint returns document with the hint that a site shows if its scripts have not started after a few
+// seconds.
+func adaptLoadingHint(document []byte) []byte {
+	document = proxyAdvicePattern.ReplaceAllLiteral(document, nil)
+	return localFileAdvicePattern.ReplaceAllLiteral(document, []byte(siteLocalFileAdvice))
 }
 
 // insertBefore returns a copy of document with text before the first occurrence of tag. It panics
