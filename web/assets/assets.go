@@ -63,12 +63,7 @@ func (a *Server) buildFiles(from fs.FS, localOnly bool) (map[string]*httpio.Asse
 
 	files := map[string]*httpio.Asset{}
 	for name, content := range bundled {
-		content := a.insertSite(name, content)
-		file := httpio.NewAsset(contentTypeOf(name), content)
-		if !localOnly {
-			file.BrotliBody = sync.OnceValue(func() []byte { return compressBrotli(content) })
-		}
-		files[name] = file
+		files[name] = httpio.NewAsset(contentTypeOf(name), a.insertSite(name, content))
 	}
 
 	if !localOnly {
@@ -112,14 +107,14 @@ func (a *Server) insertSite(name string, content []byte) []byte {
 	return bytes.Replace(content, []byte("<title>"), []byte(script+"<title>"), 1)
 }
 
-// precompress compresses all files except source maps with Brotli, so that the first requests do
-// not have to wait. It uses at most a quarter of one CPU, because a server that has just started is
-// often busy with reconnecting clients.
+// precompress compresses all files except source maps with Brotli. Until its turn, a file is sent with gzip.
+// It uses at most a quarter of one CPU, because a server that has just started is often busy with
+// reconnecting clients.
 func precompress(files map[string]*httpio.Asset) {
 	for name, file := range files {
 		if path.Ext(name) != ".map" {
 			start := time.Now()
-			file.BrotliBody()
+			file.AddBrotli(compressBrotli)
 			time.Sleep(3 * time.Since(start))
 		}
 	}
@@ -255,15 +250,14 @@ func (a *Server) ServeEmbed(w http.ResponseWriter, r *http.Request) {
 }
 
 // setDocumentHeaders sets the additional security headers of an HTML document. They forbid inline
-// scripts other than TrailingSlashScript, resources from other origins and, unless framable is true,
-// framing.
+// scripts other than those of [InlineScriptHashes], resources from other origins and, unless framable is
+// true, framing.
 func setDocumentHeaders(w http.ResponseWriter, r *http.Request, framable bool) {
 	// List the WebSocket URLs explicitly, because older browsers do not match them against 'self'.
 	// guard.Hosts.CheckOrigin has already validated r.Host.
 	sockets := "ws://" + r.Host + " wss://" + r.Host
-	scriptHash := bundle.HashSource([]byte(TrailingSlashScript))
 	policy := fmt.Sprintf("default-src 'none'; script-src 'self' %s; style-src 'self'; connect-src 'self' %s; "+
-		"img-src 'self' data: blob:; base-uri 'none'; form-action 'none'", scriptHash, sockets)
+		"img-src 'self' data: blob:; base-uri 'none'; form-action 'none'", InlineScriptHashes, sockets)
 	if !framable { // a framable page omits the directive, because "*" does not match file: URLs
 		policy += "; frame-ancestors 'none'"
 	}
@@ -280,3 +274,12 @@ func setDocumentHeaders(w http.ResponseWriter, r *http.Request, framable bool) {
 // after a redirect, which would otherwise loop on a host that removes trailing slashes.
 const TrailingSlashScript = `/(\/|\/index|\.html?)$/.test(location.pathname)||` +
 	`performance.getEntriesByType("navigation")[0]?.redirectCount||(location.pathname+="/")`
+
+// localFileScript follows the loading hint in index.html and embed.html. In a local file, it replaces the hint's advice
+// about the network with the advice for that case. It is inline, because the hint appears when no script has arrived.
+const localFileScript = `if(location.protocol=="file:")` +
+	`for(const e of document.querySelectorAll(".loading-hint>*"))e.hidden=!e.hidden`
+
+// InlineScriptHashes holds the Content Security Policy sources that allow the documents' inline scripts.
+var InlineScriptHashes = bundle.HashSource([]byte(TrailingSlashScript)) + " " +
+	bundle.HashSource([]byte(localFileScript))
