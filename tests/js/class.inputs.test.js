@@ -4,28 +4,23 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate as settle } from 'node:timers/promises'
 import { Store } from '../../static/js/app/store.js'
+import { Viewer } from '../../static/js/app/viewer.js'
 import { setTransport } from '../../static/js/net/transport.js'
+import { installBrowserGlobals } from './browser-globals.js'
 
 /** @import { TestContext } from 'node:test' */
 /** @import { VNode } from '../../static/js/components/vdom.js' */
 
 const ignore = () => {}
-const events = { addEventListener: ignore, removeEventListener: ignore }
-Object.assign(globalThis, {
-  ...events,
-  window: globalThis,
-  document: { ...events, querySelector: ignore },
-  HTMLElement: class {},
-  customElements: { define: ignore, get: ignore },
-  history: { state: null, pushState: ignore, replaceState: ignore },
-  requestAnimationFrame: ignore,
-})
+
+const restoreAfterImports = installBrowserGlobals() // The views define custom elements when they load.
 const { saveClassKeys } = await import('../../static/js/app/teaching/class-keys.js')
 const { Classroom } = await import('../../static/js/class/classroom.js')
 const { renderStudentQuestion } = await import('../../static/js/class/class-question.js')
 const { renderDecisionButtons } = await import('../../static/js/class/device-notices.js')
 const { renderAssignments, renderHandButton } = await import('../../static/js/class/student-controls.js')
 const { renderLessonControls } = await import('../../static/js/class/teacher-controls.js')
+restoreAfterImports()
 
 const QUESTION = { id: 1, prompt: 'Which?', answerKind: 'choice', choices: [{ text: 'One' }, { text: 'Two' }] }
 const ASSIGNMENTS = ['first', 'second'].map(name => ({ name, title: name, challenge: true }))
@@ -37,6 +32,7 @@ const ASSIGNMENTS = ['first', 'second'].map(name => ({ name, title: name, challe
  * @param {object} [state]  fields of the class frame
  */
 function enterClass(t, role, state) {
+  const restoreGlobals = installBrowserGlobals()
   /** @type {any[]} */
   const requests = []
   /** @type {(() => void)[]} */
@@ -59,6 +55,7 @@ function enterClass(t, role, state) {
   const app = {
     store,
     navigationCount: 0,
+    enqueue: Viewer.prototype.enqueue,
     playback: { pause: ignore, play: () => effects.push('play') },
     showToast: (/** @type {string} */ text) => effects.push(text),
     closeSession: ignore,
@@ -67,7 +64,11 @@ function enterClass(t, role, state) {
   saveClassKeys('KQMRWF', { key: 'key', title: 'Week 5', leads: role === 'teacher', runs: [] })
   const classroom = new Classroom(app, 'KQMRWF')
   classroom.start()
-  t.after(() => classroom.stop())
+  t.after(async () => {
+    classroom.stop()
+    await settle()
+    restoreGlobals()
+  })
 
   const receive = (/** @type {object} */ frame) => socket.onmessage({ data: JSON.stringify(frame) })
   receive({ type: 'welcome' })
@@ -101,7 +102,7 @@ function listElements(child) {
 /** @param {unknown} view */
 const listButtons = view => listElements(view).filter(({ tag }) => tag === 'button')
 /** @param {unknown} view */
-const listMarks = view => listButtons(view).map(({ props }) => Boolean(props['data-waiting']))
+const listMarks = view => listButtons(view).map(({ props }) => 'data-waiting' in props)
 /** @param {unknown} view */
 const press = (view, index = 0) => /** @type {() => void} */ (listButtons(view)[index].props.onclick)()
 

@@ -18,9 +18,8 @@ function stubServer() {
 /** Creates a SearchState on a fake app. */
 function newSearchState() {
   const view = { session: 'S', key: 'K', branch: 1, cursor: 0 }
-  return new SearchState(
-    /** @type {any} */ ({ store: { view, subscribe: () => () => {} }, playback: { save: () => null } }),
-  )
+  const withSavedRun = async (/** @type {string} */ _name, /** @type {() => unknown} */ read) => read()
+  return new SearchState(/** @type {any} */ ({ store: { view, subscribe: () => () => {} }, withSavedRun }))
 }
 
 /** Resolves on the next change of the search state. @param {SearchState} searchState */

@@ -4,7 +4,8 @@
 import assert from 'node:assert/strict'
 import { setImmediate } from 'node:timers/promises'
 import { createSession, createShareLink } from '../../static/js/net/api.js'
-import { setTransport, transport } from '../../static/js/net/transport.js'
+import { setTransport } from '../../static/js/net/transport.js'
+import { installBrowserGlobals } from './browser-globals.js'
 import { binaryPath } from './journals.js'
 
 /** @import { SessionRequest } from '../../static/js/net/wire.js' */
@@ -19,18 +20,6 @@ const FRAME_MS = 100
 const frameCallbacks = []
 let realTime = 0
 
-/** The parts of a browser that the controllers use. */
-const BROWSER_GLOBALS = {
-  window: globalThis,
-  HTMLElement: class {},
-  customElements: { define() {} },
-  location: new URL('http://127.0.0.1/'),
-  history: { state: null, replaceState() {} },
-  document: { addEventListener() {}, querySelector: () => null, documentElement: { toggleAttribute() {} } },
-  matchMedia: () => ({ matches: true }), // With reduced motion, messages do not glide.
-  requestAnimationFrame: (/** @type {(time: number) => void} */ callback) => frameCallbacks.push(callback),
-}
-
 /**
  * Starts a server, and replaces the browser's globals and the transport until the test ends.
  * @param {import('node:test').TestContext} t
@@ -39,10 +28,10 @@ const BROWSER_GLOBALS = {
  */
 export async function setUpSlowPages(t) {
   const server = await startServer()
-  const globals = /** @type {Record<string, unknown>} */ (globalThis)
-  const originalGlobals = Object.fromEntries(Object.keys(BROWSER_GLOBALS).map(name => [name, globals[name]]))
-  const originalTransport = transport
-  Object.assign(globalThis, BROWSER_GLOBALS)
+  const restoreGlobals = installBrowserGlobals({
+    matchMedia: () => ({ matches: true }), // With reduced motion, messages do not glide.
+    requestAnimationFrame: (/** @type {(time: number) => void} */ callback) => frameCallbacks.push(callback),
+  })
   t.mock.method(performance, 'now', () => realTime)
 
   /** @type {SlowPage[]} */
@@ -51,8 +40,7 @@ export async function setUpSlowPages(t) {
     for (const page of pages) page.app.closeSession()
     await setImmediate()
     frameCallbacks.length = 0
-    setTransport(originalTransport)
-    Object.assign(globalThis, originalGlobals)
+    restoreGlobals()
     await server.stop()
   })
 

@@ -380,10 +380,7 @@ export class Session {
       return null
     }
 
-    // A change is meant for the moment on screen, so it must not apply unless the save of that moment has succeeded.
-    const followsSave = frame.do !== 'lookahead' && this.#openSave?.branch === frame.branch
-    const request = followsSave ? { ...frame, after: this.#openSave?.id } : frame
-
+    const request = this.#followOpenSave(frame)
     store.set({ pendingRequests: store.view.pendingRequests + 1, limitNotice: '' })
     const response = this.live.request(request)
     const id = this.live.lastRequestId
@@ -400,6 +397,17 @@ export class Session {
       if (this.#openSave?.id === id) this.#openSave = null
       if (!this.#isStopped) store.set({ pendingRequests: store.view.pendingRequests - 1 })
     }
+  }
+
+  /**
+   * Makes a change depend on the open save of its branch, if there is one. The change is meant for the moment on
+   * screen, so it must not apply unless that moment has been saved.
+   * @param {Record<string, unknown>} frame
+   */
+  #followOpenSave(frame) {
+    const save = this.#openSave
+    const isChange = frame.do !== 'lookahead'
+    return isChange && save && save.branch === frame.branch ? { ...frame, after: save.id } : frame
   }
 
   /**
