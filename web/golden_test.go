@@ -48,7 +48,7 @@ func (s goldenConn) send(name, key string) {
 func (s goldenConn) expect(names ...string) {
 	s.t.Helper()
 	for _, name := range names {
-		_, text, err := s.conn.ReadMessage()
+		_, text, err := webtest.ReadSkippingKeepalives(s.conn)
 		if err != nil {
 			s.t.Fatalf("%s: %v", name, err)
 		}
@@ -78,7 +78,7 @@ func (s goldenConn) match(name, text string) {
 func (s goldenConn) skip(n int) {
 	s.t.Helper()
 	for range n {
-		if _, _, err := s.conn.ReadMessage(); err != nil {
+		if _, _, err := webtest.ReadSkippingKeepalives(s.conn); err != nil {
 			s.t.Fatal(err)
 		}
 	}

@@ -56,7 +56,7 @@ func TestIdleConnectionStaysOpen(t *testing.T) {
 		if err := p.SetReadDeadline(time.Now().Add(40 * every)); err != nil {
 			t.Fatal(err)
 		}
-		if _, text, err := p.ReadMessage(); err == nil || websocket.IsUnexpectedCloseError(err) {
+		if _, text, err := webtest.ReadSkippingKeepalives(p.Conn); err == nil || websocket.IsUnexpectedCloseError(err) {
 			t.Errorf("the idle connection did not stay open: %s, %v", text, err)
 		}
 		if pings < 35 || pings > 46 { // the ping interval is jittered by ±1/8
@@ -65,20 +65,58 @@ func TestIdleConnectionStaysOpen(t *testing.T) {
 	})
 }
 
-// The server closes a connection that misses two pings.
+func TestIdleSessionsAndClassesSendKeepalives(t *testing.T) {
+	webtest.InSimulatedTime(t, nil, func(t *testing.T, s *webtest.Server) {
+		expectKeepalive := func(conn *websocket.Conn) {
+			t.Helper()
+			defer conn.Close()
+			if err := conn.SetReadDeadline(time.Now().Add(12 * time.Second)); err != nil {
+				t.Fatal(err)
+			}
+			for f := (webtest.Frame{}); f.Type != "keepalive"; {
+				if err := conn.ReadJSON(&f); err != nil {
+					t.Fatalf("no keepalive frame arrived: %v", err)
+				}
+			}
+		}
+
+		keys := s.Start(`{}`)
+		expectKeepalive(s.Open(keys.Session, keys.Key, nil).Conn)
+
+		var class webtest.ClassKeys
+		s.MustDecode(http.MethodPost, "/api/classes", webtest.OperatorSecret, `{"title":"Week 5"}`, http.StatusCreated, &class)
+		expectKeepalive(s.ConnectToClass(class.Class, class.Key).Conn)
+	})
+}
+
+func TestKeepalivesDoNotKeepInactiveSessionLoaded(t *testing.T) {
+	const timeout = 5 * time.Minute
+	webtest.InSimulatedTime(t, func(l *api.Limits) { l.InactiveTimeout = timeout }, func(t *testing.T, s *webtest.Server) {
+		keys := s.Start(`{}`)
+		p := s.Open(keys.Session, keys.Key, nil)
+		err := p.SetReadDeadline(time.Now().Add(timeout + time.Second))
+		for err == nil {
+			_, _, err = p.ReadMessage()
+		}
+		if !websocket.IsCloseError(err, api.CloseEnded) {
+			t.Errorf("the session did not end: %v", err)
+		}
+	})
+}
+
+// The server closes a connection that answers no ping for a minute.
 func TestUnresponsiveConnectionIsClosed(t *testing.T) {
-	const every, wait = 25 * time.Second, 10 * time.Second
-	webtest.InSimulatedTime(t, func(l *api.Limits) { l.PingInterval, l.WriteTimeout = every, wait }, func(t *testing.T, s *webtest.Server) {
+	webtest.InSimulatedTime(t, nil, func(t *testing.T, s *webtest.Server) {
 		keys := s.Start(`{}`)
 		p := s.Open(keys.Session, keys.Key, nil)
 		p.WaitForEvents(1, 3)
 		p.SetPingHandler(func(string) error { return nil })
 		start := time.Now()
-		if err := p.SetReadDeadline(start.Add(10 * every)); err != nil {
+		if err := p.SetReadDeadline(start.Add(time.Hour)); err != nil {
 			t.Fatal(err)
 		}
-		_, _, err := p.ReadMessage()
-		if elapsed := time.Since(start); elapsed != 2*every+wait {
+		_, _, err := webtest.ReadSkippingKeepalives(p.Conn)
+		if elapsed := time.Since(start); elapsed != time.Minute {
 			t.Errorf("the connection closed after %v: %v", elapsed, err)
 		}
 	})
@@ -142,7 +180,7 @@ func TestClientThatReadsNothingIsDropped(t *testing.T) {
 		if !connected() {
 			t.Error("the viewer is not counted after connecting")
 		}
-		time.Sleep(every + wait + webtest.LingerTimeout)
+		time.Sleep(every + every/8 + wait + webtest.LingerTimeout)
 		if connected() {
 			t.Error("the viewer is still counted after an unread ping")
 		}

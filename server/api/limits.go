@@ -42,7 +42,7 @@ type Limits struct {
 	InactiveTimeout time.Duration `json:"-"`
 	HelloTimeout    time.Duration `json:"-"` // time allowed for the first frame of a new connection
 	WriteTimeout    time.Duration `json:"-"` // time allowed for a client to accept a frame before it is disconnected
-	PingInterval    time.Duration `json:"-"` // time between pings; a client that misses two is disconnected
+	PingInterval    time.Duration `json:"-"` // time between pings, each of which comes with a keepalive frame
 	ShutdownGrace   time.Duration `json:"-"` // time allowed for connections to close during shutdown
 
 	// Continue, if not nil, is called frequently during a simulation. It returns false to stop the run.
@@ -75,7 +75,7 @@ func DefaultLimits() Limits {
 		InactiveTimeout: 12 * time.Hour,
 		HelloTimeout:    10 * time.Second,
 		WriteTimeout:    10 * time.Second,
-		PingInterval:    25 * time.Second,
+		PingInterval:    10 * time.Second,
 		ShutdownGrace:   5 * time.Second,
 	}
 }

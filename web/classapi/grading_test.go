@@ -135,7 +135,7 @@ func frameRecorder(s *webtest.Server, session, key string) func(request string) 
 		for err == nil {
 			var text []byte
 			webtest.SetReadTimeout(conn)
-			_, text, err = conn.ReadMessage()
+			_, text, err = webtest.ReadSkippingKeepalives(conn)
 			if all += string(text); strings.HasPrefix(string(text), `{"type":"done"`) || strings.HasPrefix(string(text), `{"type":"rejected"`) {
 				return all
 			}

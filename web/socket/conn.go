@@ -7,6 +7,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"net"
+	"sync"
 	"sync/atomic"
 	"time"
 	"unicode/utf8"
@@ -95,6 +96,10 @@ const probeInterval = 250 * time.Millisecond
 // joinProbeInterval is like probeInterval, for the time during which the client joins.
 const joinProbeInterval = time.Second
 
+// maxMissedPings is the number of consecutive pings that a client may leave unanswered. It is generous, because a ping
+// on a slow link waits behind the frames that were sent before it.
+const maxMissedPings = 5
+
 // framesPerSecond limits the average rate at which frames are read from one connection, so that a
 // flooding client cannot starve the others.
 const framesPerSecond = 500
@@ -134,6 +139,7 @@ type Conn struct {
 	client      fairshare.Owner  // owner that the connection is charged to
 	quota       *fairshare.Quota // quota in which the connection holds a slot
 	acceptsGzip bool             // true if the client asked for large frames to be compressed
+	isPipe      bool             // true if no network lies between the server and the client
 	caughtUp    bool             // true once the events that predate the connection have been sent
 	responses   chan []byte      // holds nil for a request that gets no response
 	unanswered  atomic.Int32     // number of requests that have been read, but whose responses have not been sent
@@ -251,25 +257,52 @@ func (c *Conn) readHello() (key string, have map[int]int, ok bool) {
 	return "", nil, false
 }
 
-// joinWhileProbing calls join, which can take long because it may wait for a replay. Meanwhile it pings
-// the client, and cancels the context of join if the client has disconnected.
+// joinWhileProbing calls join, which can take long because it may wait for a replay. Meanwhile it sends
+// pings and keepalives, and cancels the context of join if the client has disconnected.
 func (c *Conn) joinWhileProbing(join JoinFunc, key string, have map[int]int) (Participant, []byte, error) {
+	var probing sync.WaitGroup
+	defer probing.Wait() // Only one goroutine at a time may write frames.
 	joined := make(chan struct{})
 	defer close(joined)
-	go func() {
-		for {
-			select {
-			case <-joined:
-				return
-			case <-time.After(joinProbeInterval):
-			}
+
+	probing.Go(func() {
+		if isConnected := c.probeUntil(joined); !isConnected {
+			c.cancel()
+		}
+	})
+	return join(c.ctx, key, have)
+}
+
+// probeUntil sends pings and keepalives until done is closed. It returns false as soon as a write fails.
+func (c *Conn) probeUntil(done <-chan struct{}) bool {
+	probe := time.Tick(joinProbeInterval)
+	keepalive := time.Tick(c.server.limits.PingInterval)
+	for {
+		select {
+		case <-done:
+			return true
+		case <-probe:
 			if c.ping() != nil {
-				c.cancel()
-				return
+				return false
+			}
+		case <-keepalive:
+			if !c.sendKeepalive() {
+				return false
 			}
 		}
-	}()
-	return join(c.ctx, key, have)
+	}
+}
+
+var keepaliveFrame = api.Encode(api.KeepaliveFrame{Type: "keepalive"})
+
+// sendKeepalive sends a keepalive frame unless the connection is a pipe, which cannot die silently. The frame does
+// not wait for bandwidth, and the participant never sees it, so it does not count as activity. sendKeepalive returns
+// false if the connection must close.
+func (c *Conn) sendKeepalive() bool {
+	if c.isPipe {
+		return true
+	}
+	return c.send(keepaliveFrame)
 }
 
 // ping sends a ping. It may be called while another goroutine writes.
@@ -344,9 +377,9 @@ func (c *Conn) configureReads(frameLimiter *rate.Limiter) {
 	})
 }
 
-// extendReadDeadline keeps the connection open until the client has missed two more pings.
+// extendReadDeadline keeps the connection open until the client has missed maxMissedPings more pings.
 func (c *Conn) extendReadDeadline() {
-	timeout := 2*c.server.limits.PingInterval + c.server.limits.WriteTimeout
+	timeout := maxMissedPings*c.server.limits.PingInterval + c.server.limits.WriteTimeout
 	_ = c.transport.SetReadDeadline(time.Now().Add(timeout)) // ignore the error, because the next read would fail too
 }
 
@@ -380,25 +413,32 @@ func (c *Conn) execute(kind int, text []byte) backend.Response {
 	return c.participant.Handle(text)
 }
 
-// writeLoop sends updates, responses and pings until either side closes. It then ensures that the
+// writeLoop sends updates, responses, pings and keepalives until either side closes. It then ensures that the
 // read loop ends too.
 func (c *Conn) writeLoop() {
 	defer c.stopReadLoop()
 	defer c.server.recoverPanic(c.id)
 
+	// The jitter spreads out the pings of clients that joined together. The first keepalive waits for a whole
+	// interval, so that it follows the backlog. The page takes it as evidence that its link has caught up.
 	interval := c.server.limits.PingInterval
-	ping := time.NewTimer(rand.N(interval)) // The random delay spreads out the pings of clients that joined together.
+	ping := time.NewTimer(addJitter(interval))
 	for {
 		var resp []byte
 		select {
 		case <-c.participant.Wake():
 		case resp = <-c.responses:
 			c.unanswered.Add(-1)
-		case <-c.probe.C:
-			ping.Reset(0) // Ping now, because the read loop cannot notice a disconnect while it executes a request.
-			continue
-		case <-ping.C:
+		case <-c.probe.C: // The read loop cannot notice a disconnect while it executes a request.
 			if err := c.ping(); err != nil {
+				return
+			}
+		case <-ping.C:
+			// The ping lets the server detect a dead connection, and the keepalive lets the client detect one.
+			if err := c.ping(); err != nil {
+				return
+			}
+			if !c.sendKeepalive() {
 				return
 			}
 			ping.Reset(addJitter(interval))

@@ -22,6 +22,7 @@ func (s *Server) ServePipe(
 	pipe := &pipeConn{ctx: ctx, cancel: cancel, incoming: incoming, send: send, closeCode: closeAbnormal}
 	c := s.newConn(id, fairshare.Local, s.guard.WebSockets)
 	c.transport = pipe
+	c.isPipe = true
 	c.run(serve)
 	return pipe.closeCode
 }

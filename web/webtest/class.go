@@ -161,7 +161,7 @@ func (m *ClassClient) Write(frame any) {
 func (m *ClassClient) Read() ClassFrame {
 	m.T.Helper()
 	SetReadTimeout(m.Conn)
-	_, text, err := m.ReadMessage()
+	_, text, err := ReadSkippingKeepalives(m.Conn)
 	if err != nil {
 		m.T.Fatalf("reading frame: %v", err)
 	}

@@ -116,6 +116,17 @@ func SetReadTimeout(conn *websocket.Conn) {
 	_ = conn.SetReadDeadline(time.Now().Add(Timeout)) // if this fails, so does the next read
 }
 
+// ReadSkippingKeepalives returns the next message that is not a keepalive frame. It does not extend the read
+// deadline, so that a test that waits for a missing frame still fails.
+func ReadSkippingKeepalives(conn *websocket.Conn) (kind int, text []byte, err error) {
+	for {
+		kind, text, err = conn.ReadMessage()
+		if err != nil || string(text) != `{"type":"keepalive"}` {
+			return kind, text, err
+		}
+	}
+}
+
 // Write sends frame as JSON.
 func (p *SessionClient) Write(frame any) {
 	p.T.Helper()
@@ -149,7 +160,7 @@ func (p *SessionClient) recordEvents(f Frame) {
 func (p *SessionClient) Read() Frame {
 	p.T.Helper()
 	SetReadTimeout(p.Conn)
-	kind, text, err := p.ReadMessage()
+	kind, text, err := ReadSkippingKeepalives(p.Conn)
 	if err != nil {
 		p.T.Fatalf("reading frame: %v", err)
 	}
@@ -233,7 +244,7 @@ func (p *SessionClient) WaitClosed() (why string, code int) {
 	p.T.Helper()
 	for {
 		SetReadTimeout(p.Conn)
-		_, text, err := p.ReadMessage()
+		_, text, err := ReadSkippingKeepalives(p.Conn)
 		if closed, ok := err.(*websocket.CloseError); ok {
 			return why, closed.Code
 		}
