@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
-import { EventEmitter, once } from 'node:events'
+import { EventEmitter, getEventListeners, once } from 'node:events'
 import { test } from 'node:test'
 import { gzipSync } from 'node:zlib'
 import { PROTOCOL_VERSION } from '../../static/js/model/schema/schema.js'
 import { LiveConnection } from '../../static/js/net/live.js'
+import { site } from '../../static/js/net/site.js'
 
 /** A fake WebSocket whose server side is controlled by the test. */
 class FakeSocket {
@@ -18,7 +19,7 @@ class FakeSocket {
   }
   /** @param {number} code */
   close(code) {
-    this.drop(code)
+    queueMicrotask(() => this.drop(code)) // A WebSocket never reports its closure during the call.
   }
   /** @param {number} code */
   drop(code) {
@@ -40,6 +41,50 @@ class FakeSocket {
   onclose
 }
 
+/** A clock that advances only when the test says so. */
+class FakeClock {
+  time = 0
+  /** @type {{run: () => void, ms: number, dueAt: number, hasRun: boolean}[]} All timers that were not cleared. */
+  timers = []
+  now = () => this.time
+  /**
+   * @param {() => void} callback
+   * @param {number} ms
+   */
+  set = (callback, ms) => {
+    const run = () => {
+      timer.hasRun = true
+      callback()
+    }
+    const timer = { run, ms, dueAt: this.time + ms, hasRun: false }
+    this.timers.push(timer)
+    return timer
+  }
+  /** @param {unknown} id */
+  clear = id => {
+    const index = this.timers.findIndex(timer => timer === id && !timer.hasRun)
+    if (index >= 0) this.timers.splice(index, 1)
+  }
+  /** @param {number} ms */
+  advance(ms) {
+    const end = this.time + ms
+    for (;;) {
+      const [next] = this.timers.filter(timer => !timer.hasRun && timer.dueAt <= end).sort((a, b) => a.dueAt - b.dueAt)
+      if (!next) break
+      this.time = Math.max(this.time, next.dueAt)
+      next.run()
+    }
+    this.time = end
+  }
+  /**
+   * Lets time pass without running timers, as in a suspended page.
+   * @param {number} ms
+   */
+  suspend(ms) {
+    this.time += ms
+  }
+}
+
 /**
  * Starts a live connection with fake sockets and timers, and records its status changes and frames.
  * @param {number} [random] The jitter for the reconnect backoff, from 0 to 1.
@@ -47,8 +92,7 @@ class FakeSocket {
 function connect(random = 0.5) {
   /** @type {FakeSocket[]} */
   const sockets = []
-  /** @type {{run: () => void, ms: number}[]} */
-  const timers = []
+  const clock = new FakeClock()
   /** @type {string[]} */
   const statuses = []
   /** @type {any[]} */
@@ -68,14 +112,15 @@ function connect(random = 0.5) {
       sockets.push(Object.assign(new FakeSocket(), { acceptsGzip }))
       return /** @type {any} */ (sockets[sockets.length - 1])
     },
-    clock: { set: (run, ms) => timers.push({ run, ms }), clear: () => {}, random: () => random },
+    clock: { ...clock, random: () => random },
   })
   live.start()
   return {
     live,
     sockets,
     changes,
-    waits: timers,
+    clock,
+    waits: clock.timers,
     news: statuses,
     frames,
     hold: (/** @type {number} */ n) => (eventCount = n),
@@ -145,7 +190,7 @@ test('a lost connection reconnects with exponential backoff and sends its curren
   sockets[1].drop(1006)
   timers[1].run()
   assert.deepEqual(
-    timers.map(wait => wait.ms),
+    timers.filter(wait => wait.hasRun).map(wait => wait.ms),
     [250, 500],
   )
   sockets[2].onopen?.()
@@ -171,7 +216,7 @@ test('frames are ignored after the connection is stopped', () => {
 })
 
 test('a late close event from an old socket does not affect the new connection', async () => {
-  const { live, sockets, waits: timers, news: statuses, frames } = connect()
+  const { live, sockets, clock, news: statuses, frames } = connect()
   sockets[0].close = () => {} // As in a browser, the close event arrives later.
   live.stop()
   live.start()
@@ -180,7 +225,8 @@ test('a late close event from an old socket does not affect the new connection',
   const request = live.request({ do: 'act' })
   sockets[0].receive({ type: 'events', branch: 1, from: 0, events: [] })
   sockets[0].drop(1006)
-  assert.deepEqual([timers.length, frames], [0, [WELCOME]])
+  clock.advance(10_000)
+  assert.deepEqual([sockets.length, frames], [2, [WELCOME]])
   assert.deepEqual(statuses, ['connecting', 'connecting', 'open'])
   sockets[1].receive({ type: 'done', id: 2, branch: 1, length: 5 })
   assert.equal((await request).length, 5)
@@ -258,16 +304,137 @@ for (const [fault, bytes] of Object.entries({
   'is not JSON': gzipSync('{'),
 })) {
   test(`a compressed frame that ${fault} causes a reconnect without compression, and no gap`, async () => {
-    const { sockets, frames, changes, waits: timers } = connect()
+    const { sockets, frames, changes, waits: timers, news: statuses } = connect()
     sockets[0].receive(WELCOME)
     sockets[0].receiveBinary(compress(eventsFrom(0)))
     sockets[0].receiveBinary(bytes)
     sockets[0].receive(eventsFrom(2))
     await once(changes, 'reconnecting')
+    assert.equal(timers.length, 1)
     timers[0].run()
     await new Promise(setImmediate)
     assert.deepEqual(frames, [WELCOME, eventsFrom(0)])
     assert.deepEqual([sockets[0].acceptsGzip, sockets[1].acceptsGzip], [true, false])
-    assert.equal(timers.length, 1)
+    assert.deepEqual(statuses, ['connecting', 'open', 'reconnecting'])
   })
 }
+
+const KEEPALIVE = { type: 'keepalive' }
+
+test('a silent connection fails its requests, and is replaced after 20 seconds', async () => {
+  const { live, sockets, clock, news: statuses } = connect()
+  sockets[0].receive(WELCOME)
+  const request = live.request({ do: 'act' })
+  clock.advance(19_999)
+  assert.deepEqual(statuses, ['connecting', 'open'])
+  clock.advance(251)
+  assert.deepEqual([statuses, sockets.length], [['connecting', 'open', 'reconnecting'], 2])
+  await assert.rejects(request, /connection was lost/)
+})
+
+test('any frame is a sign of life, also before the welcome and during a request', () => {
+  const { live, sockets, clock, frames, news: statuses } = connect()
+  const arrivals = [KEEPALIVE, KEEPALIVE, WELCOME, eventsFrom(0), { type: 'unknown' }, KEEPALIVE, KEEPALIVE]
+  for (const frame of arrivals) {
+    clock.advance(19_000)
+    sockets[0].receive(frame)
+    if (frame === WELCOME) void live.request({ do: 'act' })
+  }
+  clock.advance(19_000)
+  sockets[0].receiveBinary(compress(eventsFrom(1)))
+  clock.advance(19_000)
+  assert.deepEqual(statuses, ['connecting', 'open'])
+  assert.deepEqual(frames, [WELCOME, eventsFrom(0), { type: 'unknown' }], 'the caller receives no keepalives')
+})
+
+test('connection attempts time out, each after twice as long as the previous one, up to a limit', () => {
+  const { sockets, clock, changes } = connect()
+  /** @type {number[]} */
+  const timeouts = []
+  let startedAt = 0
+  changes.on('reconnecting', () => timeouts.push((clock.time - startedAt) / 1000))
+  for (let seconds = 0; seconds < 500; seconds += 0.25) {
+    const attempts = sockets.length
+    sockets.at(-2)?.receive(KEEPALIVE) // A frame on an abandoned socket does not count.
+    clock.advance(250)
+    if (sockets.length > attempts) startedAt = clock.time
+  }
+  assert.deepEqual(timeouts, [20, 40, 80, 160, 160])
+})
+
+for (const [slowFrame, earlierFrames] of /** @type {const} */ ([
+  [WELCOME, [KEEPALIVE]],
+  [eventsFrom(0), [WELCOME, { type: 'viewers', count: 1 }]],
+])) {
+  test(`a slow link eventually delivers its ${slowFrame.type} frame, which takes 50 seconds`, () => {
+    const { sockets, clock, frames } = connect()
+    for (const msUntilNextAttempt of [20_500, 41_000]) {
+      for (const frame of earlierFrames) sockets.at(-1)?.receive(frame)
+      clock.advance(msUntilNextAttempt)
+    }
+    for (const frame of earlierFrames) sockets.at(-1)?.receive(frame)
+    clock.advance(50_000)
+    sockets.at(-1)?.receive(slowFrame)
+    assert.deepEqual([sockets.length, frames.at(-1)], [3, slowFrame])
+  })
+}
+
+test('the timeout returns to 20 seconds once the connection has caught up', () => {
+  const { sockets, clock } = connect()
+  clock.advance(20_250)
+  sockets[1].receive(WELCOME)
+  sockets[1].receive(KEEPALIVE)
+  clock.advance(20_250)
+  assert.equal(sockets.length, 3)
+})
+
+test('a suspended page keeps its connection, even if its timers run before its queued frames', () => {
+  const { sockets, clock, news: statuses } = connect()
+  sockets[0].receive(WELCOME)
+  for (let i = 0; i < 10; i++) {
+    clock.suspend(60_000)
+    clock.advance(0)
+    sockets[0].receive(KEEPALIVE)
+  }
+  assert.deepEqual(statuses, ['connecting', 'open'])
+})
+
+for (const { name, hiddenMs, queued, state } of [
+  { name: 'replaces a connection that has long been silent', hiddenMs: 60_000, queued: [], state: 'reconnecting' },
+  { name: 'keeps a connection that has queued frames', hiddenMs: 60_000, queued: [KEEPALIVE], state: 'open' },
+  { name: 'keeps a connection that was recently alive', hiddenMs: 11_000, queued: [], state: 'open' },
+]) {
+  test(`a tab that becomes visible ${name}`, t => {
+    const document = Object.assign(new EventTarget(), { hidden: false })
+    Object.assign(globalThis, { document })
+    t.after(() => Reflect.deleteProperty(globalThis, 'document'))
+    const { live, sockets, clock, news: statuses } = connect()
+    sockets[0].receive(WELCOME)
+    clock.suspend(hiddenMs)
+    document.dispatchEvent(new Event('visibilitychange'))
+    for (const frame of queued) sockets[0].receive(frame)
+    clock.advance(1000)
+    assert.equal(statuses.at(-1), state)
+
+    live.stop()
+    assert.deepEqual(getEventListeners(document, 'visibilitychange'), [])
+  })
+}
+
+test('a stopped connection never times out', () => {
+  const { live, sockets, clock, news: statuses } = connect()
+  sockets[0].receive(WELCOME)
+  live.stop()
+  clock.advance(3_600_000)
+  assert.deepEqual(statuses, ['connecting', 'open'])
+})
+
+test('the connection of a static site never times out', t => {
+  Object.assign(site, { static: {} })
+  t.after(() => delete site.static)
+  const { sockets, clock, news: statuses } = connect()
+  clock.advance(3_600_000)
+  sockets[0].receive(WELCOME)
+  clock.advance(3_600_000)
+  assert.deepEqual(statuses, ['connecting', 'open'])
+})

@@ -118,7 +118,7 @@ test('the page discards its events and branches after the server loses changes',
   const { WebSocket, document } = globalThis
   t.after(() => Object.assign(globalThis, { WebSocket, document }))
   Object.assign(globalThis, {
-    document: { baseURI: 'http://localhost/' },
+    document: Object.assign(new EventTarget(), { baseURI: 'http://localhost/' }),
     WebSocket: class {
       /** @param {string} url */
       constructor(url) {

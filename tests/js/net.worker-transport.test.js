@@ -283,7 +283,7 @@ test('a live connection resumes from its last event after a crash', async () => 
     onFrame: () => {},
     onChange: state => states.push(state),
     open: path => transport.connect(path),
-    clock: { set: f => (reconnect = f), clear: () => {}, random: () => 0 },
+    clock: { set: f => (reconnect = f), clear: () => {}, now: () => 0, random: () => 0 },
   })
   live.start()
   worker.send({ type: 'open', id: 1 }, { type: 'message', id: 1, text: '{"type":"welcome"}' })

@@ -1,9 +1,13 @@
 // WebSocket client for sessions and classes. It performs the hello handshake, matches responses to requests, and
-// reconnects with exponential backoff. All other frames are passed to the caller uninterpreted.
+// reconnects with exponential backoff if the connection closes or falls silent. It passes all frames except responses
+// and keepalives to the caller uninterpreted.
 
 import { PROTOCOL_VERSION } from '../model/schema/schema.js'
+import { SilenceTimer } from './silence-timer.js'
+import { site } from './site.js'
 import { transport } from './transport.js'
 
+/** @import { Clock } from './silence-timer.js' */
 /** @import { Socket } from './transport.js' */
 /** @import { DoneFrame, Frame } from './wire.js' */
 
@@ -44,12 +48,12 @@ export class RequestRejectedError extends Error {
  * @property {string} key
  * @property {() => Record<string, number>|undefined} eventCounts  returns the number of events that the page already
  *   has for each branch, or undefined for a class connection
- * @property {(frame: Frame) => void} onFrame  receives every frame except responses to requests
+ * @property {(frame: Frame) => void} onFrame  receives every frame except responses to requests and keepalives
  * @property {(connection: ConnectionState, why: string) => void} onChange
  * @property {(why: string) => void} [onRollback]  is called before reconnecting if the server lost changes that the
  *   page may have received
  * @property {(url: string, acceptsGzip: boolean) => Socket} [open]
- * @property {{set: (f: () => void, ms: number) => unknown, clear: (id: any) => void, random: () => number}} [clock]
+ * @property {Clock & {random: () => number}} [clock]
  */
 
 /**
@@ -70,6 +74,8 @@ export class LiveConnection {
   #options
   #openSocket
   #clock
+  /** It is null on a static site, whose worker has no network to lose and sends no keepalives. */
+  #silenceTimer
   /** @type {Socket|null} */
   #socket = null
   #lastRequestId = 0
@@ -90,8 +96,10 @@ export class LiveConnection {
     this.#clock = options.clock ?? {
       set: (f, ms) => setTimeout(f, ms),
       clear: id => clearTimeout(id),
+      now: () => Date.now(),
       random: Math.random,
     }
+    this.#silenceTimer = site.static ? null : new SilenceTimer(this.#clock, () => this.#abandonSocket())
   }
 
   start() {
@@ -104,6 +112,7 @@ export class LiveConnection {
   stop() {
     this.#stopped = true
     this.#clock.clear(this.#reconnectTimer)
+    this.#silenceTimer?.stop()
     const socket = this.#socket
     // Browsers log a warning if a socket is closed while it is connecting, so wait until it opens.
     if (socket && socket.readyState === socket.CONNECTING) socket.onopen = () => socket.close(1000)
@@ -151,6 +160,7 @@ export class LiveConnection {
     const { url, query, key, eventCounts } = this.#options
     const socket = this.#openSocket(url + (query?.() ?? ''), this.#acceptsGzip)
     this.#socket = socket
+    this.#silenceTimer?.restart()
     socket.onopen = () =>
       socket.send(
         JSON.stringify({ do: 'hello', version: PROTOCOL_VERSION, key, have: eventCounts(), id: ++this.#lastRequestId }),
@@ -186,6 +196,7 @@ export class LiveConnection {
     }
 
     socket.onmessage = ({ data }) => {
+      if (socket === this.#socket) this.#silenceTimer?.restart()
       const decoded = typeof data === 'string' ? JSON.parse(data) : decompressFrame(data)
       deliver(decoded, frame => (frame ? this.#handleFrame(frame) : this.#reconnectWithoutGzip()))
     }
@@ -212,6 +223,12 @@ export class LiveConnection {
    * @param {Frame} frame
    */
   #handleFrame(frame) {
+    if (frame.type === 'keepalive') {
+      // The welcome does not reset the timeout, because a slow frame of the backlog could then time out forever.
+      if (this.#ready) this.#silenceTimer?.resetTimeout()
+      return
+    }
+
     if (frame.type === 'done' || frame.type === 'rejected') {
       // A rejection that answers no request is kept as the reason to report if the connection closes.
       const pending = this.#pendingRequests.get(frame.id)
@@ -247,6 +264,7 @@ export class LiveConnection {
   #handleDisconnect(code, reason) {
     this.#socket = null
     this.#ready = false
+    this.#silenceTimer?.stop()
     this.#rejectPendingRequests('The connection was lost, so the request may or may not have been applied.')
     if (this.#stopped) return
 

@@ -351,10 +351,11 @@
  */
 /** @typedef {{type: 'scenario', scenario: Scenario}} ScenarioFrame */
 /** @typedef {{type: 'goodbye', message: string, version?: number}} GoodbyeFrame */
+/** @typedef {{type: 'keepalive'}} KeepaliveFrame */
 /** @typedef {{type: 'history', history: string}} HistoryFrame */
 /**
  * @typedef {WelcomeFrame | HistoryFrame | EventsFrame | BranchFrame | DoneFrame | RejectedFrame | ViewersFrame |
- *   ScenarioFrame | GoodbyeFrame} Frame
+ *   ScenarioFrame | GoodbyeFrame | KeepaliveFrame} Frame
  */
 
 /**
