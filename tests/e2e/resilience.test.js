@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { readFrameText } from './frames.js'
 import { chromiumTest, serverTest } from './harness.js'
 
-/** @import { Page, WebSocketRoute } from 'playwright-core' */
+/** @import { Locator, Page, WebSocketRoute } from 'playwright-core' */
 /** @import { Component } from '../../static/js/components/component.js' */
 /** @import { AppPage } from './app-page.js' */
 
@@ -15,7 +15,7 @@ const [FIRST_STEP, SECOND_STEP] = ['All nodes start as followers', 'N-1 becomes 
 /** @param {AppPage} app @param {string} name */
 const waitForHeading = (app, name) => app.page.getByRole('heading', { name, exact: true }).waitFor()
 
-/** Returns a value from the page's store. @param {AppPage} app @param {'pendingRequests'|'playerStep'} key */
+/** Returns a value from the page's store. @param {AppPage} app @param {'pendingRequests'|'playerStep'|'cursor'} key */
 const readStore = (app, key) =>
   app.page.locator('rp-screen').evaluate((screen, key) => /** @type {Component} */ (screen).state[key], key)
 
@@ -23,13 +23,27 @@ const readStore = (app, key) =>
 class SocketProxy {
   /** @type {((socket: WebSocketRoute) => void)|null} */
   intercept = null
+  /** The functions that forward the requests that are held back, or null if none are. @type {(() => void)[]|null} */
+  #heldRequests = null
 
   /** @param {Page} page */
   install = page =>
     page.routeWebSocket(/\/live/, socket => {
       const server = socket.connectToServer()
-      socket.onMessage(frame => (this.intercept ? this.intercept(socket) : server.send(frame)))
+      socket.onMessage(frame => {
+        if (this.intercept) this.intercept(socket)
+        else if (this.#heldRequests) this.#heldRequests.push(() => server.send(frame))
+        else server.send(frame)
+      })
     })
+
+  /** Keeps the page from getting any reply while `makeInputs` runs. @param {() => Promise<unknown>} makeInputs */
+  async withoutReplies(makeInputs) {
+    this.#heldRequests = []
+    await makeInputs()
+    for (const forward of this.#heldRequests) forward()
+    this.#heldRequests = null
+  }
 
   /** Resolves to the socket of the next request, which never reaches the server. @returns {Promise<WebSocketRoute>} */
   swallowRequest() {
@@ -41,6 +55,86 @@ class SocketProxy {
     })
   }
 }
+
+/** Waits until a control shows that its input waits for the server. @param {AppPage} app @param {Locator} control */
+const waitForStripes = (app, control) =>
+  app.eventually(async () =>
+    assert.match(await control.evaluate(element => getComputedStyle(element).backgroundImage), /repeating/),
+  )
+
+serverTest('hasty inputs in the playground show at once, and a link includes them', async (openPage, { url }) => {
+  const proxy = new SocketProxy()
+  const app = await openPage({}, undefined, proxy.install)
+  await app.page.context().grantPermissions(['clipboard-read', 'clipboard-write'], { origin: url })
+  await app.chooseNodeAction(1, 'Time out')
+  const message = app.messageHandle('RequestVote from N-1 to N-2, [^:]*')
+  await message.waitFor()
+
+  await proxy.withoutReplies(async () => {
+    await message.dblclick()
+    await waitForStripes(app, message)
+    await app.nodeHeader(3).focus()
+    for (let presses = 0; presses < 2; presses++) await app.page.keyboard.press('x') // Crash, and then Restart.
+    await waitForStripes(app, app.nodeHeader(3))
+
+    // Only the first of these events is not the repeat of a held key.
+    await app.button('Share').focus()
+    for (let events = 0; events < 3; events++) await app.page.keyboard.down('ArrowLeft')
+    await app.page.keyboard.up('ArrowLeft')
+    await app.page.keyboard.press('ArrowRight')
+    await app.button('Share').click()
+    await waitForStripes(app, app.button('Share'))
+  })
+
+  await app.waitForText('Link copied.')
+  assert.equal(await app.page.locator('[data-waiting], .toast-warning').count(), 0)
+  const position = await app.position()
+  assert.equal(position.at, position.of)
+  const link = await app.page.evaluate(() => navigator.clipboard.readText())
+  const recipient = await openPage({}, link)
+  await recipient.waitForConnection()
+  const events = await recipient.exportedEvents()
+  const kinds = events.map(({ kind }) => kind).filter(kind => ['handle', 'crash', 'restart'].includes(kind))
+  assert.deepEqual(kinds, ['handle', 'crash', 'restart'])
+})
+
+serverTest('a hasty Undo in a challenge takes back one move', async (openPage, { url }) => {
+  const proxy = new SocketProxy()
+  const app = await openPage({}, `${url}/#/scenario/elect-n2`, proxy.install)
+  await app.waitForStep()
+  await app.chooseNodeAction(2, 'Time out')
+  const request = app.page.locator('rp-cluster').getByRole('button', { name: 'from N-2 to N-1' })
+
+  await proxy.withoutReplies(async () => {
+    await request.click()
+    await request.and(app.page.locator('[data-waiting]')).waitFor()
+    await app.button('Undo').click()
+    await waitForStripes(app, app.button('Undo'))
+  })
+  await app.waitForIdle()
+  await app.page.locator('[data-waiting]').first().waitFor({ state: 'detached' })
+  await app.page.getByRole('button', { name: /^N-2, candidate/ }).waitFor()
+  await request.waitFor()
+})
+
+serverTest('hasty presses in a lesson reach the same stop as patient ones', async (openPage, { url }) => {
+  /** @param {boolean} isHasty */
+  const pressTwice = async isHasty => {
+    const proxy = new SocketProxy()
+    const app = await openPage({}, `${url}/${LESSON}?part=intro`, proxy.install)
+    await app.waitForStep()
+    const press = async () => {
+      for (let presses = 0; presses < 2; presses++) {
+        await app.primaryButton.press('Enter')
+        await (isHasty ? waitForStripes(app, app.primaryButton) : app.waitForStep())
+      }
+    }
+    await (isHasty ? proxy.withoutReplies(press) : press())
+    await app.waitForStep()
+    return [await readStore(app, 'playerStep'), await readStore(app, 'cursor')]
+  }
+  assert.deepEqual(await pressTwice(true), await pressTwice(false))
+})
 
 serverTest('the player finishes a step that a lost connection interrupted', async (openPage, { url }) => {
   const proxy = new SocketProxy()

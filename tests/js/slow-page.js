@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict'
 import { setImmediate } from 'node:timers/promises'
+import { saveItem } from '../../static/js/app/settings/prefs.js'
 import { createSession, createShareLink } from '../../static/js/net/api.js'
 import { setTransport } from '../../static/js/net/transport.js'
 import { installBrowserGlobals } from './browser-globals.js'
@@ -40,6 +41,7 @@ export async function setUpSlowPages(t) {
     for (const page of pages) page.app.closeSession()
     await setImmediate()
     frameCallbacks.length = 0
+    saveItem('raftplay.tried', '') // The test files of a process share the storage.
     restoreGlobals()
     await server.stop()
   })
