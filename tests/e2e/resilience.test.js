@@ -93,7 +93,7 @@ serverTest('hasty inputs in the playground show at once, and a link includes the
   const link = await app.page.evaluate(() => navigator.clipboard.readText())
   const recipient = await openPage({}, link)
   await recipient.waitForConnection()
-  const events = await recipient.exportedEvents()
+  const events = /** @type {{kind: string}[]} */ (await recipient.exportedEvents())
   const kinds = events.map(({ kind }) => kind).filter(kind => ['handle', 'crash', 'restart'].includes(kind))
   assert.deepEqual(kinds, ['handle', 'crash', 'restart'])
 })

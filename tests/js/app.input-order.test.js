@@ -92,8 +92,8 @@ function chooseInput(menus, { store, app }, random) {
   }
 
   if (kind === 11) {
-    const seq = random(store.length)
-    return { label: `drag to ${seq}`, make: page => page.app.seek(seq), isOnScreen: page => seq < page.store.length }
+    const seq = random(store.length + 1)
+    return { label: `drag to ${seq}`, make: page => page.app.seek(seq), isOnScreen: page => seq <= page.store.length }
   }
   return pressShortcut(pick(SHORTCUTS))
 }
@@ -216,6 +216,39 @@ test('a jump shows at once and stays on screen while earlier inputs finish', asy
     return store.view.pendingRequests === 0
   })
   assert.deepEqual(listPendingMessages(store.branch?.journal.at(store.length) ?? assert.fail()), [])
+})
+
+test('a pause and a question are not undone by the inputs before them', async t => {
+  const page = await (await setUpSlowPages(t))(SESSIONS[0])
+  const { app, store } = page
+  void app.act({ do: 'timeout', node: 1 })
+  await page.receive(0)
+  app.explain({ role: 1 })
+  await page.receive()
+  assert.notEqual(store.view.explanation, null)
+
+  void app.act({ do: 'timeout', node: 2 })
+  app.togglePlay()
+  await page.receive(0)
+  app.select({ kind: 'event', id: 1 })
+  await page.receive()
+  assert.equal(store.view.playing, false)
+})
+
+test('a download that hangs does not block later inputs for long', async t => {
+  const page = await (await setUpSlowPages(t))(SESSIONS[0])
+  const { app } = page
+  const setTimer = t.mock.method(globalThis, 'setTimeout', () => 0)
+  void app.withSavedRun('export', () => new Promise(() => {}))
+  void app.act({ do: 'timeout', node: 1 })
+  await page.receive(0)
+  assert.equal(page.requests.at(-1)?.do, 'hello')
+
+  const [endWait] = setTimer.mock.calls[0].arguments
+  setTimer.mock.restore()
+  endWait?.()
+  await page.receive()
+  assert.equal(page.requests.at(-1)?.do, 'act')
 })
 
 test('a message is marked until its reply arrives, and a second click on it does nothing', async t => {

@@ -56,6 +56,8 @@ function enterClass(t, role, state) {
     store,
     navigationCount: 0,
     enqueue: Viewer.prototype.enqueue,
+    afterInputs: Viewer.prototype.afterInputs,
+    wait: (/** @type {Promise<unknown>} */ response) => response,
     playback: { pause: ignore, play: () => effects.push('play') },
     showToast: (/** @type {string} */ text) => effects.push(text),
     closeSession: ignore,

@@ -69,20 +69,12 @@ export const isAtStop = ({ view }, { branch, event }) =>
 
 /**
  * Moves to a stop, or to the end of the lesson if `key` is ''. The server plays no further than that, because students
- * receive a question's answer as soon as the script passes it.
+ * receive a question's answer as soon as the script passes it. Only the task of an input may call it.
  * @param {App} app
  * @param {string} key
  * @returns {Promise<boolean>} False if a request failed or another run was opened.
  */
 export async function skipToStop(app, key) {
-  return Boolean(await app.enqueue('skip-to-stop', () => playToStop(app, key)))
-}
-
-/**
- * @param {App} app
- * @param {string} key
- */
-async function playToStop(app, key) {
   const { store } = app
   const { view } = store
   const section = key ? parseInt(key) : Infinity // A key is "section.step".

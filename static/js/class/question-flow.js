@@ -87,11 +87,13 @@ export class QuestionFlow {
   /** @param {string} key */
   async #move(key) {
     const classroom = this.#classroom
-    const { view } = classroom.app.store
-    // The question must stop accepting answers before the run shows what happens.
-    const hasEnded = await this.#endQuestion()
-    if (!hasEnded) return
-    const hasArrived = await skipToStop(classroom.app, key)
+    const { app } = classroom
+    const { view } = app.store
+    const hasArrived = await app.enqueue('next-question', async () => {
+      // The question must stop accepting answers before the run shows what happens.
+      const hasEnded = await app.wait(this.#endQuestion())
+      return hasEnded && skipToStop(app, key)
+    })
     if (!hasArrived) return
 
     const question = getQuestion(view.scenario, findScriptOfStep(view, key), key)
@@ -150,7 +152,7 @@ export class QuestionFlow {
       const { revealed, puzzle, lesson } = frame?.question ?? {}
       if (!(await this.#endQuestion())) return
       const isAboutRun = lesson || !puzzle
-      if (revealed && isAboutRun && !this.#dueQuestion) app.playback.play()
+      if (revealed && isAboutRun) await app.afterInputs('play', () => this.#dueQuestion ?? app.playback.play())
     })
   }
 

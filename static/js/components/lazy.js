@@ -112,13 +112,13 @@ export async function openDialog(element, args = {}) {
   const session = store.shownSession
 
   const loading = loadComponent(element)
-  const isLoaded = mustWaitForInputs(store.view, element)
-    ? await app.enqueue(element, () => app.wait(loading))
-    : await loading
+  const isDiscarded =
+    mustWaitForInputs(store.view, element) && (await app.enqueue(element, () => app.waitForDownload(loading))) === null
+  const isLoaded = await loading
   const typed = stopCapturing()
   dialogLoading = false
   const hasLeftSession = session && session !== store.shownSession
-  if (!isLoaded || hasLeftSession) return
+  if (isDiscarded || !isLoaded || hasLeftSession) return
 
   if (element === 'rp-share-dialog' && store.view.preview) {
     // A link needs a session.

@@ -130,7 +130,7 @@ class Timeline extends Component {
       onkeydown: (/** @type {any} */ event) => {
         event.currentTarget.value = String(cursor)
       },
-      oninput: (/** @type {any} */ event) => this.app.seek(event.currentTarget.valueAsNumber),
+      oninput: (/** @type {any} */ event) => this.#seek(event.currentTarget.valueAsNumber),
     })
   }
 
@@ -183,7 +183,15 @@ class Timeline extends Component {
   #drag({ currentTarget, pointerId, clientX }, layout) {
     if (!currentTarget.hasPointerCapture(pointerId)) return
     const { left, width } = currentTarget.getBoundingClientRect()
-    this.app.seek(layout.eventAt((100 * (clientX - left)) / width))
+    this.#seek(layout.eventAt((100 * (clientX - left)) / width))
+  }
+
+  /**
+   * Moves to an event. The end of the timeline stands for the end of the run, which a waiting input can still move.
+   * @param {number} seq
+   */
+  #seek(seq) {
+    this.app.seek(seq < this.app.store.length ? seq : Infinity)
   }
 }
 defineComponent('rp-timeline', Timeline)
