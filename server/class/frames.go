@@ -262,10 +262,7 @@ func (q *ActiveQuestion) viewFor(memberID int) *questionView {
 		return view.attachMarkdown(q.trees)
 	}
 
-	view.Counts = map[int]int{}
-	for _, answer := range q.Answers {
-		view.Counts[answer]++
-	}
+	view.Counts = countAnswers(q.Answers)
 	if right, ok := q.correctAnswer(); ok {
 		view.Correct = &right
 	}
@@ -326,4 +323,13 @@ type Verdict struct {
 	Stars       int    `json:"stars"`
 	Actions     int    `json:"actions"`
 	Explanation string `json:"explanation"`
+}
+
+// countAnswers returns the number of students who gave each answer. answers maps student IDs to answers.
+func countAnswers(answers map[int]int) map[int]int {
+	counts := map[int]int{}
+	for _, answer := range answers {
+		counts[answer]++
+	}
+	return counts
 }

@@ -35,3 +35,14 @@ func TestLessonQuestionsAreRememberedForThePresentedRun(t *testing.T) {
 		t.Errorf("the class remembers %d steps, want %d", len(tc.asked.Steps), maxAskedSteps)
 	}
 }
+
+func TestAChangedAnswerRefreshesTheTeachersCounts(t *testing.T) {
+	tc, lynx := newEmptyClass(t)
+	tc.mustDo(teacherID, sampleQuestion())
+	tc.mustDo(lynx, answerRequest(1, 0))
+	before := tc.countAttendance(nil)
+	tc.mustDo(lynx, answerRequest(1, 1))
+	if tc.countAttendance(nil) == before {
+		t.Errorf("the counts are still %v, so the teacher would get no new frame", before)
+	}
+}
