@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate as settle } from 'node:timers/promises'
 import { Store } from '../../static/js/app/store.js'
-import { Viewer } from '../../static/js/app/viewer.js'
+import { InputQueue } from '../../static/js/app/session/input-queue.js'
 import { setTransport } from '../../static/js/net/transport.js'
 import { installBrowserGlobals } from './browser-globals.js'
 
@@ -51,13 +51,13 @@ function enterClass(t, role, state) {
   /** @type {string[]} */
   const effects = []
   const store = new Store()
+  const inputs = new InputQueue(store, () => null)
   /** @type {any} */
   const app = {
     store,
     navigationCount: 0,
-    enqueue: Viewer.prototype.enqueue,
-    afterInputs: Viewer.prototype.afterInputs,
-    wait: (/** @type {Promise<unknown>} */ response) => response,
+    enqueue: (/** @type {string} */ name, /** @type {() => unknown} */ task) => inputs.add({ name }, task),
+    wait: (/** @type {Promise<unknown>} */ response) => inputs.wait(response),
     playback: { pause: ignore, play: () => effects.push('play') },
     showToast: (/** @type {string} */ text) => effects.push(text),
     closeSession: ignore,
@@ -227,6 +227,16 @@ test('a question that is ended right after its reveal is revealed once, ended on
     ['reveal', 'close-question'],
   )
   assert.deepEqual(effects, ['play'])
+})
+
+test('an action that follows the end of a graded question waits until the run is no longer held', async t => {
+  const { app, classroom, reply } = enterClass(t, 'teacher', { question: { ...QUESTION, correct: 0 } })
+  await settle()
+  assert.notEqual(app.store.view.holdReason, '')
+  classroom.questionFlow.finish()
+  const holdReason = app.enqueue('crash', () => app.store.view.holdReason)
+  await reply({ question: undefined })
+  assert.equal(await holdReason, '')
 })
 
 test('a double click on "Next part" plays the setup of that part once', async t => {

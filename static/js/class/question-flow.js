@@ -86,32 +86,36 @@ export class QuestionFlow {
 
   /** @param {string} key */
   async #move(key) {
-    const classroom = this.#classroom
-    const { app } = classroom
+    const { app } = this.#classroom
     const { view } = app.store
-    const hasArrived = await app.enqueue('next-question', async () => {
-      // The question must stop accepting answers before the run shows what happens.
-      const hasEnded = await app.wait(this.#endQuestion())
-      return hasEnded && skipToStop(app, key)
-    })
+
+    // The question must stop accepting answers before the run shows what happens.
+    const hasEnded = await this.#endQuestion()
+    if (!hasEnded) return
+    const hasArrived = await skipToStop(app, key)
     if (!hasArrived) return
 
     const question = getQuestion(view.scenario, findScriptOfStep(view, key), key)
-    if (question) await classroom.request({ do: 'ask', ...questionFromLesson(question) })
+    if (question) await this.#request({ do: 'ask', ...questionFromLesson(question) })
     this.#restartDoublePressTimer()
   }
 
   /**
-   * Performs an input once the previous one has finished, so that `operation` reads the question as that one left it.
+   * Performs an input in the order of the run's inputs, because an open question holds the run.
    * @param {{do?: 'move', control: string}} input
-   * @param {() => Promise<unknown>} operation
+   * @param {() => Promise<unknown>} task
    */
-  #perform(input, operation) {
-    const previous = this.#classroom.getWaiting('question')
-    return this.#classroom.perform('question', input, async () => {
-      if (previous) await previous.result
-      await operation()
-    })
+  #perform(input, task) {
+    const classroom = this.#classroom
+    return classroom.perform('question', input, () => classroom.app.enqueue('question', task))
+  }
+
+  /**
+   * Sends a request to the class from the task of an input.
+   * @param {Record<string, unknown>} frame
+   */
+  #request(frame) {
+    return this.#classroom.app.wait(this.#classroom.request(frame))
   }
 
   #restartDoublePressTimer() {
@@ -137,7 +141,7 @@ export class QuestionFlow {
     if (this.isBusy) return
     void this.#perform({ control: 'reveal' }, async () => {
       const question = this.#classroom.frame?.question
-      if (question) await this.#classroom.request({ do: 'reveal', question: question.id, revealed: !question.revealed })
+      if (question) await this.#request({ do: 'reveal', question: question.id, revealed: !question.revealed })
     })
   }
 
@@ -152,7 +156,7 @@ export class QuestionFlow {
       const { revealed, puzzle, lesson } = frame?.question ?? {}
       if (!(await this.#endQuestion())) return
       const isAboutRun = lesson || !puzzle
-      if (revealed && isAboutRun) await app.afterInputs('play', () => this.#dueQuestion ?? app.playback.play())
+      if (revealed && isAboutRun && !this.#dueQuestion) app.playback.play()
     })
   }
 
@@ -179,6 +183,6 @@ export class QuestionFlow {
 
   async #endQuestion() {
     const question = this.#classroom.frame?.question
-    return !question || Boolean(await this.#classroom.request({ do: 'close-question', question: question.id }))
+    return !question || Boolean(await this.#request({ do: 'close-question', question: question.id }))
   }
 }

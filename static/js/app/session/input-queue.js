@@ -80,7 +80,8 @@ export class InputQueue {
   }
 
   /**
-   * Moves the cursor, switches branches or pauses at once. If a task is waiting, `move` runs again after the queued tasks.
+   * Moves the cursor, switches branches or pauses at once. If a task is waiting, `move` runs again after the queued
+   * tasks.
    * @param {() => void} move
    */
   jump(move) {
