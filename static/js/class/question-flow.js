@@ -101,7 +101,7 @@ export class QuestionFlow {
   }
 
   /**
-   * Performs an input in the order of the run's inputs, because an open question holds the run.
+   * Enqueues a command with the run's other inputs, because the run cannot advance while students can answer.
    * @param {{do?: 'move', control: string}} input
    * @param {() => Promise<unknown>} task
    */

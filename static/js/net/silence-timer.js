@@ -9,7 +9,7 @@
  */
 
 const MIN_TIMEOUT_MS = 20_000
-/** A longer timeout would not help, because the server closes a connection that answers no ping for a minute. */
+/** The limit for doubling. It is well above the minute after which the server closes an unresponsive connection. */
 const MAX_TIMEOUT_MS = 160_000
 
 /**

@@ -2,8 +2,8 @@
 // the earlier ones have finished, and that reads the store only then. However slow the network is, inputs therefore
 // have the result that they would have had one at a time.
 //
-// A jump, such as a drag on the timeline, does not wait. The queue shows it at once, hides it from the earlier inputs
-// while their code runs, and repeats it when they have finished.
+// A jump, such as a drag on the timeline, does not wait. The queue applies it at once, restores the previous cursor and
+// branch whenever an earlier task resumes, and applies the jump again after those tasks have finished.
 
 /** @import { Store } from '../store.js' */
 

@@ -426,7 +426,7 @@ export class Session {
 
   /**
    * Tells the user why a playing run's request was rejected, unless the run will repeat it. A failed save discards the
-   * queued inputs, because they were meant for the moment that it contained.
+   * queued inputs, because the user chose them in a state that the server has not stored.
    * @param {RequestRejectedError} error
    * @param {Record<string, unknown>} frame  The rejected request.
    */

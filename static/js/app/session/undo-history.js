@@ -14,7 +14,8 @@ export class UndoHistory {
   /**
    * Lets the user undo an action, unless it has added no events.
    * @param {Branch} branch  The branch that received the action.
-   * @param {number} cursor  The cursor when the action was sent. Saved time can lie between it and the action.
+   * @param {number} cursor  The cursor when the action was sent. An event that records elapsed playback time can
+   *   lie between the cursor and the action.
    * @param {number} length  The length of the branch after the action.
    */
   addAction({ journal, info }, cursor, length) {
