@@ -86,8 +86,12 @@ func TestSecondSearchIsQueued(t *testing.T) {
 		defer end()
 		var last backend.SearchLine
 		waited := webtest.Measure(func() {
-			if err := lines.Decode(&last); err != nil {
-				t.Fatal(err)
+			// The front repeats the position at the ping interval, which is as long as a turn.
+			for last.Error == nil && last.Result == nil {
+				last = backend.SearchLine{}
+				if err := lines.Decode(&last); err != nil {
+					t.Fatal(err)
+				}
 			}
 		})
 		if waited != 10*time.Second || last.Error == nil || last.Error.Code != api.NotFound {

@@ -3,7 +3,7 @@
 /** @import { DiagramModel } from './diagram.js' */
 
 /** The attributes that stripe a control and tell a screen reader that it waits. */
-export const WAITING_ATTRIBUTES = { 'data-waiting': '', 'aria-description': 'Waiting for the server' }
+export const WAITING_ATTRIBUTES = { 'data-waiting': '', 'aria-description': 'Waiting for the result' }
 
 const MARKABLE_BUTTONS = 'button:is([data-node], [data-pending-message], [data-past-message], .deliver-all)'
 
