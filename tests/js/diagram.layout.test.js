@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { layoutDiagram } from '../../static/js/diagram/layout.js'
-import { labelMessage } from '../../static/js/diagram/marks.js'
+import { describeMark, labelMessage } from '../../static/js/diagram/marks.js'
 import { isReply } from '../../static/js/model/text/format.js'
 import { pickShape } from '../../static/js/diagram/picking.js'
 import { planPendingTargets } from '../../static/js/diagram/pending-targets.js'
@@ -11,10 +11,11 @@ import { FoldState } from '../../static/js/diagram/fold-state.js'
 import { Journal } from '../../static/js/model/journal/journal.js'
 import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { changedValue } from '../../static/js/model/journal/state.js'
+import { nodeName } from '../../static/js/model/text/names.js'
 import { CANDIDATE, FOLLOWER } from '../../static/js/model/journal/types.js'
 import { assertLifelinesMatchState, assertReadable, layoutModel, listTexts } from './diagrams.js'
 import { playScenario, randomRuns } from './journals.js'
-import { assertCoverage } from './sample.js'
+import { IS_SAMPLE, assertCoverage } from './sample.js'
 
 /** @import { Arrow, Box, Scene } from '../../static/js/diagram/scene.js' */
 
@@ -44,6 +45,55 @@ for (const width of [PHONE, 600, LAPTOP, 1920])
       const variant = { cursor: Math.ceil(journal.length / 2), isAlone: i % 2 === 0, namesMessages: i % 3 === 0 }
       assertReadable(layoutModel({ ...model, ...findings, ...variant }, width), `${name}, ${JSON.stringify(variant)}`)
     }
+  })
+
+/** The widest gap after a mark across which a label still reads as its continuation, in pixels. */
+const MAX_CONTINUATION_GAP = 24
+/** The largest fraction of the send labels that may be left out because their row is full. */
+const MAX_OMITTED_FRACTION = 0.02
+
+/** @param {{avoidsArrow?: boolean, message?: number}} label */
+const isSendLabel = ({ avoidsArrow, message }) => Boolean(avoidsArrow) && message === undefined
+
+/**
+ * Reports whether a label starts directly after its event's mark, or nearer to the sender's lifeline than to any other.
+ * @param {Scene['labels'][number]} label @param {number} sender @param {import('./diagrams.js').Layout} layout
+ */
+function startsBeside(label, sender, { scene, metrics }) {
+  const start = label.x - label.width / 2
+  const mark = scene.marks.find(({ seq }) => seq === label.seq) ?? assert.fail()
+  const gap = start - (mark.x + mark.width / 2)
+  if (gap >= 0 && gap <= MAX_CONTINUATION_GAP) return true
+  const distanceTo = (/** @type {number} */ id) => Math.abs(metrics.x(id) - start)
+  return scene.lifelines.every(({ node }) => distanceTo(node) >= distanceTo(sender))
+}
+
+for (const width of [PHONE, LAPTOP])
+  test(`a send label starts beside its sender or names it at width ${width}`, t => {
+    const misplaced = []
+    let [wanted, drawn, named] = [0, 0, 0]
+    for (const [i, { name, journal, model }] of runs.entries()) {
+      const layout = layoutModel({ ...model, isAlone: i % 2 === 0 }, width)
+      for (const { seq } of layout.scene.stamps) {
+        wanted += describeMark(journal.event(seq), layout.view.heights, () => true).labels.filter(isSendLabel).length
+      }
+      for (const label of layout.scene.labels.filter(isSendLabel)) {
+        const { kind, messageId = 0, newMessages = [] } = journal.event(label.seq)
+        const { from } = kind === 'send' ? journal.message(messageId).message : newMessages[0]
+        const [, signature] = /^(\S+) sends\b/.exec(label.text) ?? []
+        const isOwned = signature ? signature === nodeName(from) : startsBeside(label, from, layout)
+        if (!isOwned) misplaced.push(`${name}, event ${label.seq}: ${label.text}`)
+        drawn++
+        if (signature) named++
+      }
+    }
+    t.diagnostic(
+      `${drawn} of ${wanted} labels are drawn, ${named} name their sender, ${misplaced.length} are misplaced`,
+    )
+    const replay = `${IS_SAMPLE ? '' : 'RAFTPLAY_ALL_TESTS=1 '}npm run test:files -- tests/js/diagram.layout.test.js`
+    assert.deepEqual(misplaced.slice(0, 10), [], `${misplaced.slice(0, 10).join('\n')}\nReplay with: ${replay}`)
+    assert.ok(wanted - drawn <= MAX_OMITTED_FRACTION * wanted, `too many labels are left out. Replay with: ${replay}`)
+    assertCoverage(named > 0)
   })
 
 /**
