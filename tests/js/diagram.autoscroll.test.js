@@ -17,12 +17,12 @@ function createDiagram() {
     /**
      * Draws the diagram at `cursor` with `height` pixels of pending rows, and returns the scroll position.
      * @param {number} cursor
-     * @param {Partial<typeof model> & {height?: number, shift?: number, reveal?: number[]}} [overrides]
+     * @param {Partial<typeof model> & {height?: number, minHistoryHeight?: number, shift?: number, reveal?: number[]}} [overrides]
      */
-    draw(cursor, { height = 40, shift = 0, reveal, ...state } = {}) {
+    draw(cursor, { height = 40, minHistoryHeight = 0, shift = 0, reveal, ...state } = {}) {
       Object.assign(model, state, { cursor })
       const followsCursor = autoScroller.beginDraw(model)
-      const sizes = { nowY: cursor * ROW_HEIGHT, height, minHeight: 40, steadyHeight: 120 }
+      const sizes = { nowY: cursor * ROW_HEIGHT, height, minHeight: 40, steadyHeight: 120, minHistoryHeight }
       autoScroller.updateScrollPosition(viewport, model, { followsCursor, ...sizes, shift, reveal: reveal ?? null })
       return viewport.top
     },
@@ -68,6 +68,12 @@ test('pending messages take at most 60% of the viewport', () => {
   const diagram = createDiagram()
   const now = 50 * ROW_HEIGHT
   assert.ok(now - diagram.draw(50, { height: 5000 }) > 0.3 * VIEWPORT_HEIGHT, 'recent events stay visible')
+})
+
+test('pending messages leave the history its minimum height, but keep their own minimum space', () => {
+  const now = 50 * ROW_HEIGHT
+  assert.equal(now - createDiagram().draw(50, { height: 5000, minHistoryHeight: 450 }), 450)
+  assert.equal(now - createDiagram().draw(50, { height: 5000, minHistoryHeight: 900 }), VIEWPORT_HEIGHT - 40)
 })
 
 test('scrolling up during playback suspends auto-scrolling until the user scrolls back', () => {
