@@ -1,5 +1,6 @@
-// Walks through every step of every lesson, incident and challenge on a laptop and on a phone, and checks the layout of
-// each. It solves each task with the mouse or by touch. Without RAFTPLAY_ALL_TESTS, it walks through a sample of them.
+// Walks through every step of every lesson, incident, challenge and reference run on a laptop and on a phone, and checks
+// the layout of each. It solves each task with the mouse or by touch. Without RAFTPLAY_ALL_TESTS, it walks through a
+// sample of them.
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
@@ -50,7 +51,7 @@ async function fetchSolution(name) {
  * solution. In a task, it reveals every hint and leaves the actions to its caller.
  * @param {ScenarioCard & {solution: Action[]}} card
  */
-function startWalk({ name, title, solution }) {
+function startWalk({ name, title, tags, solution }) {
   const app = /** @type {import('../../static/js/components/component.js').Component} */ (
     document.querySelector('rp-screen')
   ).app
@@ -162,6 +163,37 @@ function startWalk({ name, title, solution }) {
     )
   }
 
+  /** Finds a caption that loses some of its lines. A phone may leave a whole caption to screen readers. */
+  const findCutCaptions = () =>
+    all('.player-caption > p')
+      .filter(caption => getComputedStyle(caption).clipPath === 'none')
+      .filter(caption => {
+        const room = Math.min(caption.clientHeight, caption.parentElement?.clientHeight ?? 0)
+        return caption.scrollHeight > room + 2
+      })
+      .map(caption => `“${caption.textContent}” is cut off`)
+
+  const [MIN_HISTORY_HEIGHT, MIN_CHIP_PADDING] = [150, 6]
+
+  /** Reports a stop at which the diagram has scrolled so far that it has no room for the arrows that lead there. */
+  function findShortHistory() {
+    const [nowLine] = all('.player-main:has(.paged) .player-view > rp-diagram .diagram-now-line')
+    if (!nowLine || all('.diagram-scroll')[0].scrollTop === 0) return []
+    const top = Math.max(...all('.diagram-headers, .diagram-section').map(row => row.getBoundingClientRect().bottom))
+    const height = Math.round(nowLine.getBoundingClientRect().top - top)
+    return height < MIN_HISTORY_HEIGHT ? [`only ${height} px of the diagram’s history are visible`] : []
+  }
+
+  const findUnpaddedChips = () =>
+    all('.story-fold').flatMap(chip => {
+      const range = document.createRange()
+      range.selectNodeContents(chip)
+      const padding = (chip.offsetWidth - range.getBoundingClientRect().width) / 2
+      return chip.checkVisibility() && padding < MIN_CHIP_PADDING ? [`“${chip.textContent}” has no padding`] : []
+    })
+
+  // A reference run also has the button for the trace table.
+  const maxControls = tags?.includes('reference') ? 11 : 10
   const countControls = () =>
     all('rp-player :is(a[href], button, input, select, summary)').filter(
       control =>
@@ -214,16 +246,16 @@ function startWalk({ name, title, solution }) {
       ...findHidden(
         `${text}, .question h2, .answer, .challenge-goal, .task-feedback > p, .challenge-limits, .paged > *, .player-actions .btn:not(.unused)`,
       ),
-      ...all('.paged > p').flatMap(caption =>
-        caption.scrollHeight > caption.clientHeight + 2 ? [`“${caption.textContent}” is cut off`] : [],
-      ),
+      ...findCutCaptions(),
+      ...findShortHistory(),
+      ...findUnpaddedChips(),
       ...findOverlaps(labels),
       ...findSmallLabels(labels),
       ...findSmallTargets(),
       ...(solution.length === 0 && all('.cluster-more').some(more => more.checkVisibility())
         ? ['some messages have no label']
         : []),
-      ...(controls.length > 10
+      ...(controls.length > maxControls
         ? [`too many controls: ${controls.map(control => control.textContent || control.ariaLabel)}`]
         : []),
       ...checkUnmoved('the primary button', all('.player-actions .primary')[0]),
@@ -367,6 +399,7 @@ const KINDS = {
   lesson: card => card.lessonNumber || card.name === FINAL_TEST,
   incident: card => INCIDENTS.includes(card.name),
   challenge: card => card.difficulty,
+  'reference run': card => card.tags?.includes('reference'),
 }
 
 /** @type {ScenarioCard[]} */
