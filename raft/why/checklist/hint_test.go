@@ -61,6 +61,18 @@ func TestHintFitsTheState(t *testing.T) {
 		{"", elected, "Send a command to N-1."},
 		{"", elected + ", request: {node: N-1, command: set x 1}", "Deliver the messages to replicate the entry to a majority."},
 		{"", elected + ", request: {node: N-1, command: set x 1}, drop: {all: true}", "Click N-1 and choose Send heartbeat to replicate the entry"},
+		{"", elected + ", request: {node: N-1, command: set x 1}, delay: {all: true}",
+			"Release the AppendEntries from N-1 to N-2, then deliver the messages to replicate the entry to a majority."},
+		{"", elected + ", request: {node: N-1, command: set x 1}, delay: {to: N-2}, deliver: {to: N-3}, delay: {to: N-1}", "Release the AppendEntries"},
+		{"nodes: 5", elected + ", request: {node: N-1, command: set x 1}, delay: {all: true}", "Release the delayed messages, then deliver"},
+		{"", elected + ", request: {node: N-1, command: set x 1}, delay: {to: N-2}, drain", "Send heartbeat so that the followers learn"},
+		{"", elected + ", request: {node: N-1, command: set x 1, hold: request}", "to N-1, then deliver the messages so that N-1 commits entry 2."},
+		{"", elected + ", transfer: {node: N-1, to: N-2}, delay: {all: true}", "Release the TimeoutNow from N-1 to N-2, then deliver the messages so that N-2 takes over."},
+		{"", "timeout: N-1, delay: {all: true}", "Release the RequestVote from N-1 to N-2, then deliver the messages so that N-1 wins the election."},
+		{"", "timeout: N-1, drop: {to: N-2}, deliver: {to: N-3}, delay: {all: true}", "from N-3 to N-1, then deliver the messages so that N-1 wins"},
+		{"", "timeout: N-1, drop: {to: N-3}, deliver: {to: N-2}, deliver: {to: N-1}, delay: {all: true}", "Release the AppendEntries from N-1 to N-2"},
+		{"", elected + ", timeout: N-2, delay: {all: true}", "so that N-2 wins the election."},
+		{"profile: production", "timeout: N-1, delay: {all: true}", "so that N-1 wins the election."},
 		{"profile: production", elected + ", request: {node: N-1, command: set x 1}", "register the client’s session first"},
 		{"", committed, "Send heartbeat so that the followers learn the commit index"},
 		{"", committed + ", heartbeat: N-1", "Deliver the remaining messages."},
@@ -203,6 +215,7 @@ var oftenIdle = randomrun.Mix{}.Verbs(2, sim.Timeout, sim.Restart).Verbs(1, sim.
 	Moves(2, randomrun.Request("add x 1").AtLeader()).Moves(1, randomrun.Request("join NODE", "leave NODE").AtLeader()).
 	Moves(1, randomrun.Verb(sim.Crash).AtLeader(), randomrun.Verb(sim.Transfer).AtLeader()).
 	Moves(1, randomrun.Plain(sim.Pause), randomrun.Plain(sim.Isolate), randomrun.Always(sim.Action{Do: sim.Heal})).
+	Verbs(2, sim.Delay).
 	Moves(1, randomrun.Plain(sim.CutLink).With(func(d *randomrun.Draw, a *sim.Action) { a.To = d.AnyNode() }))
 
 // checkHint carries out h on a fork of run, and returns an error if the result contradicts its text.
@@ -220,6 +233,9 @@ func checkHint(run *sim.Run, h checklist.Hint) error {
 			return fmt.Errorf("%s ends as a %s with commit index %d of %d", id, n.Role, n.CommitIndex, n.Log.LastIndex())
 		}
 	}
+	if strings.HasPrefix(h.Text, "Release the") && len(h.Stall) == 0 {
+		return checkRelease(run.Journal().Last(), after, h)
+	}
 	if h.Text != "" {
 		return nil
 	}
@@ -230,6 +246,36 @@ func checkHint(run *sim.Run, h checklist.Hint) error {
 		}
 	}
 	return nil
+}
+
+var (
+	namedRelease = regexp.MustCompile(`^Release the .+ from (\S+) to (\S+),`)
+	namedWinner  = regexp.MustCompile(`so that (N-\d) (?:wins the election|takes over)`)
+)
+
+// checkRelease returns an error unless h releases the delayed messages that it names, and a node then wins or commits.
+func checkRelease(before, after *trace.State, h checklist.Hint) error {
+	for _, action := range h.Actions[:len(h.Actions)-1] {
+		p := before.FindPending(action.Message)
+		if action.Do != sim.Release || p.Hold != trace.HeldManually {
+			return fmt.Errorf("the action %v does not release a delayed message", action)
+		}
+		if match := namedRelease.FindStringSubmatch(h.Text); match != nil && (match[1] != p.From.String() || match[2] != p.To.String()) {
+			return fmt.Errorf("the released message goes from %s to %s", p.From, p.To)
+		}
+	}
+	if match := namedWinner.FindStringSubmatch(h.Text); match != nil {
+		if id, _ := raft.ParseNodeID(match[1]); before.Nodes[id].Role == raft.Leader || after.Nodes[id].Role != raft.Leader {
+			return fmt.Errorf("%s does not become the leader", id)
+		}
+		return nil
+	}
+	for _, n := range before.Nodes[1:] {
+		if now := after.Nodes[n.ID]; n.Role == raft.Leader && (now.CommitIndex > n.CommitIndex || now.Configuration != n.Configuration) {
+			return nil
+		}
+	}
+	return errors.New("no leader makes progress")
 }
 
 // applyAsOnPage carries out actions on a fork of run with the controls that the page has. Its
