@@ -250,3 +250,26 @@ testWithClock('a caption on screen is never false, whether the run plays or is p
     [],
   )
 })
+
+testWithClock('the late arrival of a delayed message is captioned', async () => {
+  const newTerm = '{timeout: N-2}, {wait: 300}'
+  const write = '{request: {node: N-1, command: set x 1}}, {deliver: {to: N-1, type: ClientRequest}}'
+  // The events of the next command compete for the caption.
+  const release = '{release: {all: true}}, {wait: 10}, {request: {node: leader, command: set y 1}}'
+  const lateArrivals = [
+    `${write}, {delay: {type: AppendEntries, to: N-3, all: true}}, ${newTerm}, ${release}`,
+    `{heartbeat: N-1}, {delay: {type: AppendEntries, to: N-3, all: true}}, ${newTerm}, ${release}`,
+    `{timeout: N-3}, {delay: {type: RequestVote, to: N-1}}, {wait: 100}, ${newTerm}, ${release}`,
+    `${write}, {deliver: {to: N-3}}, {delay: {from: N-3}}, ${newTerm}, ${release}`,
+    `${write}, {delay: {type: AppendEntries, to: N-3, all: true, ms: 400}}, ${newTerm}`,
+  ]
+  for (const steps of lateArrivals) {
+    const { journal } = await playScenario(
+      `title: A delay\nsteps: [{timeout: N-1}, drain, {timers: running}, ${steps}, {wait: 300}]`,
+    )
+    const { messageId = 0 } = journal.events().findLast(({ kind }) => kind === 'delay') ?? assert.fail(steps)
+    const { endedSeq } = journal.message(messageId)
+    const isShown = play(journal, 1).some(({ seq }) => seq === endedSeq)
+    assert.ok(isShown, steps)
+  }
+})

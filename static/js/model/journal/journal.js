@@ -8,6 +8,7 @@
  * @property {number} sentSeq  the event in which the message was sent; for a client request, this equals `createdSeq`
  * @property {number} heldSeq  the last event in which the message was held back because its link was cut
  * @property {number} releasedSeq  the last event that released the message after it was delayed or held
+ * @property {number} delayedSeq  the last event in which the user delayed the message
  * @property {number} endedSeq  the event in which the message was handled, lost or dropped
  * @property {'handle'|'lose'|'drop'|''} outcome
  *
@@ -132,6 +133,7 @@ export class Journal {
         sentSeq: isSent ? event.seq : 0,
         heldSeq: 0,
         releasedSeq: 0,
+        delayedSeq: 0,
         endedSeq: 0,
         outcome: '',
       }
@@ -139,6 +141,7 @@ export class Journal {
 
     if (event.kind === 'send') this.message(event.messageId ?? 0).sentSeq = event.seq
     if (event.kind === 'hold-at-link') this.message(event.messageId ?? 0).heldSeq = event.seq
+    if (event.kind === 'delay') this.message(event.messageId ?? 0).delayedSeq = event.seq
     if (event.kind === 'release') this.message(event.messageId ?? 0).releasedSeq = event.seq
     if (event.kind === 'handle' || event.kind === 'lose' || event.kind === 'drop') {
       const lifecycle = this.message(event.messageId ?? 0)
