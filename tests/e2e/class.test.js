@@ -436,7 +436,7 @@ serverTest(
 
     await otter.button(/^Start Have two leaders/).click()
     await otter.waitForStep()
-    await otter.chooseNodeAction(1, 'Isolate')
+    await otter.chooseNodeAction(1, 'Isolate and hold')
     await otter.waitForText('1 move used')
     await electWithOneVote(otter, 3, 2)
     await otter.waitForText(/^ ?Submitted\. Your best is 2 of 3 stars/)

@@ -195,7 +195,7 @@ chromiumTest('a new cluster can start with per-node overrides', async openPage =
   await fillField(app, 'Clock speed (%)', '200')
   await app.dialog.locator('summary', { hasText: /Per-node overrides\s*N-3/ }).waitFor()
   await assertAccessible(app, 'new cluster with per-node overrides')
-  await app.dialog.getByRole('button', { name: 'Start' }).click()
+  await app.dialog.getByRole('button', { name: 'Start', exact: true }).click()
   // The new cluster plays, so N-3 soon leaves term 0.
   await app.button('Pause').click()
   await app.waitForIdle()

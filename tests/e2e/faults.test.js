@@ -82,7 +82,7 @@ chromiumTest('a partition holds blocked messages, and healing it releases them',
 chromiumTest('reconnecting an isolated node can drop its held messages', async openPage => {
   const app = await openPage()
   await app.elect(1)
-  await app.chooseNodeAction(3, 'Isolate')
+  await app.chooseNodeAction(3, 'Isolate and hold')
   await app.diagram.getByRole('button', { name: 'N-3, follower, term 1, partitioned' }).waitFor()
   await app.chooseNodeAction(1, 'Send heartbeat')
   await app.waitForPending('heartbeat from N-1 to N-2, pending', 'heartbeat from N-1 to N-3, held on a cut link')

@@ -171,7 +171,7 @@ chromiumTest(
     await app.menuItem('N-1').press('Enter')
     await summary.waitFor({ state: 'detached' })
 
-    await app.chooseNodeAction(2, 'Isolate')
+    await app.chooseNodeAction(2, 'Isolate and hold')
     await app.button('Heal').click()
     await summary.waitFor({ state: 'detached' })
     assert.ok(await app.isFocused(app.button('Partition')))

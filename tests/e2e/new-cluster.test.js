@@ -43,6 +43,21 @@ chromiumTest(
     await app.page.goBack()
     await app.waitForRole(2, 'leader', 1)
     assert.deepEqual(await app.session(), previous)
+
+    // A pause leaves the timers on, but a cluster that is started by hand has them off.
+    const findCutTitle = (/** @type {string} */ treatment) =>
+      app.page.locator('.link-target', { hasText: `Cut the link from N-1 to N-2 and ${treatment} its messages` })
+    await app.button('New').click()
+    await app.button('Start by hand').click()
+    await app.waitForRole(2, 'follower', 0)
+    await app.waitForText('Timers off')
+    await findCutTitle('hold').waitFor({ state: 'attached' })
+    await app.button('Play').click()
+    await app.waitForText('Timers on')
+    await app.button('Pause').click()
+    await findCutTitle('drop').waitFor({ state: 'attached' })
+    await app.chooseNodeAction(1, 'Isolate and drop')
+    await app.waitForText('N-1 is isolated, and its messages are dropped')
   },
 )
 

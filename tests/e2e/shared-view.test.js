@@ -153,7 +153,7 @@ for (let number = 0; number < VIEWS; number++) {
 /** Lets N-3 time out twice in a partition, heals it, and compares the run with a replay that has pre-vote. @param {AppPage} app */
 async function compareWithPreVote(app) {
   await app.elect(1)
-  await app.chooseNodeAction(3, 'Isolate')
+  await app.chooseNodeAction(3, 'Isolate and hold')
   for (const term of [2, 3]) {
     await app.chooseNodeAction(3, 'Time out')
     await app.diagram.getByRole('button', { name: `N-3, candidate, term ${term}, partitioned` }).waitFor()

@@ -58,6 +58,7 @@ export async function performByPointer(app, action, { touch, clickDelivers }) {
     await press(app.nodeButton(node))
     if (verb === 'heartbeat' && to) await chooseMore('Send heartbeat to', `N-${to}`)
     else if (verb === 'isolate' && !keep) await pressButton(popover, `${label} and drop messages`)
+    else if (verb === 'isolate') await pressButton(popover, `${label} and hold`)
     else if (verb === 'rejoin' && !keep) await chooseMore(`${label} and drop messages`)
     else await pressButton(popover, label)
     if (verb === 'transfer') await press(app.menuItem(`N-${to}`))

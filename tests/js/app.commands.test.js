@@ -135,6 +135,8 @@ test('a short query finds the command that the user means', () => {
     ['n2 CRASH', 'Crash N-2'],
     ['timeout 3', 'Time out N-3'],
     ['leader', 'Crash the leader'],
+    ['isolate 2', 'Isolate N-2 and hold'],
+    ['isolate the leader', 'Isolate the leader and hold'],
     ['transfer 3', 'N-1: Transfer leadership to N-3'],
     ['prevote rule', 'Hold a pre-vote before an election'],
     ['dark', 'Theme: Dark'],
@@ -146,6 +148,7 @@ test('a short query finds the command that the user means', () => {
   ])
     assert.equal(search(query)[0]?.label, label, query)
   assert.match(search('drop', journal.length)[0].label, /^Drop .* from N-1 to N-\d$/)
+  assert.match(search('N-1 cut the link to N-2')[0].detail ?? '', /^holds its messages/)
   assert.deepEqual(search('crash 12'), [])
 })
 

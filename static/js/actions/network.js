@@ -7,9 +7,8 @@ import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { openDialog } from '../components/lazy.js'
 import { getGoalRestriction, getTaskStatus } from '../app/teaching/goal-status.js'
-import { linkStatus } from '../model/journal/state.js'
+import { dropsByDefault, linkStatus } from '../model/journal/state.js'
 import { partitionGroups, describeNetwork, listLinkOverrides } from '../model/text/network-text.js'
-import { dropsByDefault } from '../app/commands/menu-commands.js'
 import { CUT, HOLDING } from '../model/journal/types.js'
 import { nodeName } from '../model/text/names.js'
 import { capitalize, toSentence } from '../model/text/format.js'
@@ -118,13 +117,14 @@ class NetworkDialog extends Dialog {
       faults && !isTask && this.#renderHealing(faults),
       h('p', { class: 'small muted', key: 'help' }, 'Nodes can reach only the nodes in their own group.'),
       h('div', { class: 'partition-groups', key: 'groups' }, groupRows),
-      isTask ? this.#renderTaskNote() : this.#renderOptions(),
+      this.#renderOutcome(),
+      !isTask && this.#renderOptions(),
     ]
   }
 
-  /** Says what happens to blocked messages, because a task makes that choice for the user. */
-  #renderTaskNote() {
-    const outcome = this.drop ? 'lost' : 'held until the network heals'
+  /** Says what happens to blocked messages. In a task, the user cannot change that. */
+  #renderOutcome() {
+    const outcome = this.drop ? 'dropped' : 'held until the network heals'
     return h('p', { class: 'small muted' }, `Messages between groups are ${outcome}.`)
   }
 
@@ -237,10 +237,15 @@ class LinksDialog extends Dialog {
     const faults = describeNetwork(state)
     const blockedReason = this.app.store.disabledReason
     const matrix = this.#renderLinkMatrix(state, blockedReason)
+    const treatment = this.drop ? 'drops' : 'holds'
 
     return [
       h('p', { role: 'status' }, faults ? toSentence(faults) : 'All links are up.'),
-      h('p', { class: 'small muted' }, 'Click a link to cut or restore it in one direction.'),
+      h(
+        'p',
+        { class: 'small muted' },
+        `Click a link to cut or restore it in one direction. A new cut ${treatment} its messages.`,
+      ),
       h('div', { class: 'table-scroll', tabindex: '0', role: 'region', 'aria-label': 'Links' }, matrix),
       renderDropChoice(this),
 

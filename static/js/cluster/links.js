@@ -2,7 +2,7 @@
  * Draws the links between the nodes of the playground's ring, and the targets through which the user cuts them.
  */
 import { nodeName } from '../model/text/names.js'
-import { linkStatus } from '../model/journal/state.js'
+import { dropsByDefault, linkStatus } from '../model/journal/state.js'
 import { connectDiscs, curvePath, sliceCurve } from './curves.js'
 
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
@@ -49,10 +49,13 @@ export function drawLinks(make, scene) {
  * @template T
  * @param {ElementFactory<T>} make
  * @param {LinkHalf} half
+ * @param {ClusterScene['state']} state
  * @returns {T}
  */
-export function drawLinkTarget(make, { from, to, isCut, path }) {
-  const title = `${isCut ? 'Restore' : 'Cut'} the link from ${nodeName(from)} to ${nodeName(to)}`
+export function drawLinkTarget(make, { from, to, isCut, path }, state) {
+  const link = `the link from ${nodeName(from)} to ${nodeName(to)}`
+  const treatment = dropsByDefault(state) ? 'drop' : 'hold'
+  const title = isCut ? `Restore ${link}` : `Cut ${link} and ${treatment} its messages`
   const attributes = { class: isCut ? 'link-target cut' : 'link-target', 'data-from': from, 'data-to': to, d: path }
   return make('path', attributes, make('title', {}, title))
 }

@@ -37,7 +37,11 @@ class NewClusterPopover extends Dialog {
   #draft = createClusterDraft(this.app.store)
   #profiles = listProfiles(this.#draft.profile)
   #chosenPoint = STARTING_POINTS[0]
-  #isStarting = false
+  /**
+   * The button whose cluster is being created, if any.
+   * @type {'play'|'by-hand'|null}
+   */
+  #pendingStart = null
 
   connectedCallback() {
     this.app.playback.pause()
@@ -86,19 +90,18 @@ class NewClusterPopover extends Dialog {
       'div',
       { class: 'new-cluster-footer' },
       h('button', { class: 'btn ghost muted', onclick: () => this.#showMore() }, icon('settings'), 'More settings'),
-      h(
-        'button',
-        {
-          type: 'submit',
-          class: 'btn primary',
-          'aria-disabled': this.#isStarting ? 'true' : null,
-          ...markWaiting(this.#isStarting),
-        },
-        'Start',
-      ),
+      // The other starting points have already started their timers.
+      this.#point === STARTING_POINTS[0] && this.#renderStartByHand(),
+      h('button', { type: 'submit', class: 'btn primary', ...this.#markStart('play') }, 'Start'),
     )
 
-    const form = h('form', { onsubmit: (/** @type {SubmitEvent} */ event) => this.#start(event) }, header, body, footer)
+    const form = h(
+      'form',
+      { onsubmit: (/** @type {SubmitEvent} */ event) => this.#start(event, 'play') },
+      header,
+      body,
+      footer,
+    )
     // The handler must not return false, which would keep the mouse from focusing or opening a field.
     const closeOnBackdrop = (/** @type {MouseEvent} */ event) => {
       if (event.target === this.dialog) this.close()
@@ -106,6 +109,20 @@ class NewClusterPopover extends Dialog {
     return [
       h('dialog', { class: 'new-cluster', 'aria-labelledby': 'new-cluster-title', onmousedown: closeOnBackdrop }, form),
     ]
+  }
+
+  #renderStartByHand() {
+    const onclick = (/** @type {MouseEvent} */ event) => this.#start(event, 'by-hand')
+    const title = 'Start with the timers off, so that nothing happens until you act'
+    return h('button', { class: 'btn', title, onclick, ...this.#markStart('by-hand') }, 'Start by hand')
+  }
+
+  /**
+   * Returns the attributes that disable a start button while a cluster is being created, and mark the pressed one.
+   * @param {'play'|'by-hand'} mode
+   */
+  #markStart(mode) {
+    return { 'aria-disabled': this.#pendingStart ? 'true' : null, ...markWaiting(this.#pendingStart === mode) }
   }
 
   /** Renders the row that chooses the Raft implementation from those that the server offers. */
@@ -225,18 +242,23 @@ class NewClusterPopover extends Dialog {
 
   /**
    * Starts the cluster and closes the popover. After a failure, the popover stays open for another attempt.
-   * @param {SubmitEvent} event
+   * @param {Event} event
+   * @param {'play'|'by-hand'} mode
    */
-  async #start(event) {
+  async #start(event, mode) {
     event.preventDefault()
-    if (this.#isStarting) return
-    this.#isStarting = true
+    if (this.#pendingStart) return
+    this.#pendingStart = mode
     this.refresh()
 
-    const hasStarted = await this.app.startCluster(buildConfig(this.#draft), this.#point.name)
+    const config = buildConfig(this.#draft)
+    const startingPoint = this.#point.name
+    const hasStarted = await (mode === 'play'
+      ? this.app.startCluster(config, startingPoint)
+      : this.app.startRun({ config, startingPoint }))
     if (hasStarted) return this.close()
 
-    this.#isStarting = false
+    this.#pendingStart = null
     this.refresh()
   }
 }

@@ -30,19 +30,20 @@ import { clientCommands, messageCommands, nodeCommands } from './menu-commands.j
  */
 
 /** Matches a menu label that is a verb, so that the name of the target can follow it, as in "Crash N-2". */
-const TRANSITIVE_LABEL = /^(\w+|Time out)(…?)$/
+const TRANSITIVE_LABEL = /^(\w+|Time out)(…?| and (?:hold|drop))$/
 
 /**
- * Replaces each available submenu with its commands, whose labels then start with the submenu's label.
+ * Replaces each available submenu with its commands, whose labels then start with the submenu's label. A command
+ * without a note gets that of its submenu.
  * @param {MenuCommand[]} menu
  * @returns {MenuCommand[]}
  */
 function flattenMenu(menu) {
   return menu.flatMap(command => {
-    const { label, submenu, disabledReason } = command
+    const { label, note, submenu, disabledReason } = command
     if (!submenu || disabledReason) return [command]
     const prefix = label === 'Advanced' ? '' : `${label} `
-    return flattenMenu(submenu).map(item => ({ ...item, label: prefix + item.label }))
+    return flattenMenu(submenu).map(item => ({ ...item, label: prefix + item.label, note: item.note || note }))
   })
 }
 
@@ -120,7 +121,7 @@ function listLeaderActions(convert, state) {
     .map(command => ({
       ...convert('Actions', command, { node: leader.id }),
       label: nameTarget(command.label, 'the leader'),
-      detail: nodeName(leader.id),
+      detail: command.note ? `${nodeName(leader.id)}: ${command.note}` : nodeName(leader.id),
     }))
 }
 

@@ -424,3 +424,10 @@ function compareCodePoints(a, b) {
   for (let i = 0; i < Math.min(x.length, y.length); i++) if (x[i] !== y[i]) return x[i] - y[i]
   return x.length - y.length
 }
+
+/**
+ * Reports whether a new partition drops the messages that it blocks, unless the user chooses to hold them. While timers
+ * run, held heartbeats would pile up without limit and flood the cluster when the network heals.
+ * @param {State} [state]
+ */
+export const dropsByDefault = state => Boolean(state?.running)
