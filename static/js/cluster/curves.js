@@ -8,12 +8,12 @@
 /** @import { Disc } from './occupancy.js' */
 
 /**
- * @param {Point} a
- * @param {Point} b
+ * @param {number} a
+ * @param {number} b
  * @param {number} t
- * @returns {Point} the point at fraction `t` from `a` to `b`
+ * @returns {number} the value at fraction `t` from `a` to `b`
  */
-const interpolate = ([ax, ay], [bx, by], t) => [ax + (bx - ax) * t, ay + (by - ay) * t]
+const interpolate = (a, b, t) => a + (b - a) * t
 
 /**
  * Evaluates the curve's blossom (polar form), which is de Casteljau's algorithm with a separate parameter for each of
@@ -24,7 +24,10 @@ const interpolate = ([ax, ay], [bx, by], t) => [ax + (bx - ax) * t, ay + (by - a
  * @param {number} t
  * @returns {Point}
  */
-const blossom = ([a, b, c], s, t) => interpolate(interpolate(a, b, s), interpolate(b, c, s), t)
+const blossom = ([a, b, c], s, t) => [
+  interpolate(interpolate(a[0], b[0], s), interpolate(b[0], c[0], s), t),
+  interpolate(interpolate(a[1], b[1], s), interpolate(b[1], c[1], s), t),
+]
 
 /**
  * @param {Curve} curve
