@@ -14,7 +14,7 @@ import { isClient } from '../model/journal/types.js'
  * The typical half width in lanes and half height in pixels of each shape.
  * @type {Partial<Record<Mark['shape'], number[]>>}
  */
-const HALF_SIZES = { dot: [0.03, 4], chip: [0.12, 9], tag: [0.35, 10] }
+const HALF_SIZES = { dot: [0.03, 4], chip: [0.12, 9], tag: [0.35, 10], waypoint: [0.25, 9] }
 /**
  * The number of recent marks and arrows that are checked, which covers a broadcast and its replies among nine nodes.
  */
