@@ -9,8 +9,9 @@ import { selectExcerpt } from '../../static/js/export/excerpt.js'
 import { drawSummary } from '../../static/js/export/summary-picture.js'
 import { startsStep } from '../../static/js/model/messages/broadcasts.js'
 import { buildSummary } from '../../static/js/model/summary/summary.js'
+import { listEmptyBands, listUnmarkedFaults } from '../claims/summary/figure.js'
 import { listOmissions } from '../claims/summary/omissions.js'
-import { RARE_RUNS, REGRESSION_SEEDS } from '../claims/summary/rare-runs.js'
+import { DELAY_RUNS, RARE_RUNS, REGRESSION_SEEDS } from '../claims/summary/rare-runs.js'
 import { listUntrueSentences, unusedPatterns } from '../claims/summary/reader.js'
 import { SummarizedRun } from '../claims/summary/summarized-run.js'
 import { Replayer } from './replays.js'
@@ -23,6 +24,10 @@ const { RANDOM_SEED, RANDOM_RUNS } = process.env
 const RUN_COUNT = Number(RANDOM_RUNS ?? (RANDOM_SEED ? 1 : 1000))
 const SAMPLE_SIZE = 40
 const WIDTH = 1200
+const PHONE_WIDTH = 393
+
+/** @param {string} scenario */
+const toSource = scenario => ({ name: scenario.split('\n')[0], request: { scenario } })
 
 function listSources() {
   const seeds = Array.from({ length: RUN_COUNT }, (_, i) => Number(RANDOM_SEED ?? 0) + i)
@@ -32,14 +37,14 @@ function listSources() {
     request: { seed, isShort: true },
   }))
   if (RANDOM_SEED) return random
-  if (IS_SAMPLE) return sample(random).slice(0, SAMPLE_SIZE)
+  const delays = DELAY_RUNS.map(toSource)
+  if (IS_SAMPLE) return [...sample(random).slice(0, SAMPLE_SIZE), ...delays]
   const folder = new URL('../../scenarios/', import.meta.url)
   const library = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter(name => name.endsWith('.yaml') && !name.includes('testdata'))
     .sort()
     .map(name => ({ name, request: { scenario: readFileSync(new URL(name, folder), 'utf8') } }))
-  const rare = RARE_RUNS.map(scenario => ({ name: scenario.split('\n')[0], request: { scenario } }))
-  return [...random, ...library, ...rare]
+  return [...random, ...library, ...RARE_RUNS.map(toSource), ...delays]
 }
 
 /** Returns the whole run, and a random part of it with a selected message. @param {PlayedRun} run @returns {View[]} */
@@ -81,13 +86,17 @@ function examine(played, { cursor, ...options }) {
   if (RUN_COUNT === 1) console.log(summary.prologue, summary.steps, summary.outcome, summary.footnote)
   const picture = { cursor, width: WIDTH, config: { clients: { count: 3 } } }
   assert.doesNotMatch(drawSummary(journal, summary, picture), /NaN|undefined|Infinity/)
-  const scene = layoutDiagram(selectExcerpt(journal, { ...picture, summary, from: summary.opening }, WIDTH))
+  const [scene, phoneScene] = [WIDTH, PHONE_WIDTH].map(width =>
+    layoutDiagram(selectExcerpt(journal, { ...picture, summary, from: summary.opening }, width)),
+  )
   const run = new SummarizedRun({ ...played, journal: prefix })
   const reading = { run, summary, scene, selected: options.selectedMessage, told: new Set() }
   return {
     untrue: listUntrueSentences(reading),
     omitted: listOmissions(reading),
     misnumbered: listMisnumbered(reading),
+    empty: [scene, phoneScene].flatMap(listEmptyBands),
+    unmarked: [reading, { ...reading, scene: phoneScene }].flatMap(listUnmarkedFaults),
   }
 }
 
@@ -114,7 +123,7 @@ async function examineAll() {
 
 const results = await examineAll()
 
-/** @param {'untrue'|'omitted'|'misnumbered'} kind */
+/** @param {'untrue'|'omitted'|'misnumbered'|'empty'|'unmarked'} kind */
 function assertNone(kind) {
   const found = results.flatMap(({ label, problems }) => problems?.[kind].map(text => `${text}\n  ${label}`) ?? [])
   assert.ok(found.length === 0, found.join('\n'))
@@ -133,6 +142,10 @@ test('a summary hides no fault, change of leader, deletion, lost command, majori
   assertNone('omitted'))
 
 test('the figure numbers the steps as the list does', () => assertNone('misnumbered'))
+
+test('every step has something drawn in its band', () => assertNone('empty'))
+
+test('every delay, duplication and reordering is marked on the line of its message', () => assertNone('unmarked'))
 
 // Other seeds can miss a rare sentence by chance, which says nothing about the code.
 test('every form of sentence occurs', { skip: Boolean(RANDOM_SEED) }, () => {
