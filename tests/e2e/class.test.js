@@ -363,7 +363,7 @@ crossBrowserServerTest(
     await teacher.button('Exit').click()
 
     await chooseFromMenu(otter, 'My work…')
-    await pressOnSlowNetwork(otter, otter.dialog.getByRole('button', { name: 'Start Elect N-2' }))
+    await otter.dialog.getByRole('button', { name: 'Start Elect N-2' }).click()
     await otter.waitForText('Solve it to submit it automatically.')
     await electWithOneVote(otter, 2, 1)
     await otter.waitForText('Submitted. Your best is 3 of 3 stars.')
