@@ -63,7 +63,8 @@ function startsBeside(label, sender, { scene, metrics }) {
   const start = label.x - label.width / 2
   const mark = scene.marks.find(({ seq }) => seq === label.seq) ?? assert.fail()
   const gap = start - (mark.x + mark.width / 2)
-  if (gap >= 0 && gap <= MAX_CONTINUATION_GAP) return true
+  const crossesLifeline = scene.lifelines.some(({ node }) => start - gap < metrics.x(node) && metrics.x(node) <= start)
+  if (gap >= 0 && gap <= MAX_CONTINUATION_GAP && !crossesLifeline) return true
   const distanceTo = (/** @type {number} */ id) => Math.abs(metrics.x(id) - start)
   return scene.lifelines.every(({ node }) => distanceTo(node) >= distanceTo(sender))
 }
