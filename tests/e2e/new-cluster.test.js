@@ -58,6 +58,11 @@ chromiumTest(
     await findCutTitle('drop').waitFor({ state: 'attached' })
     await app.chooseNodeAction(1, 'Isolate and drop')
     await app.waitForText('N-1 is isolated, and its messages are dropped')
+
+    await app.button('New').click()
+    await app.button('More settings').click()
+    await app.page.locator('rp-settings').getByRole('button', { name: 'Start by hand' }).click()
+    await app.waitForText('Timers off')
   },
 )
 

@@ -18,3 +18,18 @@ test('the remedy for a stall asks the user to press Play only while the run is p
   store.set({ playing: true })
   assert.equal(chooseHint(store)?.text, 'No node can reach a majority. Restart N-3.')
 })
+
+test('the advice to release delayed messages is shown even where it does not fit beside the caption', async () => {
+  /** @param {string} steps */
+  const isOptionalAfter = async steps => {
+    const store = new Store()
+    const { journal, config } = await playScenario(`title: A run\nsteps: [timeout: N-1, ${steps}]\n`)
+    const branches = branchesFromRecording(/** @type {any} */ ({ config, events: journal.events() }))
+    store.set({ branches, config, cursor: journal.length, access: 'act' })
+    assert.ok(store.branch)
+    store.branch.info.hint = { text: 'The server’s advice.' }
+    return chooseHint(store)?.isOptional
+  }
+  assert.equal(await isOptionalAfter('delay: {to: N-2}'), true)
+  assert.equal(await isOptionalAfter('delay: {to: N-2}, delay: {to: N-3}'), false)
+})
