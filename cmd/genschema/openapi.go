@@ -10,7 +10,6 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/sentence"
-	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
 
@@ -34,8 +33,7 @@ func updateOpenAPI(path string) error {
 func generateOpenAPISchemas() []byte {
 	var w openAPIWriter
 	w.WriteString(openAPIMarker)
-	verbs := mapToStrings(sim.Verbs, func(v sim.Verb) string { return string(v) })
-	w.writeEnum("Verb", "The kind of an action. `Action` describes each verb and its fields.", verbs)
+	w.writeEnum("Verb", "The kind of an action. `Action` describes each verb and its fields.", listVerbs())
 	w.writeEventKinds()
 	w.writeFields()
 	w.writeMessage()

@@ -9,6 +9,7 @@ import { chooseFeedback, describeStageActions } from '../../static/js/lesson/tas
 const FIRST = { description: 'Two leaders', held: true, changedAt: 12 }
 const SECOND = { description: 'One leader', successMessage: 'It stepped down.', held: false, changedAt: 0 }
 const KEPT = { description: 'No crash', successMessage: 'Nobody crashed.', held: true, changedAt: 10 }
+/** @type {TaskStatus['actions'][number]} */
 const MISTAKE = { event: 15, do: 'run', mistake: 2, mistakeAt: 18 }
 const HINT = { start: 10, count: 1, branch: 2, cursor: 20 }
 
@@ -54,6 +55,7 @@ test('the goal shows the success messages that no earlier action has shown', () 
 })
 
 test('one line names the actions on nodes, messages and clients, with their limits', () => {
+  /** @type {TaskStatus['task']['allowed']} */
   const allowed = [{ do: 'run' }, { do: 'crash', maxUses: 2 }, { do: 'heartbeat' }, { do: 'timeout', maxUses: 3 }]
   assert.equal(
     describeStageActions(allowed, 'select'),

@@ -10,6 +10,8 @@ import { newestLeader } from '../model/quorum/membership.js'
 import { nodeName } from '../model/text/names.js'
 import { CLIENT, clientIds } from '../model/journal/types.js'
 
+/** @import { Action } from '../model/journal/types.js' */
+
 /** @typedef {[value: string|number, label: string]} SelectOption */
 
 const EXAMPLE_COMMANDS = ['set x 1', 'add x 1', 'get x', 'delete x']
@@ -145,6 +147,7 @@ class CommandDialog extends Dialog {
     const hold = suggested?.hold ?? this.hold
     const client = Number(this.args.client ?? suggested?.client ?? this.client)
 
+    /** @type {Action} */
     const action = {
       do: 'request',
       node: this.#target,

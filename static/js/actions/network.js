@@ -263,6 +263,7 @@ class LinksDialog extends Dialog {
    */
   #renderOverrides(state, blockedReason) {
     return listLinkOverrides(state).map(({ from, to, text }) => {
+      /** @type {Action} */
       const restoreDefaults = { do: 'network', node: from, to, network: {} }
       return h(
         'div',
@@ -278,6 +279,7 @@ class LinksDialog extends Dialog {
    * @param {string} blockedReason  The reason why the user cannot act, or ''.
    */
   #renderApplyRow(blockedReason) {
+    /** @type {Action} */
     const action = { do: 'network', node: this.from, to: this.to, network: this.#link }
     const button = this.#renderActionButton('Apply to link', action, blockedReason || this.#linkProblem)
     const help = 'Empty fields use the network’s settings. Latency matters when messages are delivered by arrival time.'

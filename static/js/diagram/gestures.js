@@ -13,6 +13,7 @@ import { emit } from './elements.js'
 import { moveBehindNext, trackDrag } from './reorder.js'
 import { hasModifier } from '../model/input/modifier-keys.js'
 
+/** @import { Action } from '../model/journal/types.js' */
 /** @import { PendingMessage } from '../model/messages/pending.js' */
 
 const LONG_PRESS_MS = 500
@@ -68,7 +69,7 @@ function deliverOrOpenMenu(button, pending) {
   else emit(button, 'rp-action', { action: { do: 'deliver', message: pending.message.id } })
 }
 
-/** @type {Record<string, (pending: PendingMessage) => {do: string, message: number} | null>} */
+/** @type {Record<string, (pending: PendingMessage) => Action | null>} */
 const SHORTCUT_ACTIONS = {
   [MESSAGE_KEYS.deliver.key]: pending => ({ do: 'deliver', message: pending.message.id }),
   [MESSAGE_KEYS.delay.key]: pending => ({

@@ -18,6 +18,7 @@ import { chooseFeedback, countRevealedHints, describeStageActions } from './task
 /** @import { Child } from '../components/vdom.js' */
 /** @import { Task } from '../net/wire.js' */
 /** @import { Feedback } from './task-feedback.js' */
+/** @import { Verb } from '../model/schema/schema.js' */
 
 /**
  * The icons of the card's buttons, by label.
@@ -30,7 +31,10 @@ const ONLY_HELD_MESSAGES = '“Deliver all” skips held messages and responses'
 const KEYBOARD_HELP =
   'In the cluster, the arrow keys reach the nodes, and Shift with an arrow key reaches the messages.'
 
-/** The kinds of action whose buttons come first, in order. */
+/**
+ * The kinds of action whose buttons come first, in order.
+ * @type {Verb[]}
+ */
 const BUTTON_ORDER = ['run', 'partition', 'heal']
 
 /**

@@ -3,7 +3,7 @@
 
 /** @import { Action, Event } from '../model/journal/types.js' */
 /** @import { NodeOverrides } from '../model/rules/node-config.js' */
-/** @import { MessageType } from '../model/schema/schema.js' */
+/** @import { MessageType, Verb } from '../model/schema/schema.js' */
 /** @import { SearchSpec } from './search.js' */
 
 /**
@@ -153,7 +153,7 @@
  * @property {number} difficulty  the difficulty, from 1 to 4
  * @property {string} goal
  * @property {GoalCondition[]} conditions  the conditions that make up the goal
- * @property {{do: string, maxUses?: number}[]} allowed  the allowed actions, each with an optional maximum
+ * @property {{do: Verb, maxUses?: number}[]} allowed  the allowed actions, each with an optional maximum
  *   number of uses (`maxUses`)
  * @property {[number, number, number]} stars  the score thresholds: the maximum number of actions for three stars,
  *   for two stars and for one star
@@ -167,7 +167,7 @@
  * @property {number} start  the last event of the scripted setup, after which the user takes over
  * @property {number[][]} conditions  for each condition of the goal, the events at which it switched between false and
  *   true
- * @property {{event: number, do: string, mistake?: number, mistakeAt?: number}[]} userActions  the first 200
+ * @property {{event: number, do: Verb, mistake?: number, mistakeAt?: number}[]} userActions  the first 200
  *   actions that count toward the score. `mistake` is the number, from 1, of the task's mistake that event
  *   `mistakeAt` triggered.
  * @property {number} actionCount  the total number of actions that count toward the score

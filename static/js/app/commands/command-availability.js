@@ -6,7 +6,7 @@ import { membershipCommands, splitCommands } from './menu-commands.js'
 import { newestLeader } from '../../model/quorum/membership.js'
 import { LEADER } from '../../model/journal/types.js'
 
-/** @import { State } from '../../model/journal/types.js' */
+/** @import { Action, State } from '../../model/journal/types.js' */
 /** @import { App } from '../app.js' */
 /** @import { MenuCommand } from './menu-commands.js' */
 
@@ -124,7 +124,7 @@ export function listOfferedActions(app, commands) {
 /**
  * Returns the commands of the allowed kinds, including advanced ones.
  * @param {MenuCommand[]} commands
- * @param {{do: string}[]} allowed
+ * @param {Pick<Action, 'do'>[]} allowed
  */
 function listAllowedCommands(commands, allowed) {
   return commands
@@ -161,6 +161,7 @@ export function listGoalOnlyCommands({ store }, state, node) {
   const leaderId = newestLeader(state)?.id
   const noLeaderReason = leaderId ? '' : 'there is no leader'
 
+  /** @type {{label: string, action: Action, reason: string}[]} */
   const candidates = [
     {
       label: 'Start an election',

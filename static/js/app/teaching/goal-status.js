@@ -2,6 +2,7 @@
 
 import { findScriptBranch, isOnScriptBranch } from './script-branches.js'
 
+/** @import { Verb } from '../../model/schema/schema.js' */
 /** @import { Attempt, Challenge, GoalCondition, Task } from '../../net/wire.js' */
 /** @import { Store } from '../store.js' */
 
@@ -11,7 +12,7 @@ import { findScriptBranch, isOnScriptBranch } from './script-branches.js'
  * @property {number} start  The last event of the scripted setup, or 0 while the setup is still running.
  * @property {(GoalCondition & {held: boolean, changedAt: number})[]} parts  `changedAt` is the last event at which
  *   `held` changed, or 0.
- * @property {{do: string, used: number, limit: number}[]} allowed  The allowed kinds of action and how often each
+ * @property {{do: Verb, used: number, limit: number}[]} allowed  The allowed kinds of action and how often each
  *   was used. A limit of 0 means unlimited.
  * @property {Attempt['userActions']} actions  The user's actions up to the cursor.
  * @property {number} solvedAt  The event that reached the goal, or 0 if it is not reached at the cursor.

@@ -9,6 +9,8 @@
 
 /** @typedef {'role' | 'term' | 'votedFor' | 'leader' | 'commitIndex' | 'lastApplied' | 'contactUntil' | 'granted' | 'rejected' | 'active' | 'voters' | 'oldVoters' | 'learners' | 'joining' | 'transferTarget' | 'leaseUntil' | 'unflushedWrites' | 'diskTerm' | 'diskVotedFor' | 'diskLastIndex' | 'diskDue' | 'retained' | 'snapshotVoters' | 'snapshotOldVoters' | 'snapshotLearners' | 'unknown' | 'inferred' | 'foreign' | 'nextIndex' | 'matchIndex' | 'logTruncatedTo' | 'snapshotIndex' | 'snapshotTerm' | 'snapshotDigest' | 'stateMachineEmptied' | 'up' | 'electionDue' | 'heartbeatDue' | 'paused' | 'responsesEmptied' | 'timers' | 'latencyMin' | 'latencyMax' | 'lossRate' | 'duplicationRate' | 'reordering' | 'electionTimeoutMin' | 'electionTimeoutMax' | 'heartbeatInterval' | 'due' | 'after' | 'linkTo'} Field */
 
+/** @typedef {'deliver' | 'send' | 'drop' | 'delay' | 'release' | 'duplicate' | 'reorder' | 'timeout' | 'campaign' | 'heartbeat' | 'stepdown' | 'request' | 'retry' | 'abandon' | 'crash' | 'restart' | 'wipe' | 'pause' | 'resume' | 'override' | 'isolate' | 'rejoin' | 'partition' | 'heal' | 'cut' | 'reconnect' | 'timers' | 'network' | 'edit' | 'run' | 'section' | 'compact' | 'transfer' | 'join' | 'leave' | 'flush' | 'tick' | 'force'} Verb */
+
 /**
  * @typedef {object} Message  A message as the journal encodes it. Optional properties are omitted when they are zero.
  * @property {number} id
