@@ -2,6 +2,7 @@ package lang
 
 import (
 	"encoding/json"
+	"slices"
 	"testing"
 
 	"raftplay/raft"
@@ -19,6 +20,11 @@ func TestEveryActionHasAStep(t *testing.T) {
 		{Do: sim.Send, Node: 1}, {Do: sim.Send, Node: 1, Count: 2}, {Do: sim.Timeout, Node: 1}, {Do: sim.Campaign, Node: 2},
 		{Do: sim.Heartbeat, Node: 3}, {Do: sim.Crash, Node: 1}, {Do: sim.Restart, Node: 1}, {Do: sim.Wipe, Node: 1},
 		{Do: sim.ForceConfiguration, Nodes: raft.SetOf(1, 3)},
+		{Do: sim.StepDown, Node: 1}, {Do: sim.Pause, Node: 1, FreezeClock: true}, {Do: sim.Resume, Node: 1},
+		{Do: sim.Compact, Node: 1, UpTo: 2}, {Do: sim.Flush, Node: 1, Count: 2}, {Do: sim.Tick, Node: 1, Ms: 10},
+		{Do: sim.Transfer, Node: 1, To: 2}, {Do: sim.Join, Node: 3, To: 1}, {Do: sim.Leave, Node: 3, To: 1},
+		{Do: sim.Override, Node: 1, Overrides: &sim.NodeSettings{ElectionTimeout: &[2]int64{600, 1200}}},
+		{Do: sim.Retry, Node: 2, Request: 1}, {Do: sim.Abandon, Request: 1},
 		{Do: sim.Request, Node: 1, Command: "get x"}, {Do: sim.Request, Node: 1, Command: `set a: "#b,{c}"`, Hold: sim.HoldBoth},
 		{Do: sim.Isolate, Node: 1}, {Do: sim.Isolate, Node: 1, Keep: true}, {Do: sim.Rejoin, Node: 1}, {Do: sim.Rejoin, Node: 1, Keep: true},
 		{Do: sim.Partition, Groups: []raft.NodeSet{raft.SetOf(1)}}, {Do: sim.Partition, Groups: []raft.NodeSet{raft.SetOf(1, 2), raft.SetOf(3)}, Keep: true},
@@ -45,6 +51,13 @@ func TestEveryActionHasAStep(t *testing.T) {
 		{Do: sim.RunPolicy, Policy: sim.Drain, Count: 9, Until: &sim.StopCondition{When: sim.Handled, Type: raft.ClientReply}, Unrecorded: true},
 		{Do: sim.Crash, Node: 2, Unrecorded: true}, {Do: sim.Heal, Unrecorded: true},
 	}
+	for _, verb := range sim.Verbs {
+		hasExample := slices.ContainsFunc(actions, func(a sim.Action) bool { return a.Do == verb })
+		if !hasExample && verb != sim.BeginSection { // A section contains steps instead of being one.
+			t.Errorf("the action %q is not covered: add its step to stepSpecs and formatStep, and an example to this test", verb)
+		}
+	}
+
 	state := trace.NewState(3)
 	for _, a := range actions {
 		text, err := formatStep(a, state)
