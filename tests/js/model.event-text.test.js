@@ -5,6 +5,7 @@ import { Journal } from '../../static/js/model/journal/journal.js'
 import { eventSentence } from '../../static/js/model/text/event-text.js'
 import '../../static/js/model/rules/setting-titles.js'
 import { CLIENT, CUT, HOLDING } from '../../static/js/model/journal/types.js'
+import { playScenario } from './journals.js'
 import { makeChanges } from './states.js'
 
 /** @import { Event } from '../../static/js/model/journal/types.js' */
@@ -142,4 +143,13 @@ test('state changes use the paper’s terms, and uninteresting changes are omitt
     sentenceFor({ kind: 'edit', entries: [{ term: 1 }, { term: 1 }] }),
     'N-1 is edited manually (2 entries appended)',
   )
+})
+
+test('a retry after a timeout says that the client has no result, because it may have had a response', async () => {
+  const { journal } = await playScenario(`title: A retry
+clients: {count: 1, timeout: 100}
+timers: {mode: running}
+steps: [{request: {node: N-1, command: set x 1}}, {wait: 130}]`)
+  const retry = journal.events().findLast(({ kind }) => kind === 'client-request') ?? assert.fail('no retry')
+  assert.match(eventSentence(retry, journal), /\(no result for 100 ms\)/)
 })
