@@ -77,7 +77,7 @@ function captionDefeat(journal, defeat) {
 }
 
 /**
- * Lists the nodes that received none of the copies of a candidate's latest request for their votes.
+ * Lists the nodes to which a candidate sent its latest request for their votes, but which received no copy of it.
  * @param {Journal} journal
  * @param {KeyMoment} defeat
  */
@@ -93,5 +93,6 @@ function listUnreached(journal, { node, seq }) {
   }
 
   const reached = requests.filter(({ id }) => journal.message(id).outcome === 'handle').map(({ to }) => to)
-  return [...new Set(requests.map(({ to }) => to))].filter(id => !reached.includes(id))
+  const sent = requests.filter(({ id }) => journal.message(id).sentSeq)
+  return [...new Set(sent.map(({ to }) => to))].filter(id => !reached.includes(id))
 }
