@@ -1,6 +1,7 @@
 package search
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +9,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
+	"raftplay/raft/trace"
 )
 
 // newCluster returns a run without actions. The rules are the paper's, with each of the toggled ones switched.
@@ -199,5 +201,38 @@ func TestLivenessVerdictSaysWhetherItNeedsRestarts(t *testing.T) {
 		if resp.Liveness.Verdict != modelcheck.Holds || strings.Contains(resp.Liveness.Heading, "assumed to restart") != c.needsRestart {
 			t.Errorf("%+v: %s", c, resp.Liveness)
 		}
+	}
+}
+
+// Random search cannot tell that it has seen every state, so it must not run before a search that is small.
+func TestSmallSearchForALogIsNotRepeated(t *testing.T) {
+	r := Request{Goal: "{log: {N-2: [2]}}", Budget: modelcheck.Budget{Timeouts: 1}, Bounds: modelcheck.Bounds{Depth: 4}}
+	opts, err := r.Options(newCluster(t, 3))
+	if err != nil {
+		t.Fatal(err)
+	}
+	opts.Workers, opts.Bounds.States = 1, 2*guidedStates
+
+	const maxChecks = 5000
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	checks := 0
+	opts.Goals[0].Holds = func(*trace.State) bool {
+		if checks++; checks > maxChecks {
+			cancel()
+		}
+		return false
+	}
+
+	result, err := BreadthFirst(ctx, opts)
+	if err != nil || checks > maxChecks {
+		t.Errorf("checked the goal %d times, and got %d states and error %v", checks, result.States, err)
+	}
+}
+
+func TestCompleteSearchOfOneStateIsDescribedInTheSingular(t *testing.T) {
+	got := describeGoalMissed(modelcheck.Result{States: 1}, nil)
+	if want := "The only state was checked."; !strings.HasSuffix(got, want) {
+		t.Errorf("got %q, want it to end with %q", got, want)
 	}
 }

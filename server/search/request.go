@@ -214,13 +214,25 @@ func (r Request) SearchWidening(
 // guidedStates is the state limit of both searches in [BreadthFirst] for a goal that requires particular logs.
 const guidedStates = 200_000
 
+// smallSearchStates is the number of states up to which [BreadthFirst] needs no random search.
+const smallSearchStates = 10_000
+
+// isSmallSearch reports whether a breadth-first search ends within smallSearchStates states.
+func isSmallSearch(ctx context.Context, opts modelcheck.Options) bool {
+	opts.Bounds.States = smallSearchStates
+	opts.OnProgress = nil
+	result, err := modelcheck.Search(ctx, opts)
+	return err == nil && result.StopReason != "memory"
+}
+
 // BreadthFirst is like [modelcheck.Search], except for a goal that requires particular logs, which is
 // often far too deep for a breadth-first search. For such a goal, it first runs a short
 // [modelcheck.Swarm]. If that finds a trace, BreadthFirst stops after guidedStates states, so that the
-// caller can continue with random search sooner.
+// caller can continue with random search sooner. A small search skips Swarm, which cannot tell that it
+// has seen every state, and would revisit them until time runs out.
 func BreadthFirst(ctx context.Context, opts modelcheck.Options) (modelcheck.Result, error) {
 	requiresLogs := len(opts.Goals) == 1 && opts.Goals[0].Requires.Logs != nil
-	if requiresLogs && opts.Bounds.States > guidedStates {
+	if requiresLogs && opts.Bounds.States > guidedStates && !isSmallSearch(ctx, opts) {
 		trial := opts
 		trial.Bounds.States = guidedStates
 		trial.OnProgress = nil

@@ -180,6 +180,8 @@ func describeGoalMissed(result modelcheck.Result, scope *Scope) string {
 	states := formatStates(result.States)
 	depth := english.Plural(result.Depth, "step", "")
 	switch {
+	case result.StopReason == "" && result.States == 1:
+		return "Not within these bounds. The only state was checked."
 	case result.StopReason == "":
 		return fmt.Sprintf("Not within these bounds. All %s were checked, %s.", states, DescribeDepth(result))
 	case scope != nil && scope.Exhausted != "":
