@@ -160,6 +160,23 @@ func (t linkTiming) considerRoundTrip(s *timingSuspect) {
 	s.consider(3*t.trip, 2*t.timeoutMin, cause, fix)
 }
 
+// FitElectionTimeout returns the range of election timeouts from low to high milliseconds, unless a round trip between
+// two nodes is too long for it. In that case, it returns the range that [Cluster.CheckTiming] advises for the longest
+// round trip. It counts only the network's latency, because a slow disk is better repaired than waited for.
+func (c *Cluster) FitElectionTimeout(low, high int64) (int64, int64) {
+	remaining := raft.FirstNodes(c.size) &^ c.removed
+	var trip int64
+	for _, from := range remaining.IDs() {
+		for _, to := range remaining.Without(from).IDs() {
+			trip = max(trip, c.MaxLatency(from, to)+c.MaxLatency(to, from))
+		}
+	}
+	if 3*trip < 2*low { // See considerRoundTrip.
+		return low, high
+	}
+	return advisedTrips * trip, 2 * advisedTrips * trip
+}
+
 // considerTimeoutRange compares the round trip with the width of the range of election timeouts.
 func (t linkTiming) considerTimeoutRange(s *timingSuspect) {
 	cause := formatText("The range of %s is too narrow for the %s, so candidates split the vote (§5.2, §9.3).",
