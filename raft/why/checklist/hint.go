@@ -64,7 +64,9 @@ func Suggest(run *sim.Run, checker *invariant.Checker) Hint {
 
 	// Each function reports whether it has set a.hint, and the first that does so wins.
 	electWhenIdle := func() bool { return len(a.deliverable) == 0 && a.electLeader() }
-	byPriority := []func() bool{a.reportStall, a.reportWaitingVoters, a.deliverPending, a.releaseDelayed, a.useLeader, electWhenIdle}
+	byPriority := []func() bool{
+		a.reportStall, a.reportWaitingVoters, a.deliverPending, a.releaseDelayed, a.useLeader, electWhenIdle,
+	}
 	for _, suggest := range byPriority {
 		if suggest() {
 			break

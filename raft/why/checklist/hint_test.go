@@ -67,7 +67,8 @@ func TestHintFitsTheState(t *testing.T) {
 		{"nodes: 5", elected + ", request: {node: N-1, command: set x 1}, delay: {all: true}", "Release the delayed messages, then deliver"},
 		{"", elected + ", request: {node: N-1, command: set x 1}, delay: {to: N-2}, drain", "Send heartbeat so that the followers learn"},
 		{"", elected + ", request: {node: N-1, command: set x 1, hold: request}", "to N-1, then deliver the messages so that N-1 commits entry 2."},
-		{"", elected + ", transfer: {node: N-1, to: N-2}, delay: {all: true}", "Release the TimeoutNow from N-1 to N-2, then deliver the messages so that N-2 takes over."},
+		{"", elected + ", transfer: {node: N-1, to: N-2}, delay: {all: true}",
+			"Release the TimeoutNow from N-1 to N-2, then deliver the messages so that N-2 takes over."},
 		{"", "timeout: N-1, delay: {all: true}", "Release the RequestVote from N-1 to N-2, then deliver the messages so that N-1 wins the election."},
 		{"", "timeout: N-1, drop: {to: N-2}, deliver: {to: N-3}, delay: {all: true}", "from N-3 to N-1, then deliver the messages so that N-1 wins"},
 		{"", "timeout: N-1, drop: {to: N-3}, deliver: {to: N-2}, deliver: {to: N-1}, delay: {all: true}", "Release the AppendEntries from N-1 to N-2"},
@@ -181,7 +182,7 @@ func TestHintsWorkInRandomRuns(t *testing.T) {
 	}
 	elections := 0
 	for n := first; n <= last; n++ {
-		actions := randomrun.New(n, oftenIdle)
+		actions := randomrun.New(n, oftenIdle.Verbs(2, sim.Delay))
 		config := sim.DefaultConfig()
 		config.Nodes, config.Rules = 1+actions.Rand.IntN(5), raft.Profiles[n%2].Rules
 		run, err := sim.NewRun(config)
@@ -215,7 +216,6 @@ var oftenIdle = randomrun.Mix{}.Verbs(2, sim.Timeout, sim.Restart).Verbs(1, sim.
 	Moves(2, randomrun.Request("add x 1").AtLeader()).Moves(1, randomrun.Request("join NODE", "leave NODE").AtLeader()).
 	Moves(1, randomrun.Verb(sim.Crash).AtLeader(), randomrun.Verb(sim.Transfer).AtLeader()).
 	Moves(1, randomrun.Plain(sim.Pause), randomrun.Plain(sim.Isolate), randomrun.Always(sim.Action{Do: sim.Heal})).
-	Verbs(2, sim.Delay).
 	Moves(1, randomrun.Plain(sim.CutLink).With(func(d *randomrun.Draw, a *sim.Action) { a.To = d.AnyNode() }))
 
 // checkHint carries out h on a fork of run, and returns an error if the result contradicts its text.
