@@ -78,9 +78,9 @@ function chooseInput(menus, { store, app }, random) {
     const pending = store.state ? listPendingMessages(store.state).map(({ message }) => message.id) : []
     const id = kind < 9 && pending.length > 0 ? pick(pending) : 1 + random(6)
     const describe = (/** @type {SlowPage['app']} */ app) => {
-      const isPending = Boolean(menus.getSubject(app, { kind: 'message', id })?.commands[0]?.action)
+      const keys = menus.getSubject(app, { kind: 'message', id })?.commands.map(({ key, instead }) => [key, !instead])
       const { message, createdSeq = 0 } = app.store.branch?.journal.message(id) ?? {}
-      return JSON.stringify([createdSeq <= app.store.view.cursor && message, isPending])
+      return JSON.stringify([createdSeq <= app.store.view.cursor && message, keys])
     }
     const seen = describe(app)
     const input = pressCommandKey(menus, { kind: 'message', id }, pick(['d', 'x', 'l']))
@@ -172,7 +172,8 @@ test('an action in a playing run takes one round trip, and applies at the moment
     }
     let savesToPass = mishap === 'a save is refused' ? 0 : Infinity
     page.tamper = request => (request.action?.do === 'run' && savesToPass-- === 0 ? { ...request, at: 1 } : request)
-    for (let frames = 2 + random(15); frames > 0; frames--) await page.drawFrame()
+    const savedTime = store.view.clock
+    for (let frames = random(15); frames > 0 || store.view.clock === savedTime; frames--) await page.drawFrame()
 
     const shown = { events: page.listEvents(), time: store.view.clock }
     const results = [app.act({ do: 'crash', node: 1 }), app.act({ do: 'crash', node: 2 })]
