@@ -6,11 +6,15 @@ import { createHash } from 'node:crypto'
 import { test } from 'node:test'
 import { findCommandByKey } from '../../static/js/app/commands/menu-commands.js'
 import { listShortcuts } from '../../static/js/app/commands/shortcuts.js'
+import { captionAt } from '../../static/js/model/captions/captions.js'
 import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { IS_SAMPLE } from './sample.js'
 import { setUpSlowPages } from './slow-page.js'
 
 /** @import { Selection } from '../../static/js/app/store.js' */
+/** @import { VNode } from '../../static/js/components/vdom.js' */
+/** @import { Action } from '../../static/js/model/journal/types.js' */
+/** @import { WhyTarget } from '../../static/js/model/why/causes.js' */
 /** @import { SessionRequest } from '../../static/js/net/wire.js' */
 /** @import { SlowPage } from './slow-page.js' */
 
@@ -234,6 +238,91 @@ test('a pause and a question are not undone by the inputs before them', async t 
   app.select({ kind: 'event', id: 1 })
   await page.receive()
   assert.equal(store.view.playing, false)
+})
+
+/**
+ * Questions, and the inputs before them that do away with their subject. Each starts after N-1 has won term 1.
+ * @type {Record<string, {ask: (lastSeq: number) => WhyTarget, earlier: Action[]}>}
+ */
+const OUTDATED_QUESTIONS = {
+  'an event that the branch lacks': { ask: event => ({ event }), earlier: [{ do: 'crash', node: 3 }] },
+  'an event whose number another event has taken': {
+    ask: event => ({ event }),
+    earlier: [
+      { do: 'timeout', node: 2 },
+      { do: 'run', policy: 'drain' },
+      { do: 'crash', node: 3 },
+    ],
+  },
+  'a vote that was not cast': { ask: () => ({ vote: 2 }), earlier: [] },
+  'an entry that is not committed': { ask: () => ({ commit: 1, index: 1 }), earlier: [] },
+}
+
+test('a question is not answered if the inputs before it have done away with its subject', async t => {
+  const openPage = await setUpSlowPages(t)
+  for (const [subject, { ask, earlier }] of Object.entries(OUTDATED_QUESTIONS)) {
+    await t.test(subject, async t => {
+      const page = await openPage(SESSIONS[0])
+      const { app, store } = page
+      const showToast = t.mock.method(app, 'showToast')
+      void app.act({ do: 'timeout', node: 1 })
+      void app.act({ do: 'run', policy: 'drain' })
+      await page.receive()
+
+      void app.act({ do: 'crash', node: 3 })
+      for (let count = 0; count < 3; count++) void app.undo()
+      for (const action of earlier) void app.act(action)
+      app.explain(ask(store.length))
+      await page.receive()
+      assert.equal(store.view.explanation, null)
+      assert.match(showToast.mock.calls.at(-1)?.arguments[0] ?? '', /^Your question no longer applies/)
+      app.closeSession()
+    })
+  }
+})
+
+test('a "Why?" button asks about the screen that the inputs before it leave', async t => {
+  const openPage = await setUpSlowPages(t)
+  const { whyButton, whyCaptionButton } = await import('../../static/js/inspector/why.js')
+  /** @type {((page: SlowPage) => VNode)[]} */
+  const buttons = [
+    ({ app }) => whyButton(app, { term: 1 }),
+    ({ app }) => whyButton(app, { role: 1 }),
+    ({ app, store }) =>
+      whyCaptionButton(app, (store.branch && captionAt(store.branch.journal, store.length))?.seq ?? 0),
+  ]
+
+  for (const renderButton of buttons) {
+    /** @param {number} frameCount  The number of frames that arrive before the click. */
+    const askAfter = async frameCount => {
+      const page = await openPage(SESSIONS[0])
+      void page.app.act({ do: 'timeout', node: 2 })
+      await page.receive()
+      void page.app.act({ do: 'timeout', node: 1 })
+      await page.receive(frameCount)
+
+      const click = /** @type {() => void} */ (renderButton(page).props.onclick)
+      click()
+      await page.receive()
+      page.app.closeSession()
+      return page.store.view.explanation ?? assert.fail('the question has no answer')
+    }
+    assert.deepEqual(await askAfter(0), await askAfter(Infinity))
+  }
+})
+
+test('an input that throws does not block later inputs', async t => {
+  const page = await (await setUpSlowPages(t))(SESSIONS[0])
+  const { app } = page
+  void app.act({ do: 'timeout', node: 1 })
+  const failure = assert.rejects(
+    app.enqueue('broken', () => assert.fail('a bug')),
+    /a bug/,
+  )
+  void app.act({ do: 'crash', node: 2 })
+  await page.receive()
+  await failure
+  assert.equal(page.store.state?.nodes[2].up, 0)
 })
 
 test('a download that hangs does not block later inputs for long', async t => {

@@ -2,10 +2,12 @@
 
 import { h } from '../components/vdom.js'
 import { isStalled } from '../app/diagnosis/hints.js'
+import { captionAt } from '../model/captions/captions.js'
 import { VIOLATION_QUESTIONS } from '../model/schema/schema.js'
 import { phraseWhyQuestion } from '../model/why/why-question.js'
 
 /** @import { App } from '../app/app.js' */
+/** @import { Store } from '../app/store.js' */
 /** @import { WhyTarget } from '../model/why/causes.js' */
 /** @import { WhyNotQuestion } from '../net/wire.js' */
 
@@ -16,12 +18,9 @@ import { phraseWhyQuestion } from '../model/why/why-question.js'
  * @param {string} [question] The full question, such as "Why did N-2 commit entry 3?". It labels both the
  *   button and the explanation.
  */
-export function whyButton(app, target, question = phraseWhyQuestion(app.store.state, target)) {
-  return h(
-    'button',
-    { class: 'link small', 'aria-label': question, onclick: () => app.explain(target, question) },
-    'Why?',
-  )
+export function whyButton(app, target, question) {
+  const label = question ?? phraseWhyQuestion(app.store.state, target)
+  return h('button', { class: 'link small', 'aria-label': label, onclick: () => app.explain(target, question) }, 'Why?')
 }
 
 /**
@@ -32,15 +31,31 @@ export function whyButton(app, target, question = phraseWhyQuestion(app.store.st
 export function whyCaptionButton(app, seq) {
   const asksAboutStall = () => app.answersWhyNot && isStalled(app.store)
   const onclick = async () => {
+    const isCaptionOutdated = app.store.view.waitingInputs.length > 0
+
     // The server reports a stall only for the part of the run that has been saved. The pause starts that save, and the
     // input waits for it.
     app.playback.pause()
-    await app.enqueue('why', () =>
-      app.explain({ event: seq }, undefined, asksAboutStall() ? { topic: 'leader' } : undefined),
-    )
+    await app.enqueue('why', () => {
+      const event = isCaptionOutdated ? findCaptionedEvent(app.store) : seq
+      app.explain({ event }, undefined, asksAboutStall() ? { topic: 'leader' } : undefined)
+    })
   }
   const label = asksAboutStall() ? 'Why is there no progress?' : 'Why did this happen?'
   return h('button', { class: 'link small', 'aria-label': label, onclick }, 'Why?')
+}
+
+/**
+ * Returns the number of the event that the caption of a paused run offers to explain, or 0 if there is none.
+ * @param {Store} store
+ */
+function findCaptionedEvent(store) {
+  const { branch, view, describesRoutine } = store
+  const caption = branch && captionAt(branch.journal, view.cursor, describesRoutine)
+  if (!caption) return 0
+
+  const isSectionTitle = branch.journal.event(caption.seq).kind === 'section'
+  return isSectionTitle && !isStalled(store) ? 0 : caption.seq
 }
 
 /**
