@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
+import { findFragmentedLiveRegions } from './screen-reader.js'
 
 /** @import { AppPage } from './app-page.js' */
 
@@ -14,14 +15,18 @@ const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.
 const COLOR_RULES = ['color-contrast', 'link-in-text-block']
 
 /**
- * Asserts that axe finds no violations on the current page in either theme. `view` names the page in failure
- * messages.
+ * Asserts that axe finds no violations on the current page in either theme, and that its live regions would be
+ * read in order. `view` names the page in failure messages.
  * @param {AppPage} app
  * @param {string} view
  */
 export async function assertAccessible(app, view) {
   const { page } = app
   if (!page.emulateMedia) return // axe results do not depend on the browser, so only Chromium runs it
+
+  const fragmented = await page.evaluate(findFragmentedLiveRegions)
+  assert.deepEqual(fragmented, [], `${view}: use announceChanges instead of a live region for ${fragmented.join('\n')}`)
+
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe)
   const dark = await page.evaluate(() => matchMedia('(prefers-color-scheme: dark)').matches)
   const currentTheme = dark ? 'dark' : 'light'

@@ -83,7 +83,7 @@ chromiumTest(
       const other = await openPage({ viewport }, `${address}#/r/${corruptEventCheck(payload, 7)}`)
       await other.waitForText(/^The replay differs from the recorded run, starting/)
       await other.page
-        .getByRole('status')
+        .locator('.divergence-notice')
         .filter({ hasText: 'either the recording is corrupted or Raftplay has a bug' })
         .waitFor()
       await assertAccessible(other, `divergence notice at ${viewport.width} pixels`)

@@ -9,6 +9,7 @@ import { after, test } from 'node:test'
 import { chromium } from 'playwright-core'
 import { AppPage, WAIT_TIMEOUT_MS } from './app-page.js'
 import { installWorkerProbe } from './worker-probe.js'
+import { discardAnnouncements } from './screen-reader.js'
 import { BROWSER, FULL_BROWSER, ON_SITE, startServer } from './server.js'
 import { startSite } from './site.js'
 
@@ -226,6 +227,7 @@ async function createContext(browser, options, serverUrl) {
   /** @type {UserContext} */
   const user = { context, host: '', report: () => {} }
   reportErrors(user)
+  await context.addInitScript(discardAnnouncements)
   if (ON_SITE) await context.addInitScript(installWorkerProbe)
   if (serverUrl) {
     user.idlePage = await context.newPage()

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { chromiumTest, crossBrowserTest } from './harness.js'
+import { recordAnnouncements, waitForAnnouncement } from './screen-reader.js'
 
 /** @import { Locator } from 'playwright-core' */
 /** @import { AppPage } from './app-page.js' */
@@ -26,38 +27,19 @@ async function pressUntilFocused(app, key, target) {
 }
 
 /**
- * Starts recording the text that is added to live regions, and each focused heading with its description.
+ * Starts recording every caption of the player. On a slow network, even a brief one would be announced.
  * @param {AppPage} app
- * @returns {Promise<() => Promise<string[]>>} A function that returns the announcements so far.
+ * @returns {Promise<() => Promise<string[]>>} A function that returns the captions so far.
  */
-async function recordAnnouncements({ page }) {
+async function recordCaptions({ page }) {
   await page.evaluate(() => {
-    /** @type {string[]} */
-    const announcements = []
-    Object.assign(window, { announcements })
-    document.addEventListener('focusin', ({ target }) => {
-      if (!(target instanceof HTMLHeadingElement)) return
-      const ids = target.getAttribute('aria-describedby')?.split(' ') ?? []
-      const description = ids.map(id => document.getElementById(id)?.textContent ?? '').join(' ')
-      announcements.push(`Heading: ${target.textContent} ${description}`)
-    })
-    new MutationObserver(records => {
-      for (const { target, addedNodes, type } of records) {
-        const parent = target instanceof Element ? target : target.parentElement
-        const region = parent?.closest('[aria-live], [role="status"], [role="alert"]')
-        if (!region || region.getAttribute('aria-live') === 'off') continue
-        // A screen reader reads all of an atomic region, and only the changed nodes of any other.
-        const changed = region.ariaAtomic === 'true' ? [region] : type === 'childList' ? addedNodes : [target]
-        for (const node of changed) announcements.push(node.textContent ?? '')
-      }
-    }).observe(document.body, { subtree: true, childList: true, characterData: true })
+    const captions = new Set()
+    Object.assign(window, { captions })
+    const record = () => captions.add(document.querySelector('.player-caption')?.textContent)
+    new MutationObserver(record).observe(document.body, { subtree: true, childList: true, characterData: true })
   })
-  return () => page.evaluate(() => /** @type {any} */ (window).announcements)
+  return () => page.evaluate(() => [.../** @type {any} */ (window).captions])
 }
-
-/** @param {AppPage} app @param {() => Promise<string[]>} announcements @param {RegExp} pattern */
-const waitForAnnouncement = (app, announcements, pattern) =>
-  app.eventually(async () => assert.match((await announcements()).join('\n'), pattern))
 
 /**
  * Asserts that the controls with keys of their own are in widgets, because a screen reader keeps the keys elsewhere.
@@ -109,8 +91,15 @@ crossBrowserTest('a lesson is read aloud and can be completed by keyboard', asyn
   const { page } = app
   await app.waitForStep()
   const announcements = await recordAnnouncements(app)
+  const captions = await recordCaptions(app)
   await app.tabTo(app.primaryButton)
   for (let label; (label = await app.primaryButton.textContent()) !== 'Next lesson'; await app.waitForStep()) {
+    const feedback = page.locator('.answer.explained > p')
+    if (await feedback.isVisible()) {
+      const verdict = (await feedback.textContent()) ?? ''
+      await app.eventually(async () => assert.ok((await announcements()).join().includes(verdict), verdict))
+    }
+
     const hasChoices = await page.getByRole('radio').first().isVisible()
     // Tabbing the wrong way leaves the page, after which Firefox no longer activates buttons by keyboard.
     const isAtHeading = await app.isFocused(page.locator('.player-text > h1'))
@@ -143,7 +132,10 @@ crossBrowserTest('a lesson is read aloud and can be completed by keyboard', asyn
   )
   for (const text of ['But N-1 is still a candidate', 'The horizontal blue line'])
     assert.equal(heard.filter(announcement => announcement.includes(text)).length, 1, `“${text}” should be read once`)
-  assert.ok(!heard.join().includes('has stored entry 1 as well'), 'a loading step should not caption the previous one')
+  assert.ok(
+    !(await captions()).join().includes('has stored entry 1 as well'),
+    'a loading step should not caption the previous one',
+  )
   assert.equal(heard.filter(text => /Correct\.|Not quite\./.test(text)).length, 3, 'each verdict should be read once')
   assert.deepEqual(
     heard.filter(text => /^Event \d+\./.test(text)),
@@ -155,8 +147,13 @@ crossBrowserTest('a lesson is read aloud and can be completed by keyboard', asyn
 crossBrowserTest('a challenge can be solved by keyboard', async (openPage, { url }) => {
   const app = await openPage({}, `${url}/#/scenario/elect-n2`)
   const { keyboard } = app.page
-  await app.waitForStep()
   const announcements = await recordAnnouncements(app)
+  await app.waitForStep()
+  // The heading may have taken the focus before the recording began.
+  await app.page
+    .locator('.player-text > h1')
+    .evaluate(heading => heading.dispatchEvent(new Event('focusin', { bubbles: true })))
+  await waitForAnnouncement(app, announcements, /^Heading: .*Goal: .*the arrow keys reach the nodes/m)
   await app.tabTo(app.nodeButton(1))
   await keyboard.press('ArrowRight')
   await keyboard.press('Enter')
@@ -167,7 +164,7 @@ crossBrowserTest('a challenge can be solved by keyboard', async (openPage, { url
     await pressUntilFocused(app, 'Shift+ArrowRight', app.page.locator('rp-cluster').getByRole('button', { name }))
     await keyboard.press('Enter')
   }
-  await waitForAnnouncement(app, announcements, /Solved in 3 moves/)
+  await waitForAnnouncement(app, announcements, /Solved in 3 moves 3 of 3 stars\. \w/)
   await app.page.locator('rp-cluster:focus-within').waitFor()
   await pressUntilFocused(app, 'Shift+Tab', app.button('Next challenge'))
 })
@@ -217,8 +214,9 @@ crossBrowserTest('a rule is turned off and the resulting violation is read by ke
   await page.locator('rp-playground:focus-within').waitFor()
 
   await app.tabTo(app.nodeHeader(1))
+  const announcements = await recordAnnouncements(app)
   for (const key of ['t', 'ArrowRight', 't']) await page.keyboard.press(key)
-  await app.waitForAlert('Election Safety')
+  await waitForAnnouncement(app, announcements, /Invariant violated\. Election Safety\. At most one leader/)
   await waitForFocus(app, app.nodeHeader(2))
   await app.tabTo(page.getByRole('group', { name: 'Explanation' }))
   await activate(app, app.button('Replay with the rule on'))

@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { assignFromCatalog, openTab } from './class-actions.js'
+import { answerInClass, assignFromCatalog, openTab } from './class-actions.js'
 import { chromiumTest, serverTest } from './harness.js'
+import { recordAnnouncements, waitForAnnouncement } from './screen-reader.js'
 
 /** @import { Page } from 'playwright-core' */
 
@@ -119,6 +120,34 @@ serverTest(
     await teacher.button('Skip to the end').click()
     await teacher.button('Next lesson').waitFor()
     await student.page.locator('.class-question').waitFor({ state: 'detached' })
+  },
+  CLOSED_SOCKETS,
+)
+
+serverTest(
+  'a screen reader hears a question before its choices, and the correct answer only after the reveal',
+  async (openPage, server) => {
+    const { teacher, student, projector } = await startLecture(openPage, server.url, 'log-repair')
+    const announcements = await recordAnnouncements(student)
+    const projected = await recordAnnouncements({ page: projector })
+    const hear = (/** @type {RegExp} */ pattern) => waitForAnnouncement(student, announcements, pattern)
+
+    await teacher.page.locator('.lesson-actions > .next:not([aria-disabled])').click()
+    await hear(/Question 1: Which entries in N-2.s log are safe\? The logs .* A: No entries\. B: Only entry 1\./)
+    await answerInClass(student, 'No entries')
+    await hear(/Answer sent: No entries\. You can change it/)
+    await answerInClass(student, 'Only entry 1')
+    await hear(/Answer sent: Only entry 1\.(?! You)/)
+    await waitForAnnouncement(student, projected, /Question 1: Which entries/)
+    assert.doesNotMatch([await announcements(), await projected()].join(), /correct|\d vote/i)
+
+    await teacher.button(/^Reveal/).click()
+    await hear(/Your answer is incorrect\. The correct answer: Entries 1–2\. Every node that can win/)
+    await waitForAnnouncement(student, projected, /The correct answer: Entries 1–2\. Every node/)
+    assert.equal((await announcements()).filter(text => text.includes('Which entries')).length, 1)
+
+    await teacher.page.locator('.lesson-actions > .next:not([aria-disabled])').click()
+    await hear(/Question 2: What will N-2 do\? A: .* B: .* C: /)
   },
   CLOSED_SOCKETS,
 )

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { gzipSync } from 'node:zlib'
 import { readFrameText } from './frames.js'
 import { chromiumTest, serverTest } from './harness.js'
+import { recordAnnouncements, waitForAnnouncement } from './screen-reader.js'
 
 /** @import { Locator, Page, WebSocketRoute } from 'playwright-core' */
 /** @import { Component } from '../../static/js/components/component.js' */
@@ -102,12 +103,14 @@ serverTest('a hasty Undo in a challenge takes back one move', async (openPage, {
   const proxy = new SocketProxy()
   const app = await openPage({}, `${url}/#/scenario/elect-n2`, proxy.install)
   await app.waitForStep()
+  const announcements = await recordAnnouncements(app)
   await app.chooseNodeAction(2, 'Time out')
   const request = app.page.locator('rp-cluster').getByRole('button', { name: 'from N-2 to N-1' })
 
   await proxy.withoutReplies(async () => {
     await request.click()
     await request.and(app.page.locator('[data-waiting]')).waitFor()
+    await waitForAnnouncement(app, announcements, /Waiting for the result/)
     await app.button('Undo').click()
     await waitForStripes(app, app.button('Undo'))
   })

@@ -39,7 +39,7 @@ sections:
 const card = app => app.page.getByRole('region', { name: 'Task' })
 /** Waits until the card's feedback is exactly `text`. @param {AppPage} app @param {string} text */
 const waitForFeedback = (app, text) =>
-  app.eventually(async () => assert.equal((await card(app).getByRole('status').textContent())?.trim(), text))
+  app.eventually(async () => assert.equal((await card(app).locator('.task-feedback').textContent())?.trim(), text))
 /** @param {AppPage} app @param {string} name */
 const message = (app, name) => app.page.locator('rp-cluster').getByRole('button', { name })
 /** @param {AppPage} app @param {string} name @param {string} action */

@@ -134,3 +134,42 @@ for (const style of /** @type {const} */ (['wrap', 'edit']))
       assert.deepEqual(failures, [])
     },
   )
+
+crossBrowserTest('new text that stays on screen is announced once, in document order', async openPage => {
+  const { page } = await openPage()
+  await page.goto('about:blank')
+  const announced = await page.evaluate(
+    async ([vdomUrl, announcementsUrl]) => {
+      /** @type {typeof import('../../static/js/components/vdom.js')} */
+      const { h, patch } = await import(vdomUrl)
+      /** @type {typeof import('../../static/js/components/announcements.js')} */
+      const { announceChanges } = await import(announcementsUrl)
+
+      /** @type {(() => void)[]} */
+      const timers = []
+      Object.assign(window, { setTimeout: (/** @type {() => void} */ callback) => timers.push(callback) })
+      const listen = () => {
+        for (const callback of timers.splice(0)) callback()
+        return document.getElementById('announcements')?.textContent
+      }
+
+      const [first, second, hidden] = [1, 2, 3].map(() => document.body.appendChild(document.createElement('div')))
+      hidden.hidden = true
+      /** @type {(parent: Element, ...content: Parameters<typeof patch>[1]) => void} */
+      const render = (parent, ...content) => patch(parent, [announceChanges(h('div', null, content))])
+
+      const heading = h('h2', null, h('span', { 'aria-hidden': 'true' }, '★'), 'Send ', h('code', null, 'set x 1'))
+      render(second, 'Second.', h('details', null, 'Collapsed.'))
+      render(hidden, 'Hidden.')
+      render(first, 'Loading…')
+      render(first, heading, h('p', null, 'Why?'))
+      const initial = listen()
+      render(first, heading, h('p', null, 'Because.'))
+      const changed = listen()
+      render(first, heading, h('p', null, 'Because.'))
+      return [initial, changed, listen()]
+    },
+    ['vdom', 'announcements'].map(name => toDataUrl(new URL(`../../static/js/components/${name}.js`, import.meta.url))),
+  )
+  assert.deepEqual(announced, ['Send set x 1. Why? Second.', 'Because.', ''])
+})

@@ -38,7 +38,7 @@ crossBrowserTest(
     await app.waitForRole(1, 'leader', 1)
     await app.nodeHeader(2).press('t')
     const card = cardOf(app, 'Election Safety')
-    await card.getByRole('alert').getByText('At most one leader can be elected in a given term.').waitFor()
+    await card.locator('.finding-header').getByText('At most one leader can be elected in a given term.').waitFor()
     await card.getByText('Raft paper, §5.2').waitFor()
     assert.match(
       await card.innerText(),

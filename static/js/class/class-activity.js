@@ -99,7 +99,7 @@ class ClassActivity extends ClassComponent {
 
     // Hide the question until the run has loaded, because the presentation remote does not work before then.
     const isLoaded = this.state.page === 'session' && this.app.store.branch
-    return results && isLoaded ? [h('div', { 'aria-live': 'polite', tabindex: 0 }, results)] : []
+    return results && isLoaded ? [h('div', { tabindex: 0 }, results)] : []
   }
 
   /** Renders the question for a student who has left the follower's screen, such as for presentation mode. */
@@ -109,7 +109,7 @@ class ClassActivity extends ClassComponent {
     const { page, sessionScreen, presenting } = this.state
     const isOnFollowerScreen = page === 'session' && sessionScreen === 'follower' && !presenting
     if (!question || question.puzzle || isOnFollowerScreen) return []
-    return [h('div', { class: 'class-result', 'aria-live': 'polite' }, renderStudentQuestion(classroom, question))]
+    return [h('div', { class: 'class-result' }, renderStudentQuestion(classroom, question))]
   }
 }
 defineComponent('rp-class-activity', ClassActivity)

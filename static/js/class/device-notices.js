@@ -16,7 +16,7 @@ import { listDeviceRequests } from './device-requests.js'
  * Renders the code that identifies a pending device on every screen.
  * @param {string} code
  */
-export const renderDeviceCode = code => h('strong', { class: 'device-code', translate: 'no' }, code)
+export const renderDeviceCode = code => h('b', { class: 'device-code', translate: 'no' }, code)
 
 /**
  * Renders the buttons that decide a request.

@@ -13,7 +13,7 @@ import { Classroom } from './classroom.js'
 /** The custom elements that are added to the page during a class, with their attributes. */
 const CLASS_COMPONENTS = {
   'rp-class-bar': { role: 'banner' },
-  'rp-class-puzzle': { role: 'main', 'aria-live': 'polite' },
+  'rp-class-puzzle': { role: 'main' },
   'rp-class-activity': { role: 'region', 'aria-label': 'Class activity' },
   'rp-new-device-notice': { role: 'region', 'aria-label': 'New device' },
   'rp-class-dashboard': {},

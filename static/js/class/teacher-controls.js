@@ -32,7 +32,7 @@ export function renderQuestionResults(classroom, question) {
     { class: 'class-result', key: `result ${id}` },
     h(
       'p',
-      { class: 'row small muted', 'aria-live': 'off', ...mark },
+      { class: 'row small muted', ...mark },
       h('span', { class: 'grow' }, `Question ${id}`),
       h('strong', null, `${answered} of ${frame?.students ?? 0} answered`),
     ),

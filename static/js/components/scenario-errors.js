@@ -1,5 +1,6 @@
 // Shows the errors in a local scenario file, each with its line and column.
 
+import { announceChanges } from './announcements.js'
 import { currentLocalScenario } from '../app/teaching/local-scenarios.js'
 import { h } from './vdom.js'
 
@@ -13,9 +14,9 @@ import { h } from './vdom.js'
 export function renderScenarioErrorNotice(store) {
   const saved = currentLocalScenario(store)
   if (!saved?.errors.length) return null
-  return h(
+  const notice = h(
     'div',
-    { class: 'notice', key: 'saved', role: 'status' },
+    { class: 'notice', key: 'saved' },
     h('span', { class: 'notice-icon', 'aria-hidden': 'true' }, '✎'),
     h(
       'div',
@@ -24,6 +25,7 @@ export function renderScenarioErrorNotice(store) {
       renderErrorList(saved),
     ),
   )
+  return announceChanges(notice)
 }
 
 /**

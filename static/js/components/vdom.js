@@ -32,6 +32,7 @@ const CODE_TAGS = new Set(['code', 'kbd', 'pre'])
  * Creates a virtual node. In `props`, `on…` keys are event handlers, `.name` sets a DOM property, `style` is a
  * record of CSS properties, and `key` identifies the node within a list. All other keys are attributes, which are
  * omitted when false, null or undefined. Patching skips a node that is the same object as in the previous render.
+ * The handler `onpatch` receives the element whenever it is rendered.
  * Code, and an element that contains only a literal such as "N-1", get translate="no".
  * @param {string} tag
  * @param {Props|null} [props]
@@ -254,6 +255,9 @@ function patchNode(old, child, parent) {
   const canReuse = before && before.tag === child.tag && before.key === child.key
   const element = canReuse ? /** @type {HTMLElement} */ (old) : createElement(child.tag, parent)
   renderedNodes.set(element, child)
+
+  const { onpatch } = child.props
+  if (typeof onpatch === 'function') onpatch(element)
 
   // A <select> needs its options before its value can be set. Custom elements render their own children.
   const isSelect = child.tag === 'select'

@@ -2,8 +2,11 @@
 
 /** @import { DiagramModel } from './diagram.js' */
 
-/** The attributes that stripe a control and tell a screen reader that it waits. */
-export const WAITING_ATTRIBUTES = { 'data-waiting': '', 'aria-description': 'Waiting for the result' }
+/**
+ * The attributes that stripe a control and tell a screen reader that it waits. A description would be spoken after
+ * every input, even on a fast connection.
+ */
+export const WAITING_ATTRIBUTES = { 'data-waiting': '', 'aria-busy': 'true' }
 
 const MARKABLE_BUTTONS = 'button:is([data-node], [data-pending-message], [data-past-message], .deliver-all)'
 

@@ -1,5 +1,6 @@
 // The checklist in the "Why?" panel, which the server computes for the state at the cursor.
 
+import { announceChanges } from '../components/announcements.js'
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
@@ -42,7 +43,7 @@ export class WhyNotChecklist extends Component {
     const canApplyRemedy = !this.#isLoading && this.app.store.atEnd
     const remedy = canApplyRemedy && answer?.remedy
     return [
-      h('div', { role: 'status', 'aria-busy': String(this.#isLoading) }, content),
+      announceChanges(h('div', { 'aria-busy': String(this.#isLoading) }, content)),
       remedy && h('div', { class: 'row remedy-buttons' }, renderRemedyButtons(this.app, remedy)),
       answer && renderEvidence(answer),
     ]

@@ -6,7 +6,7 @@ import { renderInline } from '../components/markdown.js'
 import { starRating } from '../catalog/stars.js'
 import { computeStars, countSolutionMoves } from '../app/teaching/goal-status.js'
 import { capitalize } from '../model/text/format.js'
-import { getClusterButtonProps, listClusterActions, renderConditions } from './goal-view.js'
+import { getClusterButtonProps, listClusterActions, renderConditions, renderKeyboardHelp } from './goal-view.js'
 import { pluralize } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
@@ -44,7 +44,7 @@ export const renderGoal = (status, scenario) =>
   )
 
 /**
- * Renders the moves used, the star thresholds and the allowed actions.
+ * Renders the moves used, the star thresholds, and the allowed actions with their keys.
  * @param {App} app
  * @param {ChallengeStatus} status
  */
@@ -63,11 +63,13 @@ export function renderLimits(app, status) {
 
   const actionsLabel = h('li', { class: 'muted', 'aria-hidden': 'true' }, 'Allowed')
   const actions = allowed.flatMap(action => renderAllowedAction(app, action))
+  const usesStage = allowed.some(action => listClusterActions(app, action.do).length === 0)
   return h(
     'section',
     { class: 'challenge-limits', key: 'limits', 'aria-label': 'Limits' },
     h('p', null, movesUsed, thresholds),
     h('ul', { 'aria-label': 'Allowed actions' }, actionsLabel, actions),
+    usesStage && !solvedAt && renderKeyboardHelp(),
   )
 }
 

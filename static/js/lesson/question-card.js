@@ -1,5 +1,7 @@
 // Asks the lesson question, or shows the task, at the cursor in presentation mode, which has no steps.
 
+import { announceChanges } from '../components/announcements.js'
+import { renderInline } from '../components/markdown.js'
 import { h } from '../components/vdom.js'
 import { markWaiting } from '../components/waiting.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
@@ -13,6 +15,7 @@ import { renderTask, renderTaskHelp, renderWatchedTask } from './task-card.js'
 
 /** @import { TaskStatus } from '../app/teaching/goal-status.js' */
 /** @import { OpenQuestion } from '../app/teaching/questions.js' */
+/** @import { Child } from '../components/vdom.js' */
 
 class QuestionCard extends Component {
   static watchedKeys = stateKeys(
@@ -86,9 +89,17 @@ class QuestionCard extends Component {
     const { store } = this.app
     const open = findQuestionAtCursor(store)
     const task = getTaskStatus(store)
-    if (task && !getQuestionAtCursor(store)) return [h('div', { class: 'question-card' }, this.#renderTask(task))]
+    if (task && !getQuestionAtCursor(store)) return [this.#renderCard(task.goal, this.#renderTask(task))]
     if (!open) return []
-    return [h('div', { class: 'question-card' }, this.#renderQuestion(open))]
+    return [this.#renderCard(open.question.prompt, this.#renderQuestion(open))]
+  }
+
+  /**
+   * @param {string} title  The question or the goal, in Markdown. It is announced when the card appears.
+   * @param {Child} content
+   */
+  #renderCard(title, content) {
+    return announceChanges(h('div', { class: 'question-card' }, content), renderInline(title, this.state.scenario))
   }
 
   /**

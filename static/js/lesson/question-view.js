@@ -1,6 +1,7 @@
 // Renders a lesson's question with its choices. A wrong answer gets its own feedback, and the correct answer appears
 // only when the reader finds it or asks for it.
 
+import { announceChanges } from '../components/announcements.js'
 import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
@@ -38,7 +39,6 @@ export function renderQuestion(store, open, reveal) {
     key: 'answers',
     role: isRadioGroup ? 'radiogroup' : null,
     'aria-labelledby': isRadioGroup ? 'question-title' : null,
-    'aria-live': 'polite',
   }
 
   return h(
@@ -121,12 +121,12 @@ function renderAnswer(store, open, answer, { state, feedback }) {
 
   const label = h(
     'span',
-    // Without 'off', Orca reads fragments of every choice along with a new question or a verdict.
-    { id: labelId, 'aria-live': feedback ? null : 'off' },
+    { id: labelId },
     isJudged && h('span', { class: 'visually-hidden' }, isCorrect ? 'The correct answer: ' : 'A wrong answer: '),
     renderInline(judgeAnswer(store, open, answer).text, scenario),
   )
-  return h('div', { class: `answer ${state}${feedback ? ' explained' : ''}` }, input, mark, label, feedback)
+  const row = h('div', { class: `answer ${state}${feedback ? ' explained' : ''}` }, input, mark, label, feedback)
+  return announceChanges(row, feedback && [label, feedback])
 }
 
 /**
@@ -181,7 +181,7 @@ function renderPrompt(store, open) {
   if (!isAnswerable(open.question)) text = 'Your teacher will ask this question in class.'
   else if (pickedAnswer) text = `Your answer: ${judgeAnswer(store, open, pickedAnswer).text}`
   else text = `${gesture} a ${target} in the picture to answer.`
-  return h('p', { class: `answer ${pickedAnswer ? 'picked' : 'prompt'}` }, text)
+  return announceChanges(h('p', { class: `answer ${pickedAnswer ? 'picked' : 'prompt'}` }, text))
 }
 
 /**

@@ -1,5 +1,6 @@
 // Renders a lesson's task in the player and in a presentation: its goal, its buttons and one slot for feedback.
 
+import { announceChanges } from '../components/announcements.js'
 import { h } from '../components/vdom.js'
 import { markWaiting } from '../components/waiting.js'
 import { icon } from '../components/icons.js'
@@ -8,7 +9,7 @@ import { getGoalRestriction, getTaskStatus } from '../app/teaching/goal-status.j
 import { describeNetwork } from '../model/text/network-text.js'
 import { listPendingMessages } from '../model/messages/pending.js'
 import { countDeliverable, isWaitingFor } from '../app/store.js'
-import { getClusterButtonProps, listClusterActions } from './goal-view.js'
+import { getClusterButtonProps, listClusterActions, renderKeyboardHelp } from './goal-view.js'
 import { chooseFeedback, countRevealedHints, describeStageActions } from './task-feedback.js'
 
 /** @import { App } from '../app/app.js' */
@@ -28,9 +29,6 @@ const ICONS = { 'Deliver all': 'play', Partition: 'network' }
 
 const ONLY_HELD_MESSAGES = '“Deliver all” skips held messages and responses'
 
-const KEYBOARD_HELP =
-  'In the cluster, the arrow keys reach the nodes, and Shift with an arrow key reaches the messages.'
-
 /**
  * The kinds of action whose buttons come first, in order.
  * @type {Verb[]}
@@ -38,7 +36,7 @@ const KEYBOARD_HELP =
 const BUTTON_ORDER = ['run', 'partition', 'heal']
 
 /**
- * Renders a task's goal and controls above a live region for the feedback.
+ * Renders a task's goal and controls above the feedback, which is announced.
  * @param {App} app
  * @param {{label: Child, goal: string, controls?: Child, feedback: Feedback|null}} content
  */
@@ -47,9 +45,9 @@ function renderCard({ store }, { label, goal, controls, feedback }) {
   const goalBlock = h(
     'div',
     { class: 'challenge-goal', key: 'goal' },
-    h('p', { class: 'task-label', 'aria-live': 'off' }, label),
+    h('p', { class: 'task-label' }, label),
     h('h2', { id: 'goal-title' }, renderInline(goal, scenario)),
-    h('div', { key: 'controls', 'aria-live': 'off' }, controls),
+    h('div', { key: 'controls' }, controls),
   )
 
   const feedbackText =
@@ -62,7 +60,7 @@ function renderCard({ store }, { label, goal, controls, feedback }) {
       feedback.texts.map(text => [renderInline(text, scenario), ' ']),
       feedback.advice,
     )
-  const feedbackBlock = h('div', { class: 'task-feedback', key: 'feedback', role: 'status' }, feedbackText)
+  const feedbackBlock = announceChanges(h('div', { class: 'task-feedback', key: 'feedback' }, feedbackText))
 
   return h('section', { class: 'task', key: 'task', 'aria-label': 'Task' }, goalBlock, feedbackBlock)
 }
@@ -139,7 +137,7 @@ export function renderTask(app, status, restart) {
     controls: !status.solvedAt && [
       renderButtons(app, status),
       instruction && h('p', { class: 'task-instruction' }, instruction),
-      instruction && h('p', { class: 'task-keys', id: 'task-keys' }, KEYBOARD_HELP),
+      instruction && renderKeyboardHelp(),
     ],
     feedback: chooseFeedback(status, view),
   })

@@ -69,7 +69,7 @@ class Caption extends Component {
     const event = branch.journal.event(caption.seq)
     if (event.kind === 'section') {
       const why = isStalled(this.app.store) && [' ', whyCaptionButton(this.app, caption.seq)]
-      return [h('p', { class: 'caption-body' }, h('strong', null, event.text), why)]
+      return [h('p', { class: 'caption-body' }, h('b', null, event.text), why)]
     }
 
     const showsDetails = captions === 'full' && caption.details
@@ -78,7 +78,7 @@ class Caption extends Component {
       h(
         'p',
         { class: 'caption-body' },
-        step > 0 && h('strong', null, `Step ${step}: `),
+        step > 0 && h('b', null, `Step ${step}: `),
         h('span', { class: 'caption-text' }, noWrapNames(caption.text)),
         showsDetails && h('span', { class: 'caption-details' }, noWrapNames(` ${caption.details}`)),
         ' ',

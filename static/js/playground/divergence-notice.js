@@ -1,6 +1,7 @@
 // The notice shown when a shared or stored run replays differently from the original, or stops early because one of
 // its actions could not be applied.
 
+import { announceChanges } from '../components/announcements.js'
 import { h } from '../components/vdom.js'
 
 /** @import { Branch } from '../app/session/branches.js' */
@@ -37,9 +38,9 @@ export function renderDivergenceNotice(app, branch, startCopy) {
   const closeLabel = 'Close this notice'
   return h(
     'div',
-    { class: 'notice divergence-notice', key: 'notice', role: 'status' },
+    { class: 'notice divergence-notice', key: 'notice' },
     h('span', { class: 'notice-icon', 'aria-hidden': 'true' }, '≠'),
-    h('p', { class: 'grow' }, content),
+    announceChanges(h('p', { class: 'grow' }, content)),
     h('button', { class: 'btn ghost icon', 'aria-label': closeLabel, title: closeLabel, onclick: dismiss }, '✕'),
   )
 }

@@ -1,5 +1,6 @@
 // The line below the caption, which suggests the next action or explains why the cluster cannot make progress.
 
+import { announceChanges } from '../components/announcements.js'
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
@@ -44,20 +45,19 @@ class HintLine extends Component {
       needsWhy && [' ', whyNotButton(app, { topic: 'leader' }, 'Why is there no progress?', 'Why?')],
     )
 
-    return [
-      h(
-        'div',
-        {
-          class: isStall ? 'hint-body stall' : 'hint-body',
-          'data-optional': isOptional ? '' : null,
-          'data-suggestion': suggestion,
-        },
-        isStall && icon('deviation'),
-        suggestion === 'banner' && icon('bulb'),
-        paragraph,
-        renderRemedyButtons(app, { fix: quickFix, rule }),
-      ),
-    ]
+    const body = h(
+      'div',
+      {
+        class: isStall ? 'hint-body stall' : 'hint-body',
+        'data-optional': isOptional ? '' : null,
+        'data-suggestion': suggestion,
+      },
+      isStall && icon('deviation'),
+      suggestion === 'banner' && icon('bulb'),
+      paragraph,
+      renderRemedyButtons(app, { fix: quickFix, rule }),
+    )
+    return [announceChanges(body)]
   }
 }
 defineComponent('rp-hint', HintLine)

@@ -184,9 +184,9 @@ defineComponent('rp-recorded-run', RecordedRun)
 function renderLinkError(error) {
   return h(
     'div',
-    { class: 'embed-message', role: 'alert' },
+    { class: 'embed-message' },
     h('h2', null, 'Could not load this run'),
-    h('p', null, toSentence(error)),
+    h('p', { role: 'alert' }, toSentence(error)),
     h('p', null, h('a', { href: './', target: '_blank', rel: 'noopener' }, 'Open Raftplay')),
   )
 }

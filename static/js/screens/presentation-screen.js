@@ -1,5 +1,6 @@
 // Presentation mode, which shows only the run and its caption, in large type.
 
+import { announceChanges } from '../components/announcements.js'
 import { h } from '../components/vdom.js'
 import { renderAuthorNotice } from '../components/author-notice.js'
 import { renderInferredNotice } from '../components/inferred-notice.js'
@@ -78,17 +79,12 @@ class Presentation extends Component {
     const views = this.#renderViews(model)
     const footer = h(
       'footer',
-      {
-        class: 'presentation-footer',
-        key: 'footer',
-        'aria-live': playing ? 'off' : 'polite',
-        'aria-busy': String(playing),
-      },
+      { class: 'presentation-footer', key: 'footer', 'aria-busy': String(playing) },
       context,
       scenario && h('rp-question', { key: 'question' }),
       !showsExercise && this.#renderNarration(branch, model),
     )
-    return [header, views, footer]
+    return [header, views, announceChanges(footer, !playing && footer.children)]
   }
 
   /**
@@ -176,8 +172,8 @@ class Presentation extends Component {
     return h(
       'div',
       { class: 'presentation-caption', key: 'caption' },
-      h('div', { class: 'grow', 'aria-atomic': 'true' }, narration, goalLine),
-      showsTally && h('rp-tally', { 'aria-live': 'off', '.model': model }),
+      h('div', { class: 'grow' }, narration, goalLine),
+      showsTally && h('rp-tally', { '.model': model }),
     )
   }
 

@@ -118,7 +118,7 @@ class ModelCheckerPanel extends Component {
     const hadFocus = this.contains(document.activeElement)
     super.refresh()
 
-    const status = /** @type {HTMLElement|null} */ (this.querySelector('[role="status"]'))
+    const status = /** @type {HTMLElement|null} */ (this.querySelector('.search-status'))
     const { result, running } = this.#searchState
     if (hadFocus && !this.contains(document.activeElement)) status?.focus() // The focused button was removed.
 

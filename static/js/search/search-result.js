@@ -2,6 +2,7 @@
 
 import { copyToClipboard } from '../app/sharing/clipboard.js'
 import { runUrl, shareBase } from '../app/sharing/share-urls.js'
+import { announceChanges } from '../components/announcements.js'
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
 import {
@@ -20,7 +21,7 @@ import {
 /** @import { SearchState } from './search-state.js' */
 
 /**
- * Renders a live region with the search's progress, result or failure, and the statistics below it.
+ * Renders the search's progress, result or failure, and the statistics below it.
  * @param {App} app
  * @param {SearchState} searchState
  */
@@ -29,7 +30,7 @@ export function renderSearchResult(app, searchState) {
   const wasCanceled = !running && !result && !failure
   const status = h(
     'div',
-    { key: 'answer', role: 'status', tabindex: -1 },
+    { key: 'answer', class: 'search-status', tabindex: -1 },
     failure && h('p', { class: 'search-result inconclusive' }, failure),
     result && renderResultCard(app, searchState, result),
     running && h('p', { class: 'small' }, describeProgress(progress), ' ', describeGoal(searchState.goal)),
@@ -39,7 +40,7 @@ export function renderSearchResult(app, searchState) {
 
   const hasLeftQueue = progress && !progress.position
   const hasHistogram = hasLeftQueue && !result?.obstacle
-  return [status, hasHistogram && renderDepthHistogram(progress, result)]
+  return [announceChanges(status), hasHistogram && renderDepthHistogram(progress, result)]
 }
 
 /**
