@@ -108,9 +108,11 @@ func (t linkTiming) describeTimeout() string {
 	return formatText("the election timeout%s (%v–%v ms%s)", t.ofReceiver, t.timeoutMin, t.timeoutMax, clock)
 }
 
-// adviseTimeout advises a range of election timeouts that starts at low milliseconds of cluster time.
-func (t linkTiming) adviseTimeout(low int64) string {
-	return formatText("Lengthen the timeout to about %v–%v ms", t.receiver.toOwnTime(low), t.receiver.toOwnTime(2*low))
+// adviseTimeout advises a range of election timeouts that starts at low milliseconds of cluster time. ok is false if
+// the range exceeds the longest timeout that can be configured.
+func (t linkTiming) adviseTimeout(low int64) (advice string, ok bool) {
+	ownLow, ownHigh := t.receiver.toOwnTime(low), t.receiver.toOwnTime(2*low)
+	return formatText("Lengthen the timeout to about %v–%v ms", ownLow, ownHigh), ownHigh <= maxDurationMs
 }
 
 // considerHeartbeatGap reports to s if the longest gap between two heartbeats reaches the shortest election timeout.
@@ -119,13 +121,17 @@ func (t linkTiming) considerHeartbeatGap(s *timingSuspect) {
 	const heartbeatsPerTimeout = 3 // The advice fits this many heartbeats into the shortest timeout.
 	spread := t.latencyMax - t.latencyMin
 	gap := t.interval + spread
-	lengthenTimeout := t.adviseTimeout(heartbeatsPerTimeout * gap)
+	lengthenTimeout, canLengthen := t.adviseTimeout(heartbeatsPerTimeout * gap)
 
 	if spread > t.interval {
 		cause := formatText("The latency%s (%v–%v ms) varies too much for %s, "+
 			"so heartbeats can arrive %v ms apart and followers time out (§5.6).",
 			t.direction, t.latencyMin, t.latencyMax, t.describeTimeout(), gap)
-		s.consider(gap, t.timeoutMin, cause, lengthenTimeout+", or make the latency vary less.")
+		fix := "Make the latency vary less."
+		if canLengthen {
+			fix = lengthenTimeout + ", or make the latency vary less."
+		}
+		s.consider(gap, t.timeoutMin, cause, fix)
 		return
 	}
 
@@ -133,8 +139,12 @@ func (t linkTiming) considerHeartbeatGap(s *timingSuspect) {
 		"so followers time out between heartbeats (§5.6).",
 		t.ofSender, t.interval, t.sender.describeClock(), t.describeTimeout())
 
-	// Advise a shorter interval only if that alone would bring the gap below the timeout.
-	fix := lengthenTimeout + "."
+	fix := "Shorten the interval, and make the latency vary less."
+	if canLengthen {
+		fix = lengthenTimeout + "."
+	}
+
+	// Advise a specific interval only if that alone would bring the gap below the timeout.
 	advisedInterval := t.sender.toOwnTime(t.timeoutMin / heartbeatsPerTimeout)
 	advisedGap := t.sender.ToClusterTime(advisedInterval) + spread
 	if advisedInterval < t.sender.Heartbeat && advisedGap < t.timeoutMin {
@@ -154,7 +164,10 @@ func (t linkTiming) describeTrip() string {
 func (t linkTiming) considerRoundTrip(s *timingSuspect) {
 	cause := formatText("The %s is too long for %s, so nodes time out before messages arrive (§5.6).",
 		t.describeTrip(), t.describeTimeout())
-	fix := t.adviseTimeout(advisedTrips*t.trip) + ", or reduce the latency."
+	fix := "Reduce the latency."
+	if lengthenTimeout, ok := t.adviseTimeout(advisedTrips * t.trip); ok {
+		fix = lengthenTimeout + ", or reduce the latency."
+	}
 
 	// A node hears of a victory 3/2 round trips after the election has started.
 	s.consider(3*t.trip, 2*t.timeoutMin, cause, fix)
@@ -162,19 +175,24 @@ func (t linkTiming) considerRoundTrip(s *timingSuspect) {
 
 // FitElectionTimeout returns the range of election timeouts from low to high milliseconds, unless a round trip between
 // two nodes is too long for it. In that case, it returns the range that [Cluster.CheckTiming] advises for the longest
-// round trip. It counts only the network's latency, because a slow disk is better repaired than waited for.
+// round trip, including its disk flushes, if that range can be configured.
 func (c *Cluster) FitElectionTimeout(low, high int64) (int64, int64) {
 	remaining := raft.FirstNodes(c.size) &^ c.removed
 	var trip int64
 	for _, from := range remaining.IDs() {
 		for _, to := range remaining.Without(from).IDs() {
-			trip = max(trip, c.MaxLatency(from, to)+c.MaxLatency(to, from))
+			trip = max(trip, c.newLinkTiming(from, to, true).trip)
 		}
 	}
 	if 3*trip < 2*low { // See considerRoundTrip.
 		return low, high
 	}
-	return advisedTrips * trip, 2 * advisedTrips * trip
+
+	advisedLow := advisedTrips * trip
+	if 2*advisedLow > maxDurationMs {
+		return low, high
+	}
+	return advisedLow, 2 * advisedLow
 }
 
 // considerTimeoutRange compares the round trip with the width of the range of election timeouts.
@@ -184,6 +202,9 @@ func (t linkTiming) considerTimeoutRange(s *timingSuspect) {
 	advisedWidth := max(t.timeoutMin, advisedTrips*t.trip)
 	advisedMax := t.receiver.toOwnTime(t.timeoutMin + advisedWidth)
 	fix := formatText("Use a range of timeouts such as %v–%v ms.", t.receiver.ElectionMin, advisedMax)
+	if advisedMax > maxDurationMs {
+		fix = "Widen the range, or reduce the latency."
+	}
 
 	// Adding 1 to both sides keeps the ratio finite for a fixed timeout, whose width is 0.
 	const narrowTrips = 3 // A range is suspicious if it spans at most this many round trips.

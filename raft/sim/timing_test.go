@@ -61,6 +61,10 @@ func TestTimingWarningGivesTheCauseTheConsequenceAndTheFix(t *testing.T) {
 		{"timers: {heartbeatInterval: 400}\nnetwork: {latency: 0-110}", "", "The heartbeat interval (400 ms)*Lengthen the timeout to about 1,530–3,060 ms."},
 		{"rules: {preVote: true}\noverrides: {N-1: {clockSpeed: 10}}", "", ""},
 		{"nodes: 9\ntimers: {electionTimeout: 60000, heartbeatInterval: 1}\nnetwork: {latency: 60000}", "", "The round trip"},
+		{"network: {latency: 3000}", "", "Lengthen the timeout to about 30,000–60,000 ms, or reduce the latency."},
+		{"network: {latency: 5000}", "", "The round trip (up to 10,000 ms)*. Reduce the latency."},
+		{"timers: {heartbeatInterval: 20000}\nnetwork: {latency: 0-110}", "", ". Shorten the interval, and make the latency vary less."},
+		{"nodes: 5\ntimers: {electionTimeout: 40000}", "", "is too narrow*. Widen the range, or reduce the latency."},
 	} {
 		got := clusterBuilder(t, c.settings, c.steps)(1).CheckTiming()
 		for part := range strings.SplitSeq(c.want, "*") {
