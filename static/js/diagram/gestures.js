@@ -65,8 +65,10 @@ export function openMenu(button) {
  * @param {PendingMessage} pending
  */
 function deliverOrOpenMenu(button, pending) {
+  /** @type {Action} */
+  const action = { do: 'deliver', message: pending.message.id }
   if (pending.whyNot.deliver) openMenu(button)
-  else emit(button, 'rp-action', { action: { do: 'deliver', message: pending.message.id } })
+  else emit(button, 'rp-action', { action })
 }
 
 /** @type {Record<string, (pending: PendingMessage) => Action | null>} */

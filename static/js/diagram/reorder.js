@@ -2,6 +2,7 @@
 
 import { emit, html } from './elements.js'
 
+/** @import { Action } from '../model/journal/types.js' */
 /** @import { PendingMessage } from '../model/messages/pending.js' */
 /** @import { Handles } from './gestures.js' */
 
@@ -33,7 +34,9 @@ export function moveBehindNext(button, handles) {
  * @param {HTMLElement} after
  */
 function requestReorder(button, after) {
-  emit(button, 'rp-action', { action: { do: 'reorder', message: messageOf(button), after: messageOf(after) } })
+  /** @type {Action} */
+  const action = { do: 'reorder', message: messageOf(button), after: messageOf(after) }
+  emit(button, 'rp-action', { action })
 }
 
 /**
