@@ -142,7 +142,7 @@ serverTest(
     assert.doesNotMatch([await announcements(), await projected()].join(), /correct|\d vote/i)
 
     await teacher.button(/^Reveal/).click()
-    await hear(/Your answer is incorrect\. The correct answer: Entries 1–2\. Every node that can win/)
+    await hear(/Your answer is incorrect: Only entry 1\. The correct answer: Entries 1–2\. Every node that can win/)
     await waitForAnnouncement(student, projected, /The correct answer: Entries 1–2\. Every node/)
     assert.equal((await announcements()).filter(text => text.includes('Which entries')).length, 1)
 

@@ -167,9 +167,30 @@ crossBrowserTest('new text that stays on screen is announced once, in document o
       render(first, heading, h('p', null, 'Because.'))
       const changed = listen()
       render(first, heading, h('p', null, 'Because.'))
-      return [initial, changed, listen()]
+      const unchanged = listen()
+
+      const dialog = document.body.appendChild(document.createElement('dialog'))
+      dialog.showModal()
+      hidden.hidden = false
+      render(hidden, 'Hidden.')
+      const behindDialog = listen()
+      dialog.remove()
+      const uncovered = listen()
+
+      const atomic = ['One', 'Two'].map(title => {
+        render(first, h('div', { 'aria-atomic': 'true' }, h('h2', null, title), h('button', { class: 'btn' }, 'Go')))
+        return listen()
+      })
+      return { initial, changed, unchanged, behindDialog, uncovered, atomic }
     },
     ['vdom', 'announcements'].map(name => toDataUrl(new URL(`../../static/js/components/${name}.js`, import.meta.url))),
   )
-  assert.deepEqual(announced, ['Send set x 1. Why? Second.', 'Because.', ''])
+  assert.deepEqual(announced, {
+    initial: 'Send set x 1. Why? Second.',
+    changed: 'Because.',
+    unchanged: '',
+    behindDialog: '',
+    uncovered: 'Hidden.',
+    atomic: ['One. Button: Go.', 'Two. Button: Go.'],
+  })
 })

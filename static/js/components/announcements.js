@@ -4,7 +4,7 @@
 
 /** @import { Child, VNode } from './vdom.js' */
 
-/** How long changes are collected, in milliseconds. Text that disappears within this time is not announced. */
+/** How long changes are collected, in milliseconds. Only the text that remains at the end is announced. */
 const BATCH_MS = 200
 /** How long an announcement stays in the page, in milliseconds. A screen reader copies it before it starts to speak. */
 const RETENTION_MS = 7000
@@ -27,13 +27,14 @@ const knownLines = new WeakMap()
 let liveRegion
 
 /**
- * Returns a copy of `node` that announces each block of its text when that block appears or changes. An element that
- * is not displayed is silent. The text of a custom element inside `node` is not included.
+ * Returns a copy of `node` that announces each block of its text when that block appears or changes. An element with
+ * aria-atomic counts as one block, and the text of a custom element is left out. Nothing is announced while `node` is
+ * not displayed or a modal dialog is open, so a dialog needs a live region of its own.
  * @param {VNode} node
- * @param {Child} [content]  What to announce instead of the node's children.
+ * @param {Child} [content]  What to announce instead of the node's text.
  * @returns {VNode}
  */
-export function announceChanges(node, content = node.children) {
+export function announceChanges(node, content = node) {
   const onpatch = (/** @type {Element} */ element) => setSpokenContent(element, content)
   return { ...node, props: { ...node.props, onpatch } }
 }
@@ -61,12 +62,19 @@ function createLiveRegion() {
 
 /** Announces the new lines of all displayed elements together, in document order. */
 function announcePendingContent() {
+  // A modal dialog hides the live region from screen readers.
+  if (document.querySelector('dialog:modal')) return void setTimeout(announcePendingContent, BATCH_MS)
+
   const changes = []
   for (const [element, content] of pendingContent) {
     const lines = splitIntoLines(content)
     const newLines = lines.filter(line => !knownLines.get(element)?.includes(line))
     knownLines.set(element, lines)
-    if (newLines.length > 0 && element.getClientRects().length > 0) changes.push({ element, newLines })
+    if (newLines.length === 0) continue
+
+    const isDisplayed = element.getClientRects().length > 0
+    if (isDisplayed) changes.push({ element, newLines })
+    else knownLines.delete(element) // Its text is still new when it is displayed.
   }
   pendingContent.clear()
   if (changes.length === 0) return
@@ -104,7 +112,10 @@ function extractText(content) {
   const isCollapsed = tag === 'details' && !props.open
   if (isCollapsed || props['aria-hidden'] === 'true') return ''
 
+  if (props['aria-atomic'] === 'true') return `\n${splitIntoLines(children).join(' ')}\n`
+
   const text = extractText(children)
-  const isBlock = BLOCK_TAG.test(tag) || /\bbtn\b/.test(String(props.class))
-  return isBlock ? `\n${text}\n` : text
+  const isLabeledButton = text !== '' && /\bbtn\b/.test(String(props.class))
+  if (isLabeledButton) return `\nButton: ${text}\n`
+  return BLOCK_TAG.test(tag) ? `\n${text}\n` : text
 }

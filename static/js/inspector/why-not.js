@@ -43,7 +43,7 @@ export class WhyNotChecklist extends Component {
     const canApplyRemedy = !this.#isLoading && this.app.store.atEnd
     const remedy = canApplyRemedy && answer?.remedy
     return [
-      announceChanges(h('div', { 'aria-busy': String(this.#isLoading) }, content)),
+      announceChanges(h('div', { 'aria-atomic': 'true', 'aria-busy': String(this.#isLoading) }, content)),
       remedy && h('div', { class: 'row remedy-buttons' }, renderRemedyButtons(this.app, remedy)),
       answer && renderEvidence(answer),
     ]

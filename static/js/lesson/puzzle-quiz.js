@@ -1,6 +1,7 @@
 // A multiple-choice question about a log puzzle, which the student answers like a question in a lesson.
 
 import { submitAnswer } from '../app/teaching/questions.js'
+import { announceChanges } from '../components/announcements.js'
 import { h } from '../components/vdom.js'
 import { getAnswerAction, renderQuestion } from './question-view.js'
 import { toSentence } from '../model/text/format.js'
@@ -81,7 +82,8 @@ export class PuzzleQuiz {
       label,
     )
     const content = open ? renderQuestion(store, open) : this.#renderStatus()
-    return h('div', { class: 'puzzle-quiz surface-card', key: 'quiz' }, content, button)
+    const card = h('div', { class: 'puzzle-quiz surface-card', key: 'quiz' }, content, button)
+    return announceChanges(card, open ? open.question.prompt : '')
   }
 
   /** Says why there is no question. */

@@ -172,7 +172,7 @@ class Presentation extends Component {
     return h(
       'div',
       { class: 'presentation-caption', key: 'caption' },
-      h('div', { class: 'grow' }, narration, goalLine),
+      h('div', { class: 'grow', 'aria-atomic': 'true' }, narration, goalLine),
       showsTally && h('rp-tally', { '.model': model }),
     )
   }

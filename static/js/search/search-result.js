@@ -30,7 +30,7 @@ export function renderSearchResult(app, searchState) {
   const wasCanceled = !running && !result && !failure
   const status = h(
     'div',
-    { key: 'answer', class: 'search-status', tabindex: -1 },
+    { key: 'answer', class: 'search-status', 'aria-atomic': 'true', tabindex: -1 },
     failure && h('p', { class: 'search-result inconclusive' }, failure),
     result && renderResultCard(app, searchState, result),
     running && h('p', { class: 'small' }, describeProgress(progress), ' ', describeGoal(searchState.goal)),
