@@ -72,3 +72,18 @@ chromiumTest(
     await waitForColumns(app, 15)
   },
 )
+
+chromiumTest('Copy copies the trace table, or says that it cannot', async openPage => {
+  const app = await openPage({ viewport: LAPTOP })
+  await app.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await app.elect(1)
+  await app.openPanel('Trace table')
+  await app.button('Copy').click()
+  await app.waitForAlert('Copied the table')
+  assert.match(await app.page.evaluate(() => navigator.clipboard.readText()), /N-1.*\t/)
+
+  // A page that is served without HTTPS has no clipboard.
+  await app.page.evaluate(() => void Object.defineProperty(navigator, 'clipboard', { value: undefined }))
+  await app.button('Copy').click()
+  await app.waitForAlert('The browser blocked clipboard access')
+})

@@ -1,5 +1,6 @@
 // The table panel, which shows each section's trace table in the format of the raftengine library's documentation.
 
+import { copyToClipboard } from '../app/sharing/clipboard.js'
 import { h } from '../components/vdom.js'
 import { renderPanelHeading } from '../components/side-panel.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
@@ -237,8 +238,9 @@ class TablePanel extends Component {
 
   /** @param {TraceTable} table */
   async #copyTable(table) {
-    await navigator.clipboard.writeText(formatTsv(table))
-    this.app.showToast('Copied the table as tab-separated text.')
+    const isCopied = await copyToClipboard(formatTsv(table))
+    if (isCopied) this.app.showToast('Copied the table as tab-separated text.')
+    else this.app.showToast('The browser blocked clipboard access, so the table was not copied.', 'warn')
   }
 }
 defineComponent('rp-table', TablePanel)
