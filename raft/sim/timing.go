@@ -175,14 +175,20 @@ func (t linkTiming) considerRoundTrip(s *timingSuspect) {
 
 // FitElectionTimeout returns the range of election timeouts from low to high milliseconds, unless a round trip between
 // two nodes is too long for it. In that case, it returns the range that [Cluster.CheckTiming] advises for the longest
-// round trip, including its disk flushes, if that range can be configured.
+// round trip, if that range can be configured. It assumes that every disk is as fast as the fastest one, because a
+// single slow disk is better repaired than waited for.
 func (c *Cluster) FitElectionTimeout(low, high int64) (int64, int64) {
 	remaining := raft.FirstNodes(c.size) &^ c.removed
 	var trip int64
+	fastestFlush := int64(maxDurationMs)
 	for _, from := range remaining.IDs() {
+		fastestFlush = min(fastestFlush, c.nodeConfigs[from].longestFlush())
 		for _, to := range remaining.Without(from).IDs() {
-			trip = max(trip, c.newLinkTiming(from, to, true).trip)
+			trip = max(trip, c.MaxLatency(from, to)+c.MaxLatency(to, from))
 		}
+	}
+	if c.config.Disk.Buffered { // A candidate and its voter each flush a vote.
+		trip += 2 * fastestFlush
 	}
 	if 3*trip < 2*low { // See considerRoundTrip.
 		return low, high
