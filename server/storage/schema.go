@@ -2,7 +2,7 @@ package storage
 
 import "fmt"
 
-// FirstSchemaVersion is the schema version of every store in release 1.0. No release opens or modifies
+// FirstSchemaVersion is the oldest schema version that release 1.0 supports. No release opens or modifies
 // a database with a lower version.
 const FirstSchemaVersion = 100
 

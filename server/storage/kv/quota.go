@@ -112,7 +112,7 @@ func (s *store) Prune(maxIdle time.Duration) (pruned int, err error) {
 	err = s.transact(func(tx *transaction) error {
 		var active []record
 		for _, r := range tx.allRecords() {
-			if tx.totals.Clock-r.Used > maxIdle {
+			if tx.totals.Clock-r.Used > maxIdle && !storage.IsPinned(string(r.Owner)) {
 				tx.removeSession(r)
 				tx.evicted++
 			} else {

@@ -39,7 +39,7 @@ func testOpenErrors(t *testing.T, server *postgrestest.Server) {
 		{server.Address("nothing"), postgrestest.Password, "database does not exist; create it with createdb"},
 		{strings.Replace(good, "raftplay@", "guest@", 1), "guest", "make that user the owner of the database"},
 		{foreign, postgrestest.Password, "give Raftplay its own database"},
-		{newer, postgrestest.Password, "unsupported version (schema 999, but this program uses schema 100)"},
+		{newer, postgrestest.Password, "unsupported version (schema 999, but this program uses schema 101)"},
 		{readOnly, postgrestest.Password, "is read-only or a standby"},
 	} {
 		err := openAndClose(c.address, c.password)

@@ -1,6 +1,7 @@
 package postgres_test
 
 import (
+	"os"
 	"testing"
 
 	"raftplay/server/storage"
@@ -38,6 +39,7 @@ func TestPostgres(t *testing.T) {
 	t.Run("presence expiry", func(t *testing.T) { testPresenceExpiry(t, server) })
 	t.Run("concurrent open", func(t *testing.T) { testConcurrentOpen(t, server) })
 	t.Run("unsupported version", func(t *testing.T) { testUnsupportedVersion(t, server) })
+	t.Run("migration", func(t *testing.T) { testMigrationKeepsClasses(t, server) })
 	t.Run("blocked lookups", func(t *testing.T) { testBlockedLookups(t, server) })
 	t.Run("restarts", func(t *testing.T) { testRestarts(t, server) })
 	t.Run("outage", func(t *testing.T) { testOutage(t, server) })
@@ -57,4 +59,27 @@ func testConformance(t *testing.T, server *postgrestest.Server) {
 				return nil
 			}}
 	})
+}
+
+// testMigrationKeepsClasses checks that a database with the first schema stops pruning classes once it is opened.
+func testMigrationKeepsClasses(t *testing.T, server *postgrestest.Server) {
+	firstSchema, err := os.ReadFile("schema100.sql")
+	if err != nil {
+		t.Fatal(err)
+	}
+	address := server.CreateDatabase(t)
+	server.Exec(t, address, string(firstSchema))
+	server.Exec(t, address, "SELECT raftplay.create_session('class', '+class', 'head', 1, 1000000)")
+
+	store, err := postgres.Open(address, postgrestest.Password, 1_000_000)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer store.Close()
+	if _, err := store.Prune(0); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := store.ReadHead("class"); err != nil {
+		t.Errorf("cannot read the class after pruning: %v", err)
+	}
 }

@@ -12,14 +12,14 @@ import (
 	"raftplay/server/storage"
 )
 
-// migrations holds the SQL scripts. schema100.sql creates the schema of release 1.0. To change the schema, increase
+// migrations holds the SQL scripts. schema100.sql creates the first schema. To change the schema, increase
 // schemaVersion to N and add a file schemaN.sql that upgrades the schema from version N-1.
 //
 //go:embed schema*.sql
 var migrations embed.FS
 
 // schemaVersion is the number of the last script.
-const schemaVersion = 100
+const schemaVersion = 101
 
 // minServerVersion is the oldest supported PostgreSQL version, in the format of server_version_num.
 const minServerVersion = 140000

@@ -1,4 +1,4 @@
--- Version 100 of the schema, which is that of release 1.0, defines the tables and the functions that write to them.
+-- Version 100 of the schema defines the tables and the functions that write to them.
 --
 -- Every writer first calls raftplay.tick, which locks the only row of raftplay.store until the transaction
 -- ends. This serializes the writes of all replicas and rules out deadlocks. It costs little, because

@@ -59,11 +59,12 @@ func (s *store) pruneBatch(cutoff int64) (more bool, err error) {
 	return true, nil
 }
 
-// nextSessionToPrune returns a session that was last used before cutoff, or else one to evict if the store exceeds
-// its capacity. It returns ErrNotFound if there is neither.
+// nextSessionToPrune returns an unpinned session that was last used before cutoff, or else one to evict if the store
+// exceeds its capacity. It returns ErrNotFound if there is neither.
 func (s *store) nextSessionToPrune(cutoff int64) (id string, err error) {
+	const oldestUnpinned = "SELECT id, last_used FROM sessions WHERE owner NOT GLOB '+*' ORDER BY last_used LIMIT 1"
 	var lastUsed int64
-	err = s.scanRow("SELECT id, last_used FROM sessions ORDER BY last_used LIMIT 1", nil, &id, &lastUsed)
+	err = s.scanRow(oldestUnpinned, nil, &id, &lastUsed)
 	switch {
 	case err != nil:
 		return "", err

@@ -348,6 +348,18 @@ var Cases = []Case{
 				expectCounts(s, 1, stored),
 			)
 		})},
+	{"a class survives pruning, and the runs before and after it expire", anyBackend,
+		withStore(func(s storage.Store) error {
+			return firstError(
+				s.Create("older run", "stranger", nil),
+				s.Create("class", storage.PinnedPrefix+"class", []byte("head")),
+				s.Append("class", storage.At(0), []byte("grades")),
+				s.Create("newer run", storage.PreferredPrefix+"class", nil),
+				expectPruned(s, 0, 2),
+				expectSession(s, "class", "head", "grades"),
+				expectCounts(s, 1, 0),
+			)
+		})},
 	{"Prune removes only idle sessions", anyBackend, withStore(func(s storage.Store) error {
 		if err := firstError(expectErr(nil, s.Create("a", "", nil)), expectErr(nil, s.Put("a", nil))); err != nil {
 			return err
