@@ -12,7 +12,7 @@ type classFrame struct {
 	Class       string           `json:"class"`
 	Title       string           `json:"title"`
 	JoinPolicy  JoinPolicy       `json:"joinPolicy"`
-	Retention   api.Duration     `json:"retention"`
+	Persistent  bool             `json:"persistent"`
 	Role        string           `json:"role"`
 	Self        *ownStatus       `json:"self,omitempty"`
 	Locked      bool             `json:"locked"`
@@ -61,13 +61,13 @@ func (s *State) assignmentViews() []assignmentView {
 
 // waitingFrame is the reduced class frame for a student who is waiting to be admitted.
 type waitingFrame struct {
-	Type       string       `json:"type"`
-	Class      string       `json:"class"`
-	Title      string       `json:"title"`
-	JoinPolicy JoinPolicy   `json:"joinPolicy"`
-	Retention  api.Duration `json:"retention"`
-	Role       string       `json:"role"`
-	Self       *ownStatus   `json:"self"`
+	Type       string     `json:"type"`
+	Class      string     `json:"class"`
+	Title      string     `json:"title"`
+	JoinPolicy JoinPolicy `json:"joinPolicy"`
+	Persistent bool       `json:"persistent"`
+	Role       string     `json:"role"`
+	Self       *ownStatus `json:"self"`
 
 	RequireSchoolID bool `json:"requireSchoolId,omitempty"`
 }
@@ -163,7 +163,7 @@ func (c *Class) encodeClassFrame(s *State, memberID int, n *attendanceCounts) []
 		Class:       c.Code,
 		Title:       s.Title,
 		JoinPolicy:  s.JoinPolicy,
-		Retention:   c.registry.Retention(),
+		Persistent:  c.registry.IsPersistent(),
 		Role:        roleName(memberID),
 		Locked:      s.Locked,
 		Scenario:    s.Scenario,
@@ -206,7 +206,7 @@ func (f *classFrame) reduce() waitingFrame {
 		Class:           f.Class,
 		Title:           f.Title,
 		JoinPolicy:      f.JoinPolicy,
-		Retention:       f.Retention,
+		Persistent:      f.Persistent,
 		Role:            f.Role,
 		Self:            f.Self,
 		RequireSchoolID: f.RequireSchoolID,

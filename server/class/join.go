@@ -13,8 +13,8 @@ type PublicInfo struct {
 	Title      string     `json:"title"`
 	JoinPolicy JoinPolicy `json:"joinPolicy"`
 	Students   int        `json:"students"`
-	// Retention is how long the class is stored after its last use. 0 means until the server stops.
-	Retention api.Duration `json:"retention"`
+	// Persistent is true if the class is stored until it is deleted, and false if it is lost when the server stops.
+	Persistent bool `json:"persistent"`
 
 	RequireSchoolID bool   `json:"requireSchoolId,omitempty"`
 	HasRoster       bool   `json:"hasRoster,omitempty"`
@@ -29,7 +29,7 @@ func (c *Class) PublicInfo() PublicInfo {
 		Title:           s.Title,
 		JoinPolicy:      s.JoinPolicy,
 		Students:        s.CountAdmitted(),
-		Retention:       c.registry.Retention(),
+		Persistent:      c.registry.IsPersistent(),
 		RequireSchoolID: s.RequireSchoolID,
 		HasRoster:       s.Roster != nil,
 	}

@@ -25,7 +25,7 @@ type Summary struct {
 }
 
 // List describes all stored classes, starting with the largest. It reads one class at a time, and
-// neither keeps a class in memory nor postpones its expiry.
+// neither keeps a class in memory nor counts as a use of it.
 func (reg *Registry) List(ctx context.Context) ([]Summary, error) {
 	pinned, err := reg.listStored()
 	if err != nil {

@@ -1,9 +1,13 @@
 package class
 
 import (
+	"log/slog"
+	"strings"
 	"testing"
 
 	"raftplay/server/api"
+	"raftplay/server/storage"
+	"raftplay/server/storage/sqlite"
 )
 
 func TestListDescribesClassesWithoutLoadingThem(t *testing.T) {
@@ -51,5 +55,33 @@ func TestChangeToDeletedClassClosesIt(t *testing.T) {
 	}
 	if _, err := c.Join(routerIP, Applicant{Name: "Lynx"}); api.CodeOf(err) != api.NotFound || c.closeReason.Load() != &reasonDeleted {
 		t.Errorf("error = %v and close reason = %v, want both to say that the class was deleted", err, c.closeReason.Load())
+	}
+}
+
+// Classes never expire, so waiting does not make room for them.
+func TestFullStorageTellsUserAndOperatorWhatToDo(t *testing.T) {
+	store, err := sqlite.Open("", 16<<10)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer store.Close()
+	var log strings.Builder
+	faulty := &faultyStore{Store: store}
+	reg := newRegistry(t, api.DefaultLimits(), faulty)
+	reg.Log = slog.New(slog.NewTextHandler(&log, nil))
+
+	c := openClass(t, reg, routerIP)
+	faulty.appendErr = storage.ErrFull
+	_, joinErr := c.Join("", Applicant{Name: "Lynx"})
+	var createErr error
+	for createErr == nil {
+		_, _, createErr = reg.Create(Header{Title: "Week 5"})
+	}
+
+	logLines := strings.Split(strings.TrimSpace(log.String()), "\n")
+	for _, message := range append(logLines, joinErr.Error(), createErr.Error()) {
+		if !strings.Contains(message, "raftplay classes") || strings.Contains(message, "later") {
+			t.Errorf("got %q, want the advice to delete classes, and not to wait", message)
+		}
 	}
 }

@@ -55,7 +55,7 @@ class AssignmentsPage extends GradesPage {
       header,
       this.renderWarnings(),
       h('ul', { class: 'assigned surface-card', key: 'list' }, rows, emptyRow),
-      h('p', { class: 'grades-footer', key: 'rules' }, rules, this.expiry),
+      h('p', { class: 'grades-footer', key: 'rules' }, rules, this.storageNotice),
     ]
   }
 

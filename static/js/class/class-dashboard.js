@@ -172,7 +172,7 @@ class ClassDashboard extends ClassComponent {
 
   #renderEmptyClass() {
     const { code, frame } = this.classroom
-    const isInMemory = frame?.retention === 0
+    const isInMemory = frame?.persistent === false
     return h('div', { class: 'dashboard-empty' }, renderInvitation(code), isInMemory && renderMemoryWarning())
   }
 

@@ -238,7 +238,7 @@ class GradebookPage extends GradesPage {
       this.renderWarnings(),
       book && renderOmissionNotice(classroom, book),
       book && this.#renderCachedTable(book),
-      h('p', { class: 'grades-footer', key: 'rules' }, RULES, this.expiry, ' ', exportDetailsLink),
+      h('p', { class: 'grades-footer', key: 'rules' }, RULES, this.storageNotice, ' ', exportDetailsLink),
       h('rp-score-details', { key: 'details', '.book': book }),
     ]
   }

@@ -1,7 +1,6 @@
 // What the Assignments and Gradebook tabs share: the current gradebook, its export, and the notice of how it is stored.
 
 import { download } from '../app/sharing/exports.js'
-import { describeRetention } from '../app/sharing/retention.js'
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
 import { toSentence } from '../model/text/format.js'
@@ -125,15 +124,15 @@ export class GradesPage extends ClassComponent {
     return h(
       'div',
       { key: 'warnings' },
-      frame?.retention === 0 && renderMemoryWarning(),
+      frame?.persistent === false && renderMemoryWarning(),
       renderPendingDevicesNotice(this.classroom),
       problem && h('p', { class: 'class-warning', role: 'alert' }, `The scores may be out of date. ${problem}`),
     )
   }
 
-  /** The sentence that says when a stored class expires, or '' for a class in memory. */
-  get expiry() {
-    const retention = this.classroom.frame?.retention
-    return retention ? ` The class is kept ${describeRetention(retention)}, and then deleted with its grades.` : ''
+  /** The sentences that say how long a stored class is kept, or '' for a class in memory. */
+  get storageNotice() {
+    if (!this.classroom.frame?.persistent) return ''
+    return ' This class is kept until you delete it. It holds students’ names, so delete it when the course is over.'
   }
 }

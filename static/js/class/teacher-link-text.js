@@ -1,16 +1,15 @@
 // The instructions that a teacher saves together with the teacher link.
 
-import { describeRetention } from '../app/sharing/retention.js'
 import { formatClassCode } from './class-code.js'
 
-/** @typedef {{code: string, title: string, link: string, retention: number}} LinkDetails  `retention` is in seconds. */
+/** @typedef {{code: string, title: string, link: string, persistent: boolean}} LinkDetails */
 
 /**
- * Lists the ways in which a teacher can lose the class, each with its remedy.
+ * Lists what a teacher must do to keep access to the class, and when to export or delete it.
  * @param {LinkDetails} details
  * @returns {[topic: string, advice: string][]}
  */
-export const listLinkAdvice = ({ code, retention }) => [
+export const listLinkAdvice = ({ code, persistent }) => [
   [
     'If the server’s address changes,',
     'restart it with the new --host address and the same data directory. Open the new address, choose Teach, and paste this link.',
@@ -19,10 +18,12 @@ export const listLinkAdvice = ({ code, retention }) => [
     'If the link is lost or stolen,',
     `run “raftplay classes new-link ${code} --data DIR” on the server’s computer while the server is running, or ask the server’s operator to run it. DIR is the server’s data directory. If the port is not 8080, add --server and the server’s URL.`,
   ],
-  [
-    'Export the gradebook before a break.',
-    `The class is kept ${describeRetention(retention)}, and then deleted with its grades.`,
-  ],
+  persistent
+    ? [
+        'When the course is over,',
+        'export the gradebook and delete the class. Until then, it keeps your students’ names and grades.',
+      ]
+    : ['Export the gradebook after each lecture.', 'The class and its grades are kept only until this server stops.'],
 ]
 
 /**

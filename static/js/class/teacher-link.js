@@ -64,7 +64,7 @@ class TeacherLinkDialog extends ClassDialog {
   renderBody() {
     const { code, keys, frame } = this.classroom
     const link = pageUrl(`#/class/${code}/${keys.key}`)
-    const details = { code, link, title: keys.title, retention: frame?.retention ?? 0 }
+    const details = { code, link, title: keys.title, persistent: Boolean(frame?.persistent) }
     const text = formatLinkFile(details)
     const saveFile = () => download(new Blob([text], { type: 'text/plain' }), `raftplay-teacher-link-${code}.txt`)
 

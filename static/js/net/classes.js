@@ -18,12 +18,12 @@ import { apiFetch, postJSON } from './api.js'
  *   title: string,
  *   joinPolicy: AdmissionPolicy,
  *   students: number,
- *   retention: number,
+ *   persistent: boolean,
  *   requireSchoolId?: boolean,
  *   hasRoster?: boolean,
  *   idColumn?: string,
- * }} ClassInfo  Public information about a class. `students` is the number of students. `retention` is how many seconds
- *   the server stores the class after its last use, or 0 if it is stored until the server stops.
+ * }} ClassInfo  Public information about a class. `students` is the number of students. `persistent` is false if the
+ *   class is lost when the server stops.
  */
 /**
  * @typedef {{text: string, correct?: boolean, explanation?: string}} ClassChoice  One option of a
@@ -104,7 +104,7 @@ import { apiFetch, postJSON } from './api.js'
  * @property {AdmissionPolicy} joinPolicy
  * @property {{session: string, steps: {section: number, step: number}[]}} [asked]  the questions of a session's lesson
  *   that have been asked, which only teachers receive
- * @property {number} retention  how many seconds the server stores the class after its last use
+ * @property {boolean} persistent  whether the class is stored until it is deleted, even if the server stops
  * @property {'teacher'|'student'} role  the member's role: 'teacher' for a teacher or 'student' for a student
  * @property {CurrentStudent} [self]  the current student; absent for a teacher
  * @property {boolean} [locked]  whether students are locked out of their private sessions
