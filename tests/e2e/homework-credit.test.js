@@ -1,13 +1,16 @@
-// Tests who gets the credit for work when students exchange browsers, links and files.
+// Tests who gets the credit for work when students exchange browsers, links and files, or when runs expire.
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
 import {
   PHONE,
+  answerInClass,
+  askAboutMajority,
   assignFromCatalog,
   createClass,
   download,
   electN2,
+  openTab,
   readDeviceCode,
   showPage,
   waitForFinished,
@@ -288,6 +291,89 @@ serverTest(
     await student.waitForStep()
     await vote.click()
     await waitForFinished(teacher, 'Elect N-2', '1 of 1')
+  },
+  CLOSED_EARLY,
+)
+
+/** Deletes the runs that a browser has created in its class. @param {AppPage} app @param {string} url */
+async function deleteRuns({ page }, url) {
+  const { origins } = await page.context().storageState()
+  const classes = origins[0].localStorage.find(({ name }) => name === 'raftplay.classes')
+  const [{ stage, runs = [stage] }] = Object.values(JSON.parse(classes?.value ?? ''))
+  for (const { session, key } of runs) {
+    const headers = { Authorization: `Bearer ${key}` }
+    assert.equal((await page.request.delete(`${url}/api/sessions/${session}`, { headers })).status(), 204)
+  }
+}
+
+serverTest(
+  'a class that has lost all of its runs keeps its grades, and both teacher and student continue',
+  async (openPage, { url }) => {
+    const { teacher, enroll } = await startCourse(openPage, url)
+    const exportGrades = async () => {
+      await openTab(teacher, 'Gradebook')
+      const grades = await download(teacher, 'Export CSV')
+      await openTab(teacher, 'Live')
+      return grades
+    }
+    const askAda = async () => {
+      await askAboutMajority(teacher, 'Three')
+      await answerInClass(ada, 'Three')
+      await teacher.button('End question').click()
+      await teacher.button('Ask a question…').waitFor()
+    }
+    const chooseForAda = async (/** @type {string} */ item) => {
+      await teacher.page.locator('.tile-name', { hasText: 'Ada' }).click()
+      await teacher.menuItem(item).click()
+    }
+
+    // Ben finishes the homework. Ada answers a question, copies the teacher's run and starts the homework.
+    const ben = await openPage(PHONE, await enroll('Ben', 'B2'))
+    await ben.button('Start Elect N-2').click()
+    await solveChallenge(ben)
+    await waitForFinished(teacher, 'Elect N-2', '1 of 1')
+    const adasLink = await enroll('Ada', 'A1')
+    const ada = await openPage(PHONE, adasLink)
+    await openTab(teacher, 'Live')
+    await askAda()
+    await ada.button('Try it myself').click()
+    await ada.button('Back to class').click()
+    await ada.button('Start Elect N-2').click()
+    await ada.waitForStep()
+    await ada.chooseNodeAction(1, 'Time out')
+    await ada.waitForText('1 move used')
+    await ada.page.goto('about:blank')
+    const grades = await exportGrades()
+    assert.match(grades, /^Ben.*,3$/m)
+
+    for (const user of [teacher, ada, ben]) await deleteRuns(user, url)
+    await ben.waitForText('The run that your teacher presented is no longer available.')
+    await teacher.page.reload()
+    await teacher.waitForText('The presented run is no longer available')
+    await assertAccessible(teacher, 'a class whose presented run is gone')
+    assert.equal(await exportGrades(), grades)
+
+    await teacher.button('Present').click()
+    await ben.button('Try it myself').waitFor()
+    await chooseForAda('View their run')
+    await teacher.waitForAlert('That student’s run is no longer available.')
+    await teacher.button('Play').waitFor()
+    await chooseForAda('Show it to the class')
+    await teacher.button('Back to my run').click()
+    await teacher.button('Play').waitFor()
+
+    await ada.page.goto(adasLink)
+    await askAda()
+    await ada.button('Class menu').click()
+    await ada.menuItem('My runs').click()
+    await ada.menuItem('Untitled run').click()
+    await ada.waitForAlert(/^Your earlier run is no longer available\./)
+    await ada.button('Continue Elect N-2').click()
+    await ada.waitForAlert(/so a new one is starting/)
+    await solveChallenge(ada)
+    await openTab(teacher, 'Assignments')
+    await waitForFinished(teacher, 'Elect N-2', '2 of 2')
+    assert.match(await exportGrades(), /^Ada.*,2,3$/m)
   },
   CLOSED_EARLY,
 )

@@ -95,7 +95,8 @@ class ClassBar extends ClassComponent {
       return h('span', { class: 'warn', key: 'lost', role: 'status' }, this.classroom.offlineStatus)
     }
 
-    const isFollowing = teacherView.following && this.state.sessionScreen === 'follower'
+    const isRunClosed = this.state.connection === 'ended'
+    const isFollowing = teacherView.following && this.state.sessionScreen === 'follower' && !isRunClosed
     if (!isFollowing) {
       const follow = () => this.classroom.followTeacher()
       return h('button', { class: 'btn', key: 'back', onclick: follow }, 'Follow the teacher')

@@ -4,6 +4,7 @@
 import { deleteClassKeys, listStudentClasses, loadClassKeys, saveClassKeys } from '../app/teaching/class-keys.js'
 import { clearProgress, countWork, readProgress, updateSolution } from '../app/teaching/progress.js'
 import { loadSolutionLink } from '../app/teaching/work-recorder.js'
+import { isSessionMissing } from '../app/session/session.js'
 import { toSentence } from '../model/text/format.js'
 import { errorMessage, isTransientError } from '../net/api.js'
 import { fetchGradebook } from '../net/classes.js'
@@ -32,6 +33,16 @@ const CONTACT_TIMEOUT_MS = 30_000
 function isTemporary(error) {
   if (!(error instanceof RequestRejectedError)) return isTransientError(error)
   return ['offline', 'rate-limited', 'internal', 'limit-reached'].includes(error.code)
+}
+
+/**
+ * Says why saved work cannot be submitted. A solution needs its run only if the page never received its link.
+ * @param {unknown} error
+ */
+function describeRejection(error) {
+  const message = errorMessage(error)
+  if (isSessionMissing(message)) return 'The run with your solution is no longer available, so solve it again.'
+  return toSentence(message)
 }
 
 /**
@@ -249,7 +260,7 @@ export class Membership {
     for (const assignment of assignments) {
       await this.#sendWork(connection, assignment).catch(error => {
         if (isTemporary(error)) needsRetry = true
-        else rejections.set(assignment.name, toSentence(errorMessage(error)))
+        else rejections.set(assignment.name, describeRejection(error))
       })
     }
     this.rejections = rejections // getStatus reads these below.

@@ -30,6 +30,23 @@ export const renderMemoryWarning = () =>
   )
 
 /**
+ * Renders the warning for a class that has lost changes, with the only export that it still allows.
+ * @param {Classroom} classroom
+ */
+const renderIncompleteWarning = classroom =>
+  h(
+    'p',
+    { class: 'class-warning', role: 'note' },
+    h('strong', null, 'These grades are incomplete. '),
+    `${classroom.frame?.corruption} `,
+    h(
+      'button',
+      { class: 'link', onclick: () => exportGradebook(classroom, /* withDetails */ true) },
+      'Save a detailed export',
+    ),
+  )
+
+/**
  * Downloads the gradebook, and returns whether that succeeded.
  * @param {Classroom} classroom
  * @param {boolean} withDetails
@@ -117,7 +134,7 @@ export class GradesPage extends ClassComponent {
     this.refresh()
   }
 
-  /** Renders the warnings that the grades are out of date or not stored, or that devices are waiting. */
+  /** Renders the warnings that the grades are incomplete, out of date or not stored, or that devices are waiting. */
   renderWarnings() {
     const { frame, connection } = this.classroom
     const problem = connection === 'open' ? this.#error : this.classroom.offlineStatus
@@ -125,6 +142,7 @@ export class GradesPage extends ClassComponent {
       'div',
       { key: 'warnings' },
       frame?.persistent === false && renderMemoryWarning(),
+      this.book?.incomplete && frame?.corruption && renderIncompleteWarning(this.classroom),
       renderPendingDevicesNotice(this.classroom),
       problem && h('p', { class: 'class-warning', role: 'alert' }, `The scores may be out of date. ${problem}`),
     )

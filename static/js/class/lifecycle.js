@@ -147,4 +147,5 @@ function updateLayout(classroom) {
 
   if (isTeacher && store.view.breakpoint === 'wide') store.set({ breakpoint: 'middle' })
   if (projector && store.view.page === 'session' && !store.view.presenting) setPresenting(app, true)
+  if (page === 'class' && store.view.presenting) setPresenting(app, false) // The presented run is gone.
 }

@@ -48,19 +48,24 @@ export function renderPresentedRunNotice(classroom) {
   const { access, connection, page, isDiverged } = classroom.app.store.view
   if (page !== 'session' || access === 'act' || connection !== 'open') return null
   const owner = classroom.teacherView.state?.owner ?? 'a student'
-  const mark = markWaiting(classroom.isWaiting('run', { do: 'previous' }))
   return h(
     'div',
     { class: 'class-step class-notice', key: 'notice' },
     h('p', null, isDiverged ? 'You are presenting a read-only run.' : `You are presenting ${owner}’s run.`),
     renderCopyButton(classroom),
-    classroom.previousTeacherRun &&
-      h(
-        'button',
-        { class: 'btn primary', ...mark, onclick: () => void classroom.presentPreviousRun() },
-        'Back to my run',
-      ),
+    renderPreviousRunButton(classroom),
   )
+}
+
+/**
+ * Renders the button that presents the teacher's own run again, if another run has replaced it.
+ * @param {Classroom} classroom
+ */
+export function renderPreviousRunButton(classroom) {
+  if (!classroom.previousTeacherRun) return null
+  const mark = markWaiting(classroom.isWaiting('run', { do: 'previous' }))
+  const onclick = () => void classroom.presentPreviousRun()
+  return h('button', { class: 'btn primary', ...mark, onclick }, 'Back to my run')
 }
 
 /** @param {Classroom} classroom */
@@ -85,7 +90,7 @@ export function renderLessonControls(classroom) {
   const nextLesson = isFinished && scenario ? classroom.getNextAction(scenario) : null
 
   // The notes are hidden during a question that is not part of the lesson.
-  const showsNotes = !asked || asked.lesson
+  const showsNotes = page === 'session' && (!asked || asked.lesson)
   return [renderLessonButtons(classroom, next, nextLesson), showsNotes && renderLessonNotes(classroom, isFinished)]
 }
 

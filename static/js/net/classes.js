@@ -233,11 +233,13 @@ import { apiFetch, postJSON } from './api.js'
  * } & RosterStatus} GradebookRow
  */
 /**
- * `validFor` is the number of seconds until the next deadline, or 0 if there is none.
+ * `validFor` is the number of seconds until the next deadline, or 0 if there is none. `incomplete` means that
+ * corruption has destroyed some changes.
  * @typedef {{
  *   maxPoints: number,
  *   validFor: number,
  *   hasCanvasRoster?: boolean,
+ *   incomplete?: boolean,
  *   columns: GradebookColumn[],
  *   rows: GradebookRow[],
  * }} Gradebook

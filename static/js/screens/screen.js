@@ -14,6 +14,7 @@ import { renderScenarioErrorPage } from '../components/scenario-errors.js'
 import { renderSiteHeader } from '../components/site-header.js'
 import { currentLocalScenario } from '../app/teaching/local-scenarios.js'
 import { parseRoute } from '../app/navigation/route.js'
+import { isSessionMissing } from '../app/session/session.js'
 import { site } from '../net/site.js'
 
 /** @import { SiteSection } from '../components/site-header.js' */
@@ -106,10 +107,10 @@ class Screen extends Component {
       return this.#renderSitePage('Playground', renderStartError(connectionError))
     }
     if (!this.app.store.branch) {
-      return this.#renderSitePage(
-        'Playground',
-        renderConnectionStatus(connection === 'ended' ? connectionError : '', this.state.heading),
-      )
+      // A class replaces a missing run by itself, and the error's links would lead out of the class.
+      const isBeingReplaced = document.body.dataset.classRole && isSessionMissing(connectionError)
+      const error = connection === 'ended' && !isBeingReplaced ? connectionError : ''
+      return this.#renderSitePage('Playground', renderConnectionStatus(error, this.state.heading))
     }
     return this.#renderScreen(presenting ? 'presentation' : sessionScreen, this.app.store.title || 'Playground')
   }

@@ -33,10 +33,10 @@ const NOT_APPLIED_NOTICE = 'Your action was not applied, because the run changed
  */
 
 /**
- * Reports whether a connection ended because its session does not exist.
+ * Reports whether a connection ended because its session does not exist, or was deleted while it was open.
  * @param {string} connectionError
  */
-export const isSessionMissing = connectionError => connectionError.startsWith('session not found')
+export const isSessionMissing = connectionError => /^(session not found|the session has ended)/.test(connectionError)
 
 /**
  * Returns the branch to show first. A session that starts in a later run of a scenario leaves the earlier ones empty,
