@@ -452,6 +452,7 @@ serverTest(
   async (openPage, server) => {
     const { teacher, code } = await createClass(openPage, server.url, async ({ page }) => {
       await page.getByText('This server holds classes only in memory.').waitFor()
+      await page.getByText(/^--addr :\d+ --host IP:\d+ --data ~\/raftplay$/).waitFor()
       await page.getByLabel('Ask for a student ID').check()
     })
     const { page } = teacher

@@ -6,12 +6,12 @@ import { defineComponent } from '../components/component.js'
 import { segmentedControl } from '../components/segmented-control.js'
 import { h } from '../components/vdom.js'
 import { renderBadge, handIcon } from './badge.js'
+import { getAddressScope } from './class-code.js'
 import { ClassComponent } from './class-component.js'
 import { answerLabel } from './class-questions.js'
 import { MAX_INDIVIDUAL_TILES, groupStudents, countByStatus, groupLabel, describeStatus } from './student-status.js'
 import { renderPendingDevicesNotice } from './device-notices.js'
-import { renderMemoryWarning } from './grades-page.js'
-import { renderInvitation, renderInvitationTile } from './invitation.js'
+import { renderInvitation, renderInvitationTile, renderMemoryWarning } from './invitation.js'
 import { studentButton } from './student-button.js'
 import { clusterThumbnail } from './cluster-thumbnail.js'
 import { pluralWord } from '../model/text/names.js'
@@ -172,8 +172,9 @@ class ClassDashboard extends ClassComponent {
 
   #renderEmptyClass() {
     const { code, frame } = this.classroom
-    const isInMemory = frame?.persistent === false
-    return h('div', { class: 'dashboard-empty' }, renderInvitation(code), isInMemory && renderMemoryWarning())
+    const hasInvitationWarning = getAddressScope(location.hostname) === 'machine' // It also covers the storage.
+    const needsWarning = frame?.persistent === false && !hasInvitationWarning
+    return h('div', { class: 'dashboard-empty' }, renderInvitation(code), needsWarning && renderMemoryWarning())
   }
 
   /** @param {Group[]} groups */

@@ -10,6 +10,7 @@ import { confirmOmissions } from './roster-notices.js'
 import { ClassComponent } from './class-component.js'
 import { renderPendingDevicesNotice } from './device-notices.js'
 import { getLifetime } from './gradebook-model.js'
+import { renderMemoryWarning } from './invitation.js'
 
 /** @import { Gradebook } from '../net/classes.js' */
 /** @import { Classroom } from './classroom.js' */
@@ -17,17 +18,6 @@ import { getLifetime } from './gradebook-model.js'
 /** The pause after fetching the gradebook, in milliseconds per student. It limits the traffic of a large class. */
 const PAUSE_PER_ROW_MS = 10
 const RETRY_DELAY_MS = 3000
-
-/** Renders the warning for a server that has no storage. */
-export const renderMemoryWarning = () =>
-  h(
-    'p',
-    { class: 'class-warning', role: 'note' },
-    h('strong', null, 'This server holds classes only in memory. '),
-    'Grades are lost when it stops. To keep a class, create it on a server that you start with ',
-    h('code', null, '--data\u00a0~/raftplay'),
-    '.',
-  )
 
 /**
  * Renders the warning for a class that has lost changes, with the only export that it still allows.

@@ -1,4 +1,5 @@
-// Renders the invitation to a class: the QR code, the address and the class code.
+// Renders the invitation to a class: the QR code, the address and the class code. It also renders the warnings about a
+// server that was started without the flags that a class needs.
 
 import { pageUrl, withoutScheme } from '../app/sharing/share-urls.js'
 import { qrCode } from '../share/short-link.js'
@@ -27,6 +28,24 @@ export function renderInvitation(code) {
   )
 }
 
+const renderMemoryProblem = () => [
+  h('strong', null, 'This server holds classes only in memory. '),
+  'Grades are lost when it stops. ',
+]
+
+/** Renders the warning for a server that has no storage. It names all missing flags, so that one restart is enough. */
+export function renderMemoryWarning() {
+  if (getAddressScope(location.hostname) === 'machine') return renderUnreachableWarning()
+  return h(
+    'p',
+    { class: 'class-warning', role: 'note' },
+    renderMemoryProblem(),
+    'To keep a class, create it on a server that you start with ',
+    h('code', null, '--data\u00a0~/raftplay'),
+    '.',
+  )
+}
+
 /** Explains how to restart a server whose address works only on its own computer. */
 function renderUnreachableWarning() {
   const port = location.port || '8080'
@@ -36,6 +55,7 @@ function renderUnreachableWarning() {
     h(
       'p',
       null,
+      !site.persistent && renderMemoryProblem(),
       h('strong', null, `Phones cannot reach ${location.hostname}. `),
       'Restart “raftplay serve” with these flags, replacing IP with this computer’s network address. ',
       'Keep your files and your other flags, except --exec and --lab.',
