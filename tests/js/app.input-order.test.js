@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto'
 import { test } from 'node:test'
 import { findCommandByKey } from '../../static/js/app/commands/menu-commands.js'
 import { listShortcuts } from '../../static/js/app/commands/shortcuts.js'
+import { advancePresentation } from '../../static/js/app/playback/presentation.js'
 import { captionAt } from '../../static/js/model/captions/captions.js'
 import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { IS_SAMPLE } from './sample.js'
@@ -390,4 +391,40 @@ test('a link waits for the earlier inputs, and fails if one of them is lost', as
   await failure
   assert.equal(store.view.cursor, cursor, 'Undo should not take back an earlier action instead of the lost one')
   assert.match(page.warnings[0], /may or may not have been applied\. Your later inputs were ignored/)
+})
+
+test('an input that would pause the run does so even if the action before it is lost', async t => {
+  const openPage = await setUpSlowPages(t)
+  for (const key of ['Space', '←', '→', 'Shift ←', 'Ctrl Z']) {
+    const page = await openPage(SESSIONS[1])
+    const { app, store } = page
+    app.togglePlay()
+    await page.drawFrame()
+    await page.receive()
+
+    void app.act({ do: 'crash', node: 1 })
+    await page.receive(0)
+    pressShortcut(key).make(page)
+    page.disconnect()
+    await page.receive()
+    assert.equal(store.view.playing, false, key)
+    app.closeSession()
+  }
+})
+
+test('quick presses of a presentation remote step as far through a run as patient ones', async t => {
+  const openPage = await setUpSlowPages(t)
+  /** @param {number} frameCount  The number of frames that arrive after each press. */
+  const pressSixTimes = async frameCount => {
+    const page = await openPage(SESSIONS[1])
+    page.store.set({ presenting: true })
+    for (let presses = 0; presses < 6; presses++) {
+      advancePresentation(page.app)
+      await page.receive(frameCount)
+    }
+    await page.receive()
+    page.app.closeSession()
+    return page.store.view.cursor
+  }
+  assert.equal(await pressSixTimes(0), await pressSixTimes(Infinity))
 })

@@ -3,7 +3,7 @@
 import { setTransport, transport } from '../../static/js/net/transport.js'
 
 const ignore = () => {}
-const EVENT_TARGET = { addEventListener: ignore, removeEventListener: ignore }
+const EVENT_TARGET = { addEventListener: ignore, removeEventListener: ignore, dispatchEvent: () => true }
 
 /**
  * Sets the globals of a browser. The test files of a process share them, so the caller must restore them.

@@ -53,7 +53,8 @@ class ClassActivity extends ClassComponent {
     const { frame, questionFlow } = this.classroom
     const isTeacher = frame?.role === 'teacher'
     if (!(event instanceof KeyboardEvent)) {
-      if (isTeacher && questionFlow.advance()) event.preventDefault()
+      const { wasQueued } = /** @type {CustomEvent} */ (event).detail
+      if (isTeacher && questionFlow.advance(wasQueued)) event.preventDefault()
     } else if (!isTeacher) {
       this.#answerByLetter(event)
     } else if (event.repeat && frame.question && ADVANCE_KEYS.test(event.key)) {

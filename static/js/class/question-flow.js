@@ -163,12 +163,15 @@ export class QuestionFlow {
   /**
    * Handles a press of the presentation remote. Successive presses ask the lesson's question, reveal the answer and
    * resume playback. A press is ignored while the previous one waits for the server.
+   * @param {boolean} wasQueued  whether the press has waited behind another input
    * @returns {boolean} whether the press was handled
    */
-  advance() {
+  advance(wasQueued) {
     const question = this.#classroom.frame?.question
     const due = this.#dueQuestion
     if (this.isBusy || this.#classroom.isWaiting('question')) return true
+    if (question && wasQueued) return true
+
     if (question?.revealed) this.finish()
     else if (question) this.toggleAnswer()
     else if (due) this.moveTo(due.key)
