@@ -41,3 +41,38 @@ func TestCorruptedClassIsReadOnly(t *testing.T) {
 		t.Errorf("cannot end a corrupted class: %v", err)
 	}
 }
+
+func TestGradebookWithLostChangesSaysThatItIsIncomplete(t *testing.T) {
+	registries, store := newRegistries(t, 2)
+	code, key := createClass(t, registries[0])
+	withClass(t, registries[0], code, func(c *Class) {
+		for _, name := range []string{"Lynx", "Kiwi"} {
+			if _, err := c.Join("", Applicant{Name: name}); err != nil {
+				t.Fatal(err)
+			}
+		}
+	})
+
+	store.lost = 1
+	withClass(t, registries[1], code, func(c *Class) {
+		book, err := c.Gradebook(key, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		var forImport, details, asJSON strings.Builder
+		if err := book.WriteCSV(&forImport); err == nil || !strings.Contains(err.Error(), "backup") {
+			t.Errorf("WriteCSV wrote %q with error %v, want the advice to restore a backup", &forImport, err)
+		}
+
+		err = book.WriteDetailedCSV(&details)
+		firstLine, rows, _ := strings.Cut(details.String(), "\n")
+		if err != nil || !strings.Contains(firstLine, "INCOMPLETE") || !strings.Contains(rows, "Lynx") {
+			t.Errorf("WriteDetailedCSV wrote %q with error %v, want a warning and the intact rows", &details, err)
+		}
+
+		if err := book.WriteJSON(&asJSON); err != nil || !strings.Contains(asJSON.String(), `"incomplete":true`) {
+			t.Errorf("WriteJSON wrote %q with error %v, want an incomplete gradebook", &asJSON, err)
+		}
+	})
+}

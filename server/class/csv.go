@@ -12,7 +12,7 @@ import (
 
 // WriteCSV writes the teacher's gradebook to out, with one row per student, as a file that both
 // Canvas and Moodle import. It leaves out the rows that have an [State.exportProblem]. It returns an
-// error for a student's gradebook.
+// error for a student's gradebook, and for an incomplete one, because an import would not show a warning.
 //
 // Canvas requires its identifying columns first. It matches a row by any of their IDs, and
 // treats further columns as assignments. Moodle lets the teacher map any column, but rejects a file with
@@ -23,11 +23,16 @@ import (
 //   - https://github.com/instructure/canvas-lms/blob/master/lib/gradebook_importer.rb
 //   - https://docs.moodle.org/311/en/Grade_import
 func (g *Gradebook) WriteCSV(out io.Writer) error {
+	if g.forTeacher && g.state.incomplete {
+		return api.Errorf(api.Refused, "the grades are incomplete because the class's stored data is corrupted; "+
+			"ask the server's operator to restore a backup, or save the remaining grades with the detailed export")
+	}
 	return g.writeTable(out, g.importLayout(g.state.hasCanvasRoster()))
 }
 
 // WriteDetailedCSV is like [Gradebook.WriteCSV], but adds the score for each question, the scores without
-// late work and the totals. The file is meant for a spreadsheet.
+// late work and the totals. The file is meant for a spreadsheet. If the gradebook is incomplete, the file
+// starts with a warning.
 func (g *Gradebook) WriteDetailedCSV(out io.Writer) error {
 	return g.writeTable(out, g.detailedLayout())
 }
@@ -59,6 +64,9 @@ func (g *Gradebook) writeTable(out io.Writer, layout scoreLayout) error {
 
 	w := csv.NewWriter(out)
 	s := g.state
+	if s.incomplete {
+		_ = w.Write([]string{"INCOMPLETE: The class's stored data is corrupted. Students and scores may be missing or out of date."})
+	}
 	_ = w.Write(append(s.identityHeadings(), layout.headings...)) // w.Error reports a failure below.
 	if layout.maxPoints != nil {
 		label := make([]string, len(s.identityHeadings()))

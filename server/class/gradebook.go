@@ -231,12 +231,15 @@ func (g *Gradebook) scoreStudent(p *Student, row *gradebookRow, buffer []score) 
 // WriteJSON writes the gradebook to out in the format that web/openapi.yaml describes. It writes the enclosing object
 // by hand, so that only one row is in memory at a time.
 func (g *Gradebook) WriteJSON(out io.Writer) error {
-	roster := ""
+	flags := ""
 	if g.forTeacher && g.state.hasCanvasRoster() {
-		roster = `"hasCanvasRoster":true,`
+		flags += `"hasCanvasRoster":true,`
+	}
+	if g.state.incomplete {
+		flags += `"incomplete":true,`
 	}
 	_, err := fmt.Fprintf(out, `{"maxPoints":%d,"validFor":%d,%s"columns":%s,"rows":[`,
-		g.maxPoints, g.countValidSeconds(), roster, api.Encode(g.columns))
+		g.maxPoints, g.countValidSeconds(), flags, api.Encode(g.columns))
 	if err != nil {
 		return err
 	}

@@ -82,6 +82,7 @@ func TestOpenAPIListsEveryKeyOfTheGradebook(t *testing.T) {
 	// The enclosing object has no type, so take its keys from an example that has all of them.
 	tc := newTestClass(t)
 	tc.State.Roster = &Roster{Headings: canvasHeadings}
+	tc.State.incomplete = true
 	var example map[string]any
 	if err := json.Unmarshal([]byte(written(t, newGradebook(tc.State, true, 0).WriteJSON)), &example); err != nil {
 		t.Fatal(err)

@@ -34,6 +34,7 @@ type State struct {
 	gradesRevision int   // incremented by each change that can affect the gradebook
 	revision       int   // incremented by each change that affects every member's class frame
 	unerasedBytes  int64 // stored size of the former students' data that has not been erased yet
+	incomplete     bool  // whether corruption has destroyed some of the class's entries
 }
 
 // Student is a student who has joined a class.
