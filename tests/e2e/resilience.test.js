@@ -2,6 +2,8 @@
 
 import assert from 'node:assert/strict'
 import { gzipSync } from 'node:zlib'
+import { FINAL_TEST } from '../../static/js/model/teaching/course.js'
+import { askAboutMajority, createClass } from './class-actions.js'
 import { readFrameText } from './frames.js'
 import { chromiumTest, serverTest } from './harness.js'
 import { recordAnnouncements, waitForAnnouncement } from './screen-reader.js'
@@ -119,6 +121,69 @@ serverTest('a hasty Undo in a challenge takes back one move', async (openPage, {
   await app.page.getByRole('button', { name: /^N-2, candidate/ }).waitFor()
   await request.waitFor()
 })
+
+serverTest('a waiting press of "Check answer" does not submit a later choice', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/#/scenario/${FINAL_TEST}`)
+  await app.advanceToChoices()
+  const endStall = await app.page.locator('rp-screen').evaluateHandle(screen => {
+    const { app } = /** @type {Component} */ (screen)
+    let endStall = () => {}
+    void app.enqueueAutomatic(() => app.wait(new Promise(resolve => (endStall = () => resolve(null)))))
+    return () => endStall()
+  })
+  await app.primaryButton.click({ force: true })
+  await waitForStripes(app, app.primaryButton)
+  await app.page.getByRole('radio').first().press(' ')
+  await endStall.evaluate(end => end())
+
+  await app.page.locator('[data-waiting]').first().waitFor({ state: 'detached' })
+  assert.equal(await app.primaryButton.textContent(), 'Check answer')
+  assert.equal(await app.page.locator('.answer.picked').count(), 1)
+})
+
+serverTest(
+  'a second press of the remote does not end a question before its answer shows',
+  async (openPage, { url }) => {
+    const proxy = new SocketProxy()
+    const teacher = await openPage({}, `${url}/#/class/new`, proxy.install)
+    await createClass(teacher)
+    await teacher.waitForConnection()
+    await askAboutMajority(teacher, 'Three')
+    await teacher.button('Reveal answer').waitFor()
+    await teacher.button('Class menu').click()
+    await teacher.menuItem('Presentation mode').click()
+    await teacher.page.locator('rp-presentation main').waitFor()
+
+    await proxy.withoutReplies(async () => {
+      for (let presses = 0; presses < 2; presses++) await teacher.page.keyboard.press('PageDown')
+      await teacher.page.locator('[data-waiting]').first().waitFor()
+    })
+    await teacher.page.locator('[data-waiting]').first().waitFor({ state: 'detached' })
+    assert.equal(await teacher.page.locator('.class-question .answer.correct').count(), 1)
+  },
+)
+
+serverTest(
+  'a page whose WebSockets never open says that a proxy may be blocking them',
+  async (openPage, { url }) => {
+    const app = await openPage({}, undefined, async page => {
+      // The server refuses the handshake at this path, as a proxy would at any path.
+      await page.addInitScript(() => {
+        globalThis.WebSocket = new Proxy(WebSocket, {
+          construct: Socket => new Socket(`ws://${location.host}/refused`),
+        })
+      })
+    })
+    await app.waitForAlert(/proxy or firewall/)
+
+    await app.page.goto(`${url}/#/class/KQMRWF/KEY`)
+    const notice = app.page.locator('.class-card').getByText(/proxy or firewall/)
+    await notice.waitFor()
+    await app.page.context().setOffline(true)
+    await notice.waitFor({ state: 'detached' })
+  },
+  { expected: /WebSocket connection|ERR_INTERNET_DISCONNECTED/ },
+)
 
 serverTest('hasty presses in a lesson reach the same stop as patient ones', async (openPage, { url }) => {
   /** @param {boolean} isHasty */

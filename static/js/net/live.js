@@ -26,6 +26,8 @@ const FATAL_CLOSE_CODES = new Map([
 /** The close code with which the server reports that its database lost recent changes. */
 const ROLLED_BACK_CLOSE_CODE = 4006
 
+const BLOCKED_REASON = 'The page cannot open a WebSocket connection. A proxy or firewall may be blocking it.'
+
 const MIN_BACKOFF_MS = 250
 const MAX_BACKOFF_MS = 8000
 
@@ -166,10 +168,12 @@ export class LiveConnection {
     const socket = this.#openSocket(url + (query?.() ?? ''), this.#acceptsGzip)
     this.#socket = socket
     this.#silenceTimer?.restart()
-    socket.onopen = () =>
+    socket.onopen = () => {
+      if (this.#closeReason === BLOCKED_REASON) this.#closeReason = ''
       socket.send(
         JSON.stringify({ do: 'hello', version: PROTOCOL_VERSION, key, have: eventCounts(), id: ++this.#lastRequestId }),
       )
+    }
     this.#receiveInOrder(socket)
   }
 
@@ -287,6 +291,17 @@ export class LiveConnection {
     this.#failedAttempts++
     this.#options.onChange('reconnecting', this.#closeReason)
     this.#reconnectTimer = this.#clock.set(() => this.#connect(), wait)
+    void this.#checkForBlockedSockets()
+  }
+
+  /** Reports that WebSockets seem to be blocked, or withdraws that report. */
+  async #checkForBlockedSockets() {
+    const isBlocked = Boolean(await transport.seemsToBlockSockets?.())
+    const wasBlocked = this.#closeReason === BLOCKED_REASON
+    if (this.#stopped || isBlocked === wasBlocked) return
+
+    this.#closeReason = isBlocked ? BLOCKED_REASON : ''
+    this.#options.onChange('reconnecting', this.#closeReason)
   }
 
   /** @param {string} message */

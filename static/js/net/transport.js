@@ -13,7 +13,11 @@
  *   the promise is rejected with an error whose message is meant for the user.
  * @property {(path: string, acceptsGzip?: boolean) => Socket} connect  Opens a live connection. If `acceptsGzip` is
  *   true, a message may be an ArrayBuffer that holds a gzipped frame.
+ * @property {() => Promise<boolean>} [seemsToBlockSockets]  Reports whether HTTP requests succeed although none of the
+ *   page's live connections has ever opened.
  */
+
+let hasOpenedSocket = false
 
 /**
  * Adds the token of a server that runs the user's program. See web/guard/token.go.
@@ -39,7 +43,13 @@ export let transport = {
     if (acceptsGzip) url.searchParams.set('gzip', '1')
     const socket = new WebSocket(url.href.replace('http', 'ws'))
     socket.binaryType = 'arraybuffer'
+    socket.addEventListener('open', () => (hasOpenedSocket = true))
     return socket
+  },
+  seemsToBlockSockets: async () => {
+    if (hasOpenedSocket) return false
+    const response = await transport.fetch('healthz', { cache: 'no-store' }).catch(() => null)
+    return Boolean(response?.ok) && !hasOpenedSocket // A socket can have opened during the request.
   },
 }
 
