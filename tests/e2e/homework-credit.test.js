@@ -355,12 +355,12 @@ serverTest(
 
     await teacher.button('Present').click()
     await ben.button('Try it myself').waitFor()
-    await chooseForAda('View their run')
-    await teacher.waitForAlert('That student’s run is no longer available.')
-    await teacher.button('Play').waitFor()
-    await chooseForAda('Show it to the class')
-    await teacher.button('Back to my run').click()
-    await teacher.button('Play').waitFor()
+    for (const item of ['View their run', 'Show it to the class']) {
+      await chooseForAda(item)
+      await teacher.waitForAlert('That student’s run is no longer available.')
+      await teacher.button('Play').waitFor()
+      await teacher.page.reload() // This clears the toast.
+    }
 
     await ada.page.goto(adasLink)
     await askAda()
@@ -375,5 +375,5 @@ serverTest(
     await waitForFinished(teacher, 'Elect N-2', '2 of 2')
     assert.match(await exportGrades(), /^Ada.*,2,3$/m)
   },
-  CLOSED_EARLY,
+  { expected: /closed before the connection|status of 404/ },
 )

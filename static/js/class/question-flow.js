@@ -160,6 +160,18 @@ export class QuestionFlow {
     })
   }
 
+  /** Ends the current question if it is about the presented run, because another run cannot answer it. */
+  endQuestionAboutRun() {
+    const classroom = this.#classroom
+    const question = classroom.frame?.question
+    if (!question || question.puzzle) return
+    const isAboutRun = question.lesson || question.at || question.answerKind !== 'choice'
+    if (!isAboutRun) return
+
+    classroom.app.showToast('Ending the question about the earlier run. Its answers are saved.')
+    void classroom.request({ do: 'close-question', question: question.id })
+  }
+
   /**
    * Handles a press of the presentation remote. Successive presses ask the lesson's question, reveal the answer and
    * resume playback. A press is ignored while the previous one waits for the server.

@@ -83,6 +83,20 @@ export async function apiFetch(path, init) {
   throw new ApiError(message, response.status)
 }
 
+/**
+ * Reports whether the server says that a session does not exist. It returns false if the request fails otherwise.
+ * @param {string} session
+ * @param {string} [key]
+ */
+export async function isSessionGone(session, key) {
+  try {
+    await apiFetch(`api/sessions/${encodeURIComponent(session)}`, { headers: authorization(key) })
+    return false
+  } catch (error) {
+    return error instanceof ApiError && error.status === 404
+  }
+}
+
 /** @returns {Promise<ScenarioCard[]>} */
 export async function fetchScenarios() {
   return (await apiFetch('api/scenarios')).json()
