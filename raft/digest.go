@@ -105,7 +105,7 @@ func (n *Node) Fingerprint() uint64 {
 // coreDigest returns a hash of the node's election state, log, state machine and configuration. Small
 // fields share a word without overlapping: a node ID or a role takes 8 bits, and a set of nodes 16.
 func (n *Node) coreDigest() uint64 {
-	election := uint64(n.Votes)<<32 | uint64(n.ID)<<24 | uint64(n.Role)<<16 | uint64(n.VotedFor)<<8 | uint64(n.Leader)
+	election := uint64(n.RepeatedVotes)<<32 | uint64(n.ID)<<24 | uint64(n.Role)<<16 | uint64(n.VotedFor)<<8 | uint64(n.Leader)
 	h := Mix(election, uint64(n.CurrentTerm))
 
 	h = Mix(h, n.Log.Digest())

@@ -106,7 +106,7 @@ func TestFingerprintDistinguishesEveryNodeID(t *testing.T) {
 		"id":        func(n *Node, id NodeID) { n.ID = id },
 		"votedFor":  func(n *Node, id NodeID) { n.VotedFor = id },
 		"leader":    func(n *Node, id NodeID) { n.Leader = id },
-		"votes":     func(n *Node, id NodeID) { n.Votes = uint8(id) },
+		"votes":     func(n *Node, id NodeID) { n.RepeatedVotes = uint8(id) },
 		"granted":   func(n *Node, id NodeID) { n.Granted = SetOf(id) },
 		"rejected":  func(n *Node, id NodeID) { n.Rejected = SetOf(id) },
 		"active":    func(n *Node, id NodeID) { n.Active = SetOf(id) },

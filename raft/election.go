@@ -137,17 +137,17 @@ func (n *Node) hasWonElection() bool {
 	if !n.Rules.ElectionNeedsMajority && n.Role == Candidate {
 		return true
 	}
-	votesWithDuplicates := int(n.Votes) + 1 // Votes omits the node's own vote.
+	votesWithDuplicates := n.Granted.Len() + int(n.RepeatedVotes)
 	return !n.Rules.CountsVotersOnce && 2*votesWithDuplicates > n.Configuration.Voters.Len()
 }
 
 // recordVote counts a granted vote.
 func (n *Node) recordVote(from NodeID) {
-	n.Granted = n.Granted.With(from)
-	if !n.Rules.CountsVotersOnce {
+	if !n.Rules.CountsVotersOnce && n.Granted.Has(from) {
 		// The counter cannot overflow, because the election ends long before it reaches 255.
-		n.Votes++
+		n.RepeatedVotes++
 	}
+	n.Granted = n.Granted.With(from)
 	n.noteVoteTally()
 }
 
@@ -155,7 +155,7 @@ func (n *Node) recordVote(from NodeID) {
 func (n *Node) noteVoteTally() {
 	voters := n.Configuration.Voters
 	granted := (n.Granted & voters).Len()
-	counted := int(n.Votes) + 1 // Votes includes duplicates, but omits the node's own vote.
+	counted := n.Granted.Len() + int(n.RepeatedVotes)
 
 	isMiscounted := !n.Rules.CountsVotersOnce && counted > granted
 	if isMiscounted && !n.Configuration.isJoint() {

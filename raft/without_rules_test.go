@@ -55,7 +55,7 @@ func TestTurningOffARuleChangesBehavior(t *testing.T) {
 			n.Configuration.Voters = FirstNodes(5)
 			vote := Message{Type: RequestVoteReply, From: 2, Term: 2, OK: true}
 			return after(n, vote, vote)
-		}, func(n *Node) string { return fmt.Sprint(n.Role, n.Output().Notes[0].Args[0], n.Votes) }, "candidate 2 0", "leader 3 0", NoteElectedWithoutQuorum},
+		}, func(n *Node) string { return fmt.Sprint(n.Role, n.Output().Notes[0].Args[0], n.RepeatedVotes) }, "candidate 2 0", "leader 3 0", NoteElectedWithoutQuorum},
 		{"countsVotersOnce", func(r Rules) *Node {
 			n := candidateOf(r, 2)
 			n.Configuration.Voters = FirstNodes(4)

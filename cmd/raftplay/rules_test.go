@@ -128,3 +128,11 @@ func TestRunRejectsInvalidRuleFlags(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyADuplicatedVoteIsCalledADeviation(t *testing.T) {
+	out, _, _ := raftplay("", "run", "countsVotersOnce")
+	const remark = "Raft would have counted each voter only once"
+	if strings.Count(out, remark) != 1 || !strings.Contains(out, "without the required majority. "+remark) {
+		t.Errorf("want the remark %q only on the win without a majority, got:\n%s", remark, out)
+	}
+}
