@@ -210,14 +210,15 @@ func (o *exploreOptions) answerQuery(cmd *cli.Command, query modelcheck.Options)
 	return answer, nil
 }
 
-// qualifyVerdict returns the lines that follow the verdict of a search: any notice, any caveat about finding no
+// qualifyVerdict returns the lines that follow the verdict of a search: any notice and caveat about finding no
 // trace, and the scope.
 func qualifyVerdict(query modelcheck.Options, result searchResult) string {
 	var lines strings.Builder
-	if notice := search.DescribeNotice(query); notice != "" {
+	foundNothing := result.counterexample() == nil
+	if notice := search.DescribeNotice(query); notice != "" && foundNothing {
 		fmt.Fprintln(&lines, notice)
 	}
-	if caveat := search.DescribeCaveat(query); caveat != "" && result.counterexample() == nil {
+	if caveat := search.DescribeCaveat(query); caveat != "" && foundNothing {
 		fmt.Fprintln(&lines, caveat)
 	}
 	fmt.Fprintln(&lines, result.scope)

@@ -79,3 +79,10 @@ func TestExploreVerdicts(t *testing.T) {
 		}
 	}
 }
+
+func TestExploreDoesNotWarnOfMissingABugThatItHasFound(t *testing.T) {
+	out, _, status := raftplay("", "explore", "--nodes", "4", "--rules", "countsVotersOnce=false", "--budget", "timeouts=2,duplicates=2")
+	if status != exitFailure || strings.Contains(out, "may not find") {
+		t.Errorf("status %d, want a finding without a warning:\n%s", status, out)
+	}
+}
