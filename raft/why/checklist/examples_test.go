@@ -52,6 +52,12 @@ var examples = []struct {
 	question        checklist.Question
 	want            string
 }{
+	// Nodes with the same reason share a sentence.
+	{"nodes: 5", elected + ", crash: N-5" + setX + ", drain, restart: N-5, timeout: N-5, drain", win(5),
+		"Each of N-1, N-2, N-3 and N-4 rejected the request because its log was more up to date"},
+	{"nodes: 5", proposed + toN2 + ", drop: {all: true}", commit(1, 2), "The AppendEntries from N-1 to each of N-3, N-4 and N-5 was dropped."},
+	{"disk: buffered", "timeout: N-1", win(1), "N-1 has not sent its RequestVote to N-2 or N-3."},
+
 	// These examples show the fates of a message.
 	{"", proposed + ", drop: {from: N-1, to: N-3}" + toN2 + ", delay: {from: N-2, to: N-1}", commit(1, 2),
 		"The AppendEntriesReply from N-2 to N-1 is being held. N-2 has stored entry 2, but that copy counts only once N-1 receives its acknowledgment. " +
@@ -63,7 +69,7 @@ var examples = []struct {
 	{"", elected + ", crash: N-3" + setX + ", drain, restart: N-3", entry(3, 2), "was lost while its receiver was down."},
 	{"", proposed + ", drop: {all: true}, heartbeat: N-1", entry(3, 2), "was dropped. Another AppendEntries from N-1 to N-3 is in flight."},
 	{"network: {latency: 40}", elected + ", timers: running" + setX + ", wait: 45", entry(3, 2), "is in flight and is due in"},
-	{"sendMode: manual", "timeout: N-1", win(1), "The RequestVote from N-1 to N-2 is still in the outbox."},
+	{"sendMode: manual", "timeout: N-1", win(1), "The RequestVote from N-1 to each of N-2 and N-3 is still in the outbox."},
 	{"sendMode: manual", "timeout: N-1, crash: N-1, restart: N-1", win(1), "was lost because its sender crashed before sending it."},
 	{"profile: raftengine\nrules: {receivesAfterShutdown: false}", elected + ", leave: N-1, drain" + readAtN1, request(1), "its receiver had left the cluster."},
 	{"disk: buffered", proposed + ", flush: N-1" + toN2 + ", crash: N-2, restart: N-2", commit(1, 2), "N-2 crashed while its reply was waiting for its disk."},
@@ -162,6 +168,10 @@ var examples = []struct {
 	{"timers: {mode: running, heartbeatInterval: 400}", "wait: 3000", leaderQuestion, "Leaders keep changing. The heartbeat interval (400 ms)"},
 	{slowElections, elected + ", network: {from: N-3, to: N-2, latency: 1600}, crash: N-1, timers: running, wait: 20000", leaderQuestion,
 		"Without N-1, the other nodes fail to elect a leader. The round trip between N-2 and N-3 (up to 1,615 ms) is too long for the election timeout"},
+	{slowElections, elected + ", network: {from: N-3, to: N-2, latency: 1600}, crash: N-1, timers: running, wait: 20000", leaderQuestion,
+		"The link from N-3 to N-2 has a latency of 1600 ms."},
+	{slowElections, elected + ", network: {between: [[N-3], [N-1, N-2]], latency: 1600}, crash: N-1, timers: running, wait: 20000", leaderQuestion,
+		"has a latency of 1600 ms."},
 	{slowElections + "\ndisk: buffered", elected + ", override: {node: N-3, disk: {latency: 4000}}, isolate: N-1, crash: N-1, timers: running, wait: 20000",
 		leaderQuestion, "The disk latency of N-3 is 4000 ms."},
 	{"rules: {chunkedSnapshots: true, chunkSize: 1, snapshotAfter: 3, preVote: true}", restartingSnapshots, entry(3, 2),

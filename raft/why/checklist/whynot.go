@@ -226,6 +226,7 @@ func (c *checklist) requireQuorum(metText, unmetText string, t tally) bool {
 // explainUncounted examines the voters that t has not counted. It returns those whose only explanation is that they are
 // unreachable, and the reasons for the others.
 func (a *advisor) explainUncounted(t tally) (unreachable raft.NodeSet, otherReasons []string) {
+	var explained []voterReason
 	uncounted := t.config.AllVoters() &^ t.counted
 	for _, id := range a.selectNodes(uncounted, anyNode).IDs() {
 		reasons := t.explain(id)
@@ -233,17 +234,19 @@ func (a *advisor) explainUncounted(t tally) (unreachable raft.NodeSet, otherReas
 			continue
 		}
 
-		switch {
-		case slices.Equal(reasons, a.describeLinks(t.counter, id)):
+		if slices.Equal(reasons, a.describeLinks(t.counter, id)) {
 			unreachable = unreachable.With(id)
-		case len(otherReasons) == 0:
-			otherReasons = reasons
-		default:
-			// The remaining sentences are usually like those about the first voter.
-			otherReasons = append(otherReasons, reasons[0])
+			continue
+		}
+
+		if len(explained) > 0 {
+			reasons = reasons[:1] // The remaining sentences are usually like those about the first voter.
+		}
+		for _, text := range reasons {
+			explained = append(explained, voterReason{voter: id, text: text})
 		}
 	}
-	return unreachable, otherReasons
+	return unreachable, mergeReasons(explained)
 }
 
 // describeQuorum returns a clause such as "a majority requires 2 of 3 nodes".
