@@ -10,17 +10,18 @@ import { messageOutcome } from '../model/messages/message-notation.js'
 /** @type {Omit<Tag, 'texts'>} */
 const REJECTION = { style: 'reject', icon: 'rejected', symbol: '' }
 
-const STALE_TERM = ['[terms:term {0} is stale]', '[terms:stale term]']
-const LOG_BEHIND = ['[roles:the candidate’s log is behind]', 'log is behind']
+const STALE_TERM = ['[terms:term {0} is stale]', '[terms:stale request]']
+const LOG_BEHIND = ['[roles:the candidate’s log is behind]', 'has a newer log']
 const HAS_LEADER = ['it still follows {n0}', '[roles:has a leader]']
 const IS_LEADER = ['[roles:it is the leader]']
 const LEASE = ['a lease may still be valid', 'lease']
 const NOT_LEADER = ['[roles:it is not the leader]', '[roles:not the leader]']
-const NOT_MEMBER = ['{n0} is not a member', 'not a member']
+const NOT_MEMBER = ['{n0} is not a member', '{n0} not a member']
 
 /**
  * The reasons for rejecting another node's request, keyed by note name. Each value lists alternative wordings, from
- * longest to shortest. They can have optional parts (see selectWording).
+ * longest to shortest. They can have optional parts (see selectWording). A tag sits on the rejecting node, so a wording
+ * without a subject must be true of that node.
  * @type {Record<string, string[]>}
  */
 const PEER_REASONS = {
@@ -32,7 +33,7 @@ const PEER_REASONS = {
   'already-voted': ['[roles:already voted[terms: in term {1}]]', '[roles:already voted]'],
   'vote-log-behind': LOG_BEHIND,
   'vote-not-follower': ['[roles:only followers vote]'],
-  'pre-vote-stale-term': ['[terms:already in term {1}]', '[terms:stale term]'],
+  'pre-vote-stale-term': ['[terms:already in term {1}]', '[terms:stale request]'],
   'pre-vote-log-behind': LOG_BEHIND,
   'pre-vote-leader-active': HAS_LEADER,
   'pre-vote-leader-known': HAS_LEADER,
@@ -61,17 +62,17 @@ const CLIENT_REASONS = {
   redirected: NOT_LEADER,
   'no-leader': ['[roles:it knows of no leader]', '[roles:no leader]'],
   transferring: ['[roles:it is transferring leadership]', 'transferring'],
-  'read-expired': ['the read timed out', 'timed out'],
+  'read-expired': ['the read timed out', 'read timed out'],
   'no-session': ['the client has no session', 'no session'],
   'already-acknowledged': ['already acknowledged'],
   'change-in-progress': ['another change is in progress', 'change in progress'],
   'nothing-committed-yet': ['[terms,commits:no commit in term {0} yet]', '[commits:no commit yet]'],
   'one-node-at-a-time': ['one node at a time'],
-  'last-voter': ['[roles:no voter would remain]', '[roles:last voter]'],
+  'last-voter': ['[roles:no voter would remain]', '[roles:needs a voter]'],
   'catch-up-failed': ['{s0} did not catch up', 'catch-up failed'],
   'not-a-learner': NOT_MEMBER,
   'not-demotable': NOT_MEMBER,
-  'already-voter': ['[roles:{n0} is already a voter]', '[roles:already a voter]'],
+  'already-voter': ['[roles:{n0} is already a voter]', '[roles:{n0} is a voter]'],
 }
 
 /**
