@@ -40,7 +40,7 @@ export const THEMES = {
     '--term-4': '#9c3478',
     '--term-5': '#5e690f',
     '--term-6': '#6447bd',
-    '--term-7': '#ad304d',
+    '--term-7': '#6b5a3a',
     '--term-8': '#2b742f',
   },
   dark: {
@@ -74,7 +74,7 @@ export const THEMES = {
     '--term-4': '#e58bc4',
     '--term-5': '#b9c458',
     '--term-6': '#b3a0f5',
-    '--term-7': '#f38ba0',
+    '--term-7': '#d6c09a',
     '--term-8': '#7cc77f',
   },
 }
