@@ -428,3 +428,25 @@ test('quick presses of a presentation remote step as far through a run as patien
   }
   assert.equal(await pressSixTimes(0), await pressSixTimes(Infinity))
 })
+
+test('Next change stops where a follower redirects a client, in a live run and in its recording', async t => {
+  const page = await (await setUpSlowPages(t))(SESSIONS[0])
+  const { app, store } = page
+  void app.act({ do: 'timeout', node: 1 })
+  void app.deliverAll()
+  void app.act({ do: 'timers', running: true })
+  void app.act({ do: 'run', policy: 'timed', until: { when: 'elapsed', ms: 200 } })
+  void app.act({ do: 'request', node: 2, command: 'set x 1' })
+  await page.receive()
+
+  const start = store.view.cursor
+  for (const run of ['live', 'recorded']) {
+    app.seek(start)
+    void app.skipToNextChange()
+    await page.receive()
+    const caption = store.branch && captionAt(store.branch.journal, store.view.cursor)
+    assert.match(caption?.text ?? '', /^N-2 .*redirects/, run)
+    void app.skipToNextChange()
+    await page.receive()
+  }
+})

@@ -54,6 +54,15 @@ export function changesState(event) {
 }
 
 /**
+ * Reports whether "Skip to next change" stops at an event. A response to a client, such as a redirect or the result of
+ * a read, counts even though it may change no state.
+ * @param {Event} event
+ */
+export function endsSkip(event) {
+  return changesState(event) || Boolean(event.newMessages?.some(({ type }) => type === 'ClientReply'))
+}
+
+/**
  * Reports whether the last event only records that time passed after the previous one, as it does after Pause.
  * @param {Journal} journal  A journal with at least one event.
  */
