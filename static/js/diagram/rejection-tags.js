@@ -11,7 +11,7 @@ import { messageOutcome } from '../model/messages/message-notation.js'
 const REJECTION = { style: 'reject', icon: 'rejected', symbol: '' }
 
 const STALE_TERM = ['[terms:term {0} is stale]', '[terms:stale request]']
-const LOG_BEHIND = ['[roles:the candidate’s log is behind]', 'has a newer log']
+const LOG_BEHIND = ['[roles:the candidate’s log is behind]', 'has a newer log', 'has newer log']
 const HAS_LEADER = ['it still follows {n0}', '[roles:has a leader]']
 const IS_LEADER = ['[roles:it is the leader]']
 const LEASE = ['a lease may still be valid', 'lease']
