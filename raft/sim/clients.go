@@ -8,14 +8,14 @@ import (
 	"raftplay/raft/trace"
 )
 
-// These strings appear in the Text field of events. They are part of the journal's JSON format,
-// which exports and hashes depend on, so they must not be reworded.
+// These strings appear in the Text field of events, and the page shows them as they are. They can be reworded, because
+// a run's hashes omit the text of events. The page relies on the waiting command at the end of a registration's text.
 const (
-	textRetry       = "sent again"
-	textRedirected  = "goes where it was sent"
-	textTimedOut    = "no answer for %d ms"
-	textRegistering = "opens a session first, to ask "
-	textAbandoned   = "nobody waits for it any more"
+	textRetry       = "retry"
+	textRedirected  = "following a redirect"
+	textTimedOut    = "no result for %d ms"
+	textRegistering = "opening a session before sending "
+	textAbandoned   = "the client abandoned the request"
 )
 
 // clientState is the state of all simulated clients.

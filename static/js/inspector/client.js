@@ -8,7 +8,7 @@ import { activateCommand, clientRequests } from '../actions/context-menus.js'
 import { whyButton, whyNotButton } from './why.js'
 import { requestCommands } from '../app/commands/menu-commands.js'
 import { describeRetryRisk } from '../model/history/requests.js'
-import { formatClientReason, formatEventTime } from '../model/text/format.js'
+import { formatEventTime } from '../model/text/format.js'
 import { nodeName, requestName } from '../model/text/names.js'
 import { CLIENT, isClient } from '../model/journal/types.js'
 
@@ -49,10 +49,9 @@ class ClientDetails extends Component {
     if (!journal) return null
     const event = journal.event(seq)
     const receiver = nodeName(journal.message(event.messageId ?? 0).message.to)
-    const reason = formatClientReason(event)
     return [
       h('button', { class: 'link', onclick: () => this.app.seek(seq) }, `to ${receiver}${formatEventTime(event)}`),
-      reason && ` (${reason})`,
+      event.text && ` (${event.text})`,
     ]
   }
 
