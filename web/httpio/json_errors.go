@@ -53,6 +53,10 @@ func describeJSONValue(value string) string {
 
 // expectedJSON describes the JSON values that decode into t.
 func expectedJSON(t reflect.Type) string {
+	if t == reflect.TypeFor[json.Number]() { // Its kind is String.
+		return "a number or a string that holds one"
+	}
+
 	switch t.Kind() {
 	case reflect.Bool:
 		return "true or false"

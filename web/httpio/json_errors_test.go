@@ -24,14 +24,17 @@ func TestJSONErrorsUseJSONTerms(t *testing.T) {
 		`{"config":{"names":[{}]}}`:  "config.names is an object, but must be a string",
 		`{"short":1}`:                "short is a number, but must be true or false",
 		`{"depth":"7"}`:              "depth is a string, but must be an integer",
+		`{"after":true}`:             "after is a bool, but must be a number or a string that holds one",
+		`{"after":[7]}`:              "after is an array, but must be a number or a string that holds one",
 		`{"at":`:                     "the input ends in the middle of a value",
 		``:                           "the input is empty",
 	} {
 		var to struct {
 			Outer
-			At     int    `json:"at"`
-			Short  *bool  `json:"short"`
-			Config *inner `json:"config"`
+			After  json.Number `json:"after"`
+			At     int         `json:"at"`
+			Short  *bool       `json:"short"`
+			Config *inner      `json:"config"`
 		}
 		err := json.NewDecoder(strings.NewReader(text)).Decode(&to)
 		if err == nil {
