@@ -9,7 +9,8 @@ import (
 )
 
 // These strings appear in the Text field of events, and the page shows them as they are. They can be reworded, because
-// a run's hashes omit the text of events. The page relies on the waiting command at the end of a registration's text.
+// a run's hashes omit the text of events. The JSON export has it, so list such a change in
+// tests/compat/testdata/divergences.txt. A registration's text must end with the command that waits for it.
 const (
 	textRetry       = "retry"
 	textRedirected  = "following a redirect"
