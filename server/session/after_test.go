@@ -9,14 +9,14 @@ import (
 )
 
 func TestARequestWithAfterAppliesOnlyToTheResultOfThatRequest(t *testing.T) {
-	head := func(id, after json.Number) RequestHead {
+	head := func(id json.Number, after *int64) RequestHead {
 		return RequestHead{FrameHead: api.FrameHead{ID: id}, After: after}
 	}
 	crash := sim.Action{Do: sim.Crash, Node: 3}
 	// act sends an action at the end of the first branch, and ignores a rejection.
 	act := func(p *Participant, id json.Number, action sim.Action) {
 		r := actRequest(1, p.session.view.Load().branches[0].length(), action)
-		r.RequestHead = head(id, "")
+		r.RequestHead = head(id, nil)
 		_, _ = p.ExecuteRequest(r)
 	}
 	campaign := sim.Action{Do: sim.Campaign, Node: 1}
@@ -41,14 +41,14 @@ func TestARequestWithAfterAppliesOnlyToTheResultOfThatRequest(t *testing.T) {
 		}, true},
 		{"it started another branch", func(own, _ *Participant) {
 			_, _ = own.ExecuteRequest(ApplyAction{
-				RequestHead: head("7", ""), Branch: 1, At: new(3), ForceFork: true, Action: &campaign,
+				RequestHead: head("7", nil), Branch: 1, At: new(3), ForceFork: true, Action: &campaign,
 			})
 		}, true},
 	}
 	requests := map[string]Request{
-		"act":    ApplyAction{RequestHead: head("8", "7"), Branch: 1, Action: &crash},
-		"fork":   ApplyAction{RequestHead: head("8", "7"), Branch: 1, ForceFork: true, Action: &crash},
-		"replay": Rerun{RequestHead: head("8", "7"), Branch: 1, Rules: map[string]bool{"votesOncePerTerm": false}},
+		"act":    ApplyAction{RequestHead: head("8", new(int64(7))), Branch: 1, Action: &crash},
+		"fork":   ApplyAction{RequestHead: head("8", new(int64(7))), Branch: 1, ForceFork: true, Action: &crash},
+		"replay": Rerun{RequestHead: head("8", new(int64(7))), Branch: 1, Rules: map[string]bool{"votesOncePerTerm": false}},
 	}
 
 	for _, history := range histories {

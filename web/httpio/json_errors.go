@@ -54,7 +54,7 @@ func describeJSONValue(value string) string {
 // expectedJSON describes the JSON values that decode into t.
 func expectedJSON(t reflect.Type) string {
 	if t == reflect.TypeFor[json.Number]() { // Its kind is String.
-		return "a number or a string that holds one"
+		return "a number"
 	}
 
 	switch t.Kind() {

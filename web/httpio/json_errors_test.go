@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
+
+	"raftplay/server/session"
 )
 
 // Decoding errors name the JSON key and the expected JSON type instead of Go types.
@@ -24,17 +26,14 @@ func TestJSONErrorsUseJSONTerms(t *testing.T) {
 		`{"config":{"names":[{}]}}`:  "config.names is an object, but must be a string",
 		`{"short":1}`:                "short is a number, but must be true or false",
 		`{"depth":"7"}`:              "depth is a string, but must be an integer",
-		`{"after":true}`:             "after is a bool, but must be a number or a string that holds one",
-		`{"after":[7]}`:              "after is an array, but must be a number or a string that holds one",
 		`{"at":`:                     "the input ends in the middle of a value",
 		``:                           "the input is empty",
 	} {
 		var to struct {
 			Outer
-			After  json.Number `json:"after"`
-			At     int         `json:"at"`
-			Short  *bool       `json:"short"`
-			Config *inner      `json:"config"`
+			At     int    `json:"at"`
+			Short  *bool  `json:"short"`
+			Config *inner `json:"config"`
 		}
 		err := json.NewDecoder(strings.NewReader(text)).Decode(&to)
 		if err == nil {
@@ -43,6 +42,18 @@ func TestJSONErrorsUseJSONTerms(t *testing.T) {
 		// Since Go 1.27, the path includes the index of an array's element.
 		if got := strings.Replace(describeJSONError(err), "names.0", "names", 1); got != want {
 			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestErrorForARequestIDNamesTheAcceptedTypes(t *testing.T) {
+	for text, want := range map[string]string{
+		`{"after":true}`:   "after is a bool, but must be an integer",
+		`{"after":"last"}`: "after is a string, but must be an integer",
+		`{"id":true}`:      "is a bool, but must be a number",
+	} {
+		if _, err := DecodeFrame[session.RequestHead]([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got error %v, want %q", text, err, want)
 		}
 	}
 }
