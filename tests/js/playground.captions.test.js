@@ -184,7 +184,7 @@ const PICTURE_CLAIMS = [
     (node, [leader, term]) => node.leader === leader && node.term === term,
   ],
   [/^N-\d+ (?:sees that .* and )?steps down/, node => node.role !== LEADER],
-  [/^N-\d+ commits entry (\d+)/, (node, [index]) => node.commitIndex >= index],
+  [/^N-(\d+) commits entry (\d+)/, (_node, [id, index], { nodes }) => nodes[id].commitIndex >= index],
   [/(?:stores|appends) (?:“[^”]*” as )?entry (\d+)/, (node, [index]) => node.log.lastIndex >= index],
   [
     /entry (\d+)(?: and replicates it\. It needs|\. That makes .* short of)/,
