@@ -122,7 +122,7 @@ test('the page discards its events and branches after the server loses changes',
     WebSocket: class {
       /** @param {string} url */
       constructor(url) {
-        sockets.push(Object.assign(this, { url, send: t.mock.fn(), close() {} }))
+        sockets.push(Object.assign(this, { url, send: t.mock.fn(), close() {}, addEventListener() {} }))
       }
     },
   })
