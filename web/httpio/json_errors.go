@@ -53,8 +53,8 @@ func describeJSONValue(value string) string {
 
 // expectedJSON describes the JSON values that decode into t.
 func expectedJSON(t reflect.Type) string {
-	if t == reflect.TypeFor[json.Number]() { // Its kind is String.
-		return "a number"
+	if t == reflect.TypeFor[json.Number]() { // Only request IDs have this type, whose kind is String.
+		return "an integer"
 	}
 
 	switch t.Kind() {

@@ -50,7 +50,7 @@ func TestErrorForARequestIDNamesTheAcceptedTypes(t *testing.T) {
 	for text, want := range map[string]string{
 		`{"after":true}`:   "after is a bool, but must be an integer",
 		`{"after":"last"}`: "after is a string, but must be an integer",
-		`{"id":true}`:      "is a bool, but must be a number",
+		`{"id":true}`:      "is a bool, but must be an integer",
 	} {
 		if _, err := DecodeFrame[session.RequestHead]([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got error %v, want %q", text, err, want)
