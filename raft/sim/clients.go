@@ -9,8 +9,9 @@ import (
 )
 
 // These strings appear in the Text field of events, and the page shows them as they are. They can be reworded, because
-// a run's hashes omit the text of events. The JSON export has it, so list such a change in
-// tests/compat/testdata/divergences.txt. A registration's text must end with the command that waits for it.
+// a run's hashes omit the text of events. The JSON export includes the text, so list such a change in
+// tests/compat/testdata/divergences.txt. The page expects a space and the queued command at the end of the
+// text that textRegistering starts.
 const (
 	textRetry       = "retry"
 	textRedirected  = "following a redirect"

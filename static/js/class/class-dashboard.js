@@ -172,7 +172,8 @@ class ClassDashboard extends ClassComponent {
 
   #renderEmptyClass() {
     const { code, frame } = this.classroom
-    const hasInvitationWarning = getAddressScope(location.hostname) === 'machine' // It also covers the storage.
+    // The invitation's warning already mentions in-memory storage.
+    const hasInvitationWarning = getAddressScope(location.hostname) === 'machine'
     const needsWarning = frame?.persistent === false && !hasInvitationWarning
     return h('div', { class: 'dashboard-empty' }, renderInvitation(code), needsWarning && renderMemoryWarning())
   }

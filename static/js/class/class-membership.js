@@ -36,7 +36,7 @@ function isTemporary(error) {
 }
 
 /**
- * Says why saved work cannot be submitted. A solution needs its run only if the page never received its link.
+ * Says why saved work cannot be submitted. An expired run matters only if the page never saved the solution's link.
  * @param {unknown} error
  */
 function describeRejection(error) {

@@ -88,7 +88,7 @@ export async function apiFetch(path, init) {
  * @param {string} session
  * @param {string} [key]
  */
-export async function isSessionGone(session, key) {
+export async function fetchIsSessionGone(session, key) {
   try {
     await apiFetch(`api/sessions/${encodeURIComponent(session)}`, { headers: authorization(key) })
     return false
