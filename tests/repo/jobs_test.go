@@ -44,15 +44,19 @@ func TestOnlyCIRunSamplesCheckAll(t *testing.T) {
 	testenv.RequireTool(t, "sh", "dash")
 	testenv.RequireTool(t, "npm", "npm")
 
-	// This copy of ./check prints the variable instead of running the jobs.
+	// This copy of ./check prints the variable and the number of end-to-end test files instead of running the jobs.
 	const runJobs = `run_all_checks ${2+"$2"}`
+	const printSelection = `set -- $(list_e2e_files); echo "all=[${RAFTPLAY_ALL_TESTS-}] files=$#"; exit`
 	before, after, found := strings.Cut(readFile(t, "check"), runJobs)
 	if !found {
 		t.Fatalf("./check does not contain %s", runJobs)
 	}
 	scripts := fstest.MapFS{
-		"check":   {Mode: 0o755, Data: []byte(before + `echo "all=[${RAFTPLAY_ALL_TESTS-}]"; exit` + after)},
+		"check":   {Mode: 0o755, Data: []byte(before + printSelection + after)},
 		".ci/run": {Mode: 0o755, Data: []byte(readFile(t, ".ci/run"))},
+	}
+	for _, name := range []string{"a", "b", "c", "d"} {
+		scripts["tests/e2e/"+name+".test.js"] = &fstest.MapFile{}
 	}
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, scripts); err != nil {
@@ -60,9 +64,9 @@ func TestOnlyCIRunSamplesCheckAll(t *testing.T) {
 	}
 
 	for command, want := range map[string]string{
-		"./check -all":    "all=[1]",
-		"./check -all go": "all=[1]",
-		".ci/run":         "all=[]",
+		"./check -all":    "all=[1] files=4",
+		"./check -all go": "all=[1] files=4",
+		".ci/run":         "all=[] files=2",
 	} {
 		shell := exec.Command("sh", "-c", "unset RAFTPLAY_ALL_TESTS; "+command)
 		shell.Dir = dir
