@@ -5,6 +5,7 @@
  * @property {Event} event
  * @property {number} seq
  * @property {number} time
+ * @property {boolean} running  Whether the timers run after the event.
  * @property {number} id  The node or client.
  * @property {Message} [handled]
  * @property {Message[]} sent
@@ -25,8 +26,10 @@ export class ObservedRun {
   /** @type {Step[]} */
   steps = []
 
-  /** @param {JudgedRun} run */
-  constructor({ journal, violations, config }) {
+  /** @param {JudgedRun} source @param {number} [untilMs]  The time after which events are left out. */
+  constructor(source, untilMs = Infinity) {
+    const { journal, violations, config } = source
+    this.source = source
     this.rules = config?.rules ?? {}
     this.journal = journal
     this.violations = violations
@@ -35,6 +38,7 @@ export class ObservedRun {
     const latest = []
     for (const event of journal.events()) {
       const { node: id = 0, seq, time = 0 } = event
+      if (time > untilMs) break
       applyEvent(this.end, event)
       const before = latest[id] ?? newNode(id, 0)
       const node = this.end.nodes[id]
@@ -42,7 +46,8 @@ export class ObservedRun {
         node && event.kind !== 'send' ? { ...node, log: node.log.clone(), matchIndex: [...node.matchIndex] } : before
       const handled = event.kind === 'handle' ? journal.message(event.messageId ?? 0).message : undefined
       const sent = event.kind === 'duplicate' ? [] : (event.newMessages ?? [])
-      this.steps.push({ event, seq, time, id, handled, sent, before, after: latest[id] })
+      const running = Boolean(this.end.running)
+      this.steps.push({ event, seq, time, running, id, handled, sent, before, after: latest[id] })
     }
     this.wins = this.steps.filter(({ before, after }) => leads(after) && !leads(before))
     this.stepDowns = this.steps.filter(({ before, after }) => leads(before) && after.up && !leads(after))
@@ -64,6 +69,18 @@ export class ObservedRun {
   /** @param {number} node @param {number} term */
   findStepDown(node, term) {
     return this.stepDowns.find(({ id, before }) => id === node && before.term === term)
+  }
+
+  /** @param {{index: number, term?: number}} entry */
+  findCommit({ index, term }) {
+    return this.commits.find(commit => commit.index === index && commit.entry.term === term)
+  }
+
+  /** Lists the messages that are dropped. */
+  listDrops() {
+    return this.steps
+      .filter(({ event }) => event.kind === 'drop')
+      .map(({ event }) => this.journal.message(event.messageId ?? 0).message)
   }
 
   /** Reports whether a rule ever has a value on a node. @param {string} name @param {string} value  "on" or "off" */

@@ -69,11 +69,14 @@ export async function playScenario(source) {
   return parseRun(await output)
 }
 
-/** Plays a scenario and returns all of its runs: the first, and one for each section that starts over. @param {string} source */
+/** Counts a scenario's runs: the first, and one for each section that starts over. @param {string} source */
+export const countRuns = source => 1 + (source.match(/^ +startOver:/gm)?.length ?? 0)
+
+/** Plays a scenario and returns all of its runs. @param {string} source */
 export async function playRuns(source) {
-  const count = 1 + (source.match(/^ +startOver:/gm)?.length ?? 0)
   const runs = []
-  for (let run = 1; run <= count; run++) runs.push(parseRun(await runSimulator(source, '--run', String(run))))
+  for (let run = 1; run <= countRuns(source); run++)
+    runs.push(parseRun(await runSimulator(source, '--run', String(run))))
   return runs
 }
 

@@ -20,6 +20,7 @@ import (
 // replaces all earlier ones.
 type runRequest struct {
 	Scenario string       // Scenario is the source of a new run.
+	Run      int          // Run is the index of the scenario's run, if its sections start over.
 	Seed     uint64       // Seed selects a random run if there is no scenario.
 	IsShort  bool         // IsShort selects a random run that is short and has varied settings.
 	Parent   int          // Parent is the ID of an earlier response.
@@ -130,7 +131,7 @@ func playNewRun(request runRequest) (*sim.Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	played, err := scenario.Play()
+	played, err := scenario.Runs()[request.Run].Play()
 	if err != nil {
 		return nil, err
 	}

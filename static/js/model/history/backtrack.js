@@ -1,5 +1,6 @@
 // Searches the journal backward for the event in which a node's state changed.
 
+import { hasNote } from '../journal/notes.js'
 import { changedValue } from '../journal/state.js'
 
 /** @import { Journal } from '../journal/journal.js' */
@@ -61,3 +62,27 @@ export function findThresholdEvent(journal, node, upTo, value, min) {
  */
 export const findCommitEvent = (journal, node, index, upTo) =>
   findThresholdEvent(journal, node, upTo, event => changedValue(event, 'commitIndex'), index)
+
+/** The notes with which a node casts a vote. */
+const VOTE_NOTES = ['vote-granted', 'election-started', 'forced-election', 'pre-vote-won']
+
+/**
+ * Reports whether an event casts or clears a vote, or restores an earlier one from the disk. If both votes are for the
+ * same node, only the term changes.
+ * @param {Event} event
+ */
+export function changesVote(event) {
+  if (changedValue(event, 'votedFor') !== undefined) return true
+  if (changedValue(event, 'term') === undefined || hasNote(event, 'deviation-keepsOldVote')) return false
+  return event.kind === 'crash' || VOTE_NOTES.some(name => hasNote(event, name))
+}
+
+/**
+ * Reports whether a node has carried its vote over from an earlier term, as it does with the rule keepsOldVote.
+ * @param {Journal} journal
+ * @param {Event} event  The event after which its node is examined.
+ */
+export function hasOldVote(journal, { node = 0, seq }) {
+  const last = findLastEvent(journal, node, seq, other => changesVote(other) || Boolean(changedValue(other, 'term')))
+  return last > 0 && !changesVote(journal.event(last))
+}
