@@ -27,7 +27,9 @@ const (
 		"request: {node: N-1, command: set c 1}, request: {node: N-1, command: set d 1}, request: {node: N-1, command: set e 1}, drain, " +
 		"network: {from: N-1, to: N-3, latency: 40}, network: {from: N-3, to: N-1, latency: 40}, restart: N-3, timers: running, " +
 		"repeat: {count: 40, steps: [request: {node: N-1, command: add a 1}, wait: 50]}"
-	overtaken = elected + ", isolate: N-1" + setX + setX + ", timeout: N-2, drain"
+	// N-1 commits the joint configuration, and crashes before it replicates the final one.
+	crashesHalfway = ", drain: {until: {committed: 2}}, drop: {from: N-1, all: true}, crash: N-1"
+	overtaken      = elected + ", isolate: N-1" + setX + setX + ", timeout: N-2, drain"
 )
 
 func entry(id raft.NodeID, index raft.Index) checklist.Question {
@@ -57,6 +59,12 @@ var examples = []struct {
 		"Each of N-1, N-2, N-3 and N-4 rejected the request because its log was more up to date"},
 	{"nodes: 5", proposed + toN2 + ", drop: {all: true}", commit(1, 2), "The AppendEntries from N-1 to each of N-3, N-4 and N-5 was dropped."},
 	{"disk: buffered", "timeout: N-1", win(1), "N-1 has not sent its RequestVote to N-2 or N-3."},
+
+	// These examples are about a node that is being removed.
+	{"", elected + ", request: {node: N-1, command: leave N-3}, drain", win(3), "The timers are stopped, so N-3 does not time out by itself."},
+	{"", elected + ", request: {node: N-1, command: leave N-1}" + crashesHalfway + ", restart: N-1", win(1), "N-1 crashed while it was a leader"},
+	{"nodes: 4", elected + ", crash: N-4, request: {node: N-1, command: leave N-4}" + crashesHalfway, leaderQuestion,
+		"N-2 and N-3 are the only running voters, but joint consensus requires 3 of 4 old voters and 2 of 3 new voters."},
 
 	// These examples show the fates of a message.
 	{"", proposed + ", drop: {from: N-1, to: N-3}" + toN2 + ", delay: {from: N-2, to: N-1}", commit(1, 2),

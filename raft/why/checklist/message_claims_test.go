@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/raft/why/checklist"
 )
@@ -413,7 +414,9 @@ var messageClaims = map[string]func(w *world) bool{
 	},
 	"%s has not received a configuration from a leader yet.": func(w *world) bool { return w.node(0).Configuration.Members() == 0 },
 	"Only voters take part in an election, and %s counts %s as voters (§6).": func(w *world) bool {
-		return w.node(0).Configuration.AllVoters() == w.set(1)
+		id, after := w.node(0).ID, w.run.Cluster().Clone()
+		campaigns := after.Apply(sim.Action{Do: sim.Timeout, Node: id}) == nil && after.Observe(id).Role != raft.Follower
+		return w.node(0).Configuration.AllVoters() == w.set(1) && !campaigns
 	},
 	"Only voters take part in an election, and %s counted %s as voters when it started this one (§6).": func(w *world) bool {
 		return w.electorate().AllVoters() == w.set(1)
@@ -424,8 +427,9 @@ var messageClaims = map[string]func(w *world) bool{
 		return w.Running && max(w.node(0).ElectionDue-w.Time, 0) == int64(w.number(1))
 	},
 	"%s follows %s, whose heartbeats reset its election timer (§5.2).": func(w *world) bool {
-		return leads(w.node(1)) && w.node(0).Leader == w.node(1).ID && w.node(0).CurrentTerm <= w.node(1).CurrentTerm &&
-			w.Links[w.node(1).ID][w.node(0).ID] == trace.Open
+		follower, leader := w.node(0), w.node(1)
+		getsHeartbeats := (leader.Configuration.Members() | leader.Joining).Has(follower.ID) && w.Links[leader.ID][follower.ID] == trace.Open
+		return leads(leader) && follower.Leader == leader.ID && follower.CurrentTerm <= leader.CurrentTerm && getsHeartbeats
 	},
 	"%s does not know that it has lost contact with its leader, %s.": func(w *world) bool {
 		return w.node(0).Leader == w.node(1).ID && (!runs(w.node(1)) || w.Links[w.node(1).ID][w.node(0).ID] != trace.Open)
