@@ -131,7 +131,7 @@ function listChangedTargets({ event, id, before, after }) {
   const targets = []
   if (after.role !== before.role) targets.push({ role: id })
   if (after.term !== before.term) targets.push({ term: id })
-  if (after.votedFor !== before.votedFor) targets.push({ vote: id })
+  if (after.votedFor !== before.votedFor || after.term !== before.term) targets.push({ vote: id })
   if (after.commitIndex > before.commitIndex) targets.push({ commit: id, index: before.commitIndex + 1 })
   if (after.log.snapshotIndex > before.log.snapshotIndex) targets.push({ entry: id, index: after.log.snapshotIndex })
   if (after.log.lastIndex !== before.log.lastIndex)
@@ -245,7 +245,15 @@ export class Checker {
   #checkSummary(target, upTo, run, journal) {
     const { reason, seq } = traceCause(journal, target, upTo)
     const f = run[('event' in target ? target.event : seq) - 1]
-    if (f) this.#checkText(reason, f, journal, 'index' in target ? [target.index] : listAffectedIndexes(f))
+    if (!f) return
+    this.#checkText(reason, f, journal, 'index' in target ? [target.index] : listAffectedIndexes(f))
+
+    // A true account of an earlier vote for the same node would not answer the question.
+    if ('vote' in target) {
+      const now = run[upTo - 1].findLast(g => g.id === target.vote)
+      const isCurrent = !now?.after.votedFor || now.after.foreign || now.lastVote === f
+      this.#record('the answer is about the latest vote', isCurrent, f, () => `“${reason}” at event ${upTo}`)
+    }
   }
 
   /** @param {string} text @param {Facts} f @param {Journal} journal @param {number[]} indexes */

@@ -180,6 +180,21 @@ export class Facts {
     return wasChallenger && Boolean(this.after.role === LEADER || namesItself || replicates || appends)
   }
 
+  /** The latest event in which the node cast or cleared its vote, or fell back on the vote on its disk. */
+  get lastVote() {
+    return this.findLastHere(g => {
+      const { before, after, event } = g
+      const campaigns = after.votedFor === g.id && g.has('election-started', 'forced-election', 'pre-vote-won')
+      const renews = before.term !== after.term && (campaigns || g.has('vote-granted') || event.kind === 'crash')
+      return renews || before.votedFor !== after.votedFor
+    })
+  }
+
+  /** Whether the node's vote is from an earlier term than its current one. */
+  get hasOldVote() {
+    return (this.lastVote?.after.term ?? this.after.term) !== this.after.term
+  }
+
   /** Whether the event lost its message as it was sent, or because the links changed. */
   get isLostByNetwork() {
     const { kind, seq, messageId, causeSeq = seq } = this.event

@@ -10,6 +10,7 @@ import { messageOutcome } from '../model/messages/message-notation.js'
 /** @type {Omit<Tag, 'texts'>} */
 const REJECTION = { style: 'reject', icon: 'rejected', symbol: '' }
 
+const ALREADY_VOTED = '[roles:already voted]'
 const STALE_TERM = ['[terms:term {0} is stale]', '[terms:stale request]']
 const LOG_BEHIND = ['[roles:the candidate’s log is behind]', 'has a newer log', 'has newer log']
 const HAS_LEADER = ['it still follows {n0}', '[roles:has a leader]']
@@ -30,7 +31,7 @@ const PEER_REASONS = {
   'append-stale-term': STALE_TERM,
   'snapshot-rejected': ['[roles:not a follower[terms: in term {0}]]'],
   'vote-stale-term': STALE_TERM,
-  'already-voted': ['[roles:already voted[terms: in term {1}]]', '[roles:already voted]'],
+  'already-voted': ['[roles:already voted[terms: in term {1}]]', ALREADY_VOTED],
   'vote-log-behind': LOG_BEHIND,
   'vote-not-follower': ['[roles:only followers vote]'],
   'pre-vote-stale-term': ['[terms:already in term {1}]', '[terms:stale request]'],
@@ -78,12 +79,14 @@ const CLIENT_REASONS = {
 /**
  * @param {Event} event
  * @param {boolean} hidesReason
+ * @param {boolean} [citesOldVote]  Whether a vote from an earlier term is the reason, so that no term may be named.
  * @returns {Tag[]} a tag such as "Rejects: entry 3 is missing", or none if the node did not turn down a request. The
  *   tag gives no reason if the node recorded none.
  */
-export function buildRejectionTags(event, hidesReason) {
+export function buildRejectionTags(event, hidesReason, citesOldVote) {
+  const peerReasons = citesOldVote ? { 'already-voted': [ALREADY_VOTED] } : PEER_REASONS
   const peerTag =
-    findTag(event, 'Rejects', PEER_REASONS, hidesReason) ?? findTag(event, 'Ignores', IGNORE_REASONS, hidesReason)
+    findTag(event, 'Rejects', peerReasons, hidesReason) ?? findTag(event, 'Ignores', IGNORE_REASONS, hidesReason)
   if (peerTag) return [peerTag]
 
   const sendsRejection =

@@ -72,7 +72,7 @@ const VOTE_NOTES = ['vote-granted', 'election-started', 'forced-election', 'pre-
  * @param {Event} event
  */
 export function changesVote(event) {
-  if (changedValue(event, 'votedFor') !== undefined) return true
+  if (changedValue(event, 'votedFor') !== undefined) return event.kind !== 'start'
   if (changedValue(event, 'term') === undefined || hasNote(event, 'deviation-keepsOldVote')) return false
   return event.kind === 'crash' || VOTE_NOTES.some(name => hasNote(event, name))
 }
