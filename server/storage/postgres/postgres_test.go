@@ -1,8 +1,11 @@
 package postgres_test
 
 import (
+	"net/url"
 	"os"
 	"testing"
+
+	"github.com/jackc/pgx/v5"
 
 	"raftplay/server/storage"
 	"raftplay/server/storage/postgres"
@@ -40,6 +43,15 @@ func TestPostgres(t *testing.T) {
 	t.Run("concurrent open", func(t *testing.T) { testConcurrentOpen(t, server) })
 	t.Run("unsupported version", func(t *testing.T) { testUnsupportedVersion(t, server) })
 	t.Run("migration", func(t *testing.T) { testMigrationKeepsClasses(t, server) })
+	t.Run("migration during a write", func(t *testing.T) {
+		testMigrationYields(t, server, "SELECT raftplay.tick()", "SELECT raftplay.create_session('run', 'owner', 'head', 1, 1000000)")
+	})
+	t.Run("migration during a read", func(t *testing.T) {
+		testMigrationYields(t, server, "SELECT FROM raftplay.sessions", "SELECT FROM raftplay.store, raftplay.entries")
+	})
+	t.Run("migration during a batch", func(t *testing.T) {
+		testMigrationYields(t, server, "SELECT raftplay.prune_presence(0)", "SELECT raftplay.create_session('run', 'owner', 'head', 1, 1000000)")
+	})
 	t.Run("blocked lookups", func(t *testing.T) { testBlockedLookups(t, server) })
 	t.Run("restarts", func(t *testing.T) { testRestarts(t, server) })
 	t.Run("outage", func(t *testing.T) { testOutage(t, server) })
@@ -63,12 +75,7 @@ func testConformance(t *testing.T, server *postgrestest.Server) {
 
 // testMigrationKeepsClasses checks that a database with the first schema stops pruning classes once it is opened.
 func testMigrationKeepsClasses(t *testing.T, server *postgrestest.Server) {
-	firstSchema, err := os.ReadFile("schema100.sql")
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := server.CreateDatabase(t)
-	server.Exec(t, address, string(firstSchema))
+	address := createFirstSchema(t, server)
 	server.Exec(t, address, "SELECT raftplay.create_session('class', '+class', 'head', 1, 1000000)")
 
 	store, err := postgres.Open(address, postgrestest.Password, 1_000_000)
@@ -81,5 +88,50 @@ func testMigrationKeepsClasses(t *testing.T, server *postgrestest.Server) {
 	}
 	if _, err := store.ReadHead("class"); err != nil {
 		t.Errorf("cannot read the class after pruning: %v", err)
+	}
+}
+
+// createFirstSchema returns the address of a new database that needs every migration.
+func createFirstSchema(t *testing.T, server *postgrestest.Server) string {
+	firstSchema, err := os.ReadFile("schema100.sql")
+	if err != nil {
+		t.Fatal(err)
+	}
+	address := server.CreateDatabase(t)
+	server.Exec(t, address, string(firstSchema))
+	return address
+}
+
+// testMigrationYields checks that an upgrade neither deadlocks with a transaction of a running replica nor goes ahead
+// while that transaction holds a lock. The transaction runs the statement before, and runs the statement after once
+// the upgrade is waiting for it.
+func testMigrationYields(t *testing.T, server *postgrestest.Server, before, after string) {
+	address := createFirstSchema(t, server)
+	replica, err := pgx.Connect(t.Context(), address+"&password="+url.PathEscape(postgrestest.Password))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer replica.Close(t.Context())
+	if _, err := replica.Exec(t.Context(), "BEGIN; "+before); err != nil {
+		t.Fatal(err)
+	}
+
+	opened := make(chan error, 1)
+	go func() { opened <- openAndClose(address, postgrestest.Password) }()
+	for isWaiting := false; !isWaiting; {
+		if len(opened) > 0 {
+			t.Fatalf("the upgrade did not wait for the transaction, and returned %v", <-opened)
+		}
+		const query = "SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid)))"
+		if err := replica.QueryRow(t.Context(), query).Scan(&isWaiting); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	if _, err := replica.Exec(t.Context(), after+"; COMMIT"); err != nil {
+		t.Errorf("the replica's transaction failed: %v", err)
+	}
+	if err := <-opened; err != nil {
+		t.Errorf("the upgrade failed: %v", err)
 	}
 }
