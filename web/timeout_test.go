@@ -139,7 +139,7 @@ func TestUnacknowledgedCloseTimesOut(t *testing.T) {
 		p.WaitForEvents(1, 3)
 		p.SetCloseHandler(func(int, string) error { return nil })
 		s.Request(http.MethodDelete, "/api/sessions/"+keys.Session, keys.Key, nil)
-		if _, code := p.WaitClosed(); code != api.CloseEnded {
+		if _, code := p.WaitClosed(); code != api.CloseNotFound {
 			t.Errorf("closed with %d", code)
 		}
 		webtest.SetReadTimeout(p.Conn)

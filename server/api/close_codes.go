@@ -10,10 +10,10 @@ type CloseReason struct {
 // WebSocket close codes, from the range reserved for applications.
 const (
 	CloseSlow = 4001 // The client read too slowly.
-	// The session or class was deleted or unloaded for inactivity, or the protocol versions differ.
+	// The session was unloaded for inactivity or cannot be loaded, the class was deleted, or the protocol versions differ.
 	CloseEnded      = 4002
 	CloseNotAllowed = 4003 // The client's access key is invalid.
-	CloseNotFound   = 4004 // The session or class does not exist.
+	CloseNotFound   = 4004 // The session or class does not exist, or the session has just been deleted.
 	CloseRestart    = 4005 // The server or session is restarting, and the client should reconnect.
 	CloseRolledBack = 4006 // The database lost recent changes, so the client should discard its state and reconnect.
 )

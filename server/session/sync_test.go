@@ -131,8 +131,8 @@ func TestDeleteEndsSessionOnAllReplicas(t *testing.T) {
 	}
 	<-remote.done
 	watcher.readFrames()
-	if e := watcher.CloseReason(); e == nil || e.Code != api.CloseEnded {
-		t.Errorf("close reason on the other replica = %+v, want CloseEnded", e)
+	if e := watcher.CloseReason(); e == nil || e.Code != api.CloseNotFound {
+		t.Errorf("close reason on the other replica = %+v, want CloseNotFound", e)
 	}
 	if _, err := replicas[1].Session(t.Context(), "", local.ID); api.CodeOf(err) != api.NotFound {
 		t.Errorf("lookup of the deleted session: error = %v, want not found", err)

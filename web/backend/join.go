@@ -15,8 +15,12 @@ func NewHello(query url.Values, have map[int]int) Hello {
 // LoadFailure returns the error that closes a connection whose session failed to load with err. It
 // tells the client to reconnect only if the failure is temporary.
 func LoadFailure(err error) CloseError {
-	if code := api.CodeOf(err); code == api.LimitReached || code == api.RateLimited {
+	switch api.CodeOf(err) {
+	case api.LimitReached, api.RateLimited:
 		return CloseError{Code: api.CloseTryAgainLater, Message: err.Error()}
+	case api.NotFound:
+		return CloseError{Code: api.CloseNotFound, Message: err.Error()}
 	}
-	return CloseError{Code: api.CloseNotFound, Message: err.Error()}
+	// The session exists, so its page must not forget it.
+	return CloseError{Code: api.CloseEnded, Message: err.Error()}
 }

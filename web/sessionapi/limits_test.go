@@ -230,7 +230,7 @@ func TestOnlyOwnerMayDeleteSession(t *testing.T) {
 	if status, text := s.Request(http.MethodDelete, path, keys.Key, nil); status != http.StatusNoContent {
 		t.Fatalf("status %d, %s", status, text)
 	}
-	if message, code := p.WaitClosed(); code != api.CloseEnded || !strings.Contains(message, "owner") {
+	if message, code := p.WaitClosed(); code != api.CloseNotFound || !strings.Contains(message, "owner") {
 		t.Errorf("closed with %d, %q", code, message)
 	}
 	if status, _ := s.Request(http.MethodGet, path, keys.Key, nil); status != http.StatusNotFound {

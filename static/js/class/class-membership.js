@@ -4,9 +4,8 @@
 import { deleteClassKeys, listStudentClasses, loadClassKeys, saveClassKeys } from '../app/teaching/class-keys.js'
 import { clearProgress, countWork, readProgress, updateSolution } from '../app/teaching/progress.js'
 import { loadSolutionLink } from '../app/teaching/work-recorder.js'
-import { isSessionMissing } from '../app/session/session.js'
 import { toSentence } from '../model/text/format.js'
-import { errorMessage, isTransientError } from '../net/api.js'
+import { ApiError, errorMessage, isTransientError } from '../net/api.js'
 import { fetchGradebook } from '../net/classes.js'
 import { LiveConnection, RequestRejectedError } from '../net/live.js'
 import { computeStatus, isFinished } from './assignment-status.js'
@@ -40,9 +39,9 @@ function isTemporary(error) {
  * @param {unknown} error
  */
 function describeRejection(error) {
-  const message = errorMessage(error)
-  if (isSessionMissing(message)) return 'The run with your solution is no longer available, so solve it again.'
-  return toSentence(message)
+  const isRunMissing = error instanceof ApiError && error.status === 404
+  if (isRunMissing) return 'The run with your solution is no longer available, so solve it again.'
+  return toSentence(errorMessage(error))
 }
 
 /**
@@ -159,6 +158,11 @@ export class Membership {
    * @type {Map<string, string>}
    */
   rejections = new Map()
+  /**
+   * The assignments whose work failed to reach the class for a temporary reason, such as full storage.
+   * @type {Set<string>}
+   */
+  deferrals = new Set()
   /** Settles when the latest call of `reconcile` has finished. */
   #latestContact = Promise.resolve()
   #key
@@ -256,20 +260,21 @@ export class Membership {
 
     // A failure for one assignment does not hold back the others.
     const rejections = new Map()
-    let needsRetry = false
+    const deferrals = new Set()
     for (const assignment of assignments) {
       await this.#sendWork(connection, assignment).catch(error => {
-        if (isTemporary(error)) needsRetry = true
+        if (isTemporary(error)) deferrals.add(assignment.name)
         else rejections.set(assignment.name, describeRejection(error))
       })
     }
     this.rejections = rejections // getStatus reads these below.
+    this.deferrals = deferrals
 
     const unfinished = assignments.filter(assignment => !isFinished(this.getStatus(assignment, connection.frame)))
     this.#save({ unfinished: unfinished.map(({ name }) => name) })
     this.grades = await fetchGradebook(this.code, this.#key)
 
-    if (needsRetry) return 'unreachable'
+    if (deferrals.size > 0) return 'unreachable'
     return this.keys?.ownsProgress ? 'current' : 'unclaimed'
   }
 

@@ -1,7 +1,6 @@
 // The placeholders that are shown while a shared link or a session loads, or after it has failed to open.
 
 import { h } from '../components/vdom.js'
-import { isSessionMissing } from '../app/session/session.js'
 import { toSentence } from '../model/text/format.js'
 import { serverHref, site } from '../net/site.js'
 
@@ -49,11 +48,12 @@ export function renderLinkStatus(error, heading = null) {
 /**
  * Renders the connecting message, or the error with ways to continue.
  * @param {string} error  The reason why the connection ended, or '' while the page is connecting.
+ * @param {boolean} isMissing  Whether the session does not exist.
  * @param {Heading} [heading]
  */
-export function renderConnectionStatus(error, heading = null) {
+export function renderConnectionStatus(error, isMissing, heading = null) {
   if (!error) return renderOpening(site.static ? 'Opening the run…' : 'Connecting…', heading)
-  if (site.static && isSessionMissing(error)) {
+  if (site.static && isMissing) {
     return renderServerRequired(
       'This run is not in this browser',
       'The link names a session, which exists only in the browser or on the server that created it. Ask the sender to choose Share and send you that link, which contains the whole run.',
