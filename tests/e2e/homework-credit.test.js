@@ -20,6 +20,7 @@ import { serverTest } from './harness.js'
 
 /** @import { AppPage } from './app-page.js' */
 
+const REWORDED_GOODBYE = JSON.stringify({ type: 'goodbye', message: 'there is no such run' })
 const CLOSED_EARLY = { expected: /closed before the connection/ }
 
 /**
@@ -376,4 +377,61 @@ serverTest(
     assert.match(await exportGrades(), /^Ada.*,2,3$/m)
   },
   { expected: /closed before the connection|status of 404/ },
+)
+
+serverTest(
+  'a teacher whose run is gone is told that its open question will count, however the server words its goodbye',
+  async (openPage, { url }) => {
+    const { teacher, enroll } = await startCourse(openPage, url)
+    await teacher.page.routeWebSocket(/sessions\/.*\/live/, socket => {
+      const server = socket.connectToServer()
+      server.onMessage(frame => socket.send(String(frame).includes('"goodbye"') ? REWORDED_GOODBYE : frame))
+      server.onClose(code => socket.close({ code }))
+    })
+    await openTab(teacher, 'Live')
+    await teacher.page.reload()
+    const ada = await openPage(PHONE, await enroll('Ada', 'A1'))
+    await teacher.chooseNodeAction(1, 'Time out') // The question is then about a message of this run.
+    await teacher.waitForIdle()
+    await askAboutMajority(teacher, 'Three')
+    await answerInClass(ada, 'Three')
+
+    const warning = /^A question is still open\. .* students who have not answered get 0/
+    await deleteRuns(teacher, url)
+    await teacher.waitForText(warning)
+    await teacher.page.reload()
+    await teacher.waitForText(warning)
+    assert.equal(await teacher.page.getByText(/does not affect/).count(), 0)
+  },
+  { expected: /closed before the connection|status of 404/ },
+)
+
+serverTest(
+  'a student learns that a full server has not accepted a solution, and can reopen an inactive run',
+  async (openPage, { url }) => {
+    const { teacher, enroll } = await startCourse(openPage, url)
+    let isFull = true
+    let closeRun = async () => {}
+    const student = await openPage(PHONE, await enroll('Ada', 'A1'), page =>
+      page.routeWebSocket(/live/, socket => {
+        const server = socket.connectToServer()
+        if (socket.url().includes('/sessions/')) closeRun = () => socket.close({ code: 4002, reason: 'inactive' })
+        socket.onMessage(frame => {
+          const { id, do: verb } = JSON.parse(String(frame))
+          if (!isFull || verb !== 'submit') return server.send(frame)
+          socket.send(JSON.stringify({ type: 'rejected', id, code: 'limit-reached', message: 'the storage is full' }))
+        })
+      }),
+    )
+    await student.button('Start Elect N-2').click()
+    await electN2(student)
+    await student.waitForText(/^Saved on this device, but the server has not accepted it yet/)
+    isFull = false
+    await student.waitForText(/Submitted\. Your best is 3/)
+    await waitForFinished(teacher, 'Elect N-2', '1 of 1')
+
+    await closeRun()
+    await student.page.locator('.toast .btn.primary', { hasText: 'Try again' }).waitFor()
+  },
+  CLOSED_EARLY,
 )

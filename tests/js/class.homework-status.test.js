@@ -47,6 +47,10 @@ test('work is called submitted only if the class has just confirmed all of it', 
   })
   for (const state of /** @type {const} */ (['checking', 'unreachable', 'waiting', 'unclaimed', 'refused']))
     assert.ok(!describe(state, finished).isSubmitted, state)
+  assert.match(
+    describe('unreachable', {}, { isDeferred: true }).text,
+    /^Saved on this device, but “C” has not accepted it/,
+  )
   for (const work of [{ rejection: 'No.' }, { name: 'b' }]) assert.ok(!describe('current', finished, work).isSubmitted)
   assert.deepEqual(describe('current', { lesson: { recorded: 2, exercises: 4 } }), {
     text: 'Your assignment in “C” is not finished. Questions and tasks recorded: 2 of 4.',

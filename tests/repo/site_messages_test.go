@@ -21,7 +21,7 @@ var serverOnlyMessages = []string{
 	"belongs to this server", "the server’s storage is unavailable", "the server could not store the short link",
 	"This server stores the run", "the server runs on localhost", "until this server stops", "any other run on this server",
 	"on the same network as this server", "This server holds classes only in memory", "the person who runs this server",
-	"If the server’s address changes", "on the server’s computer", "until the server stops",
+	"If the server’s address changes", "on the server’s computer", "until the server stops", "the server has not accepted it",
 	// A site has no network between the page and the simulator, and accepts every host.
 	"Cannot reach the server", "a URL on this server",
 	// The only user of a site is exempt from the limits for each client.

@@ -77,12 +77,16 @@ export function listRemainingWork(status) {
 /**
  * Returns the text of the bar below an assignment. `isSubmitted` is true only if the class has recorded every part.
  * @param {AssignmentStatus} status
- * @param {{isOnline: boolean, isLate: boolean, isTest?: boolean}} context
+ * @param {{isOnline: boolean, isLate: boolean, isTest?: boolean, isDeferred?: boolean}} context  `isDeferred` says
+ *   that the latest attempt to send the work failed, and will be repeated.
  * @returns {{text: string, isSubmitted?: boolean}}
  */
-export function describeStatus(status, { isOnline, isLate, isTest }) {
+export function describeStatus(status, { isOnline, isLate, isTest, isDeferred }) {
   const { exercises, challenge, stars, isPending } = status
   if (isPending && !isOnline) return { text: 'Saved on this device. It will be sent when you are back online.' }
+  if (isPending && isDeferred) {
+    return { text: 'Saved on this device, but the server has not accepted it yet. This page keeps trying.' }
+  }
 
   if (exercises.includes('open')) {
     if (isTest) {

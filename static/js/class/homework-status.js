@@ -57,12 +57,16 @@ export function describeDueWork({ state, homework }, now) {
 /**
  * Says whether a class has recorded the work on a scenario, and what to do if it has not.
  * @param {ClassReport} report
- * @param {{name: string, classTitle: string, rejection?: string}} work  `rejection` is the class's
- *   reason for rejecting it.
+ * @param {{name: string, classTitle: string, rejection?: string, isDeferred?: boolean}} work  `rejection` is the
+ *   class's reason for rejecting it. `isDeferred` says that the class was reached, but could not take it for now.
  * @returns {{text: string, isSubmitted?: boolean, link?: string}} `link` labels a link to the assignment in the class.
  */
-export function describeSubmission({ state, homework }, { name, classTitle, rejection }) {
+export function describeSubmission({ state, homework }, { name, classTitle, rejection, isDeferred }) {
   const title = `“${classTitle}”`
+  const isRetrying = state === 'checking' || state === 'unreachable'
+  if (isDeferred && isRetrying) {
+    return { text: `Saved on this device, but ${title} has not accepted it yet. This page keeps trying.` }
+  }
   if (state === 'checking') return { text: `Checking with ${title}…` }
   if (state === 'refused') {
     return { text: `Not submitted, because you have no access to ${title} now.`, link: 'Open the class' }

@@ -160,13 +160,19 @@ export class QuestionFlow {
     })
   }
 
-  /** Ends the current question if it is about the presented run, because another run cannot answer it. */
+  /** The current question, if it is about the presented run, so that another run cannot answer it. */
+  get questionAboutRun() {
+    const question = this.#classroom.frame?.question
+    if (!question || question.puzzle) return undefined
+    const isAboutRun = question.lesson || question.at || question.answerKind !== 'choice'
+    return isAboutRun ? question : undefined
+  }
+
+  /** Ends the current question if it is about the presented run. */
   endQuestionAboutRun() {
     const classroom = this.#classroom
-    const question = classroom.frame?.question
-    if (!question || question.puzzle) return
-    const isAboutRun = question.lesson || question.at || question.answerKind !== 'choice'
-    if (!isAboutRun) return
+    const question = this.questionAboutRun
+    if (!question) return
 
     classroom.app.showToast('Ending the question about the earlier run. Its answers are saved.')
     void classroom.request({ do: 'close-question', question: question.id })
