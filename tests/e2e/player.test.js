@@ -154,6 +154,17 @@ chromiumTest(
   },
 )
 
+chromiumTest('a lesson that takes two visits shows no score for the second visit alone', async (openPage, { url }) => {
+  const address = `${url}/#/scenario/first-election`
+  const app = await openPage({}, address)
+  await advanceTo(app, 'Two messages in flight')
+  await app.page.goto('about:blank')
+  await app.page.goto(address)
+  await advanceTo(app, 'The takeaway')
+  await app.waitForText(/^Lesson complete/)
+  assert.equal(await app.page.getByText('first answers correct').count(), 0)
+})
+
 chromiumTest(
   'a reload, the playground and the browser’s Back button keep the step and the answers',
   async (openPage, { url }) => {
