@@ -7,6 +7,7 @@ import { test } from 'node:test'
 import { findCommandByKey } from '../../static/js/app/commands/menu-commands.js'
 import { listShortcuts } from '../../static/js/app/commands/shortcuts.js'
 import { advancePresentation } from '../../static/js/app/playback/presentation.js'
+import { getQuestionAtCursor } from '../../static/js/app/teaching/questions.js'
 import { captionAt } from '../../static/js/model/captions/captions.js'
 import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { IS_SAMPLE } from './sample.js'
@@ -427,6 +428,21 @@ test('quick presses of a presentation remote step as far through a run as patien
     return page.store.view.cursor
   }
   assert.equal(await pressSixTimes(0), await pressSixTimes(Infinity))
+})
+
+test('presses of a presentation remote that wait behind another input do not reveal a question', async t => {
+  const page = await (await setUpSlowPages(t))({ scenario: 'first-election' })
+  const { app, store } = page
+  store.set({ presenting: true })
+  for (let presses = 0; presses < 40; presses++) advancePresentation(app)
+  await page.receiveUntil(() => store.view.waitingInputs.length === 0)
+  assert.ok(getQuestionAtCursor(store), 'the presses should stop at the first question')
+  assert.equal(store.view.answers.size, 0)
+
+  advancePresentation(app)
+  await page.receive()
+  assert.equal(store.view.answers.size, 1)
+  app.closeSession()
 })
 
 test('Next change stops where a follower redirects a client, in a live run and in its recording', async t => {
