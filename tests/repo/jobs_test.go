@@ -44,16 +44,17 @@ func TestOnlyCIRunSamplesCheckAll(t *testing.T) {
 	testenv.RequireTool(t, "sh", "dash")
 	testenv.RequireTool(t, "npm", "npm")
 
-	// This copy of ./check prints the variable and the number of end-to-end test files instead of running the jobs.
+	// This copy of ./check prints the variable and the selected end-to-end test files instead of running the jobs.
 	const runJobs = `run_all_checks ${2+"$2"}`
-	const printSelection = `set -- $(list_e2e_files); echo "all=[${RAFTPLAY_ALL_TESTS-}] files=$#"; exit`
+	const printSelection = `set -- $(list_e2e_files); echo "all=[${RAFTPLAY_ALL_TESTS-}] files=$# first=$1"; exit`
 	before, after, found := strings.Cut(readFile(t, "check"), runJobs)
 	if !found {
 		t.Fatalf("./check does not contain %s", runJobs)
 	}
 	scripts := fstest.MapFS{
-		"check":   {Mode: 0o755, Data: []byte(before + printSelection + after)},
-		".ci/run": {Mode: 0o755, Data: []byte(readFile(t, ".ci/run"))},
+		"check":    {Mode: 0o755, Data: []byte(before + printSelection + after)},
+		"bin/date": {Mode: 0o755, Data: []byte("#!/bin/sh\necho $SECONDS_NOW\n")},
+		".ci/run":  {Mode: 0o755, Data: []byte(readFile(t, ".ci/run"))},
 	}
 	for _, name := range []string{"a", "b", "c", "d"} {
 		scripts["tests/e2e/"+name+".test.js"] = &fstest.MapFile{}
@@ -66,9 +67,11 @@ func TestOnlyCIRunSamplesCheckAll(t *testing.T) {
 	for command, want := range map[string]string{
 		"./check -all":    "all=[1] files=4",
 		"./check -all go": "all=[1] files=4",
-		".ci/run":         "all=[] files=2",
+		// The copy has no commit, so the time selects the half.
+		"SECONDS_NOW=11 .ci/run": "the odd-numbered files of tests/e2e, in alphabetical order.\nall=[] files=2 first=tests/e2e/a.",
+		"SECONDS_NOW=12 .ci/run": "the even-numbered files of tests/e2e, in alphabetical order.\nall=[] files=2 first=tests/e2e/b.",
 	} {
-		shell := exec.Command("sh", "-c", "unset RAFTPLAY_ALL_TESTS; "+command)
+		shell := exec.Command("sh", "-c", `unset RAFTPLAY_ALL_TESTS; export GIT_DIR=none PATH="$PWD/bin:$PATH"; `+command)
 		shell.Dir = dir
 		output, err := shell.CombinedOutput()
 		if err != nil || !strings.Contains(string(output), want) {
