@@ -65,6 +65,8 @@ var examples = []struct {
 	{"", elected + ", request: {node: N-1, command: leave N-1}" + crashesHalfway + ", restart: N-1", win(1), "N-1 crashed while it was a leader"},
 	{"nodes: 4", elected + ", crash: N-4, request: {node: N-1, command: leave N-4}" + crashesHalfway, leaderQuestion,
 		"N-2 and N-3 are the only running voters, but joint consensus requires 3 of 4 old voters and 2 of 3 new voters."},
+	{"", elected + ", request: {node: N-1, command: leave N-3}" + crashesHalfway, leaderQuestion,
+		"N-2 and N-3 are the only running voters, but joint consensus requires 2 of 3 old voters and 2 of 2 new voters."},
 
 	// These examples show the fates of a message.
 	{"", proposed + ", drop: {from: N-1, to: N-3}" + toN2 + ", delay: {from: N-2, to: N-1}", commit(1, 2),
