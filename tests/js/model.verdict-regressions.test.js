@@ -128,6 +128,36 @@ const CASES = [
     `Linearizability is violated. “add x 5” returns “x = 10” instead of “x = 5”. ${APPLIED_TWICE}`,
   ],
   [
+    'a stale leader stays because the changed message loses the election',
+    'isolated-leader',
+    ['drop', 11],
+    'Now N-1 stays leader of term 1. N-2 does not win term 2. N-2 has only 1 of the 2 votes that it needs. Timers are off, so no node retries on its own.',
+  ],
+  [
+    'the reply to a duplicate does not answer a retry',
+    'duplicated-entry',
+    ['drop', 13],
+    '“set x 1” still commits. Timers are off, so N-1 does not ask again on its own.',
+  ],
+  [
+    'an entry that an earlier leader has committed is not said to commit still',
+    'committed-before-crash',
+    ['drop', 20],
+    'N-2 stays leader of term 2. Timers are off, so N-2 does not ask again on its own.',
+  ],
+  [
+    'a reply that follows the confirmation of a read is needless',
+    'follower-read',
+    ['drop', 14],
+    'N-1 stays leader of term 1. N-1 already knows that N-3 has entry 1, so it does not need this reply.',
+  ],
+  [
+    'a retry that the nodes detect does not seem to be applied twice',
+    'retry-with-exactly-once',
+    ['delay', 19],
+    '“add x 5” still succeeds, 216 ms later. When the delayed message arrives, N-2 appends the command as entry 3.',
+  ],
+  [
     'a retry that both runs make is no cause',
     'lessons/client-asks-again',
     ['drop', 9],

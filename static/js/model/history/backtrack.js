@@ -67,8 +67,8 @@ export const findCommitEvent = (journal, node, index, upTo) =>
 const VOTE_NOTES = ['vote-granted', 'election-started', 'forced-election', 'pre-vote-won']
 
 /**
- * Reports whether an event casts or clears a vote, or restores an earlier one from the disk. If both votes are for the
- * same node, only the term changes.
+ * Reports whether an event casts or clears a vote, or restores an earlier one from the disk. If the node votes for the
+ * same candidate as in its previous term, only its term changes. A vote that a run starts with has no event.
  * @param {Event} event
  */
 export function changesVote(event) {
@@ -78,7 +78,7 @@ export function changesVote(event) {
 }
 
 /**
- * Reports whether a node has carried its vote over from an earlier term, as it does with the rule keepsOldVote.
+ * Reports whether a node's term has changed since it voted, as with the rule keepsOldVote or after an edit.
  * @param {Journal} journal
  * @param {Event} event  The event after which its node is examined.
  */
