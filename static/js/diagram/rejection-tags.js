@@ -79,7 +79,7 @@ const CLIENT_REASONS = {
 /**
  * @param {Event} event
  * @param {boolean} hidesReason
- * @param {boolean} [citesOldVote]  Whether a vote from an earlier term is the reason, so that no term may be named.
+ * @param {boolean} [citesOldVote]  Whether a vote from an earlier term is the reason, so that the tag omits the term.
  * @returns {Tag[]} a tag such as "Rejects: entry 3 is missing", or none if the node did not turn down a request. The
  *   tag gives no reason if the node recorded none.
  */
