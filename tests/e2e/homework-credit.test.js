@@ -410,7 +410,7 @@ serverTest(
   'a student learns that a full server has not accepted a solution, and can reopen an inactive run',
   async (openPage, { url }) => {
     const { teacher, enroll } = await startCourse(openPage, url)
-    let isFull = true
+    let isFull = false
     let closeRun = async () => {}
     const student = await openPage(PHONE, await enroll('Ada', 'A1'), page =>
       page.routeWebSocket(/live/, socket => {
@@ -418,16 +418,19 @@ serverTest(
         if (socket.url().includes('/sessions/')) closeRun = () => socket.close({ code: 4002, reason: 'inactive' })
         socket.onMessage(frame => {
           const { id, do: verb } = JSON.parse(String(frame))
-          if (!isFull || verb !== 'submit') return server.send(frame)
+          if (!isFull || !['submit', 'own-run'].includes(verb)) return server.send(frame)
           socket.send(JSON.stringify({ type: 'rejected', id, code: 'limit-reached', message: 'the storage is full' }))
         })
       }),
     )
     await student.button('Start Elect N-2').click()
+    await student.waitForStep()
+    isFull = true
     await electN2(student)
     await student.waitForText(/^Saved on this device, but the server has not accepted it yet/)
+    await student.primaryButton.click() // It leads back to the class.
+    await student.button('Try it myself').waitFor()
     isFull = false
-    await student.waitForText(/Submitted\. Your best is 3/)
     await waitForFinished(teacher, 'Elect N-2', '1 of 1')
 
     await closeRun()

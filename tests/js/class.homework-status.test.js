@@ -31,6 +31,7 @@ test('owed work omits finished, excused and former assignments, and is ordered b
   )
   assert.match(describeDueWork({ state: 'current', homework }, Date.parse('2030-02-15')), /^Was due /)
   assert.equal(describeDueWork({ state: 'unreachable', homework: [] }, 0), 'Could not check what is due.')
+  assert.match(describeDueWork({ state: 'unreachable', homework: [], hasDeferredWork: true }, 0), /not submitted yet/)
 })
 
 test('work is called submitted only if the class has just confirmed all of it', () => {

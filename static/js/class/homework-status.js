@@ -9,7 +9,10 @@ import { formatMoment } from './deadline.js'
  * @typedef {{name: string, title: string, deadline?: string, score: Score|null}} Homework  `deadline`
  *   includes any extension.
  */
-/** @typedef {{state: MembershipState, homework: Homework[]}} ClassReport  `homework` is as of the last contact. */
+/**
+ * @typedef {{state: MembershipState, homework: Homework[], hasDeferredWork?: boolean}} ClassReport  `homework` is as of
+ *   the last contact.
+ */
 
 /**
  * Lists the assignments that accept work.
@@ -42,8 +45,9 @@ export const listOwed = homework =>
  * @param {ClassReport} report
  * @param {number} now  in Unix milliseconds
  */
-export function describeDueWork({ state, homework }, now) {
+export function describeDueWork({ state, homework, hasDeferredWork }, now) {
   if (state === 'checking') return 'Checking what is due…'
+  if (state === 'unreachable' && hasDeferredWork) return 'Your work is saved on this device, but not submitted yet.'
   if (state === 'unreachable') return 'Could not check what is due.'
   if (state === 'waiting') return 'Waiting for approval.'
   if (state === 'refused') return 'You have no access to this class now.'
@@ -58,7 +62,7 @@ export function describeDueWork({ state, homework }, now) {
  * Says whether a class has recorded the work on a scenario, and what to do if it has not.
  * @param {ClassReport} report
  * @param {{name: string, classTitle: string, rejection?: string, isDeferred?: boolean}} work  `rejection` is the
- *   class's reason for rejecting it. `isDeferred` says that the class was reached, but could not take it for now.
+ *   class's reason for rejecting it. `isDeferred` says that the class was reached, but temporarily could not accept it.
  * @returns {{text: string, isSubmitted?: boolean, link?: string}} `link` labels a link to the assignment in the class.
  */
 export function describeSubmission({ state, homework }, { name, classTitle, rejection, isDeferred }) {

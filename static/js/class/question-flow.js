@@ -160,7 +160,7 @@ export class QuestionFlow {
     })
   }
 
-  /** The current question, if it is about the presented run, so that another run cannot answer it. */
+  /** The current question, if it depends on the presented run. */
   get questionAboutRun() {
     const question = this.#classroom.frame?.question
     if (!question || question.puzzle) return undefined
