@@ -28,7 +28,7 @@ var errorHints = []struct{ code, hint string }{
 	{"53300", "PostgreSQL has too many connections; raise max_connections, or set a smaller pool_max_conns in the --store URL"},
 	{"25006", "the PostgreSQL server is read-only or a standby; connect to the primary, or list several hosts with target_session_attrs=read-write"},
 	{"42", "the raftplay schema in the database has been altered; restore it from a backup"},
-	{codeLockNotAvailable, "cannot upgrade the schema while a long transaction, such as a backup, uses it; start again when that has ended"},
+	{codeLockNotAvailable, "cannot upgrade the schema while a long transaction, such as a backup, uses it; restart Raftplay after the transaction ends"},
 	{"57P", "PostgreSQL is restarting; wait until it accepts connections again"},
 }
 
