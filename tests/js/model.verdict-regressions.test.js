@@ -158,6 +158,12 @@ const CASES = [
     '“add x 5” still succeeds, 216 ms later. When the delayed message arrives, N-2 appends the command as entry 3.',
   ],
   [
+    'a retry that is rejected for an expired session does not seem to be applied twice',
+    'retry-after-session-expiry',
+    ['drop', 34],
+    '“add x 5” commits, but the client never learns that. The client sends the request again.',
+  ],
+  [
     'a retry that both runs make is no cause',
     'lessons/client-asks-again',
     ['drop', 9],

@@ -20,3 +20,14 @@ export const findNoteArgs = (event, name) => event.notes?.find(([other]) => othe
  * @returns {boolean} whether the event forces a configuration on its node
  */
 export const isForcedConfiguration = event => hasNote(event, 'configuration-forced')
+
+/** The notes with which a node declines to apply a request's entry. */
+const SKIP_NOTES = new Set(['duplicate-request', 'already-acknowledged', 'no-session'])
+
+/**
+ * @param {Event} event
+ * @param {number|undefined} serial
+ * @returns {boolean} whether the event's node declines to apply the request with that serial number
+ */
+export const skipsRequest = (event, serial) =>
+  event.notes?.some(([name, skipped]) => SKIP_NOTES.has(name) && skipped === serial) ?? false
