@@ -22,6 +22,7 @@ import { PREVIEW_CLAIMS } from './previews.js'
 import { PseudocodeChecker } from './pseudocode.js'
 import { SENTENCE_CLAIMS } from './sentences.js'
 import { checkStory } from './story.js'
+import { holdsWhenRead } from './tenses.js'
 
 /** @import { WhyTarget } from '../../static/js/model/why/causes.js' */
 /** @import { Facts } from './facts.js' */
@@ -237,7 +238,7 @@ export class Checker {
     if (!before.id || (event.kind !== 'handle' && event.kind !== 'lose')) return
     const { message } = journal.message(event.messageId ?? 0)
     if (message.to !== f.id || f.isLostByNetwork) return
-    const text = previewDelivery(message, before, rules, journal)
+    const text = previewDelivery(message, journal.at(event.seq - 1).nodes, rules, journal)
     if (text !== describeMessageContents(message)) this.#checkText(text, f, journal, [])
   }
 
@@ -246,7 +247,15 @@ export class Checker {
     const { reason, seq } = traceCause(journal, target, upTo)
     const f = run[('event' in target ? target.event : seq) - 1]
     if (!f) return
-    this.#checkText(reason, f, journal, 'index' in target ? [target.index] : listAffectedIndexes(f))
+    const sentences = this.#checkText(reason, f, journal, 'index' in target ? [target.index] : listAffectedIndexes(f))
+
+    // The history of a message offers a question about an event until the end of the run. A summary that gives no
+    // reason only repeats the event's caption.
+    const reading = run[('event' in target ? run.length : upTo) - 1]
+    for (const sentence of reason.startsWith('Because') ? sentences : []) {
+      const key = `the present tense is true when it is read: ${sentence.replace(/\d+/g, '#')}`
+      this.#record(key, holdsWhenRead(sentence, f, reading), f, () => `“${reason}” at event ${reading.event.seq}`)
+    }
 
     // A true account of an earlier vote for the same node would not answer the question.
     if ('vote' in target) {
@@ -256,10 +265,14 @@ export class Checker {
     }
   }
 
-  /** @param {string} text @param {Facts} f @param {Journal} journal @param {number[]} indexes */
+  /**
+   * @param {string} text @param {Facts} f @param {Journal} journal @param {number[]} indexes
+   * @returns {string[]} the sentences that do not merely restate the event
+   */
   #checkText(text, f, journal, indexes) {
     const computed = listRestatements(f, journal).reduce((rest, part) => rest.replace(part, ''), text)
-    for (const sentence of splitSentences(computed)) {
+    const sentences = splitSentences(computed)
+    for (const sentence of sentences) {
       const isForeign = Boolean(f.nodes[1].foreign)
       const key = `${isForeign} ${sentence}`
       if (!this.#matchCache.has(key)) this.#matchCache.set(key, matchSentence(sentence, isForeign))
@@ -281,6 +294,7 @@ export class Checker {
       }
       this.#record(match.pattern, named && match.claim(f, args, indexes), f, describe)
     }
+    return sentences
   }
 
   /** @param {string} key @param {unknown} holds @param {Facts} f @param {() => string} describe */

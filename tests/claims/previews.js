@@ -2,6 +2,7 @@
  * The claims of the sentences that predict what delivering a message would do. Each sentence is computed from the state
  * before a delivery, and its claim is evaluated against the event that the delivery caused.
  */
+import { isFaithful } from './sentences.js'
 
 /** @import { Facts } from './facts.js' */
 
@@ -29,7 +30,10 @@ export const PREVIEW_CLAIMS = {
     rejects(f, f.message.type === 'RequestVote' ? 'vote-stale-term' : 'append-stale-term') && f.before.term === term,
   '{at} would reject it, because it has voted for (?:itself|{node}) in term {n}': (f, [node = f.id, term]) =>
     rejects(f, 'already-voted') && f.before.votedFor === node && f.before.term === term,
-  '{at} would reject it, because its log is more up to date than {from}’s': f => rejects(f, 'vote-log-behind'),
+  '{at} would reject it, because(, according to the request,)? its log is more up to date than {from}’s': (
+    f,
+    [quoted],
+  ) => rejects(f, 'vote-log-behind') && isFaithful(f, quoted),
   'It asks for a vote in term {n}, which {at} would grant': (f, [term]) =>
     accepts(f) && f.after.votedFor === f.message.from && f.after.term === term,
   '{at} would reject it, because it does not have entry {n}': (f, [index]) =>

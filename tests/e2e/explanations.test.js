@@ -153,7 +153,7 @@ chromiumTest('on a phone, an explanation leaves the highlighted causes visible',
   const whyButton = app.button('Why is entry 1 committed on N-1?')
   await whyButton.click()
   await app.page
-    .getByText('Because N-1 and N-2 (2 of 3) have stored the entry, and it is from the leader’s current term (§5.4.2).')
+    .getByText('Because N-1 and N-2 (2 of 3) had stored the entry, and it was from N-1’s current term (§5.4.2).')
     .waitFor()
   const card = await app.page.locator('rp-explanation').boundingBox()
   const cause = app.diagram.locator('.highlighted').last()

@@ -67,6 +67,14 @@ export function isUpToDate(lastIndex, lastTerm, { log, commitIndex }, rules = {}
 }
 
 /**
+ * Reports whether a request for a vote names the last entry of a node's log.
+ * @param {{lastLogIndex?: number, lastLogTerm?: number}} request
+ * @param {NodeState} node
+ */
+export const describesLogOf = ({ lastLogIndex = 0, lastLogTerm = 0 }, { log }) =>
+  log.lastIndex === lastLogIndex && log.lastTerm === lastLogTerm
+
+/**
  * The tallies of each past election, keyed by the winning event, because computing them replays part of the journal.
  * @type {WeakMap<Event, QuorumTally[]>}
  */

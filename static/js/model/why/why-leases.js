@@ -31,7 +31,7 @@ export function wasFiredEarly(journal, event) {
  */
 export function explainLeaseRead(journal, event, until) {
   const { node = 0 } = event
-  const reason = `${nodeName(node)} holds a lease until ${until} ms and assumes that no other leader is elected before then (diss. §6.4.1)`
+  const reason = `${nodeName(node)} held a lease until ${until} ms and assumed that no other leader would be elected before then (diss. §6.4.1)`
 
   const { term } = journal.at(event.seq).nodes[node]
   const elected = journal.events(0, event.seq).find(other => {
@@ -42,7 +42,7 @@ export function explainLeaseRead(journal, event, until) {
 
   const winner = elected.node ?? 0
   const newTerm = journal.at(elected.seq).nodes[winner].term
-  const refutation = `That assumption is wrong, because ${nodeName(winner)} has been elected in term ${newTerm}`
+  const refutation = `That assumption was wrong, because ${nodeName(winner)} had been elected in term ${newTerm}`
   const voters = [winner, ...listSupporters(electionTallies(journal, elected.seq))]
   const cause = voters.map(voter => explainEarlyVote(journal, voter, elected, node)).find(Boolean)
   return cause ? `${reason}. ${refutation}. ${cause}` : `${reason}. ${refutation}`
@@ -79,6 +79,6 @@ function explainEarlyVote(journal, voter, elected, holder) {
   if (message?.type !== 'RequestVote' || leftSeq !== votedSeq) return ''
   const isDuringLease = time < journal.at(leftSeq).nodes[holder].leaseUntil
   const when = isDuringLease ? 'during the lease' : `while it still heard from ${nodeName(holder)}`
-  const reason = message.forced ? 'the election was forced' : 'leader stickiness is off'
+  const reason = message.forced ? 'the election was forced' : 'leader stickiness was off'
   return `${name} voted ${when} because ${reason} (diss. §4.2.3)`
 }
