@@ -91,7 +91,7 @@ var messagePhrases = []string{
 	"It is a heartbeat[commits:, and it carries commit index {leaderCommit}].",
 	"[commits: · commit {leaderCommit}]",
 	"[commits:commit {leaderCommit}]",
-	"log matches[roles: the leader’s] through",
+	"log matched[roles: the leader’s] through",
 	"was rejected[terms: because its term is older than term {term}]",
 	"[terms: · stale term]",
 	"[terms:stale term]",

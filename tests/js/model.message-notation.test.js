@@ -65,6 +65,8 @@ test('screen readers get the chips and the outcome in words', () => {
   assert.equal(describeContent(message('ClientRequest', { text: 'set x 2' })), 'set x 2')
   assert.equal(describeContent(append(1, 1, 1, 2)), 'carries entries 3 to 5 from term 1, entry 6 from term 2 (no-op)')
   assert.equal(describeContent(message('AppendEntriesReply', {})), 'rejected')
+  const snapshot = message('InstallSnapshot', { lastLogIndex: 2, done: 1 })
+  assert.equal(describeContent(snapshot), 'carries a snapshot through index 2')
 })
 
 test('a message shows its term unless the receiver is known to have the same term', () => {

@@ -74,3 +74,20 @@ test('only the description of a client’s message quotes its command or result'
     'Response from N-2 to the client',
   )
 })
+
+test('a reply describes its sender’s log in the past tense, because the log may have changed since', () => {
+  /** @param {Message['type']} type @param {Partial<Message>} fields */
+  const describe = (type, fields) => describeMessageContents({ id: 1, type, from: 2, to: 1, term: 1, ...fields })
+  assert.equal(
+    describe('AppendEntriesReply', { ok: 1, matchIndex: 2 }),
+    'It reports that the sender’s log matched the leader’s through index 2.',
+  )
+  assert.equal(
+    describe('AppendEntriesReply', { lastLogIndex: 1 }),
+    'The request was rejected, and the sender’s log ended at index 1.',
+  )
+  assert.equal(
+    describe('InstallSnapshotReply', { ok: 1, matchIndex: 2 }),
+    'It reports that the sender had the log through index 2.',
+  )
+})

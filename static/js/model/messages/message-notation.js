@@ -31,6 +31,15 @@ export const OUTCOME_ICONS = {
 export const formatIndexRange = (first, last) => (first === last ? `${last}` : `${first}–${last}`)
 
 /**
+ * Reports whether a message carries a complete snapshot whose last index is known.
+ * @param {Message} message
+ */
+function isWholeSnapshot({ type, done, offset, lastLogIndex }) {
+  const isComplete = Boolean(done) && !offset
+  return type === 'InstallSnapshot' && isComplete && Boolean(lastLogIndex)
+}
+
+/**
  * Returns one chip for each entry that a message carries. A batch of more than `limit` entries has one chip for each
  * term instead, and if those are still too many, the oldest are merged. A complete snapshot is one range.
  * @param {Message} message
@@ -38,9 +47,8 @@ export const formatIndexRange = (first, last) => (first === last ? `${last}` : `
  * @returns {EntryChip[]} the chips in log order, or none if the implementation does not report the indexes
  */
 export function entryChips(message, limit = 3) {
-  const isWholeSnapshot = message.type === 'InstallSnapshot' && message.done && !message.offset
-  if (isWholeSnapshot && message.lastLogIndex) {
-    return [{ text: `#${formatIndexRange(1, message.lastLogIndex)}`, term: 0, command: '' }]
+  if (isWholeSnapshot(message)) {
+    return [{ text: `#${formatIndexRange(1, message.lastLogIndex ?? 0)}`, term: 0, command: '' }]
   }
   if (!message.entries || isUnknownField(message, 'prevLogIndex')) return []
 
@@ -86,6 +94,8 @@ export function messageOutcome(message) {
  * @returns {string} the message's outcome or chips in words, for screen readers, or '' if it has neither
  */
 function describeNotation(message) {
+  if (isWholeSnapshot(message)) return `carries a snapshot through index ${message.lastLogIndex}`
+
   const chips = entryChips(message).map(({ text, term, command }) => {
     const indexes = text.slice(1) // The text is "#4" or "#4–9".
     let phrase = indexes.includes('–') ? `entries ${indexes.replace('–', ' to ')}` : `entry ${indexes}`
