@@ -173,7 +173,7 @@ const CASES = [
     'no tally leaves out a copy that is in the leader’s log but not on its disk',
     'examples/parallel-writes',
     ['delay', 16, 17],
-    '“set x 2” is lost before it commits, which Raft allows. The next leader, N-2, lacks entry 3 of term 1. N-2 rejects its delayed message, because it has moved on from term 1 to term 2.',
+    '“set x 2” is lost before it commits, which Raft allows. The next leader, N-2, lacks entry 3 of term 1. N-2 rejects its delayed message, because it is in term 2, not the message’s term 1.',
   ],
 ]
 
