@@ -32,6 +32,8 @@ chromiumTest('every example in the command dialog is a valid command', async ope
   await app.elect(1)
   for (const example of ['set x 1', 'add x 1', 'get x', 'delete x']) {
     await app.chooseNodeAction(1, 'Send a command…')
+    const proposal = await app.dialog.getByLabel('Command', { exact: true }).inputValue()
+    assert.equal(proposal, example === 'set x 1' ? 'set x 1' : 'set x 2', 'the proposal differs from earlier commands')
     await app.dialog.getByRole('button', { name: example, exact: true }).click()
     await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
     await app.dialog.waitFor({ state: 'detached' })

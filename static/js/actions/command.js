@@ -25,7 +25,7 @@ class CommandDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')
 
   #task = getTaskStatus(this.app.store)?.task
-  command = this.#task ? '' : 'add x 1'
+  command = this.#task ? '' : (this.app.store.branch?.landmarks.suggestCommand(this.app.store.view.cursor) ?? '')
   hold = ''
   client = ''
   /** The node that the user chose, or '' to send the command to the current leader. */
