@@ -21,6 +21,8 @@ const (
 	toN2          = ", deliver: {from: N-1, to: N-2}"
 	fromN2        = ", deliver: {from: N-2, to: N-1}"
 	transfer      = ", transfer: {node: N-1, to: N-2}"
+	succeeded     = ", crash: N-1, timeout: N-2, drain: {until: {elected: N-2}}"
+	splitVote     = "timeout: N-1, timeout: N-2, timeout: N-3"
 	slowElections = "rules: {preVote: true}\ntimers: {electionTimeout: 1000-1500, heartbeatInterval: 100}"
 	// N-1 takes snapshots faster than it can send one to N-3.
 	restartingSnapshots = elected + ", crash: N-3, request: {node: N-1, command: set a 1}, request: {node: N-1, command: set b 1}, " +
@@ -121,6 +123,11 @@ var examples = []struct {
 	{reads, elected + ", crash: N-3" + setX + ", drain, compact: N-1, restart: N-3" + readAtN1 + ", drop: {to: N-2}", request(2),
 		"N-1 sent N-3 a snapshot instead of a heartbeat"},
 
+	// These examples are about entries that more than one leader has replicated.
+	{"rules: {leaderNoOp: false}", proposed + toN2 + succeeded, commit(2, 1), "Entry 1 is from term 1, and a leader commits older entries only"},
+	{"", elected + succeeded, commit(2, 1), "No majority has confirmed entry 1 to N-2. N-1 committed the entry"},
+	{"", proposed + toN2 + ", isolate: N-1, timeout: N-2, drain", commit(1, 2), "No majority has confirmed entry 2 to N-1."},
+
 	// These examples are about empty cells.
 	{"", "", entry(1, 1), "No node has an entry at index 1. No node has won an election yet."},
 	{"", committed, commit(2, 1000000), "The longest log ends at index 2."},
@@ -152,6 +159,8 @@ var examples = []struct {
 	{"", overtaken, commit(1, 2), "Entry 2 of N-1 can never be committed, and will be overwritten. N-1 is a stale leader"},
 	{"", overtaken, commit(1, 3), "Entry 3 of N-1 can never be committed"},
 	{"", overtaken + ", compact: N-2, crash: N-2", commit(1, 2), "Entry 2 of N-1 can never be committed"},
+	{"", overtaken + ", crash: N-2", commit(1, 2), "can never be committed, and will be overwritten. N-2 has committed a different entry at index 2"},
+	{"", overtaken + ", crash: N-2, restart: N-2", request(2), "Entry 3 of N-1 can never be committed"},
 	{"rules: {voteComparesLogs: false}", overtaken, commit(1, 2), "The log of N-1 conflicts with a committed entry."},
 	{"", proposed + toN2 + ", isolate: N-1, timeout: N-2, drain", request(1), "only the result has not reached the client. N-1 is a stale leader"},
 	{"", proposed + toN2 + ", drop: {all: true}, timeout: N-2, drain", request(1), "has not reached the client. N-2 started an election for term 2."},
@@ -192,6 +201,10 @@ var examples = []struct {
 	// These examples are about elections and leadership transfers.
 	{"nodes: 4", "timeout: N-1, timeout: N-2, deliver: {from: N-1, to: N-3}, deliver: {from: N-2, to: N-4}, drain", win(1),
 		"Term 1 has a split vote, which only an election in a later term can resolve (§5.2): N-1 and N-3 voted for N-1; N-2 and N-4 voted for N-2."},
+	{"", splitVote + ", drain, timeout: N-2, drain", win(1),
+		"N-1 did not win the election for term 1. N-2 now leads term 2. Term 1 had a split vote"},
+	{"", splitVote + ", drain, timeout: N-2", win(1), "Term 1 had a split vote"},
+	{"", "timeout: N-1, timeout: N-2, drain, timeout: N-3, drain", win(2), "N-3 now leads term 2. N-1 won the election for term 1."},
 	{"rules: {leaderStickiness: true}", elected + ", timeout: N-2, deliver: {from: N-2, to: N-3}", win(2), "N-3 ignored the RequestVote from N-2: leader N-1"},
 	{"", elected + ", timeout: N-2, deliver: {from: N-2, to: N-3}, crash: N-2, restart: N-2", win(2), "N-2 crashed while it was a candidate in term 2."},
 	{"", elected + ", request: {node: N-1, command: learner N-4}, drain", win(4), "N-4 is a learner, which receives entries"},

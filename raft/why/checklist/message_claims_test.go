@@ -461,7 +461,10 @@ var messageClaims = map[string]func(w *world) bool{
 	"%s became a follower: it %s.":     func(w *world) bool { return w.noted(0, 1) },
 	"No node has won an election yet.": func(w *world) bool { return w.lastElected() == nil },
 	"%s won the election for term %d.": func(w *world) bool { return w.hasWon(w.node(0).ID, w.term(1)) },
-	"Term %d has a split vote, which only an election in a later term can resolve (§5.2): %s.": isSplit,
+	"Term %d has a split vote, which only an election in a later term can resolve (§5.2): %s.": func(w *world) bool {
+		return w.where(func(n *trace.NodeState) bool { return n.CurrentTerm > w.term(0) }) == 0 && isSplit(w)
+	},
+	"Term %d had a split vote (§5.2): %s.": isSplit,
 
 	"%s has begun to transfer leadership to %s": func(w *world) bool { return w.transfer().Node == w.node(0).ID },
 	"%s has sent TimeoutNow": func(w *world) bool {

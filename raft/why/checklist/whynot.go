@@ -192,6 +192,7 @@ type tally struct {
 	counter raft.NodeID
 	config  raft.Configuration
 	counted raft.NodeSet
+	isOver  bool                       // isOver is true if the counter has moved on to a later term.
 	summary []string                   // summary holds the sentences that come first if counted is not a quorum.
 	explain func(raft.NodeID) []string // explain says why a voter has not been counted.
 }
@@ -219,7 +220,12 @@ func (c *checklist) requireQuorum(metText, unmetText string, t tally) bool {
 		c.addReasons(say("%s is a learner, so it does not count.", id))
 	}
 
-	c.addReasons(say("So far: %s (%s).", listNodes(t.counted&voters), describeQuorum(t.config)))
+	counted, quorum := listNodes(t.counted&voters), describeQuorum(t.config)
+	if t.isOver {
+		c.addReasons(say("Votes received: %s (%s).", counted, quorum))
+	} else {
+		c.addReasons(say("So far: %s (%s).", counted, quorum))
+	}
 	return false
 }
 
