@@ -34,7 +34,27 @@ func (a *advisor) electLeader() bool {
 	if a.state.Running {
 		return a.waitForElection()
 	}
-	return a.timeOutWinner(preparation{}, a.cluster) || a.timeOutAfterContactExpires()
+	if a.isElectionSucceeding() {
+		return a.suggestDelivery() // A timeout would only disrupt that election.
+	}
+
+	p, prepared := preparation{}, a.cluster
+	if len(a.deliverable) > 0 {
+		p = preparation{phrase: "deliver the messages", actions: []sim.Action{a.deliverAll()}}
+		prepared = a.try(a.cluster, p.actions...)
+	}
+	return a.timeOutWinner(p, prepared) || a.timeOutAfterContactExpires()
+}
+
+// isElectionSucceeding reports whether the messages in flight and the unflushed writes are enough to elect a leader.
+func (a *advisor) isElectionSucceeding() bool {
+	isIdle := len(a.deliverable) == 0 && a.selectNodes(a.running, hasUnflushedWrites) == 0
+	if isIdle {
+		return false
+	}
+	after := a.try(a.cluster, a.deliverAll())
+	wins := func(n *trace.NodeState) bool { return n.Role != raft.Leader && a.leadsQuorum(after, n.ID) }
+	return after != nil && a.selectNodes(a.running, wins) != 0
 }
 
 // waitForElection suggests letting the timers run if some node then leads a quorum, and reports whether it did so.
@@ -120,7 +140,9 @@ func (a *advisor) describeTimeout(p preparation, n *trace.NodeState, timeouts in
 		return p.sentence(instruction) + " Its first election will fail, so deliver the messages and time it out again."
 	case len(p.actions) > 0:
 		return p.sentence(instruction)
-	case n.Role != raft.Follower:
+	case isCandidate(n) && len(a.listPending()) > 0: // The messages are held, or wait at a paused node.
+		return p.sentence(instruction + " again")
+	case isCandidate(n):
 		return fmt.Sprintf("%s has no majority and no messages are in flight. %s",
 			n.ID, p.sentence(instruction+" again"))
 	case stopped != 0:

@@ -208,6 +208,8 @@ func anyNode(*trace.NodeState) bool { return true }
 
 func isDown(n *trace.NodeState) bool { return !n.Up }
 
+func hasUnflushedWrites(n *trace.NodeState) bool { return n.Disk.Writes > 0 }
+
 // goal reports whether a trial had the intended effect on its copy of the cluster.
 type goal func(after *sim.Cluster) bool
 

@@ -218,10 +218,10 @@ var oftenIdle = randomrun.Mix{}.Verbs(2, sim.Timeout, sim.Restart).Verbs(1, sim.
 	Moves(1, randomrun.Plain(sim.Pause), randomrun.Plain(sim.Isolate), randomrun.Always(sim.Action{Do: sim.Heal})).
 	Moves(1, randomrun.Plain(sim.CutLink).With(func(d *randomrun.Draw, a *sim.Action) { a.To = d.AnyNode() }))
 
-// checkHint carries out h on a fork of run, and returns an error if the result contradicts its text.
+// checkHint carries out h on a fork of run, and returns an error if the state or the result contradicts its text.
 func checkHint(run *sim.Run, h checklist.Hint) error {
 	after, err := applyAsOnPage(run, h.Actions...)
-	if err != nil {
+	if err = errors.Join(err, checkWords(run, h)); err != nil {
 		return err
 	}
 	if strings.HasPrefix(h.Text, "Advance time") != (h.Fix != nil && strings.HasPrefix(h.Fix.Label, "Advance")) {

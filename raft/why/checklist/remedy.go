@@ -175,8 +175,8 @@ func (a *advisor) finishByHand(t target) bool {
 	if a.state.Running || t.holds == nil {
 		return false
 	}
-	if a.offer("Deliver the messages.", t.holds, a.deliverAll()) {
-		return true
+	if after := a.try(a.cluster, a.deliverAll()); after != nil && t.holds(after) {
+		return a.suggestDelivery()
 	}
 
 	if a.leader == nil {
@@ -190,6 +190,16 @@ func (a *advisor) finishByHand(t target) bool {
 	text := fmt.Sprintf("Send a heartbeat from %s and deliver the messages.", a.leader.ID)
 	heartbeat := sim.Action{Do: sim.Heartbeat, Node: a.leader.ID}
 	return a.offer(text, t.holds, heartbeat, a.deliverAll())
+}
+
+// suggestDelivery suggests delivering the messages, and reports whether there are any. A trial's delivery can succeed
+// without messages, because it also flushes the disks.
+func (a *advisor) suggestDelivery() bool {
+	if len(a.deliverable) == 0 {
+		return false
+	}
+	a.setHint("Deliver the messages.", []sim.Action{a.deliverAll()})
+	return true
 }
 
 // newRemedy returns the hint that carries out a confirmed diagnosis, or that warns of its harm.

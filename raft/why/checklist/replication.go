@@ -34,7 +34,7 @@ func (a *advisor) deliverPending() bool {
 // flushWrite suggests a flush on the first running node that has unflushed writes. It reports
 // whether it has set the hint.
 func (a *advisor) flushWrite() bool {
-	unflushed := a.selectNodes(a.running, func(n *trace.NodeState) bool { return n.Disk.Writes > 0 })
+	unflushed := a.selectNodes(a.running, hasUnflushedWrites)
 	if unflushed == 0 {
 		return false
 	}
