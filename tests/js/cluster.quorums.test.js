@@ -49,6 +49,12 @@ const CASES = [
     'timeout: N-1, deliver: {to: N-2}, crash: N-1',
     'Voted for N-1 in term 1: N-1 and N-2; a majority, but did not win.',
   ],
+  [
+    'a candidate’s own vote counts although it does not set votedFor',
+    'rules: {keepsOldVote: true}',
+    'timeout: N-1, deliver: {to: N-2}, deliver: {to: N-1}',
+    'Voted for N-1 in term 1: N-1 and N-2; a majority.',
+  ],
   ['the voters stay after the no-op commits', '', ELECT, 'Voted for N-1 in term 1: N-1, N-2 and N-3; a majority.'],
   ['a command replaces the voters', '', WRITE, 'Stores entry 2: N-1; needs 1 more.'],
   [
@@ -202,7 +208,7 @@ class Oracle {
     if (node.role !== CANDIDATE && node.role !== LEADER) return
     const election = this.election(node.id, node.term)
     const starts = node.term !== before.term || before.role < CANDIDATE
-    if (starts && node.votedFor === node.id) election.votes.add(node.id)
+    if (starts) election.votes.add(node.id)
     if (starts) election.hasWon = false
     election.hasWon ||= node.role === LEADER && before.role !== LEADER
     for (const set of [before.voters, before.oldVoters]) election.voterSets.add(set)
