@@ -73,6 +73,41 @@ test('each candidate’s tally shows granted, in-flight, missing and rejected vo
   )
 })
 
+/** Describes the tallies at the end of a scenario. @param {string} steps @param {string} [header] */
+async function describeLastTallies(steps, header = '') {
+  const { journal } = await playScenario(`title: T\n${header}\nsteps: [${steps}]\n`)
+  return computeTallies(journal, journal.at(journal.length)).map(describeTally)
+}
+
+test('a candidate’s tally ignores rejections from an earlier term', async () => {
+  const split = 'timeout: N-1, timeout: N-2, timeout: N-3, deliver: {type: RequestVote, all: true}'
+  const [tally] = await describeLastTallies(`${split}, timeout: N-1`)
+  assert.equal(tally, 'N-1, term 2, votes: 1 of 3, needs 2. yes: N-1; no reply yet: N-2 and N-3.')
+})
+
+test('a pre-candidate’s tally ignores pre-votes for an earlier term', async () => {
+  const steps = 'timeout: N-1, deliver: {to: N-2}, deliver: {to: N-3}, deliver: {from: N-2, to: N-1}, timeout: N-1'
+  assert.deepEqual(await describeLastTallies(steps, 'rules: {preVote: true}'), [
+    'N-1, term 1, pre-votes: 1 of 3, needs 2. yes: N-1; no reply yet: N-2 and N-3.',
+  ])
+})
+
+test('a leader’s tally ignores acknowledgments from an earlier term', async () => {
+  const steps = `timeout: N-1, drain, request: {node: N-1, command: set x 1}, deliver: {to: N-2}, drop: {to: N-3},
+    crash: N-1, restart: N-1, timeout: N-1, deliver: {to: N-3}, deliver: {from: N-3, to: N-1},
+    deliver: {to: N-3}, deliver: {from: N-3, to: N-1}`
+  assert.deepEqual(await describeLastTallies(steps, 'rules: {leaderNoOp: false}'), [
+    'N-1, term 2, entry 1: on 1 of 3, needs 2. yes: N-1; not acknowledged yet: N-2 and N-3.',
+  ])
+})
+
+test('a winner’s tally does not call a late vote missing', async () => {
+  const steps = 'timeout: N-1, deliver: {type: RequestVote, all: true}, deliver: {type: RequestVoteReply, all: true}'
+  assert.deepEqual(await describeLastTallies(steps), [
+    'N-1, term 1, votes: 2 of 3, a majority. yes: N-1 and N-2; no reply before the win: N-3.',
+  ])
+})
+
 test('a tally’s title states the count in plain words', () => {
   const { journal } = manualRun
   const tallies = computeTallies(journal, journal.at(sectionEnd(manualRun, 'The votes are split')))
@@ -122,6 +157,8 @@ steps:
   assert.deepEqual(computeTallies(journal, journal.at(journal.length)).map(formatTallyTitle), [
     'Entry 2 is on 1 of 3 nodes',
   ])
+  const [tally] = computeTallies(journal, journal.at(journal.length))
+  assert.match(describeTally(tally), /not acknowledged yet: N-2 and N-3/, 'N-2 has replied, with a rejection')
 })
 
 test('in manual mode, messages wait at their receiver or at the partition', () => {

@@ -3,7 +3,7 @@
  * in replicating its last entry.
  *
  * @typedef {'yes'|'yesInFlight'|'pending'|'noInFlight'|'no'} VoterResponse  The state of one voter. 'pending' means
- *   that it has not replied yet.
+ *   that the node has not counted a reply from it.
  *
  * @typedef {object} Tally
  * @property {number} node
@@ -16,6 +16,7 @@
  * @property {number[]} [holders]  The voters that store the entry, which the leader may not know yet.
  * @property {number} [index]  The entry's index.
  * @property {boolean} [hasRival]  Whether another node also acts as a leader.
+ * @property {boolean} [hasWon]  Whether the tally shows the votes at the moment at which the node won.
  */
 
 import { knowsReplication } from '../model/journal/reported-state.js'
@@ -63,9 +64,7 @@ export function candidateTallies(state, node) {
   /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
   for (const message of pendingReplies(state, node, type)) {
-    if (!message.ok || isCurrentReply(message, node)) {
-      inFlight.set(message.from, message.ok ? 'yesInFlight' : 'noInFlight')
-    }
+    if (isCurrentReply(message, node)) inFlight.set(message.from, message.ok ? 'yesInFlight' : 'noInFlight')
   }
 
   return tallyQuorums(node, node.granted, node.rejected).map(quorum =>
@@ -78,7 +77,12 @@ export function candidateTallies(state, node) {
  * @param {Message} message
  * @param {NodeState} node
  */
-const isCurrentReply = (message, node) => node.role !== CANDIDATE || message.term === node.term
+function isCurrentReply({ ok, term = 0 }, node) {
+  // A granted vote or pre-vote has the term of its election. A rejection has the voter's term, which can be higher
+  // than a candidate's, and is arbitrary for a pre-candidate.
+  if (node.role === CANDIDATE) return ok ? term === node.term : term >= node.term
+  return !ok || term === node.term + 1
+}
 
 /**
  * Returns the tallies that show how many nodes have stored a leader's last entry. If the leader was just elected and
@@ -101,7 +105,8 @@ function leaderTallies(journal, state, node) {
   /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
   for (const message of pendingReplies(state, node, 'AppendEntriesReply')) {
-    if (message.ok && (message.matchIndex ?? 0) >= lastIndex) inFlight.set(message.from, 'yesInFlight')
+    const acknowledgesEntry = message.ok && (message.matchIndex ?? 0) >= lastIndex
+    if (acknowledgesEntry && message.term === node.term) inFlight.set(message.from, 'yesInFlight')
   }
 
   const hasRival = state.nodes.some(other => other !== node && other.up && other.role === LEADER)
@@ -128,7 +133,10 @@ function winnerTallies(journal, state, node, wonSeq) {
   for (const message of pendingReplies(state, node, 'RequestVoteReply')) {
     if (message.term === node.term) inFlight.set(message.from, message.ok ? 'yesInFlight' : 'noInFlight')
   }
-  return electionTallies(journal, wonSeq).map(quorum => buildTally(node, 'vote', 'votes', quorum, inFlight))
+  return electionTallies(journal, wonSeq).map(quorum => ({
+    ...buildTally(node, 'vote', 'votes', quorum, inFlight),
+    hasWon: true,
+  }))
 }
 
 /** The maximum number of events after an election during which its vote count is still shown. */
@@ -232,9 +240,13 @@ const RESPONSE_LABELS = {
  * @returns {string} a description of the tally for screen readers
  */
 export function describeTally(tally) {
+  const labels = { ...RESPONSE_LABELS }
+  if (tally.family === 'append') labels.pending = 'not acknowledged yet'
+  if (tally.hasWon) labels.pending = 'no reply before the win'
+
   const parts = RESPONSE_ORDER.flatMap(response => {
     const ids = tally.pips.filter(pip => pip.state === response).map(pip => pip.id)
-    return ids.length ? [`${RESPONSE_LABELS[response]}: ${nodeNames(ids)}`] : []
+    return ids.length ? [`${labels[response]}: ${nodeNames(ids)}`] : []
   })
   const term = isHidden('terms') ? '' : `, term ${tally.term}`
   return `${nodeName(tally.node)}${term}, ${tally.subject}: ${formatTallyCount(tally)}. ${parts.join('; ')}.`

@@ -15,8 +15,8 @@ import { FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/journal/types.js'
 
 // The words for a voter's status in each kind of tally.
 const CAMPAIGN_LABELS = { yes: 'yes', pending: 'no reply yet', no: 'no' }
-const ELECTED_LABELS = { yes: 'yes', pending: 'no reply', no: 'no' }
-const REPLICA_LABELS = { yes: 'stored', pending: 'not stored yet', no: '' }
+const ELECTED_LABELS = { yes: 'yes', pending: 'no reply before the win', no: 'no' }
+const REPLICA_LABELS = { yes: 'stored', pending: 'not acknowledged yet', no: '' }
 
 /**
  * Renders a candidate's votes. For a leader, it renders the replicas of the last entry until the leader has committed
