@@ -70,8 +70,11 @@ chromiumTest('a checklist marks the failing condition, and follows the cursor', 
   await app.page.getByRole('heading', { name: 'Why isn’t entry 2 committed?' }).waitFor()
   await failing.getByText('N-2 is down.').waitFor()
   await assertAccessible(app, 'the checklist')
+  const remedy = app.page.locator('rp-why-not .remedy')
+  await remedy.waitFor()
   await app.button('Step back').click()
   await failing.getByText('The links from N-1 to N-2 and N-3 are cut.').waitFor()
+  assert.equal(await remedy.count(), 0, 'in history, Play replays the recording and not the remedy')
 })
 
 chromiumTest('after the leader crashes, the hint names the node whose log can win', async (openPage, server) => {

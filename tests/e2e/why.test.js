@@ -139,6 +139,75 @@ chromiumTest(
   },
 )
 
+chromiumTest('an open answer stays with its entry and its moment while the cursor moves', async (openPage, server) => {
+  const steps = `timeout: N-1, drain, isolate: N-1, request: {node: N-1, command: set x 2}, timeout: N-2, drain, heal,
+    heartbeat: N-2, drain`
+  const app = await openPage({}, await createSession(server, scenario(steps)))
+  const cell = app.page.getByRole('gridcell', { name: /^N-1, entry 2/ })
+  const checklist = answer(app).locator('rp-why-not')
+  const missingEntry = answer(app).getByText('N-1’s log does not have the entry that you asked about')
+  const moment = (/** @type {string} */ when) => answer(app).getByText(`This answer is about ${when} moment`)
+  /** @param {number} seq */
+  const seek = seq =>
+    app.page.locator('rp-screen').evaluate((screen, to) => /** @type {any} */ (screen).app.seek(to), seq)
+  const beforeOverwrite = 40
+
+  await app.skipAll()
+  await seek(beforeOverwrite)
+  await cell.click()
+  await heading(app, 'Why isn’t entry 2 committed?').waitFor()
+  await app.skipAll()
+  await missingEntry.waitFor()
+  await moment('an earlier').waitFor()
+  assert.equal(await checklist.count(), 0)
+  await assertAccessible(app, 'an answer about an earlier moment')
+  await seek(beforeOverwrite)
+  await heading(app, 'Why isn’t entry 2 committed?').waitFor()
+  assert.equal(await moment('an earlier').count(), 0)
+
+  // A checklist without a reason also stays with its entry.
+  await app.nodeButton(1).click()
+  await app.popover.getByRole('button', { name: 'Why?' }).click()
+  await app.button('Why hasn’t N-1 applied entry 2?').click()
+  await checklist.locator('.obstacle').waitFor()
+  await app.skipAll()
+  await missingEntry.waitFor()
+
+  await cell.click()
+  await heading(app, 'Why does N-1 have entry 2?').waitFor()
+  await seek(beforeOverwrite)
+  await moment('a later').waitFor()
+
+  // The checklist of a role follows the cursor. It leaves the old reason behind, except on a visit to a cause.
+  await app.skipAll()
+  await app.nodeButton(1).click()
+  await app.popover.getByRole('button', { name: 'Why?' }).click()
+  const oldReason = heading(app, 'Why is N-1 a follower?')
+  const firstCause = answer(app).locator('.explanation-step').first()
+  await firstCause.press('Enter')
+  await moment('a later').waitFor()
+  assert.ok(await firstCause.evaluate(button => button === document.activeElement))
+  assert.deepEqual([await oldReason.count(), await checklist.count()], [1, 0])
+  await seek(beforeOverwrite)
+  await checklist.getByRole('heading').waitFor()
+  assert.equal(await oldReason.count(), 0)
+})
+
+chromiumTest('an answer does not advise pressing Play if that would continue the script', async (openPage, server) => {
+  const source = `title: Test
+timers: {mode: running}
+sections:
+  - {title: A command, steps: [timeout: N-1, wait: 100, request: {node: N-1, command: set x 1}, wait: 10]}
+  - {title: A fault, steps: [isolate: N-1, wait: 1]}
+`
+  const app = await openPage({}, await createSession(server, { source }))
+  await app.openInPlayground()
+  await app.runCommand('Run the script’s next section')
+  await app.page.getByRole('gridcell', { name: /^N-1, entry 2/ }).click()
+  await answer(app).locator('.obstacle').waitFor()
+  assert.doesNotMatch(await answer(app).innerText(), /press Play/i)
+})
+
 chromiumTest('in a stuck cluster, the only "Why?" opens the checklist', async (openPage, server) => {
   const app = await openPage({}, await createSession(server, scenario('timeout: N-1, drain, crash: N-1, crash: N-2')))
   await app.skipAll()

@@ -9,7 +9,8 @@ import { renderRemedyButtons } from '../actions/remedy-buttons.js'
 import { pluralize } from '../model/text/names.js'
 import { errorMessage } from '../net/api.js'
 
-/** @import { WhyNotAnswer } from '../net/wire.js' */
+/** @import { Store } from '../app/store.js' */
+/** @import { ServerHint, WhyNotAnswer } from '../net/wire.js' */
 
 export class WhyNotChecklist extends Component {
   static watchedKeys = stateKeys('explanation', 'cursor', 'branch', 'playing', 'connection', 'waitingInputs')
@@ -37,10 +38,11 @@ export class WhyNotChecklist extends Component {
     void this.#load()
     const error = typeof this.#answer === 'string' ? this.#answer : null
     const answer = typeof this.#answer === 'object' ? this.#answer : null
-    const content = answer ? renderAnswer(answer) : h('p', null, error ?? 'Checking…')
+    const showsRemedy = canFollowRemedy(this.app.store, answer?.remedy)
+    const content = answer ? renderAnswer(answer, showsRemedy) : h('p', null, error ?? 'Checking…')
 
     // While the next answer loads, the remedy on screen belongs to another state.
-    const canApplyRemedy = !this.#isLoading && this.app.store.atEnd
+    const canApplyRemedy = !this.#isLoading && showsRemedy
     const remedy = canApplyRemedy && answer?.remedy
     return [
       announceChanges(h('div', { 'aria-atomic': 'true', 'aria-busy': String(this.#isLoading) }, content)),
@@ -68,10 +70,23 @@ export class WhyNotChecklist extends Component {
 defineComponent('rp-why-not', WhyNotChecklist)
 
 /**
- * Renders the parts of an answer that are always visible.
- * @param {WhyNotAnswer} answer
+ * Reports whether the user can follow a remedy at the cursor. The server has tried it on a cluster that nothing else
+ * disturbs, but Play replays the recorded events in history, and it continues a script until the user acts.
+ * @param {Store} store
+ * @param {ServerHint} [remedy]
  */
-const renderAnswer = ({ title, fact, obstacle, cause = [], reasons = [], remedy }) => [
+function canFollowRemedy({ atEnd, followsScript }, remedy) {
+  if (!remedy || !atEnd) return false
+  const canStartWithPlay = !remedy.fix && /press Play/i.test(remedy.text)
+  return !(followsScript && canStartWithPlay)
+}
+
+/**
+ * Renders the parts of an answer that are not folded.
+ * @param {WhyNotAnswer} answer
+ * @param {boolean} showsRemedy
+ */
+const renderAnswer = ({ title, fact, obstacle, cause = [], reasons = [], remedy }, showsRemedy) => [
   h('h2', null, noWrapNames(title)),
   fact && h('p', null, noWrapNames(fact)),
   obstacle &&
@@ -81,7 +96,7 @@ const renderAnswer = ({ title, fact, obstacle, cause = [], reasons = [], remedy 
       h('strong', null, noWrapNames(`${obstacle}.`)),
       noWrapNames(['', ...cause, ...reasons].join(' ')),
     ),
-  remedy?.text && h('p', { class: 'remedy' }, noWrapNames(remedy.text)),
+  showsRemedy && remedy?.text && h('p', { class: 'remedy' }, noWrapNames(remedy.text)),
 ]
 
 /**

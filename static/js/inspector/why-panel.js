@@ -9,6 +9,7 @@ import { h } from '../components/vdom.js'
 import { findPseudocode, renderPseudocode } from './event-reasons.js'
 import { renderNodeQuestions } from './node-questions.js'
 import { whyNotButton } from './why.js'
+import { planAnswer } from '../app/diagnosis/answer-moment.js'
 import { captionSentence } from '../model/captions/captions.js'
 import { findNoteArgs } from '../model/journal/notes.js'
 import { deviationTexts, formatEventTime } from '../model/text/format.js'
@@ -47,18 +48,19 @@ class WhyPanel extends Component {
    * @param {Journal} journal
    */
   #renderAnswer(explanation, journal) {
-    const { steps, question, target } = explanation
+    const { target, askedAt } = explanation
+    const { cursor } = this.state
     const event = target && 'event' in target ? journal.event(target.event) : undefined
-    const hasReason = !question || steps.length > 0
     const isAboutRole = target && 'role' in target
+    const { showsChecklist, showsReason, notice } = planAnswer(journal, explanation, cursor, this.app.isVisitingCause)
 
-    // The checklist follows the cursor, but the reason stays as it was when the user asked.
-    const checklistSeq = question ? this.state.cursor : 0
-    const reasonSeq = event?.seq ?? explanation.askedAt ?? 0
+    const checklistSeq = showsChecklist ? cursor : 0
+    const reasonSeq = showsReason ? (event?.seq ?? askedAt) : 0
     return [
       renderEditWarning(journal, Math.max(reasonSeq, checklistSeq)),
-      question && h('rp-why-not'),
-      hasReason && (event ? this.#renderEvent(explanation, event, journal) : this.#renderFact(explanation, journal)),
+      notice !== '' && h('p', { class: 'why-notice', key: 'notice' }, noWrapNames(notice)),
+      showsChecklist && h('rp-why-not', { key: 'checklist' }),
+      showsReason && (event ? this.#renderEvent(explanation, event, journal) : this.#renderFact(explanation, journal)),
       isAboutRole && renderNodeQuestions(this.app, target.role, 'Related questions', false),
     ]
   }

@@ -1,0 +1,39 @@
+// Tests which parts of an open "Why?" answer are shown after the cursor has moved.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { planAnswer } from '../../static/js/app/diagnosis/answer-moment.js'
+import { playScenario } from './journals.js'
+
+/** @import { WhyTarget } from '../../static/js/model/why/causes.js' */
+
+const { journal } = await playScenario(`
+title: A stale leader
+steps: [timeout: N-1, drain, isolate: N-1, request: {node: N-1, command: set x 2}, timeout: N-2, drain, heal,
+  heartbeat: N-2, drain]
+`)
+const appended = journal.events().findLast(({ node, entries }) => node === 1 && entries?.at(-1)?.term === 1)?.seq ?? 0
+
+/**
+ * Returns the notice at `cursor` for a question that was asked when N-1 appended its command.
+ * @param {WhyTarget} target
+ * @param {number} cursor
+ */
+function findNotice(target, cursor) {
+  const explanation = { title: '', reason: '', steps: [], events: new Set(), target, askedAt: appended }
+  return planAnswer(journal, explanation, cursor, false).notice
+}
+
+test('a reason names its moment whenever its fact does not hold at the cursor', () => {
+  for (const target of [{ role: 1 }, { term: 1 }, { vote: 1 }, { entry: 1, index: 2 }]) {
+    const notices = [1, appended + 1, journal.length].map(cursor => findNotice(target, cursor))
+    const expected = ['This answer is about a later moment.', '', 'This answer is about an earlier moment.']
+    assert.deepEqual(notices, expected, JSON.stringify(target))
+  }
+  assert.match(findNotice({ commit: 1, index: 1 }, 1), /a later moment/)
+  assert.equal(findNotice({ commit: 1, index: 1 }, journal.length), '')
+})
+
+test('the reason for an event is dated by that event, and not by the question', () => {
+  const notices = [4, 5, 6, appended].map(cursor => findNotice({ event: 5 }, cursor))
+  assert.deepEqual(notices, ['This answer is about a later moment.', '', 'This answer is about an earlier moment.', ''])
+})
