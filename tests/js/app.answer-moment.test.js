@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { planAnswer } from '../../static/js/app/diagnosis/answer-moment.js'
+import { listOutlinedEntries } from '../../static/js/cluster/log-marks.js'
 import { playScenario } from './journals.js'
 
 /** @import { WhyTarget } from '../../static/js/model/why/causes.js' */
@@ -36,4 +37,12 @@ test('a reason names its moment whenever its fact does not hold at the cursor', 
 test('the reason for an event is dated by that event, and not by the question', () => {
   const notices = [4, 5, 6, appended].map(cursor => findNotice({ event: 5 }, cursor))
   assert.deepEqual(notices, ['This answer is about a later moment.', '', 'This answer is about an earlier moment.', ''])
+})
+
+test('an answer does not outline an entry that has replaced its own', () => {
+  const explanation = new Set([appended])
+  /** @param {number} cursor */
+  const isOutlined = cursor =>
+    listOutlinedEntries({ journal, cursor, explanation }, false).some(({ node, index }) => node === 1 && index === 2)
+  assert.deepEqual([appended, journal.length].map(isOutlined), [true, false])
 })

@@ -35,8 +35,8 @@ export function listShownProgress(model, hasOtherSubject) {
 }
 
 /**
- * The entries that each answer to "Why?" highlights.
- * @type {WeakMap<Set<number>, (LogPosition & {seq: number})[]>}
+ * The entries that each answer to "Why?" highlights, with their terms after the events that they decided.
+ * @type {WeakMap<Set<number>, (LogPosition & {seq: number, term: number | undefined})[]>}
  */
 const explanationEntries = new WeakMap()
 
@@ -51,9 +51,15 @@ export function listOutlinedEntries({ journal, cursor, explanation, highlightedE
   if (highlightedEntries) return highlightedEntries
 
   if (explanation) {
-    const positions = explanationEntries.get(explanation) ?? findExplanationEntries(explanation, journal)
+    /** @type {(position: LogPosition, seq: number) => number | undefined} */
+    const termAt = ({ node, index }, seq) => journal.at(seq).nodes[node]?.log.term(index)
+    const positions =
+      explanationEntries.get(explanation) ??
+      findExplanationEntries(explanation, journal).map(found => ({ ...found, term: termAt(found, found.seq) }))
     explanationEntries.set(explanation, positions)
-    return positions.filter(({ seq }) => seq <= cursor)
+
+    // An entry that has since replaced one of them decided nothing.
+    return positions.filter(found => found.seq <= cursor && found.term === termAt(found, cursor))
   }
 
   const { nodes } = journal.at(cursor)
