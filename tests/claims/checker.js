@@ -247,14 +247,17 @@ export class Checker {
     const { reason, seq } = traceCause(journal, target, upTo)
     const f = run[('event' in target ? target.event : seq) - 1]
     if (!f) return
-    const sentences = this.#checkText(reason, f, journal, 'index' in target ? [target.index] : listAffectedIndexes(f))
+    // The reason for a response is about the event that sent it.
+    const subject = f.handles('ClientReply') ? f.origin : f
+    const indexes = 'index' in target ? [target.index] : listAffectedIndexes(subject)
+    const sentences = this.#checkText(reason, subject, journal, indexes)
 
     // The history of a message offers a question about an event until the end of the run. A summary that gives no
     // reason only repeats the event's caption.
     const reading = run[('event' in target ? run.length : upTo) - 1]
     for (const sentence of reason.startsWith('Because') ? sentences : []) {
       const key = `the present tense is true when it is read: ${sentence.replace(/\d+/g, '#')}`
-      this.#record(key, holdsWhenRead(sentence, f, reading), f, () => `“${reason}” at event ${reading.event.seq}`)
+      this.#record(key, holdsWhenRead(sentence, subject, reading), f, () => `“${reason}” at event ${reading.event.seq}`)
     }
 
     // A true account of an earlier vote for the same node would not answer the question.

@@ -183,7 +183,7 @@ const PICTURE_CLAIMS = [
     /recognizes N-(\d+) as leader of term (\d+)/,
     (node, [leader, term]) => node.leader === leader && node.term === term,
   ],
-  [/^N-\d+ (?:sees that .* and )?steps down/, node => node.role !== LEADER],
+  [/^N-(\d+) (?:sees that .* and )?steps down/, (_node, [id], { nodes }) => nodes[id].role !== LEADER],
   [/^N-(\d+) commits entry (\d+)/, (_node, [id, index], { nodes }) => nodes[id].commitIndex >= index],
   [/(?:stores|appends) (?:“[^”]*” as )?entry (\d+)/, (node, [index]) => node.log.lastIndex >= index],
   [
