@@ -81,3 +81,15 @@ chromiumTest('clicking the latest event of a paused run stays at the end of the 
   const { at, of } = await app.position()
   assert.equal(at, of)
 })
+
+chromiumTest('the reason for a confirmed read is not shown under the commit rule', async (openPage, server) => {
+  const source = `title: Test
+rules: {readIndex: true, followerReads: true}
+steps: [timeout: N-1, drain, request: {node: N-2, command: get x}, deliver: {from: N-2, to: N-1},
+  deliver: {from: N-1, to: N-3}, deliver: {from: N-3, to: N-1}]`
+  const app = await openPage({}, await createSession(server, { source }))
+  await app.skipAll()
+  await app.button('Why did this happen?').click()
+  await app.waitForText(/^Because a follower can serve a read/)
+  assert.equal(await app.page.locator('.why-reason h2').textContent(), 'Why did this happen?')
+})

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Journal } from '../../static/js/model/journal/journal.js'
 import { joinTokens, traceHandler } from '../../static/js/model/pseudocode/pseudocode.js'
+import { explainCause } from '../../static/js/model/why/causes.js'
 import { playScenario } from './journals.js'
 
 /**
@@ -115,4 +116,45 @@ test('there is no pseudocode unless the notes and the state agree on a described
       ),
   )
   assert.equal(traceHandler(foreign, event, rules), 'no handler')
+})
+
+const READ = `rules: {readIndex: true}
+steps: [timeout: N-1, drain, request: {node: N-1, command: get x}, drain]`
+
+test('the reason for an event answers the question of its pseudocode', async () => {
+  const behind = 'timeout: N-1, drain, isolate: N-3, request: {node: N-1, command: set x 1}, drain'
+  /** @type {[source: string, note: string, answer: RegExp][]} */
+  const cases = [
+    [READ, 'read-round', /^Why does N-1 not serve the read yet\? Because a newer leader/],
+    ['nodes: 1\nsteps: [timeout: N-1]', 'elected', /^Why does N-1 become leader\? Because N-1’s own vote/],
+    ['steps: [campaign: N-1]', 'forced-election', /^Why does N-1 start an election\? Because it was told/],
+    [
+      'rules: {preVote: true}\nsteps: [timeout: N-1, drain]',
+      'pre-vote-won',
+      /^Why does N-1 start an election\? Because .* won the pre-vote/,
+    ],
+    [
+      'steps: [timeout: N-1, timeout: N-2, deliver: {from: N-1, to: N-2}, deliver: {from: N-2, to: N-1, type: RequestVoteReply}]',
+      'vote-counted',
+      /^Why does N-1 not gain a vote\? Because N-2 rejected/,
+    ],
+    ['steps: [timeout: N-1, drain, heartbeat: N-1]', 'heartbeat', /^Why does N-1 send heartbeats\? Because followers/],
+    [`steps: [${behind}, heartbeat: N-1]`, 'heartbeat', /^Why does N-1 send entries\? Because .* carries entries/],
+    [
+      `steps: [${behind}, timeout: N-3, timeout: N-2, drain: {until: {elected: N-2}}, drop: {all: true}, heal,
+        heartbeat: N-2, deliver: {from: N-2, to: N-3}]`,
+      'prev-missing',
+      /^Why does N-3 reject .*\? Because accepting the entries would leave a gap/,
+    ],
+  ]
+  for (const [source, note, answer] of cases) {
+    const { journal, event, result } = await play(source, note)
+    const question = typeof result === 'string' ? result : result.question
+    assert.match(`${question} ${explainCause(journal, { event: event.seq }).reason}`, answer)
+  }
+})
+
+test('the commit rule does not match the reason for an acknowledgment that only confirms a read', async () => {
+  assert.equal((await trace(READ, 'read-confirmed')).matchesReason, false)
+  assert.equal((await trace(READ, 'committed')).matchesReason, true)
 })

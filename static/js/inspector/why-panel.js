@@ -73,7 +73,8 @@ class WhyPanel extends Component {
    * @param {Journal} journal
    */
   #renderEvent(explanation, event, journal) {
-    const code = findPseudocode(this.app.store, event)
+    const traced = findPseudocode(this.app.store, event)
+    const code = traced?.matchesReason ? traced : null
     if (explanation.question && !code) return null // The checklist says more than the summary would.
 
     // A leader cannot commit an entry from an earlier term by counting its replicas (§5.4.2).

@@ -130,7 +130,8 @@ const START_ELECTION = [
     do: 'become a candidate in [term {nextTerm}|the next term]',
     notes: ['election-started nextTerm', 'forced-election nextTerm', 'pre-vote-won nextTerm'],
     update: v => Object.assign(v, { currentTerm: v.nextTerm, votes: 1 << v.id }),
-    question: 'Why does {id:node} start an election?',
+    // If the node wins at once, the question is about its win.
+    question: v => (v.note('elected', 'elected-without-quorum') ? '' : 'Why does {id:node} start an election?'),
   },
   {
     do: v =>
@@ -783,6 +784,9 @@ const APPEND_ENTRIES_REPLY = [
 const isRead = v => /^get ./.test(v.message.text)
 
 /** @param {Variables} v */
+const servesRead = v => v.note('read-lease', 'read-confirmed', 'read-unconfirmed')
+
+/** @param {Variables} v */
 const knowsLeader = v => v.before.leader && v.before.leader !== v.id
 
 /** @param {Variables} v */
@@ -819,13 +823,13 @@ const CLIENT_REQUEST = [
   {
     when: v => v.rules.readIndex,
     if: 'it is a read',
-    do: 'serve it without a log entry',
+    do: v => `serve it without a log entry[${servesRead(v) ? '' : ', but not yet'}|]`,
     test: isRead,
     notes: ['read-round', 'read-next-round', 'read-deferred', 'read-lease', 'read-confirmed', 'read-unconfirmed'],
     recorded: (v, args) => args && !v.note('appended'),
     laterNotes: ['heartbeat', 'read-next-round', 'read-deferred'],
     stops: true,
-    question: 'Why does {id:node} append nothing?',
+    question: v => `Why does {id:node} ${servesRead(v) ? 'serve the read at once' : 'not serve the read yet'}?`,
   },
   {
     isRare: true,
@@ -877,6 +881,7 @@ const HEARTBEAT_TIMEOUT = [
     do: 'send those followers {needSnapshot:nodes} the snapshot',
     recorded: v => v.receiversOf(message => message.type === 'InstallSnapshot'),
     test: v => v.needSnapshot === v.receiversOf(message => message.type === 'InstallSnapshot'),
+    laterNotes: ['snapshot-needed'],
     question: 'Why does {id:node} send its snapshot?',
   },
   {
@@ -893,7 +898,7 @@ const HEARTBEAT_TIMEOUT = [
     do: v =>
       `send ${v.rules.emptyHeartbeats ? 'the followers' : 'the others'} {needNothing:nodes} an empty AppendEntries`,
     test: v => v.needNothing === v.receiversOf(message => message.type === 'AppendEntries' && !message.entries),
-    question: 'Why does {id:node} send no entries?',
+    question: v => `Why does {id:node} send ${v.note('heartbeat-to') ? 'a heartbeat' : 'heartbeats'}?`,
   },
   { do: 'put commitIndex {commitIndex} in every AppendEntries' },
 ]
