@@ -483,6 +483,12 @@ func (c *Cluster) allocMessage(m *raft.Message) *raft.Message {
 // the cluster.
 func (c *Cluster) CloneNode(id raft.NodeID) engine.Node { return c.nodes[id].Clone() }
 
+// HeldMessages returns the messages that the node id holds back until its disk is flushed, oldest first. The node
+// must run Raftplay's own implementation.
+func (c *Cluster) HeldMessages(id raft.NodeID) []raft.Message {
+	return c.nodes[id].(interface{ HeldMessages() []raft.Message }).HeldMessages()
+}
+
 // RequestCount returns the number of requests that client has sent so far.
 func (c *Cluster) RequestCount(client raft.NodeID) int {
 	return len(c.clients.commands[client-raft.Client])

@@ -258,6 +258,25 @@ func TestVoteIsSplitOnlyIfACandidateWouldHaveWonWithoutRivals(t *testing.T) {
 	}
 }
 
+func TestNodeWaitsForItsDiskOnlyIfItHoldsAMessageBack(t *testing.T) {
+	for _, c := range []struct {
+		rules, steps string
+		question     checklist.Question
+		want         bool
+	}{
+		{"{}", proposed + ", flush: N-1" + toN2, commit(1, 2), true},
+		{"{acksAfterFlush: false}", proposed + ", flush: N-1" + toN2, commit(1, 2), false},
+		{"{parallelLeaderWrite: false}", proposed, entry(2, 2), true},
+		{"{}", "timeout: N-1", win(1), true},
+	} {
+		run := play(t, "disk: buffered\nrules: "+c.rules, c.steps)
+		answer, err := checklist.Checklist(run, run.Journal().Len(), c.question)
+		if got := flatten(answer); err != nil || strings.Contains(got, "is waiting for its disk") != c.want {
+			t.Errorf("rules %s, steps [%s]: got %q and error %v, want a wait: %t", c.rules, c.steps, got, err, c.want)
+		}
+	}
+}
+
 // flatten returns the sentences of an answer as one string.
 func flatten(answer checklist.Answer) string {
 	return strings.Join(slices.Concat([]string{answer.Fact + answer.Obstacle + "."}, answer.Cause, answer.Reasons), " ")

@@ -347,11 +347,17 @@ func (a *advisor) isSlow(ms int64) bool {
 	return a.state.Running && ms > a.cluster.Timers().Heartbeat
 }
 
-// describeDisk says that the node has unflushed writes, if it does.
-func (a *advisor) describeDisk(id raft.NodeID) []string {
-	if a.node(id).Disk.Writes == 0 {
+// describeHeldMessage says that from is waiting for its disk, if that holds back a message to the node to.
+func (a *advisor) describeHeldMessage(from, to raft.NodeID) []string {
+	isForReceiver := func(m raft.Message) bool { return m.To == to }
+	if a.node(from).Disk.Writes == 0 || !slices.ContainsFunc(a.cluster.HeldMessages(from), isForReceiver) {
 		return nil
 	}
+	return a.describeDisk(from)
+}
+
+// describeDisk says that the node is waiting for its disk. The caller must have checked that it is.
+func (a *advisor) describeDisk(id raft.NodeID) []string {
 	if ms := a.cluster.NodeConfig(id).DiskLatency[1]; a.isSlow(ms) {
 		return []string{say("%s is waiting for its disk, which takes up to %d ms.", id, ms)}
 	}

@@ -65,7 +65,7 @@ func (a *advisor) describeAppends(leader *trace.NodeState, id raft.NodeID, x exc
 		return []string{say("%s is in a later term than %s, so it rejects that leader.", id, leader.ID)}
 	}
 
-	details := append(a.describeDisk(id), a.describeExchange(x)...)
+	details := append(a.describeHeldMessage(id, leader.ID), a.describeExchange(x)...)
 	if len(x.requests) >= manyAttempts {
 		details = append(details, say("%s has made %d attempts with %s.", leader.ID, len(x.requests), id))
 	}
@@ -164,7 +164,7 @@ func (a *advisor) describeUnsentEntry(leader *trace.NodeState, id raft.NodeID, i
 	needsEarlierEntries := next > 0 && next < index
 	if !needsEarlierEntries {
 		text := say("%s has not sent entry %d to %s in this term.", leader.ID, index, id)
-		return append([]string{text}, a.describeDisk(leader.ID)...)
+		return append([]string{text}, a.describeHeldMessage(leader.ID, id)...)
 	}
 
 	earlierEntries := index - next
