@@ -56,6 +56,9 @@ var examples = []struct {
 	question        checklist.Question
 	want            string
 }{
+	// A message from a leader that has crashed can still arrive.
+	{"", proposed + ", crash: N-1", entry(2, 2), "The AppendEntries from N-1 to N-2 is in flight."},
+	{"", proposed + ", drain, heartbeat: N-1, crash: N-1", commit(2, 2), "The AppendEntries from N-1 to N-2 is in flight."},
 	// Nodes with the same reason share a sentence.
 	{"nodes: 5", elected + ", crash: N-5" + setX + ", drain, restart: N-5, timeout: N-5, drain", win(5),
 		"Each of N-1, N-2, N-3 and N-4 rejected the request because its log was more up to date"},

@@ -192,8 +192,8 @@ func (a *advisor) finishByHand(t target) bool {
 	return a.offer(text, t.holds, heartbeat, a.deliverAll())
 }
 
-// suggestDelivery suggests delivering the messages, and reports whether there are any. A trial's delivery can succeed
-// without messages, because it also flushes the disks.
+// suggestDelivery suggests delivering the messages, and reports whether there are any. There may be none even if a
+// trial has succeeded, because deliverAll also flushes the disks.
 func (a *advisor) suggestDelivery() bool {
 	if len(a.deliverable) == 0 {
 		return false
