@@ -46,3 +46,19 @@ test('an answer does not outline an entry that has replaced its own', () => {
     listOutlinedEntries({ journal, cursor, explanation }, false).some(({ node, index }) => node === 1 && index === 2)
   assert.deepEqual([appended, journal.length].map(isOutlined), [true, false])
 })
+
+test('a checklist stays with an entry that is compacted, but not with one that a snapshot overwrites', async () => {
+  /** @param {string} steps  The steps after N-1 has appended a command, which is when the user asks about it. */
+  const showsChecklistAfter = async steps => {
+    const source = `title: Test\nsteps: [timeout: N-1, drain, request: {node: N-1, command: set x 1}, ${steps}]`
+    const { journal: run } = await playScenario(source)
+    assert.ok(run.at(run.length).nodes[1].log.snapshotIndex >= 2)
+    const askedAt = run.events().find(({ entries }) => entries?.[0].command)?.seq ?? 0
+    const question = /** @type {const} */ ({ topic: 'commit', node: 1, index: 2 })
+    const explanation = { title: '', reason: '', steps: [], events: new Set(), question, askedAt }
+    return planAnswer(run, explanation, run.length, false).showsChecklist
+  }
+  assert.equal(await showsChecklistAfter('drain, compact: N-1'), true)
+  const overwrite = 'drop: {all: true}, isolate: N-1, timeout: N-2, drain, compact: N-2, heal, heartbeat: N-2, drain'
+  assert.equal(await showsChecklistAfter(overwrite), false)
+})

@@ -50,8 +50,13 @@ function isAskedEntryMissing(journal, { question, askedAt }, cursor) {
   if (question?.topic !== 'commit' && question?.topic !== 'apply') return false
 
   const { node = 0, index = 0 } = question
-  const [asked, current] = [askedAt, cursor].map(seq => getState(journal, seq).nodes[node]?.log.at(index))
-  return asked !== undefined && !isSameEntry(asked, current)
+  const [asked, current] = [askedAt, cursor].map(seq => getState(journal, seq).nodes[node]?.log)
+  const entry = asked?.at(index)
+  if (!entry) return false
+
+  // A snapshot contains the entry that was committed at that index.
+  if (current?.snapshotIndex >= index) return !journal.commitsAt(cursor)(asked, index)
+  return !isSameEntry(entry, current?.at(index))
 }
 
 /**
