@@ -251,3 +251,16 @@ chromiumTest('the checklist of a livelock shows one round and offers the missing
   await answer(app).getByRole('button', { name: 'Replay with the rule on' }).waitFor()
   await assertAccessible(app, 'the checklist of a livelock')
 })
+
+chromiumTest(
+  'an answer from the playground does not follow the reader back into a lesson',
+  async (openPage, { url }) => {
+    const app = await openPage({}, `${url}/#/scenario/log-repair`)
+    await app.openInPlayground()
+    await app.page.getByRole('gridcell', { name: /^N-1, entry 2/ }).click()
+    await heading(app, 'Why isn’t entry 2 committed?').waitFor()
+    await app.button('Back to the lesson').click()
+    await app.button('Open in playground').waitFor()
+    assert.equal(await app.button('Close the explanation').count(), 0)
+  },
+)
