@@ -139,7 +139,12 @@ test('the reason for an event answers the question of its pseudocode', async () 
       /^Why does N-1 not gain a vote\? Because N-2 rejected/,
     ],
     ['steps: [timeout: N-1, drain, heartbeat: N-1]', 'heartbeat', /^Why does N-1 send heartbeats\? Because followers/],
-    [`steps: [${behind}, heartbeat: N-1]`, 'heartbeat', /^Why does N-1 send entries\? Because .* carries entries/],
+    [
+      'steps: [timeout: N-1, drain, heartbeat: N-1, drain, heartbeat: N-1, drain]',
+      'heartbeat-received',
+      /^Why does N-\d store nothing\? Because a heartbeat carries no entries/,
+    ],
+    [`steps: [${behind}, heartbeat: N-1]`, 'heartbeat', /^Why does N-1 send entries\? Because .* carried entries/],
     [
       `steps: [${behind}, timeout: N-3, timeout: N-2, drain: {until: {elected: N-2}}, drop: {all: true}, heal,
         heartbeat: N-2, deliver: {from: N-2, to: N-3}]`,

@@ -467,6 +467,13 @@ const REJECT_ENTRIES = {
 /** @param {Variables} v */
 const whyAccepted = v => `Why does {id:node} accept ${describeRequest(v)}?`
 
+/** @param {Variables} v */
+function whyAcknowledged(v) {
+  const keepsTermAndRole = v.before.term === v.after.term && v.before.role === v.after.role
+  const storesNothing = v.note('already-stored', 'heartbeat-received')
+  return storesNothing && keepsTermAndRole ? 'Why does {id:node} store nothing?' : whyAccepted(v)
+}
+
 /**
  * @param {Variables} v
  * @returns {string} what a follower does about an entry that conflicts with the leader's
@@ -602,7 +609,7 @@ const APPEND_ENTRIES = [
   {
     do: v =>
       `${describeApplying(v)} and ${v.rules.reportsMatchedOnly ? 'reply with success' : 'acknowledge the whole log'}`,
-    question: whyAccepted,
+    question: whyAcknowledged,
     compares: previousEntries,
   },
 ]
