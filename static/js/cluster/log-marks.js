@@ -35,7 +35,7 @@ export function listShownProgress(model, hasOtherSubject) {
 }
 
 /**
- * The entries that each answer to "Why?" highlights, with their terms after the events that they decided.
+ * The entries that each answer to "Why?" highlights, each with the term that it had at its event.
  * @type {WeakMap<Set<number>, (LogPosition & {seq: number, term: number | undefined})[]>}
  */
 const explanationEntries = new WeakMap()
@@ -58,7 +58,7 @@ export function listOutlinedEntries({ journal, cursor, explanation, highlightedE
       findExplanationEntries(explanation, journal).map(found => ({ ...found, term: termAt(found, found.seq) }))
     explanationEntries.set(explanation, positions)
 
-    // An entry that has since replaced one of them decided nothing.
+    // An entry that has replaced the original is not outlined.
     return positions.filter(found => found.seq <= cursor && found.term === termAt(found, cursor))
   }
 

@@ -78,9 +78,10 @@ export function candidateTallies(state, node) {
  * @param {NodeState} node
  */
 function isCurrentReply({ ok, term = 0 }, node) {
-  // A granted vote or pre-vote has the term of its election. A rejection has the voter's term, which can be higher
-  // than a candidate's, and is arbitrary for a pre-candidate.
+  // A granted vote has the term of its election. A rejection has the voter's term, which can be higher.
   if (node.role === CANDIDATE) return ok ? term === node.term : term >= node.term
+
+  // A granted pre-vote has the proposed term, but the term of a rejection does not identify its pre-vote.
   return !ok || term === node.term + 1
 }
 

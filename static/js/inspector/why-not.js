@@ -70,8 +70,8 @@ export class WhyNotChecklist extends Component {
 defineComponent('rp-why-not', WhyNotChecklist)
 
 /**
- * Reports whether the user can follow a remedy at the cursor. The server has tried it on a cluster that nothing else
- * disturbs, but Play replays the recorded events in history, and it continues a script until the user acts.
+ * Reports whether the user can follow a remedy at the cursor. The server has tried the remedy with no other events, but
+ * Play can add some: the recorded events in history, or the rest of a script.
  * @param {Store} store
  * @param {ServerHint} [remedy]
  */
