@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -122,33 +123,89 @@ func testRestarts(t *testing.T, server *postgrestest.Server) {
 	}
 }
 
-// testOutage checks that the store reports a long PostgreSQL outage and recovers when the outage
-// ends.
+// manualClock is a clock that moves only when a test advances it.
+type manualClock struct {
+	elapsed atomic.Int64  // in nanoseconds
+	reads   chan struct{} // signals that the store has read the clock
+}
+
+func (c *manualClock) now() time.Time {
+	select {
+	case c.reads <- struct{}{}:
+	default:
+	}
+	return time.Unix(0, c.elapsed.Load())
+}
+
+func (c *manualClock) advance(d time.Duration) { c.elapsed.Add(int64(d)) }
+
+// testOutage checks that a store that has been listening for a long time refuses no change during a
+// restart of PostgreSQL. It must report a longer outage, and recover when that outage ends.
 func testOutage(t *testing.T, server *postgrestest.Server) {
 	s, err := postgres.Open(server.CreateDatabase(t), postgrestest.Password, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer s.Close()
+	clock := &manualClock{reads: make(chan struct{})}
+	postgres.SetClock(s, clock.now)
 	if err := errors.Join(s.Create("a", "", nil), s.Health()); err != nil {
 		t.Fatal(err)
 	}
-	server.Stop()
-	err = s.Append("a", storage.At(0), nil)
-	if !errors.Is(err, storage.ErrUnavailable) && !errors.Is(err, storage.ErrAmbiguousCommit) || !strings.Contains(err.Error(), "check that it is running") {
-		t.Errorf("first Append during the outage returned %v, want ErrUnavailable or ErrAmbiguousCommit with a hint", err)
-	}
-	_, _, read := s.Read("a", storage.At(0))
-	for _, err := range []error{s.Append("a", storage.At(0), nil), read, s.Health()} {
-		if !errors.Is(err, storage.ErrUnavailable) {
-			t.Errorf("later call during the outage returned %v, want ErrUnavailable", err)
+
+	// No other replica changes a session, so the listener reports only that it has connected.
+	listening := make(chan struct{}, 1)
+	s.Watch(func(string) { listening <- struct{}{} })
+	<-listening
+	stopServer := func() {
+		server.Stop()
+		for s.Health() == nil { // The listener reads the clock after each failed attempt.
+			<-clock.reads
 		}
 	}
-	if err := server.Run(); err != nil {
-		t.Fatal(err)
+	startServer := func() {
+		if err := server.Run(); err != nil {
+			t.Fatal(err)
+		}
+		<-listening
 	}
-	if err := errors.Join(s.Append("a", storage.At(0), nil), s.Health()); err != nil {
+
+	clock.advance(time.Hour)
+	stopServer()
+	clock.advance(postgres.RetryWindow)
+	appended := make(chan error, 1)
+	go func() { appended <- s.Append("a", storage.At(0), []byte("first")) }()
+	startServer()
+	if err := <-appended; err != nil {
+		t.Fatalf("Append during a restart returned %v", err)
+	}
+
+	stopServer()
+	clock.advance(postgres.RetryWindow + time.Millisecond)
+	checkOutageErrors(t, s)
+	startServer()
+	if err := errors.Join(s.Append("a", storage.At(1), []byte("second")), s.Health()); err != nil {
 		t.Errorf("after the outage: %v", err)
+	}
+	if _, entries, err := s.Read("a", storage.At(0)); err != nil || fmt.Sprintf("%s", entries) != "[first second]" {
+		t.Errorf("after the outage, the entries are %q: %v", entries, err)
+	}
+}
+
+// checkOutageErrors checks that s reports that PostgreSQL is unavailable. Session "a" must have one entry.
+func checkOutageErrors(t *testing.T, s storage.Store) {
+	t.Helper()
+	// No real time has passed, so the pool still trusts its broken connection, and the first call uses it.
+	err := s.Append("a", storage.At(1), nil)
+	if !errors.Is(err, storage.ErrUnavailable) && !errors.Is(err, storage.ErrAmbiguousCommit) {
+		t.Errorf("first Append during the outage returned %v, want ErrUnavailable or ErrAmbiguousCommit", err)
+	}
+
+	_, _, read := s.Read("a", storage.At(0))
+	for _, err := range []error{s.Append("a", storage.At(1), nil), read, s.Health()} {
+		if !errors.Is(err, storage.ErrUnavailable) || !strings.Contains(err.Error(), "check that it is running") {
+			t.Errorf("later call during the outage returned %v, want ErrUnavailable with a hint", err)
+		}
 	}
 }
 

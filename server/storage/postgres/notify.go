@@ -62,10 +62,9 @@ func (s *store) notifyWatchers(id string) {
 // connection fails.
 func (s *store) listenLoop(onChange func(id string)) {
 	for s.lifetime.Err() == nil {
-		start := time.Now()
 		err := s.listen(onChange)
 		if s.lifetime.Err() == nil {
-			s.availability.recordAttempt(err, start)
+			s.availability.recordAttempt(err, s.availability.now()) // The connection may have worked until now.
 		}
 		select {
 		case <-time.After(retryDelay):

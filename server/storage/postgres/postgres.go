@@ -46,13 +46,14 @@ func Open(address, password string, maxBytes int64) (storage.Store, error) {
 	lifetime, stop := context.WithCancel(context.Background())
 	maxLookups := max(1, config.MaxConns/2) // The other connections serve writes and loaded sessions.
 	s := &store{
-		replicaName: config.ConnConfig.RuntimeParams["application_name"],
-		maxBytes:    maxBytes,
-		jobs:        make(chan *writeJob),
-		lookups:     make(chan struct{}, maxLookups),
-		lifetime:    lifetime,
-		stop:        stop,
-		writerDone:  make(chan struct{}),
+		replicaName:  config.ConnConfig.RuntimeParams["application_name"],
+		maxBytes:     maxBytes,
+		jobs:         make(chan *writeJob),
+		lookups:      make(chan struct{}, maxLookups),
+		lifetime:     lifetime,
+		stop:         stop,
+		writerDone:   make(chan struct{}),
+		availability: outageTracker{now: time.Now},
 	}
 	if s.pool, err = pgxpool.NewWithConfig(lifetime, config); err != nil {
 		stop()

@@ -26,14 +26,16 @@ const (
 
 // outageTracker tracks whether PostgreSQL is reachable.
 type outageTracker struct {
+	now func() time.Time // the clock, which tests replace
+
 	mu        sync.Mutex
 	downSince time.Time // start of the current outage; zero if PostgreSQL is reachable
 	lastErr   error
 }
 
-// recordAttempt stores the outcome of an attempt that began at start, where a nil err means that
-// PostgreSQL responded. It returns the duration of the current outage.
-func (r *outageTracker) recordAttempt(err error, start time.Time) time.Duration {
+// recordAttempt stores the outcome of an attempt, where a nil err means that PostgreSQL responded.
+// If err begins an outage, that outage dates from failedAt. It returns the duration of the current outage.
+func (r *outageTracker) recordAttempt(err error, failedAt time.Time) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.lastErr = err
@@ -42,9 +44,9 @@ func (r *outageTracker) recordAttempt(err error, start time.Time) time.Duration 
 		r.downSince = time.Time{}
 		return 0
 	case r.downSince.IsZero():
-		r.downSince = start
+		r.downSince = failedAt
 	}
-	return time.Since(r.downSince)
+	return r.now().Sub(r.downSince)
 }
 
 // Health implements [storage.Store]. It reports the outcome of the latest attempt and does not
@@ -65,7 +67,7 @@ func (s *store) withRetry(ctx context.Context, do func(context.Context) error) e
 	outageErr := storage.ErrUnavailable
 	for {
 		attemptCtx, cancel := context.WithTimeout(ctx, requestTimeout)
-		start := time.Now()
+		start := s.availability.now()
 		err := do(attemptCtx)
 		cancel()
 
@@ -80,7 +82,14 @@ func (s *store) withRetry(ctx context.Context, do func(context.Context) error) e
 		if !wasNeverSent(err) { // One such attempt leaves the outcome unknown, however the later ones fail.
 			outageErr = storage.ErrAmbiguousCommit
 		}
-		outage := s.availability.recordAttempt(err, start)
+
+		// A connection can break after its request has waited for a lock. Only a timeout shows that
+		// PostgreSQL was already unavailable at the start of the attempt.
+		failedAt := s.availability.now()
+		if errors.Is(err, context.DeadlineExceeded) {
+			failedAt = start
+		}
+		outage := s.availability.recordAttempt(err, failedAt)
 		if outage > retryWindow {
 			return fmt.Errorf("%w: %w", outageErr, explainError(err))
 		}

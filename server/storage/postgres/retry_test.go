@@ -30,7 +30,7 @@ func TestRequestsAreRetriedDuringOutage(t *testing.T) {
 		"outage during a request": {[]error{io.EOF, unreachable}, storage.ErrAmbiguousCommit, retryWindow + retryDelay},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			s, start, attempts := &store{}, time.Now(), 0
+			s, start, attempts := &store{availability: outageTracker{now: time.Now}}, time.Now(), 0
 			err := s.withRetry(t.Context(), func(context.Context) error {
 				attempts++
 				return c.errs[min(attempts, len(c.errs))-1]
@@ -40,6 +40,27 @@ func TestRequestsAreRetriedDuringOutage(t *testing.T) {
 			}
 			if (s.Health() == nil) != (c.want == nil) {
 				t.Errorf("%s: Health() = %v", name, s.Health())
+			}
+		})
+	}
+}
+
+// An outage begins when a connection breaks, however long its request has been running. But a request
+// that times out has found PostgreSQL unavailable from its start.
+func TestSlowRequestCountsAsOutageOnlyIfItTimesOut(t *testing.T) {
+	for failure, want := range map[error]error{io.EOF: nil, context.DeadlineExceeded: storage.ErrAmbiguousCommit} {
+		synctest.Test(t, func(t *testing.T) {
+			s, attempts := &store{availability: outageTracker{now: time.Now}}, 0
+			err := s.withRetry(t.Context(), func(context.Context) error {
+				attempts++
+				if attempts > 1 {
+					return nil
+				}
+				time.Sleep(retryWindow + time.Second)
+				return failure
+			})
+			if !errors.Is(err, want) {
+				t.Errorf("after %v, withRetry returned %v, want %v", failure, err, want)
 			}
 		})
 	}
