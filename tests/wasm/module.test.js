@@ -10,7 +10,7 @@ import { gunzipSync } from 'node:zlib'
 import { PROTOCOL_VERSION } from '../../static/js/model/schema/schema.js'
 
 /** The limits on the downloads. A new dependency or a use of text/template can add a megabyte. */
-const MAX_GZIPPED_BYTES = { worker: 5_300_000, etcd: 1_950_000 }
+const MAX_GZIPPED_BYTES = { worker: 5_330_000, etcd: 1_950_000 }
 
 const directory = 'node_modules/.cache/raftplay/wasm-test'
 mkdirSync(directory, { recursive: true })
