@@ -27,6 +27,7 @@ type Attempt struct {
 	actions          []UserAction
 	solvedAt         int
 	deadEndAt        int
+	lastSolvableAt   int
 	firstDisallowed  int    // 1-based index in actions of the first disallowed action, or 0 if there is none
 	disallowedReason string // explains why the first disallowed action is not allowed
 	responses        *responseLog
@@ -45,7 +46,9 @@ type Evaluation struct {
 	SolvedAt    int          `json:"solvedAt,omitempty"` // event that reached the goal, or 0
 	// DeadEndAt is the event from which the goal is proven to be unreachable, or 0.
 	DeadEndAt int `json:"deadEndAt,omitempty"`
-	Stars     int `json:"stars,omitempty"` // stars earned, 0 to 3
+	// LastSolvableAt is an event before DeadEndAt from which the goal can be reached, or 0 if no search has found one.
+	LastSolvableAt int `json:"lastSolvableAt,omitempty"`
+	Stars          int `json:"stars,omitempty"` // stars earned, 0 to 3
 	// DisallowedAt is the event of the first disallowed action, or 0 if there is none. Such an
 	// action fails the attempt.
 	DisallowedAt     int    `json:"disallowedAt,omitempty"`
@@ -95,8 +98,12 @@ func (t *Task) NewAttempt(start *sim.Run) *Attempt {
 // IsChallenge reports whether the attempt is at a challenge, rather than at a lesson's task.
 func (a *Attempt) IsChallenge() bool { return a.stars[0] > 0 }
 
-// MarkDeadEnd records that the goal is proven to be unreachable from the given event on.
-func (a *Attempt) MarkDeadEnd(event int) { a.deadEndAt = cmp.Or(a.deadEndAt, event) }
+// MarkDeadEnd records that the goal is proven to be unreachable from the given event on, and that it can be reached
+// from the earlier event lastSolvable. It does not replace an event that is already recorded.
+func (a *Attempt) MarkDeadEnd(event, lastSolvable int) {
+	a.deadEndAt = cmp.Or(a.deadEndAt, event)
+	a.lastSolvableAt = cmp.Or(a.lastSolvableAt, lastSolvable)
+}
 
 // metConditions reports, for each goal condition, whether it holds.
 func (a *Attempt) metConditions() (met []bool) {
@@ -138,7 +145,7 @@ func (a *Attempt) Fork(run *sim.Run) *Attempt {
 		fork.solvedAt = a.solvedAt
 	}
 	if a.deadEndAt <= end {
-		fork.deadEndAt = a.deadEndAt
+		fork.MarkDeadEnd(a.deadEndAt, a.lastSolvableAt)
 	}
 	if a.firstDisallowed <= keptActions {
 		fork.firstDisallowed = a.firstDisallowed
@@ -233,7 +240,7 @@ func (a *Attempt) evaluateConditions(m *evalContext, e *trace.Event) bool {
 		if !isMet {
 			allMet = false
 			if condition.when == always || condition.when == never { // These cannot become true again.
-				a.MarkDeadEnd(m.state.Seq)
+				a.deadEndAt = cmp.Or(a.deadEndAt, m.state.Seq)
 			}
 		}
 	}
@@ -325,6 +332,7 @@ func (a *Attempt) Evaluation() *Evaluation {
 		ActionCount:      len(a.actions),
 		SolvedAt:         a.solvedAt,
 		DeadEndAt:        a.deadEndAt,
+		LastSolvableAt:   a.lastSolvableAt,
 		DisallowedReason: a.disallowedReason,
 	}
 

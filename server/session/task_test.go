@@ -94,7 +94,12 @@ func (s *student) attempt() lang.Evaluation {
 
 func (s *student) hasPassed(event int) bool { return event > 0 && event <= s.at }
 
+// undo takes back one action or, in a dead end, goes back to the last solvable event.
 func (s *student) undo() {
+	if attempt := s.attempt(); s.hasPassed(attempt.DeadEndAt) {
+		s.at = attempt.LastSolvableAt
+		return
+	}
 	for _, a := range slices.Backward(s.attempt().UserActions) {
 		if a.Event <= s.at {
 			s.at = a.Event - 1
@@ -138,8 +143,8 @@ func TestDeadEndIsProvenStoredAndUndone(t *testing.T) {
 	}
 	s.mustAct(&sim.Action{Do: sim.Drop, Message: 1})
 	before := s.attempt()
-	if before.DeadEndAt != s.at {
-		t.Fatalf("the attempt is %+v, want a dead end at event %d", before, s.at)
+	if before.DeadEndAt != s.at || before.LastSolvableAt != lastSolvable {
+		t.Fatalf("the attempt is %+v, want a dead end at event %d, and a way back to event %d", before, s.at, lastSolvable)
 	}
 	reloaded := reopen(t, h, s.p.session)
 	if s.p = mustJoinAsEditor(t, reloaded); !reflect.DeepEqual(s.attempt(), before) {
@@ -258,7 +263,8 @@ func forEachTask(t *testing.T, test func(t *testing.T, scenario *lang.Scenario, 
 	}
 }
 
-// Every listed mistake gets its feedback, and "Show me" then reaches the goal.
+// Every listed mistake gets its feedback, and "Show me" then reaches the goal. After a dead end and one Undo,
+// it does so without going back.
 func TestEveryMistakeGetsItsFeedback(t *testing.T) {
 	forEachTask(t, func(t *testing.T, scenario *lang.Scenario, n int, task *lang.Task) {
 		for i := range task.Mistakes {
@@ -269,6 +275,12 @@ func TestEveryMistakeGetsItsFeedback(t *testing.T) {
 			got := s.attempt()
 			if last := got.UserActions[len(got.UserActions)-1]; last.Mistake != i+1 {
 				t.Errorf("mistake %d gets the feedback of mistake %d", i+1, last.Mistake)
+			}
+			if got.DeadEndAt > 0 {
+				s.undo()
+				if s.mustAct(nil); s.at <= got.LastSolvableAt {
+					t.Errorf("after mistake %d and Undo, Show me went from event %d to %d", i+1, got.LastSolvableAt, s.at)
+				}
 			}
 			s.askUntilSolved()
 		}

@@ -10,6 +10,7 @@ import { performByPointer } from './task-pointer.js'
 const SOURCE = `title: Lost messages
 steps: [{timeout: N-1}, drain, {heartbeat: N-1}, drain]
 sections:
+  - {title: Before, text: N-1 leads., steps: [{expect: {leaders: N-1}}]}
   - title: Lose a message
     text: N-1 has appended \`set x 2\` to its log and sent it to both followers.
     steps:
@@ -72,7 +73,10 @@ chromiumTest(
     await assertAccessible(app, 'a task')
     await app.popover.getByRole('button', { name: 'Drop' }).press('Enter')
     await waitForFeedback(app, 'The goal can no longer be reached. Undo to try again.')
-    await app.button('Undo').click()
+    await act(app, 'from N-1 to N-3', 'Deliver')
+    await waitForFeedback(app, 'Not yet. N-3 has the entry too. Undo to try again.')
+    await app.button('Undo').dblclick({ delay: 50 }) // The first click undoes both moves, and turns the button into Back.
+    await app.waitForText('2 moves were undone')
     await waitForFeedback(app, '')
 
     await app.button('Get a hint').click()

@@ -19,7 +19,7 @@ const HINT = { start: 10, count: 1, branch: 2, cursor: 20 }
  */
 function describeFeedback(changes, view) {
   const task = { goal: 'G', conditions: [], allowed: [], hints: ['Look.', 'Count.'], mistakes: ['Early.', 'Late.'] }
-  const status = { goal: 'G', start: 10, allowed: [], solvedAt: 0, isDeadEnd: false, task }
+  const status = { goal: 'G', start: 10, allowed: [], solvedAt: 0, isDeadEnd: false, lastSolvableAt: 10, task }
   const feedback = chooseFeedback(
     { ...status, parts: [FIRST, SECOND, KEPT], actions: [{ event: 15, do: 'run' }], ...changes },
     { taskHint: null, branch: 2, cursor: 20, ...view },

@@ -173,6 +173,7 @@
  * @property {number} actionCount  the total number of actions that count toward the score
  * @property {number} [solvedAt]  the event at which the challenge was solved
  * @property {number} [deadEndAt]  the event from which the goal is proven to be unreachable
+ * @property {number} [lastSolvableAt]  in a task, an event before `deadEndAt` from which the goal can be reached
  * @property {number} [stars]
  * @property {number} [disallowedAt]  the event at which the reader used an action that is not allowed
  * @property {string} [disallowedReason]  a description of the action that was not allowed

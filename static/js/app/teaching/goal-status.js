@@ -27,7 +27,8 @@ import { findScriptBranch, isOnScriptBranch } from './script-branches.js'
  */
 /** @typedef {GoalStatus & ChallengeScore} ChallengeStatus */
 /**
- * @typedef {GoalStatus & {task: Task}} TaskStatus
+ * In a dead end, `lastSolvableAt` is an earlier event from which the goal can be reached.
+ * @typedef {GoalStatus & {task: Task, lastSolvableAt: number}} TaskStatus
  */
 
 /**
@@ -122,7 +123,8 @@ export function getTaskStatus({ branch, view }) {
 
   // Until the user acts, a condition that already holds counts as having switched on at the start.
   const emptyAttempt = { start, conditions: reached.met.map(isMet => (isMet ? [start] : [])) }
-  return { ...computeGoalStatus(task, attempt ?? emptyAttempt, cursor), task }
+  const lastSolvableAt = attempt?.lastSolvableAt ?? start
+  return { ...computeGoalStatus(task, attempt ?? emptyAttempt, cursor), task, lastSolvableAt }
 }
 
 /**
