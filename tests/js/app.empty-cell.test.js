@@ -26,6 +26,9 @@ test('an empty cell says where the log ends, and points to the playground only f
     'N-2’s log ends at index 1. To find out why, choose “Open in playground” and click this cell there.',
   )
 
+  store.set({ breakpoint: 'phone' })
+  assert.match(clickCell(2) ?? '', /choose “Playground” and/)
+
   store.set({ page: 'handout' })
   assert.equal(clickCell(3), 'N-3’s log is empty.')
 })
