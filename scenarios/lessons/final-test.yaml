@@ -168,7 +168,7 @@ sections:
         - rejoin: N-1
         - heartbeat: {node: N-1, to: N-3}
     text: |
-      N-1 still leads term 1, while N-2 leads term 2. A heartbeat from N-1 is in flight to N-3.
+      N-1 still leads term 1, while N-2 leads term 2. An AppendEntries from N-1 is in flight to N-3.
     steps:
       - question:
           prompt: What happens when N-3 replies?
@@ -177,7 +177,7 @@ sections:
               explanation: The reply carries a higher term, which makes any node a follower.
               outcome: {roles: {N-1: follower}, term: {N-1: 2}}
             - incorrect: N-1 stays leader of term 1
-              explanation: N-3 rejects the heartbeat, and its reply tells N-1 about term 2.
+              explanation: N-3 rejects the AppendEntries, and its reply tells N-1 about term 2.
               outcome: {roles: {N-1: leader}}
             - incorrect: N-1 campaigns for term 3
               explanation: N-1 campaigns only when its election timer expires.
@@ -187,7 +187,7 @@ sections:
   - title: Different entries
     highlight: [{node: N-1, index: 2}]
     text: |
-      N-2 leads term 2. N-1 holds an uncommitted entry 2 from term 1, and a heartbeat is on its way.
+      N-2 leads term 2. N-1 holds an uncommitted entry 2 from term 1, and N-2's AppendEntries is on its way to N-1.
     steps:
       - heartbeat: N-2
       - question:
@@ -340,14 +340,14 @@ sections:
       - request: {node: N-1, command: set x 1}
       - expect: {leaders: N-1, log: {N-1: [1, 1], N-2: [1], N-3: [1]}, pending: 2}
       - task:
-          goal: Make N-1 commit entry 3. Then elect a leader that lacks it.
+          goal: Make N-1 commit entry 3 or a later one. Then elect a leader that lacks it.
           conditions:
             - description: N-1 has committed entry 3
               expect: {commit: {N-1: at least 3}}
               successMessage: N-1 has committed entry 3, because a majority stored it.
             - description: A later leader lacks a committed entry
               expect: {violations: Leader Completeness}
-              successMessage: A late message deleted an entry that the leader had counted. That is why followers truncate only at a conflict.
+              successMessage: A late message deleted an entry that a follower had acknowledged. That is why followers truncate only at a conflict.
           allowed: {timeout: any, deliver: any, heartbeat: any, request: any}
           solution:
             - request: {node: N-1, command: set y 2}

@@ -124,7 +124,7 @@ sections:
             - A heartbeat can report the commit only if N-1 sends it after an acknowledgment has arrived.
           mistakes:
             - expect: {commit: {N-1: 1}, pending: at least 4}
-              text: N-1 has not heard from a follower yet, so all of these heartbeats say that only entry 1 is committed.
+              text: N-1 has not heard from a follower yet, so all of these messages say that only entry 1 is committed.
               steps:
                 - heartbeat: N-1
                 - heartbeat: N-1

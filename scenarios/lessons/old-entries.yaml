@@ -100,7 +100,7 @@ sections:
               expect: {roles: {N-1: down, N-5: candidate}, pending: 0}
               successMessage: An entry from term 4 made the voters' logs more up to date than N-5's. It protects `add x 10`, which comes before it.
             - description: N-5 stays down while N-1 runs
-              expect: &early {notes: {N-5: restarted}, some: A, roles: {A: leader}}
+              expect: &early {notes: {N-5: restarted}, roles: {N-1: leader}}
               when: never
             - description: N-5 does not win
               expect: {roles: {N-5: leader}}
@@ -114,6 +114,9 @@ sections:
             - description: N-1 stays down
               expect: {notes: {N-1: restarted}}
               when: never
+            - description: No command comes too late
+              expect: {notes: redirected, roles: {N-1: down}, log: {N-1: [1, 2]}}
+              when: never
           allowed: {request: any, heartbeat: any, drain: any, crash: 1, restart: 1, timeout: 1}
           solution:
             - request: {node: N-1, command: add x 5}
@@ -125,9 +128,9 @@ sections:
           hints:
             - What would a voter's log have to end in, for it to reject a log that ends in term 3?
             - The voters need an entry from term 4. Only N-1 can create one, so that has to happen before its crash.
-            - Any new command gets N-1's current term. Send N-1 one, and let it reach the followers.
+            - Any new command gets N-1's current term. Before the crash, send N-1 one, and let it reach the followers.
           mistakes:
-            - expect: {roles: {N-5: leader}}
+            - expect: {roles: {N-5: leader}, log: {N-5: [1, 3]}}
               text: Four copies did not help. The voters' logs ended in term 2, and N-5's ends in term 3.
               steps: [{crash: N-1}, {restart: N-5}, {timeout: N-5}, drain]
             - expect: *early
@@ -142,7 +145,7 @@ sections:
             - expect: {notes: {N-1: restarted}}
               text: N-1 is back, but it has to stay down. The entry must be safe even if its leader never returns.
               steps: [{crash: N-1}, {restart: N-1}]
-            - expect: {notes: heartbeat-received, log: {N-1: [1, 2]}}
+            - expect: {notes: heartbeat-received, term: 4, log: {N-1: [1, 2]}}
               text: A heartbeat adds no entry. The four logs still end in term 2.
               steps: [{heartbeat: N-1}, drain]
             - expect: {notes: redirected}

@@ -40,7 +40,7 @@ sections:
           hints:
             - A value is outdated only after a client has been told that a newer write succeeded.
             - In lesson 6, a leader did not know that it had been replaced.
-            - Cut N-1 off, elect another leader, and let that leader commit `set x 2`. Then send `get x` to N-1.
+            - Cut the leader off, elect another one, and let it commit a new value, such as `set x 2`. Then send `get x` to the old leader.
           mistakes:
             - expect: {notes: read-unconfirmed, violations: none}
               text: That read was correct. It missed no write that a client had been told about.

@@ -61,7 +61,7 @@ sections:
             - A new leader guesses that every log is as long as its own. Keep entry 2 from N-3, and let N-2 win an election.
           mistakes:
             - expect: {log: {N-3: [1, 1]}}
-              text: N-3 got entry 2 from N-1, so every message now fits. N-1 knows where N-3's log ends, and even resends an entry that was lost.
+              text: N-3 got entry 2 from N-1, so every message now fits. A leader tracks where N-3's log ends, and even resends an entry that was lost.
               steps: [{drop: {from: N-1, to: N-3}}, {heartbeat: N-1}, drain]
             - expect: {notes: vote-log-behind}
               text: N-3 did not get the vote, because its log is behind (lesson 8). The message has to come from another node.

@@ -34,7 +34,7 @@ sections:
               successMessage: Two leaders, in different terms. Winning takes a majority, but staying leader does not. Now get back to one.
             - description: Only one node leads
               expect: {leaders: one}
-              successMessage: The old leader gave up once a message showed it a higher term.
+              successMessage: One leader gave up as soon as a message showed it a higher term.
           allowed: {partition: any, heal: any, timeout: any, heartbeat: any, drain: any}
           solution:
             - partition: [[N-1, N-2], [N-3, N-4, N-5]]
@@ -56,7 +56,7 @@ sections:
                 - drain
             - expect: {some: A, every: B, roles: {A: leader}, leaderId: {B: A}}
               until: 1
-              text: The old leader heard about the new term and gave up, so there is still only one.
+              text: Every node has heard about the new term, so no leader of an earlier term is left.
               steps:
                 - timeout: N-5
                 - drain
@@ -64,7 +64,7 @@ sections:
                 - drain
             - expect: {roles: {some: candidate}, leaders: one, pending: 0}
               until: 1
-              text: Nothing is left in flight, and no candidate has enough votes. Winning takes three of all five nodes, reachable or not.
+              text: Only one node leads, and nothing is left in flight. A candidate needs the votes of three of all five nodes, reachable or not.
               steps:
                 - partition: [[N-1, N-2, N-5], [N-3, N-4]]
                 - timeout: N-4

@@ -57,7 +57,7 @@ sections:
             - N-4 needs three nodes without the entry, counting itself. N-1 has it already, so only one more node may get it.
           mistakes:
             - expect: {log: {N-4: [1, 1]}}
-              text: N-4 has stored `set x 1` itself, so it can no longer win without it.
+              text: The entry reached N-4 itself, but N-4 has to win without ever storing it.
               steps: [drain]
             - expect: *defeated
               text: A majority stores the entry. N-4 needs a vote from one of those nodes, and each rejects a log that is behind its own.
@@ -118,7 +118,7 @@ sections:
               explanation: A higher term makes N-3 adopt that term. It says nothing about what is in the candidate's log.
               outcome: {vote: {N-3: N-5}}
             - incorrect: Yes, N-3 never heard of the commit
-              explanation: The client has its response, so the entry must survive whether or not any follower has heard of the commit.
+              explanation: N-1 has confirmed `set x 1` to the client, so the entry must survive whether or not any follower has heard of the commit.
               outcome: {vote: {N-3: N-5}}
             - correct: No, N-5's log is behind
               explanation: This is the *election restriction*. A node votes only for a candidate whose log is at least as *up to date* as its own.
@@ -186,7 +186,7 @@ sections:
           prompt: Will N-1 vote for N-3?
           choices:
             - incorrect: No, the longest log wins
-              explanation: A leader can append any number of entries that it never commits. N-1's log is longer, yet it lacks the committed no-op.
+              explanation: A leader can append any number of entries that it never commits. N-1's log is longer, yet it lacks the committed no-op of term 2.
               outcome: {notes: {N-1: vote-log-behind}}
             - correct: Yes, the last term counts first
               explanation: The log whose last entry has the higher term is more up to date. Only if those terms are equal does the longer log win.
