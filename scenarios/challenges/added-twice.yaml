@@ -33,7 +33,7 @@ challenge:
     - Both entries must be committed. One follower is enough for that.
     - A heartbeat carries all the entries that a follower is missing. Send one after the leader has appended both.
   successMessage: |
-    The client had to retry, because without a response it cannot know whether its command was applied. N-1 had to
+    A client that gets no response has to retry, because it cannot know whether its command was applied. N-1 had to
     accept the retry, because a client might really want to add 5 twice. A command that is unsafe to apply twice
     therefore needs a request ID. With the `exactlyOnce` rule, the state machine remembers its results and applies a repeated
     request only once (§8).

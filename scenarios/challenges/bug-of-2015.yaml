@@ -58,8 +58,8 @@ challenge:
     - "`leave N-1` shrinks the cluster from four nodes to three. N-2 and N-3 can commit that on their own."
     - N-1 still uses the five-node configuration. Which two nodes would vote for it?
   successMessage: |
-    N-2 and N-3 were a majority of three, and N-1, N-4 and N-5 were a majority of five. These majorities do not
-    overlap, because the two configurations differ by two nodes. Diego Ongaro reported this in July 2015, along with
+    The majority that committed N-2's change and the majority that elected the new leader do not overlap. That is
+    possible because their configurations differ by more than one node. Diego Ongaro reported this in July 2015, along with
     the fix: a leader must commit an entry from its own term before it changes the membership.
   solution:
     - request: {node: N-2, command: leave N-1}

@@ -3,7 +3,7 @@ title: Break a leader lease
 summary: Get an old value from a leaseholder.
 description: |
   A leader with a lease serves reads without contacting its followers, because no other node can be elected while
-  the lease lasts. Find the exception, and cause a stale read.
+  the lease lasts. Find an exception, and cause a stale read.
 tags: [challenge, reads, transfer]
 rules: {leaseEndsWithTransfer: false, readIndex: true, leaseReads: true, leaderStickiness: true, maxEntries: 10}
 sections:
@@ -33,14 +33,14 @@ challenge:
   allowed: {timeout: any, deliver: any, heartbeat: any, request: any, transfer: any}
   stars: [9, 10, 14]
   hints:
-    - If N-2 times out, no node will vote for it. When does a node grant its vote even though it has just heard from a leader?
+    - A follower that has just heard from its leader ignores an ordinary RequestVote. When does it grant its vote anyway?
     - It does so when the leader itself requested the election, in a leadership transfer.
     - N-1 does not learn about the election until it receives a message from the new term.
     - Have the new leader commit a new value for x. One heartbeat carries all the entries needed. Then read x from N-1.
   successMessage: |
-    A lease relies on the followers not electing another leader for a while, but a leadership transfer asks them to
-    do exactly that. The leader must therefore give up its lease when it starts a transfer (dissertation §6.4.1).
-    With the `leaseEndsWithTransfer` rule, N-1 would have checked with a majority before responding.
+    A lease relies on the followers not electing another leader for a while. They may do so anyway if their timers
+    expire too early, or if a leadership transfer asks them to. A lease therefore needs clocks that run at similar speeds, and
+    a leader must give it up when it starts a transfer, as the `leaseEndsWithTransfer` rule requires (dissertation §6.4.1).
   solution:
     - transfer: {node: N-1, to: N-2}
     - deliver: {from: N-1, to: N-2}

@@ -37,7 +37,7 @@ challenge:
     - Entry 3 has to arrive before that message. A heartbeat carries every missing entry, and you can deliver it first.
     - The follower that lost the entry can win the next election with the vote of the node that never had it.
   successMessage: |
-    The delayed message contained nothing new, yet it deleted an entry that the leader had already counted. N-1 was
+    The delayed message contained nothing new, yet it deleted an entry that the follower had acknowledged. N-1 was
     right to commit that entry, because it relies on followers keeping what they acknowledge. Messages can be
     delayed, duplicated or reordered, so a follower must delete only entries that conflict with the leader's (§5.3).
   solution:

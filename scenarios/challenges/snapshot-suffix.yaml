@@ -49,7 +49,7 @@ challenge:
     - That AppendEntries also raises N-3's commit index to 3, so N-3 would ignore the snapshot. How can a node forget its commit index?
     - Crash and restart N-3, and then deliver the snapshot. After that, only N-1 has entry 4.
   successMessage: |
-    N-3 acknowledged entry 4, and then a snapshot of entries 1 to 3 made it discard that entry. The majority that N-1 had counted was gone. A snapshot
+    N-3 acknowledged entry 4, and then a snapshot of entries 1 to 3 made it discard that entry. The majority that N-1 counted was gone. A snapshot
     says nothing about later entries, so a follower whose log has the snapshot's last entry must keep everything after it (§7, Figure 13).
   solution:
     - deliver: {from: N-1, to: N-3, type: AppendEntries}

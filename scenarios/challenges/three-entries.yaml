@@ -39,8 +39,8 @@ challenge:
     - A node with two entries will not vote for a candidate with one. Once N-2 is elected, it cannot help N-3.
     - A node that voted for N-2 is in term 2, so one timeout takes it to term 3.
   successMessage: |
-    Three successive leaders each have an entry that no other node has. None of these entries is committed, so any
-    of them can be overwritten. Which one survives, if any, depends on which leader next replicates its log (§5.3).
+    Three successive leaders each created a different entry 2. At most one of these entries can ever be committed.
+    When a leader replicates its log, it overwrites every entry that conflicts with its own (§5.3).
   solution:
     - timeout: N-2
     - deliver: {from: N-2, to: N-3}
