@@ -361,7 +361,8 @@ func (c *Checker) appendEntries(e *trace.Event, oldLog entryLog, n *node) {
 		prefixDigest = entry.DigestAfter(prefixDigest)
 		summary := logEntry{term: entry.Term, digest: entry.Digest(), prefixDigest: prefixDigest}
 
-		if entry.Term == sourceTerm {
+		// A node that is in a later term may already have voted for a leader that lacks the entry (Figure 8).
+		if entry.Term == sourceTerm && n.term <= sourceTerm {
 			summary.originalLeader = source
 		}
 		// An entry that is truncated and appended again still counts as coming from its original leader.

@@ -226,3 +226,15 @@ func TestLeaderCompletenessNamesLeaderThatReplicated(t *testing.T) {
 		}
 	}
 }
+
+// A node in a later term may have helped to elect a leader without the entry, so its copy commits nothing (Figure 8).
+func TestCopyAcceptedInLaterTermDoesNotCount(t *testing.T) {
+	s := newFixture()
+	s.handle(1, set(term, 1, role, leader), entry(1, "a"))
+	m := s.send(1, 1)
+	s.store(2, m, entry(1, "a"))
+	s.handle(3, set(term, 2))
+	s.store(3, m, entry(1, "a"))
+	s.handle(4, set(term, 2, role, leader))
+	s.wantViolations(t)
+}

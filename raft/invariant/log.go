@@ -7,7 +7,7 @@ type logEntry struct {
 	term         raft.Term
 	digest       uint64 // digest is the hash of this entry alone.
 	prefixDigest uint64 // prefixDigest is the hash of the log up to and including this entry.
-	// originalLeader is the leader of the entry's term if the node got the entry from it, and otherwise 0.
+	// originalLeader is the leader of the entry's term if the node got the entry from it in that term, and otherwise 0.
 	originalLeader raft.NodeID
 
 	position int32 // position is the entry's index minus 1.

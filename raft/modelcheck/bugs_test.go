@@ -51,7 +51,7 @@ var shortestTraces = []shortestTrace{
 	{"electionNeedsMajority", invariant.ElectionSafety, 2, 1, Budget{Timeouts: 2}, ""},
 	{"countsCurrentVotesOnly", invariant.ElectionSafety, 7, 2, Budget{Timeouts: 3}, ""},
 	{"stepsDown", invariant.ElectionSafety, 7, 2, Budget{Timeouts: 2}, reasonDrains},
-	{"rejectsStaleLeaders", invariant.LeaderCompleteness, 7, 2, Budget{Timeouts: 2}, "the delayed message overwrites an entry that is already committed"},
+	{"rejectsStaleLeaders", invariant.LeaderCompleteness, 11, 3, Budget{Timeouts: 3}, reasonClientCommand},
 	{"checksPrevLog + pipelining", invariant.LogMatching, 6, 1, Budget{Timeouts: 1, Commands: oneWrite}, "the missing entry comes from an earlier leader"},
 	{"truncatesConflicts", invariant.StateMachineSafety, 10, 2, Budget{Timeouts: 2, Heartbeats: 1, Commands: oneWrite}, reasonDrains},
 	{"keepsMatchingEntries", invariant.LeaderCompleteness, 13, 2, Budget{Timeouts: 2, Heartbeats: 1, Commands: oneWrite}, reasonClientCommand},

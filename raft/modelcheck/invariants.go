@@ -102,7 +102,7 @@ func needsHistoryCheck(prev, cur *nodeState) bool {
 }
 
 // fromLeaderMaskAfter returns a bit mask of the log entries in cur that came directly from the
-// leader of the entry's term. The argument source is the term of the leader that supplied any new
+// leader of the entry's term, while the node was in that term. The argument source is the term of the leader that supplied any new
 // entries in this step.
 func fromLeaderMaskAfter(prev, cur *nodeState, source raft.Term) uint64 {
 	mask := prev.fromLeaderMask
@@ -125,7 +125,8 @@ func fromLeaderMaskAfter(prev, cur *nodeState, source raft.Term) uint64 {
 	for index := max(firstChanged, covered+1); index <= min(cur.log.length, MaxLogLength); index++ {
 		// An entry that is truncated and appended again still counts as coming from its original leader.
 		isRestored := keepsEntry(prev, cur, index) && prev.fromLeaderMask&entryBit(index) != 0
-		if cur.log.prefixOfLength(index).term == source || isRestored {
+		isFromOwnLeader := cur.log.prefixOfLength(index).term == source && cur.observed.CurrentTerm <= source
+		if isFromOwnLeader || isRestored {
 			mask |= entryBit(index)
 		} else {
 			mask &^= entryBit(index)

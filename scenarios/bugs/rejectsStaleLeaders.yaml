@@ -31,14 +31,12 @@ sections:
       - expect: {commit: {N-2: 2}}
   - title: The stale message overwrites the entry
     text: |
-      The message from term 1 finally reaches N-3, which replaces the committed entry with it. The entry from term 1
-      is now on a majority, but the leader of term 2 lacks it. N-3 then starts an election and wins with N-1's vote,
-      so the leader of term 3 lacks the entry committed in term 2.
+      The message from term 1 finally reaches N-3, which replaces the committed entry with it. N-3 then starts an
+      election and wins with N-1's vote, so the leader of term 3 lacks the entry committed in term 2.
     tests: [rejecting a stale leader]
     steps:
       - deliver: {from: N-1, to: N-3, type: AppendEntries}
-      - expect: {violations: [Leader Completeness]}
       - timeout: N-3
       - deliver: {from: N-3, to: N-1, type: RequestVote}
       - deliver: {from: N-1, to: N-3, type: RequestVoteReply}
-      - expect: {leaders: [N-2, N-3]}
+      - expect: {leaders: [N-2, N-3], violations: [Leader Completeness]}
