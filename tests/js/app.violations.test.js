@@ -6,7 +6,6 @@ import { findProblem, findStepNumber } from '../../static/js/app/diagnosis/findi
 import { Store } from '../../static/js/app/store.js'
 import { Viewer } from '../../static/js/app/viewer.js'
 import { listKeyEvents, watchViolations } from '../../static/js/app/diagnosis/violations.js'
-import { findConflictIndex } from '../../static/js/violation/violation-logs.js'
 import { INVARIANTS, RULES, TOPICS } from '../../static/js/model/schema/schema-rules.js'
 import { findLessonForViolation } from '../../static/js/model/teaching/violation-lessons.js'
 
@@ -136,19 +135,6 @@ test('every invariant and every safety or exactly-once rule has exactly one less
     )
   assert.equal(findLessonForViolation('Leader Completeness', 'commitsOwnTermOnly'), 'commit-rule')
   assert.equal(findLessonForViolation('Leader Completeness', 'voteComparesCommitIndex'), 'who-may-win')
-})
-
-test('the log evidence marks the first entry that differs or is missing', () => {
-  /** @param {number[]} terms */
-  const log = (...terms) => ({
-    node: 1,
-    event: 1,
-    index: 3,
-    entries: terms.map((term, i) => ({ index: i + 1, term, text: 'no-op' })),
-  })
-  assert.equal(findConflictIndex([log(1, 1, 3), log(1, 2, 3)]), 2)
-  assert.equal(findConflictIndex([log(1, 1, 1), log(1)]), 2)
-  assert.equal(findConflictIndex([log(1, 1, 1)]), 3)
 })
 
 /** @param {object} [finding] @returns {any} */

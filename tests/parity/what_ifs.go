@@ -9,6 +9,7 @@ import (
 	_ "raftplay/raft/external/builtin" // Scenarios can select etcd.
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/violation"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/budget"
@@ -23,6 +24,7 @@ type runRequest struct {
 	Run      int          // Run is the index of the scenario's run, if its sections start over.
 	Seed     uint64       // Seed selects a random run if there is no scenario.
 	IsShort  bool         // IsShort selects a random run that is short and has varied settings.
+	Explain  bool         // Explain asks for the explanations of a new run's violations.
 	Parent   int          // Parent is the ID of an earlier response.
 	Instead  []sim.Action // Instead holds the changes of a what-if.
 	Toggle   string       // Toggle names a rule to turn on or off.
@@ -36,6 +38,7 @@ type runResponse struct {
 	Rules        map[string]bool           `json:"rules"`
 	Events       []json.RawMessage         `json:"events"` // Events leaves out those that a what-if shares with its parent.
 	Violations   []invariant.ViolationJSON `json:"violations,omitempty"`
+	Explanations []violation.Explanation   `json:"explanations,omitempty"`
 	Shifts       [][2]int                  `json:"shifts,omitempty"`
 	StopReason   string                    `json:"stopReason,omitempty"`
 	Skipped      int                       `json:"skipped"`
@@ -74,7 +77,12 @@ func (l *runList) answer(request runRequest) (runResponse, error) {
 			return runResponse{}, err
 		}
 		*l = nil
-		return l.add(run, 0), nil
+		response := l.add(run, 0)
+		if request.Explain {
+			violations := invariant.CheckJournal(run.Journal()).Violations()
+			response.Explanations = violation.Explain(violation.RunOf(run), violations, nil)
+		}
+		return response, nil
 	}
 	parent := (*l)[request.Parent]
 	result, err := replayRun(parent, request)

@@ -24,7 +24,7 @@ func (a *analysis) analyzeStateMachineSafety(v invariant.Violation) diagnosis {
 	conflicting := a.say(second.seq, "%s applies %s at the same index.", second.node, secondEntry.withContent())
 	return diagnosis{
 		evidence: []Statement{applied, conflicting},
-		logs:     []LogExcerpt{excerpt(first, index), excerpt(second, index)},
+		logs:     excerpts(index, nil, first, second),
 		events:   []Statement{conflicting, applied, a.describeCreation(firstEntry), a.describeCreation(secondEntry)},
 	}
 }

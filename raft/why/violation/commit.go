@@ -154,9 +154,26 @@ func (a *analysis) analyzeLeaderCompleteness(v invariant.Violation) diagnosis {
 		election.node, election.term, missing, describeAbsence(winnerLog, missing))
 	return diagnosis{
 		evidence: []Statement{committed, a.describeSuccess(missing, v.Event), elected},
-		logs:     []LogExcerpt{excerpt(holder, missing.index), excerpt(winner, missing.index)},
+		logs:     excerptMissingEntry(missing, holder, winner),
 		events:   events,
 	}
+}
+
+// excerptMissingEntry returns the logs of holder, which has the committed entry missing, and of winner, which lacks it.
+// They include the entries at which longer logs end, because voters compare those.
+func excerptMissingEntry(missing *entry, holder, winner state) []LogExcerpt {
+	disputed := missing.index
+	if rival := winner.log.prefix(missing.index); rival.index == missing.index && rival.Entry == missing.Entry {
+		disputed = min(disputed, commonPrefix(rival, missing).index+1) // Only the earlier entries differ.
+	}
+
+	states := []state{holder, winner}
+	ends := []raft.Index{missing.index, max(holder.log.index, missing.index), max(winner.log.index, missing.index)}
+	logs := excerpts(disputed, ends, states...)
+	for i, s := range states {
+		logs[i].CommittedThrough = commonPrefix(s.log, missing).index
+	}
+	return logs
 }
 
 // describeSuccess describes the response in which a client learned, by event last, that the command in

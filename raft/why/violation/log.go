@@ -17,7 +17,7 @@ func (a *analysis) analyzeLeaderAppendOnly(v invariant.Violation) diagnosis {
 	termStart := a.electionOf(leader.node, leader.seq).votedAt[leader.node]
 	return diagnosis{
 		evidence: []Statement{stored, removed},
-		logs:     []LogExcerpt{excerpt(old, firstLost.index), excerpt(leader, firstLost.index)},
+		logs:     excerpts(firstLost.index, nil, old, leader),
 		events:   []Statement{a.describeCreation(firstLost), stored, a.describe(termStart)},
 	}
 }
@@ -41,7 +41,7 @@ func (a *analysis) analyzeLogMatching(v invariant.Violation) diagnosis {
 
 	return diagnosis{
 		evidence: []Statement{agreement, difference},
-		logs:     []LogExcerpt{excerpt(other, index), excerpt(own, index)},
+		logs:     excerpts(forkIndex, []raft.Index{index}, other, own),
 		events: []Statement{
 			a.describeCreation(ownFork), a.describeCreation(otherFork),
 			a.describeCreation(otherLog), a.describeCreation(ownLog),

@@ -2,6 +2,7 @@ package violation
 
 import (
 	"fmt"
+	"slices"
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
@@ -151,14 +152,24 @@ func (x *entry) content() string {
 // excerptLength is the maximum number of entries in a [LogExcerpt].
 const excerptLength = 4
 
-// excerpt returns the entries that lead up to index i in the log of s.
-func excerpt(s state, i raft.Index) LogExcerpt {
-	out := LogExcerpt{Node: s.node, Event: s.seq, Index: i, Entries: []LogEntry{}}
-	first := max(i, excerptLength) - excerptLength + 1 // at least 1
-	last := min(i, s.log.index)
-	for at := first; at <= last; at++ {
-		x := s.log.prefix(at)
-		out.Entries = append(out.Entries, LogEntry{Index: at, Term: x.Term, Text: x.content()})
+// excerpts returns the entries at the same few indexes in the log of each state. These are the disputed index, the
+// indexes in shown, and as many of those that lead up to the last one as fit.
+func excerpts(disputed raft.Index, shown []raft.Index, states ...state) (out []LogExcerpt) {
+	indexes := slices.Compact(slices.Sorted(slices.Values(append(shown, disputed))))
+	for i := slices.Max(indexes); i > 0 && len(indexes) < excerptLength; i-- {
+		if position, isListed := slices.BinarySearch(indexes, i); !isListed {
+			indexes = slices.Insert(indexes, position, i)
+		}
+	}
+
+	for _, s := range states {
+		excerpt := LogExcerpt{Node: s.node, Event: s.seq, Index: disputed, Entries: []LogEntry{}}
+		for _, i := range indexes {
+			if x := s.log.prefix(i); x.index == i {
+				excerpt.Entries = append(excerpt.Entries, LogEntry{Index: i, Term: x.Term, Text: x.content()})
+			}
+		}
+		out = append(out, excerpt)
 	}
 	return out
 }

@@ -240,7 +240,9 @@
  *   event: number,
  *   index: number,
  *   entries: {index: number, term: number, text: string}[],
- * }} LogExcerpt The entries that led up to the disputed `index` in a node's log after `event`.
+ *   committedThrough?: number,
+ * }} LogExcerpt A few entries around the disputed `index` in a node's log after `event`. The evidence says that the
+ *   entries up to `committedThrough` are committed.
  */
 /**
  * @typedef {{name: string, enable: boolean, section: string, overridden?: boolean, effect?: string}} RuleChange  The

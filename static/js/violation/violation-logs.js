@@ -10,39 +10,27 @@ import { indexName, nodeName, termName } from '../model/text/names.js'
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { LogExcerpt } from '../net/wire.js' */
 
-/**
- * Returns the index at which the logs first disagree, or the disputed index if the excerpts show no difference.
- * @internal
- * @param {LogExcerpt[]} logs
- */
-export function findConflictIndex([first, second = first]) {
-  const conflict = first.entries.find(({ index, term, text }) => {
-    const other = second.entries.find(entry => entry.index === index)
-    return other?.term !== term || other.text !== text
-  })
-  return conflict?.index ?? first.index
-}
+const ALL_COMMITTED = { isCommitted: () => true, isPartial: false }
 
 /**
- * Renders one row for each log, and outlines the entries that conflict.
+ * Renders one row for each log, and outlines the cells at the disputed index.
  * @param {LogExcerpt[]} logs
  * @param {Journal} journal
  * @param {number} violation  The event that violates the invariant.
  */
 export function renderLogEvidence(logs, journal, violation) {
   const indexes = listIndexes(logs)
-  const conflictIndex = findConflictIndex(logs)
+  const conflictIndex = logs[0].index
   const indexHeadings = indexes.map(index =>
     h('th', { scope: 'col', class: index === conflictIndex ? 'log-tinted' : null }, indexName(index)),
   )
 
-  const rows = logs.map(({ node, event, entries }, row) => {
-    const when = event < violation ? ' earlier' : ' at the violation'
-    const heading = h('th', { scope: 'row' }, h('b', null, nodeName(node)), when)
+  const rows = logs.map((log, row) => {
+    const heading = h('th', { scope: 'row' }, h('b', null, nodeName(log.node)), describeMoment(log, logs, violation))
     const cells = indexes.map(index => {
-      const entry = entries.find(candidate => candidate.index === index)
+      const entry = log.entries.find(candidate => candidate.index === index)
       const markClasses = index === conflictIndex ? listMarkClasses(row, logs.length) : ''
-      return renderCell(entry, markClasses, findCell(journal, node, event, index))
+      return renderCell(entry, markClasses, findCell(journal, log, index))
     })
     return h('tr', null, heading, cells)
   })
@@ -56,6 +44,17 @@ export function renderLogEvidence(logs, journal, violation) {
 }
 
 /**
+ * Returns the words that follow a node's name in the heading of its row.
+ * @param {LogExcerpt} log
+ * @param {LogExcerpt[]} logs  All rows. Two of them can show the same node.
+ * @param {number} violation
+ */
+function describeMoment({ node, event }, logs, violation) {
+  if (event >= violation) return ' at the violation'
+  return logs.some(other => other.node === node && other.event < event) ? ' later' : ' earlier'
+}
+
+/**
  * Lists the indexes of the excerpts' entries and their disputed indexes, in ascending order and without duplicates.
  * @param {LogExcerpt[]} logs
  */
@@ -65,15 +64,18 @@ function listIndexes(logs) {
 }
 
 /**
- * Returns an entry's cell as the log grid showed it at event `seq`, or undefined if the node had no such entry.
+ * Returns an entry's cell at the excerpt's event, or undefined if the node had no such entry. The log grid waits for a
+ * leader's commitIndex, whereas the evidence already counts an entry as committed when it reaches a majority.
  * @param {Journal} journal
- * @param {number} id  The node's ID.
- * @param {number} seq
+ * @param {LogExcerpt} log
  * @param {number} index
  */
-function findCell(journal, id, seq, index) {
+function findCell(journal, { node: id, event: seq, committedThrough = 0 }, index) {
   const node = seq <= journal.length ? journal.at(seq).nodes[id] : undefined
-  return node?.log.at(index) && buildLogCell(node, index, buildCommitView(journal, seq))
+  if (!node?.log.at(index)) return undefined
+
+  const commits = index <= committedThrough ? ALL_COMMITTED : buildCommitView(journal, seq)
+  return buildLogCell(node, index, commits)
 }
 
 /**
