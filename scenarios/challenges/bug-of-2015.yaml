@@ -59,8 +59,8 @@ challenge:
     - N-1 still uses the five-node configuration. Which two nodes would vote for it?
   successMessage: |
     The majority that committed N-2's change and the majority that elected the new leader do not overlap. That is
-    possible because their configurations differ by more than one node. Diego Ongaro reported this in July 2015, along with
-    the fix: a leader must commit an entry from its own term before it changes the membership.
+    possible because the two leaders used configurations that differ by more than one node. Diego Ongaro reported this in
+    July 2015, along with the fix: a leader must commit an entry from its own term before it changes the membership.
   solution:
     - request: {node: N-2, command: leave N-1}
     - heartbeat: N-2

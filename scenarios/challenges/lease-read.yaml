@@ -38,7 +38,7 @@ challenge:
     - N-1 does not learn about the election until it receives a message from the new term.
     - Have the new leader commit a new value for x. One heartbeat carries all the entries needed. Then read x from N-1.
   successMessage: |
-    A lease relies on the followers not electing another leader for a while. They may do so anyway if their timers
+    A lease assumes that the followers will not elect another leader for a while. They can elect one anyway if their timers
     expire too early, or if a leadership transfer asks them to. A lease therefore needs clocks that run at similar speeds, and
     a leader must give it up when it starts a transfer, as the `leaseEndsWithTransfer` rule requires (dissertation §6.4.1).
   solution:

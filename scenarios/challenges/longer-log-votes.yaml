@@ -40,7 +40,7 @@ challenge:
     - N-2 could win once, step down and run again. But it does not have to create the entry itself.
     - Elect N-3 first. Its first AppendEntries gives N-2 the entry that it needs.
   successMessage: |
-    N-1 voted for N-2 because N-2's last entry had a higher term than its own, which makes a log more up to date (§5.4.1).
+    N-1 voted for N-2 because N-2's last entry had a higher term than N-1's, so N-2's log was more up to date (§5.4.1).
     Length matters only when the terms are equal. This is safe because the newer entry came from a leader that had
     every previously committed entry. N-1's extra entries were never committed.
   solution:

@@ -27,7 +27,7 @@ challenge:
     - Two nodes can time out at the same moment.
     - Which node is always the first to vote for a candidate?
   successMessage: |
-    That node had already cast its vote in this term, either for itself or for another candidate. Because no node votes
+    The voter had already cast its vote in this term, either for itself or for another candidate. Because no node votes
     twice in a term, two candidates can never both win a majority (§5.2). The cost is that sometimes neither wins,
     and the cluster needs another election.
   solution:

@@ -19,7 +19,7 @@ sections:
   - title: A reconstruction
     stage: cluster
     text: |
-      As in etcd then, a leader answers reads directly from its state machine.
+      As in etcd at the time, a leader answers reads directly from its state machine.
 
       **Simplified:** Jepsen used five nodes and saw stale reads for under a second. This run has three nodes and no timers.
     steps:

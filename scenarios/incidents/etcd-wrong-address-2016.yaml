@@ -18,7 +18,7 @@ sections:
   - title: A reconstruction
     stage: cluster
     text: |
-      N-1 is the only voter, so it commits on its own. As in etcd then, a new node becomes a voter at once.
+      N-1 is the only voter, so it commits on its own. As in etcd at the time, a new node becomes a voter at once.
 
       **Simplified:** A cut link stands in for the wrong address. etcd also confirmed the addition, whereas here it stays
       uncommitted.

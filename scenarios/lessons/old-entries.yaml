@@ -117,6 +117,9 @@ sections:
             - description: No command comes too late
               expect: {notes: redirected, roles: {N-1: down}, log: {N-1: [1, 2]}}
               when: never
+            - description: N-1 sends more than heartbeats before it crashes
+              expect: {notes: heartbeat-received, roles: {N-1: down}, log: {N-1: [1, 2]}}
+              when: never
           allowed: {request: any, heartbeat: any, drain: any, crash: 1, restart: 1, timeout: 1}
           solution:
             - request: {node: N-1, command: add x 5}

@@ -64,7 +64,7 @@ sections:
                 - drain
             - expect: {roles: {some: candidate}, leaders: one, pending: 0}
               until: 1
-              text: Only one node leads, and nothing is left in flight. A candidate needs the votes of three of all five nodes, reachable or not.
+              text: Only one node leads, and nothing is left in flight. A candidate needs three votes, even if some nodes are unreachable.
               steps:
                 - partition: [[N-1, N-2, N-5], [N-3, N-4]]
                 - timeout: N-4

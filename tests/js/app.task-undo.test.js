@@ -39,5 +39,6 @@ test('in a dead end, Undo only goes back, to the last move after which the goal 
 
   void app.undo()
   assert.deepEqual(listMoves(), ['heartbeat'])
+  assert.ok(!store.view.undoneEvent, 'a task has no redo')
   assert.equal(page.requests.at(-1)?.action?.do, 'crash', 'Undo must send no request')
 })
