@@ -1,5 +1,6 @@
 // Tests the pseudocode of particular events. tests/claims/pseudocode.js checks every event of random runs.
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { Journal } from '../../static/js/model/journal/journal.js'
 import { joinTokens, traceHandler } from '../../static/js/model/pseudocode/pseudocode.js'
@@ -29,6 +30,10 @@ async function trace(...args) {
   })
   return { ...result, lines, text: lines.join('\n') }
 }
+
+/** Reads a file of the library, without its title. @param {string} name */
+const readScenario = name =>
+  readFileSync(new URL(`../../scenarios/${name}.yaml`, import.meta.url), 'utf8').replace(/^title: .*$/m, '')
 
 /** N-3 keeps an entry from term 1 at index 2, where the leader of term 3 has one from term 2. */
 const DIVERGED = `steps: [timeout: N-3, drain, request: {node: N-3, command: set x 9}, drop: {from: N-3, all: true}, crash: N-3,
@@ -150,6 +155,18 @@ test('the reason for an event answers the question of its pseudocode', async () 
         heartbeat: N-2, deliver: {from: N-2, to: N-3}]`,
       'prev-missing',
       /^Why does N-3 reject .*\? Because accepting the entries would leave a gap/,
+    ],
+    [
+      readScenario('reference/test_follower_rewrite_1'),
+      'log-truncated',
+      /^Why does N-1 delete entries 2–3\? .* unchanged/,
+    ],
+    [readScenario('bugs/truncatesBeforeRejecting'), 'log-truncated', /^Why does N-2 delete entries 1–2\? .* unchanged/],
+    [readScenario('bugs/keepsMatchingEntries'), 'log-truncated', /^Why does N-3 delete entries 2–3\? .* kept/],
+    [
+      readScenario('testdata/regressions/wiped-leader-with-lowered-term'),
+      'stays-leader',
+      /^Why does N-2 commit entry 3\? Because .* had stored the entry/,
     ],
   ]
   for (const [source, note, answer] of cases) {

@@ -139,6 +139,9 @@ var claims = compileClaims(map[string]func(m moment) bool{
 		return int(m.node(1).CommitIndex) >= m.number(2) && int(m.old(1).CommitIndex) < m.number(2) && m.has(m.node(1), 2, true)
 	},
 	`^@.*(?:,| and) stores entry &`: func(m moment) bool { return m.has(m.node(1), 2, true) },
+	`^@.* but keeps entry &`: func(m moment) bool {
+		return m.has(m.old(1), 2, true) && m.has(m.node(1), 2, true)
+	},
 	`^After that response, .* sends "(.*)"`: func(m moment) bool {
 		return m.event.Kind == trace.ClientRequest && m.event.NewMessages[0].Text == m.groups[1]
 	},

@@ -117,6 +117,15 @@ func TestCrashThatRevertsAConfigurationSaysSo(t *testing.T) {
 	}
 }
 
+func TestKeptEntryIsNotDescribedAsStored(t *testing.T) {
+	s, err := lang.Load("truncatesTail")
+	events := explainRun(t, violation.RunOf(play(t, s, err)))[0].KeyEvents
+	const want = "stores entry 2 from term 2 (no-op) but keeps entry 3 from term 1 (set x 2)."
+	if got := events[len(events)-1].Text; !strings.HasSuffix(got, want) {
+		t.Errorf("got %q, want the suffix %q", got, want)
+	}
+}
+
 // A second unsafe rule is harmless if adding it leaves the same violation at the same event, and
 // if it causes no violation on its own.
 func TestHarmlessSecondRuleIsNotBlamed(t *testing.T) {

@@ -65,10 +65,11 @@ const ADOPT_TERM_OF_REPLY = {
   ...ADOPT_TERM,
   when: v => v.rules.checkReplyTerm,
   do: v => (v.rules.stepsDown ? 'step down' : 'adopt the term, and step down unless leader'),
-  question: v =>
-    v.role === FOLLOWER || v.note('stays-leader')
-      ? 'Why does {id:node} adopt term {message.term}?'
-      : 'Why does {id:node} step down?',
+  question: v => {
+    if (v.note(...COMMIT_NOTES)) return '' // A leader that wrongly stays can commit, which is then the question.
+    const keepsRole = v.role === FOLLOWER || v.note('stays-leader')
+    return keepsRole ? 'Why does {id:node} adopt term {message.term}?' : 'Why does {id:node} step down?'
+  },
 }
 
 /**
@@ -464,6 +465,16 @@ const REJECT_ENTRIES = {
   question: (/** @type {Variables} */ v) => `Why does {id:node} reject ${describeRequest(v)}?`,
 }
 
+/**
+ * @param {Variables} v
+ * @returns {string} the question about the entries that a node deletes against Raft's rules, or '' if it deletes none
+ */
+function whyDeleted(v) {
+  const [first, last] = v.note('log-truncated') ?? []
+  if (!first) return ''
+  return `Why does {id:node} delete ${first < last ? `entries ${first}–${last}` : `entry ${last}`}?`
+}
+
 /** @param {Variables} v */
 const whyAccepted = v => `Why does {id:node} accept ${describeRequest(v)}?`
 
@@ -505,6 +516,7 @@ const APPEND_ENTRIES = [
     recorded: v => v.message.prevLogIndex === 0 && (v.note('log-truncated') || v.log.lastIndex === v.log.snapshotIndex),
     laterNotes: ['log-truncated'],
     update: v => deleteFrom(v, 1),
+    question: whyDeleted,
   },
   {
     ...REJECT_ENTRIES,
@@ -548,6 +560,7 @@ const APPEND_ENTRIES = [
     test: v => v.ownPrevTerm !== v.message.prevLogTerm,
     notes: ['prev-conflict message.prevLogIndex ownPrevTerm message.prevLogTerm'],
     laterNotes: ['log-truncated'],
+    question: v => whyDeleted(v) || REJECT_ENTRIES.question(v),
     compares: previousEntries,
   },
   {
@@ -569,6 +582,7 @@ const APPEND_ENTRIES = [
     do: 'delete any entries after prevLogIndex {message.prevLogIndex}',
     laterNotes: ['log-truncated'],
     update: v => deleteFrom(v, v.message.prevLogIndex + 1),
+    question: whyDeleted,
   },
   {
     isRare: true,
