@@ -31,6 +31,7 @@ const (
 		"repeat: {count: 40, steps: [request: {node: N-1, command: add a 1}, wait: 50]}"
 	// N-1 commits the joint configuration, and crashes before it replicates the final one.
 	crashesHalfway = ", drain: {until: {committed: 2}}, drop: {from: N-1, all: true}, crash: N-1"
+	missedCommit   = proposed + ", drop: {from: N-1, to: N-3}, drain, crash: N-1"
 	overtaken      = elected + ", isolate: N-1" + setX + setX + ", timeout: N-2, drain"
 )
 
@@ -59,6 +60,17 @@ var examples = []struct {
 	// A message from a leader that has crashed can still arrive.
 	{"", proposed + ", crash: N-1", entry(2, 2), "The AppendEntries from N-1 to N-2 is in flight."},
 	{"", proposed + ", drain, heartbeat: N-1, crash: N-1", commit(2, 2), "The AppendEntries from N-1 to N-2 is in flight."},
+	// An entry is its index and its term.
+	{"", overtaken + ", crash: N-2, restart: N-2, crash: N-3, restart: N-3", commit(3, 2),
+		"The leader does not have the entry. N-1 is a stale leader, because it leads term 1 and the entry is from term 2."},
+	{"", proposed + toN2 + fromN2 + ", drop: {all: true}, isolate: N-2, crash: N-1, wipe: N-1, restart: N-1, timeout: N-3, drain",
+		commit(2, 2),
+		"The leader does not have the entry."},
+	// A node that lacks a committed entry cannot win.
+	{"", missedCommit, win(3), "N-3 lacks the committed entry at index 2, so it cannot win a new election until it catches up (§5.4.1). " +
+		"The log of N-3 ends at index 1."},
+	{"", missedCommit + ", restart: N-1, timeout: N-3", win(3), "N-3 lacks the committed entry at index 2"},
+	{"", overtaken + ", crash: N-1, restart: N-1", win(1), "N-1 lacks the committed entry at index 2"},
 	// Nodes with the same reason share a sentence.
 	{"nodes: 5", elected + ", crash: N-5" + setX + ", drain, restart: N-5, timeout: N-5, drain", win(5),
 		"Each of N-1, N-2, N-3 and N-4 rejected the request because its log was more up to date"},

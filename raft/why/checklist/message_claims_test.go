@@ -306,6 +306,16 @@ var messageClaims = map[string]func(w *world) bool{
 		last := sent[len(sent)-1]
 		return last.Type == raft.InstallSnapshot && last.Confirm == 0
 	},
+	"%s is a stale leader, because it leads term %d and the entry is from term %d.": func(w *world) bool {
+		isLater := termOf(&w.Nodes[w.q.Node], w.q.Index) == w.term(2) && w.term(2) > w.term(1)
+		return leads(w.node(0)) && w.node(0).CurrentTerm == w.term(1) && isLater
+	},
+	"%s lacks the committed entry at index %d, so it cannot win a new election until it catches up (§5.4.1)": func(w *world) bool {
+		n, index := w.node(0), w.index(1)
+		isCommitted := w.last(func(e *trace.Event) bool { i, _ := e.Value(trace.CommitIndex); return raft.Index(i) >= index }) != nil
+		lacksEntry := n.Log.LastIndex() < index || conflictsWithCommit(w, n)
+		return isCommitted && lacksEntry && !n.Configuration.IsQuorum(^w.ahead(n))
+	},
 	"%s is a stale leader, because %s has been elected in the later term %d.": func(w *world) bool {
 		return w.node(0).Role == raft.Leader && leads(w.node(1)) && w.node(1).CurrentTerm == w.term(2) && w.node(0).CurrentTerm < w.term(2)
 	},
@@ -341,7 +351,8 @@ var messageClaims = map[string]func(w *world) bool{
 		return w.node(0).Disk.Writes > 0 && w.node(0).Disk.LastIndex < w.index(1)
 	},
 	"%s does not know that entry %d is committed, so it must commit the entry again.": func(w *world) bool {
-		return leads(w.node(0)) && w.node(0).CommitIndex < w.index(1)
+		isSameEntry := w.q.Topic == checklist.Request || agree(w.node(0), &w.Nodes[w.q.Node], w.index(1))
+		return leads(w.node(0)) && w.node(0).CommitIndex < w.index(1) && isSameEntry
 	},
 	"No node has an entry at index %d": func(w *world) bool { return w.longestLog() < w.index(0) },
 	"Entry %d is lost for good": func(w *world) bool {

@@ -39,6 +39,12 @@ func (a *advisor) diagnose(t target, maxEvents int) stall.Diagnosis {
 
 // addRemedy adds the cause, the repeating round and the remedy to an answer that has an obstacle.
 func (c *checklist) addRemedy(q Question, t target, d stall.Diagnosis) {
+	// Play can elect a node that overwrites the entry, although the timeout of another node would save it.
+	dependsOnWinner := q.Index > 0 && c.leader == nil && d.MissesGoal()
+	if dependsOnWinner && c.finishByHand(t) && c.adoptSafeHint() {
+		return
+	}
+
 	switch d.Outcome {
 	case stall.Unchecked:
 		// The trials were skipped or ran out of budget, so they show nothing.
@@ -79,12 +85,20 @@ func (c *checklist) addWait(q Question, t target, d stall.Diagnosis) {
 	if !hasHint {
 		hasHint = c.finishByHand(t)
 	}
-	if hasHint && c.findHarm(c.hint.Actions) == (harm{}) {
-		c.Remedy = c.hint
+	if hasHint && c.adoptSafeHint() {
 		return
 	}
 
 	c.Remedy = c.unlessHarmful("press Play", Hint{Text: "Press Play.", Actions: d.Wait})
+}
+
+// adoptSafeHint makes c.hint the remedy if it does no harm, and reports whether it has done so.
+func (c *checklist) adoptSafeHint() bool {
+	if c.findHarm(c.hint.Actions) != (harm{}) {
+		return false
+	}
+	c.Remedy = c.hint
+	return true
 }
 
 // describeLoad says how long the run has failed to reach t while clients kept sending requests, if a copy of the
