@@ -145,7 +145,7 @@ chromiumTest('an open answer stays with its entry and its moment while the curso
   const app = await openPage({}, await createSession(server, scenario(steps)))
   const cell = app.page.getByRole('gridcell', { name: /^N-1, entry 2/ })
   const checklist = answer(app).locator('rp-why-not')
-  const missingEntry = answer(app).getByText('N-1’s log does not have the entry that you asked about')
+  const missingEntry = answer(app).getByText('(“set x 2”) from term 1, which is not in N-1’s log')
   const moment = (/** @type {string} */ when) => answer(app).getByText(`This answer is about ${when} moment`)
   /** @param {number} seq */
   const seek = seq =>

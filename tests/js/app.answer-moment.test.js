@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { planAnswer } from '../../static/js/app/diagnosis/answer-moment.js'
 import { listOutlinedEntries } from '../../static/js/cluster/log-marks.js'
+import { explainCause } from '../../static/js/model/why/causes.js'
 import { playScenario } from './journals.js'
 
 /** @import { WhyTarget } from '../../static/js/model/why/causes.js' */
@@ -32,6 +33,26 @@ test('a reason names its moment whenever its fact does not hold at the cursor', 
   }
   assert.match(findNotice({ commit: 1, index: 1 }, 1), /a later moment/)
   assert.equal(findNotice({ commit: 1, index: 1 }, journal.length), '')
+})
+
+test('a reason is outdated before its last cause, even if its fact had the same value then', async () => {
+  const { journal: run } = await playScenario(`title: A deleted entry
+steps: [timeout: N-1, drain, isolate: N-1, request: {node: N-1, command: set x 1}, request: {node: N-1, command: set x 2},
+  timeout: N-2, drain, heal, heartbeat: N-2, drain]`)
+  const target = { entry: 1, index: 3 }
+  const { reason, steps, events } = explainCause(run, target)
+  const explanation = { title: '', reason, steps, events: new Set(events), target, askedAt: run.length }
+  const notices = [1, steps.at(-1)?.seq ?? 0].map(cursor => planAnswer(run, explanation, cursor, false).notice)
+  assert.deepEqual(notices, ['This answer is about a later moment.', ''])
+})
+
+test('the notice about an overwritten entry names that entry', () => {
+  const question = /** @type {const} */ ({ topic: 'apply', node: 1, index: 2 })
+  const explanation = { title: '', reason: '', steps: [], events: new Set(), question, askedAt: appended }
+  assert.equal(
+    planAnswer(journal, explanation, journal.length, false).notice,
+    'This question is about entry 2 (“set x 2”) from term 1, which is not in N-1’s log at this moment.',
+  )
 })
 
 test('the reason for an event is dated by that event, and not by the question', () => {

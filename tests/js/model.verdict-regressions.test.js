@@ -29,7 +29,7 @@ const CASES = [
     'a request that deposes its receiver is not dismissed as rejected anyway',
     'lagging-candidate',
     ['drop', 14],
-    'N-1 stays leader of term 1 for now. Even without this change, N-3 has only 1 of the 2 votes that it needs.',
+    'N-1 still steps down. Even without this change, N-3 has only 1 of the 2 votes that it needs.',
   ],
   [
     'in Figure 8, the leader has enough copies, and the commit rule holds the entry back',

@@ -1,6 +1,7 @@
 // Decides which parts of an open "Why?" answer still apply after the cursor has moved.
 
-import { isSameEntry } from '../../model/journal/entries.js'
+import { formatEntry, isSameEntry } from '../../model/journal/entries.js'
+import { unlessHidden } from '../../model/teaching/hidden.js'
 import { nodeName } from '../../model/text/names.js'
 
 /** @import { Journal } from '../../model/journal/journal.js' */
@@ -20,18 +21,15 @@ import { nodeName } from '../../model/text/names.js'
  */
 export function planAnswer(journal, explanation, cursor, isVisitingCause) {
   const { question, steps, target, askedAt } = explanation
-  const isEntryMissing = isAskedEntryMissing(journal, explanation, cursor)
+  const missingEntryNotice = describeMissingEntry(journal, explanation, cursor)
   const hasReason = !question || steps.length > 0
   const isOutdated = hasReason && !isReasonCurrent(journal, explanation, cursor)
 
-  const hidesChecklist = isEntryMissing || (isOutdated && isVisitingCause)
+  const hidesChecklist = missingEntryNotice !== '' || (isOutdated && isVisitingCause)
   const showsChecklist = Boolean(question) && !hidesChecklist
   const showsReason = isOutdated ? !showsChecklist : hasReason
 
-  const notices = []
-  if (isEntryMissing) {
-    notices.push(`${nodeName(question?.node ?? 0)}’s log does not have the entry that you asked about.`)
-  }
+  const notices = missingEntryNotice ? [missingEntryNotice] : []
   if (isOutdated && showsReason) {
     const reasonSeq = target && 'event' in target ? target.event : askedAt
     notices.push(`This answer is about ${reasonSeq < cursor ? 'an earlier' : 'a later'} moment.`)
@@ -40,23 +38,28 @@ export function planAnswer(journal, explanation, cursor, isVisitingCause) {
 }
 
 /**
- * Reports whether the checklist was requested for an entry that its node's log does not have at the cursor. The server
- * finds an entry by its index, so it would answer for another entry.
+ * Returns a notice if the checklist was requested for an entry that its node's log does not have at the cursor, and
+ * otherwise ''. The server finds an entry by its index, so it would answer for another entry.
  * @param {Journal} journal
  * @param {Explanation} explanation
  * @param {number} cursor
  */
-function isAskedEntryMissing(journal, { question, askedAt }, cursor) {
-  if (question?.topic !== 'commit' && question?.topic !== 'apply') return false
+function describeMissingEntry(journal, { question, askedAt }, cursor) {
+  if (question?.topic !== 'commit' && question?.topic !== 'apply') return ''
 
   const { node = 0, index = 0 } = question
   const [asked, current] = [askedAt, cursor].map(seq => getState(journal, seq).nodes[node]?.log)
   const entry = asked?.at(index)
-  if (!entry) return false
+  if (!entry) return ''
 
   // A snapshot contains the entry that was committed at that index.
-  if (current?.snapshotIndex >= index) return !journal.commitsAt(cursor)(asked, index)
-  return !isSameEntry(entry, current?.at(index))
+  const isCompacted = current?.snapshotIndex >= index
+  const hasEntry = isCompacted ? journal.commitsAt(cursor)(asked, index) : isSameEntry(entry, current?.at(index))
+  if (hasEntry) return ''
+
+  const content = entry.command ? `“${formatEntry(entry)}”` : formatEntry(entry)
+  const name = `entry ${index} (${content})${unlessHidden('terms', ` from term ${entry.term}`)}`
+  return `This question is about ${name}, which is not in ${nodeName(node)}’s log at this moment.`
 }
 
 /**
@@ -65,9 +68,13 @@ function isAskedEntryMissing(journal, { question, askedAt }, cursor) {
  * @param {Explanation} explanation
  * @param {number} cursor
  */
-function isReasonCurrent(journal, { target, askedAt }, cursor) {
+function isReasonCurrent(journal, { target, steps, askedAt }, cursor) {
   if (!target || cursor === askedAt) return true
   if ('event' in target) return cursor === target.event
+
+  // A fact can have had the same value earlier, for another reason.
+  const lastCause = steps.at(-1)
+  if (lastCause && cursor < lastCause.seq) return false
 
   const [asked, current] = [askedAt, cursor].map(seq => JSON.stringify(readFact(getState(journal, seq), target)))
   return asked === current
