@@ -232,6 +232,12 @@ chromiumTest('the card never covers the diagram in a challenge', async (openPage
     if (candidate === 1) await app.chooseNodeAction(2, 'Crash')
   }
   await app.page.locator('.player-text button.link').click()
+  await app.button('Key events').waitFor()
+  await app.eventually(async () => {
+    const parts = [app.page.locator('.story-strip'), app.button('Key events')]
+    const [strip, button] = await Promise.all(parts.map(part => part.boundingBox()))
+    assert.ok(strip && button && button.y >= strip.y + strip.height, 'the switch covers the strip of moments')
+  })
   await assertCardBesideEvents(app, 'a challenge')
   await app.button('Close the violation card').click()
   await app.page.locator('.challenge-solved').waitFor()

@@ -42,6 +42,11 @@ export class PuzzleQuiz {
     this.#show({})
   }
 
+  /** The text of the correct choice, or undefined if there is no question. */
+  get correctAnswer() {
+    return this.#result.answer?.choices?.find(({ correct }) => correct)?.text
+  }
+
   /** Discards the question, so that it cannot change the store after the user has left. */
   close() {
     this.#loader.cancel()

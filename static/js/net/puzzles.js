@@ -44,7 +44,10 @@ export const solvePuzzle = question => postJSON('api/puzzle', question, authoriz
 export const demonstrateAnswer = async (puzzle, demonstration) =>
   (await postJSON('api/puzzle/run', { puzzle, ...demonstration }, authorization())).link
 
-/** The topics that the server can ask about. */
+/**
+ * The topics that the server can ask about.
+ * @type {Record<string, string>}
+ */
 export const QUIZ_TOPICS = {
   election: 'Which nodes can win the next election?',
   safety: 'Which entries of the longest log are safe?',
