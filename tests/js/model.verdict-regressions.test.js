@@ -32,6 +32,12 @@ const CASES = [
     'N-1 still steps down. Even without this change, N-3 has only 1 of the 2 votes that it needs.',
   ],
   [
+    'an unrelated step-down is not tied to the changed message',
+    'lessons/stale-leader',
+    ['delay', 17, 18, 19, 20],
+    'N-1 steps down only later, in both runs. When its delayed message arrives, N-2 learns that entry 1 is committed.',
+  ],
+  [
     'in Figure 8, the leader has enough copies, and the commit rule holds the entry back',
     'figure-8',
     ['drop', 90],
