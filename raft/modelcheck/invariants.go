@@ -101,8 +101,8 @@ func needsHistoryCheck(prev, cur *nodeState) bool {
 	return wasElected || before.Configuration != after.Configuration || before.CommitIndex < after.CommitIndex
 }
 
-// fromLeaderMaskAfter returns a bit mask of the log entries in cur that came directly from the
-// leader of the entry's term, while the node was in that term. The argument source is the term of the leader that supplied any new
+// fromLeaderMaskAfter returns a bit mask of the log entries in cur that the node received directly from the
+// leader of the entry's term, during that term. The argument source is the term of the leader that supplied any new
 // entries in this step.
 func fromLeaderMaskAfter(prev, cur *nodeState, source raft.Term) uint64 {
 	mask := prev.fromLeaderMask

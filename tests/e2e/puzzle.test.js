@@ -172,29 +172,39 @@ chromiumTest('presets and random puzzles add history entries, and hidden answers
   })
 })
 
-chromiumTest('while the answers are hidden, the student’s own answer is checked', async (openPage, server) => {
-  const app = await openPage(LAPTOP, `${server.url}/#/puzzle/1,1,1/1,1/1?answers=hidden`)
-  await app.page.getByRole('heading', { name: /occur/ }).waitFor()
-  await app.page.getByRole('radio', { name: 'Yes' }).check()
-  await app.button('Check answer').click()
-  await app.button('Next question').click()
-  await app.page.getByRole('radio', { name: 'Only N-1' }).check()
-  await app.button('Check answer').click()
-  await app.waitForText('Not quite.')
-  await app.page.getByRole('radio', { name: 'N-1 and N-2', exact: true }).check()
-  await app.button('Check answer').click()
-  await app.waitForText('Correct.')
-  await assertAccessible(app, 'an answered puzzle')
-  await app.button('Next question').click()
-  await app.page.getByRole('heading', { name: /safe from being overwritten/ }).waitFor()
+chromiumTest(
+  'while the answers are hidden, the student’s own answer is checked',
+  async (openPage, server) => {
+    const app = await openPage(LAPTOP, `${server.url}/#/puzzle/1,1,1/1,1/1?answers=hidden`)
+    await app.page.getByRole('heading', { name: /occur/ }).waitFor()
+    await app.page.getByRole('radio', { name: 'Yes' }).check()
+    await app.button('Check answer').click()
+    await app.button('Next question').click()
+    await app.page.getByRole('radio', { name: 'Only N-1' }).check()
+    await app.button('Check answer').click()
+    await app.waitForText('Not quite.')
+    await app.page.getByRole('radio', { name: 'N-1 and N-2', exact: true }).check()
+    await app.button('Check answer').click()
+    await app.waitForText('Correct.')
+    await assertAccessible(app, 'an answered puzzle')
+    await app.button('Next question').click()
+    await app.page.getByRole('heading', { name: /safe from being overwritten/ }).waitFor()
 
-  // Logs that cannot occur get no other question.
-  await app.page.goto(`${server.url}/#/puzzle/1,2/2,2/1?answers=hidden`)
-  await app.page.getByRole('radio', { name: 'No' }).check()
-  await app.button('Check answer').click()
-  await app.button('Next puzzle').click()
-  await app.page.waitForFunction(() => !location.hash.startsWith('#/puzzle/1,2/2,2/1?'))
-})
+    // The solver cannot decide whether these logs can occur.
+    await app.page.goto(`${server.url}/#/puzzle/2,3,3,4/2,3,3,3/2,3,3/commits=3,1,0?answers=hidden`)
+    await app.waitForText('The solver reached its limit')
+    await app.button('Next question').click()
+    await app.page.getByRole('heading', { name: /win/ }).waitFor()
+
+    // Logs that cannot occur get no other question.
+    await app.page.goto(`${server.url}/#/puzzle/1,2/2,2/1?answers=hidden`)
+    await app.page.getByRole('radio', { name: 'No' }).check()
+    await app.button('Check answer').click()
+    await app.button('Next puzzle').click()
+    await app.page.waitForFunction(() => !location.hash.startsWith('#/puzzle/1,2/2,2/1?'))
+  },
+  { expected: /status of 400/ },
+)
 
 chromiumTest('a puzzle or a random set is exported with an answer key', async (openPage, server) => {
   const app = await openPage(LAPTOP, `${server.url}/#/puzzle`)

@@ -164,6 +164,13 @@ test('the reason for an event answers the question of its pseudocode', async () 
     [readScenario('bugs/truncatesBeforeRejecting'), 'log-truncated', /^Why does N-2 delete entries 1–2\? .* unchanged/],
     [readScenario('bugs/keepsMatchingEntries'), 'log-truncated', /^Why does N-3 delete entries 2–3\? .* kept/],
     [
+      `rules: {keepsMatchingEntries: false}
+steps: [timeout: N-1, drain, request: {node: N-1, command: set x 1}, deliver: {to: N-2}, deliver: {to: N-3},
+  drop: {from: N-3}, drain, heartbeat: N-1, drain]`,
+      'log-truncated',
+      /^Why does N-3 accept entry 2\?/,
+    ],
+    [
       readScenario('testdata/regressions/wiped-leader-with-lowered-term'),
       'stays-leader',
       /^Why does N-2 commit entry 3\? Because .* had stored the entry/,

@@ -62,7 +62,10 @@ var examples = []struct {
 	{"", proposed + ", drain, heartbeat: N-1, crash: N-1", commit(2, 2), "The AppendEntries from N-1 to N-2 is in flight."},
 	// An entry is its index and its term.
 	{"", overtaken + ", crash: N-2, restart: N-2, crash: N-3, restart: N-3", commit(3, 2),
-		"The leader does not have the entry. N-1 is a stale leader, because it leads term 1 and the entry is from term 2."},
+		"The leader does not have the entry. N-1 is a stale leader, because it leads term 1 and N-3 is already in term 2."},
+	{"nodes: 5", proposed + toN2 + ", drop: {all: true}, partition: [[N-1, N-2], [N-3, N-4, N-5]], timeout: N-5, " +
+		"drain: {until: {elected: N-5}}, drop: {all: true}, heal, isolate: N-5, timeout: N-2, drain, timeout: N-2, drain, crash: N-2",
+		commit(1, 2), "N-5 is a stale leader, because it leads term 2 and N-1 is already in term 3."},
 	{"", proposed + toN2 + fromN2 + ", drop: {all: true}, isolate: N-2, crash: N-1, wipe: N-1, restart: N-1, timeout: N-3, drain",
 		commit(2, 2),
 		"The leader does not have the entry."},

@@ -306,8 +306,8 @@ var messageClaims = map[string]func(w *world) bool{
 		last := sent[len(sent)-1]
 		return last.Type == raft.InstallSnapshot && last.Confirm == 0
 	},
-	"%s is a stale leader, because it leads term %d and the entry is from term %d.": func(w *world) bool {
-		isLater := termOf(&w.Nodes[w.q.Node], w.q.Index) == w.term(2) && w.term(2) > w.term(1)
+	"%s is a stale leader, because it leads term %d and %s is already in term %d.": func(w *world) bool {
+		isLater := w.node(2).CurrentTerm == w.term(3) && w.term(3) > w.term(1)
 		return leads(w.node(0)) && w.node(0).CurrentTerm == w.term(1) && isLater
 	},
 	"%s lacks the committed entry at index %d, so it cannot win a new election until it catches up (§5.4.1)": func(w *world) bool {

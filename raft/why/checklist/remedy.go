@@ -39,7 +39,7 @@ func (a *advisor) diagnose(t target, maxEvents int) stall.Diagnosis {
 
 // addRemedy adds the cause, the repeating round and the remedy to an answer that has an obstacle.
 func (c *checklist) addRemedy(q Question, t target, d stall.Diagnosis) {
-	// Play can elect a node that overwrites the entry, although the timeout of another node would save it.
+	// If the timers run, the winner may overwrite the entry, so a manual timeout that saves it is preferred.
 	dependsOnWinner := q.Index > 0 && c.leader == nil && d.MissesGoal()
 	if dependsOnWinner && c.finishByHand(t) && c.adoptSafeHint() {
 		return

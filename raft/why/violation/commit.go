@@ -159,8 +159,8 @@ func (a *analysis) analyzeLeaderCompleteness(v invariant.Violation) diagnosis {
 	}
 }
 
-// excerptMissingEntry returns the logs of holder, which has the committed entry missing, and of winner, which lacks it.
-// They include the entries at which longer logs end, because voters compare those.
+// excerptMissingEntry returns the logs of holder, which has a committed entry, and of winner, which lacks it. If a log
+// extends beyond that entry, its last entry is included, because voters compare last entries.
 func excerptMissingEntry(missing *entry, holder, winner state) []LogExcerpt {
 	disputed := missing.index
 	if rival := winner.log.prefix(missing.index); rival.index == missing.index && rival.Entry == missing.Entry {

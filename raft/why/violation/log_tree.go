@@ -152,8 +152,8 @@ func (x *entry) content() string {
 // excerptLength is the maximum number of entries in a [LogExcerpt].
 const excerptLength = 4
 
-// excerpts returns the entries at the same few indexes in the log of each state. These are the disputed index, the
-// indexes in shown, and as many of those that lead up to the last one as fit.
+// excerpts returns the entries at the same few indexes in the log of each state. These are the disputed index and
+// the indexes in shown. Any remaining columns, up to excerptLength, show the indexes just before the highest one.
 func excerpts(disputed raft.Index, shown []raft.Index, states ...state) (out []LogExcerpt) {
 	indexes := slices.Compact(slices.Sorted(slices.Values(append(shown, disputed))))
 	for i := slices.Max(indexes); i > 0 && len(indexes) < excerptLength; i-- {

@@ -108,7 +108,8 @@ export class PuzzleQuiz {
     const { error } = this.#result
     const isBadRequest = error instanceof ApiError && error.status === 400
     if (error && !isBadRequest) return { label: 'Try again', run: () => this.ask(this.#request) }
-    if (this.#store.view.answers.has(key)) return next
+    // The server rejects a question that the solver cannot answer, but it may be able to answer the next one.
+    if (error || this.#store.view.answers.has(key)) return next
     return getAnswerAction(this.#store, key, check)
   }
 }

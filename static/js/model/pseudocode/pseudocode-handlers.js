@@ -66,7 +66,8 @@ const ADOPT_TERM_OF_REPLY = {
   when: v => v.rules.checkReplyTerm,
   do: v => (v.rules.stepsDown ? 'step down' : 'adopt the term, and step down unless leader'),
   question: v => {
-    if (v.note(...COMMIT_NOTES)) return '' // A leader that wrongly stays can commit, which is then the question.
+    // A leader that fails to step down can also commit in this event. The question is then about the commit.
+    if (v.note(...COMMIT_NOTES)) return ''
     const keepsRole = v.role === FOLLOWER || v.note('stays-leader')
     return keepsRole ? 'Why does {id:node} adopt term {message.term}?' : 'Why does {id:node} step down?'
   },
@@ -471,7 +472,9 @@ const REJECT_ENTRIES = {
  */
 function whyDeleted(v) {
   const [first, last] = v.note('log-truncated') ?? []
-  if (!first) return ''
+  // A node that stores the same entries again has not deviated, so the event's reason is about something else.
+  const deviates = v.note('deviation-keepsMatchingEntries', 'deviation-truncatesBeforeRejecting')
+  if (!first || !deviates) return ''
   return `Why does {id:node} delete ${first < last ? `entries ${first}–${last}` : `entry ${last}`}?`
 }
 
