@@ -121,6 +121,10 @@ test('without a violation, the view opens at the end and compares the outcomes',
 test('a commit that only one run makes is the first difference, although its caption is about the election', async () => {
   for (const rule of ['commitNeedsMajority', 'appliesCommittedOnly']) {
     const runs = await playWithFix(rule, '{timeout: N-1}, drain, {crash: N-1}, {timeout: N-2}, drain')
-    assert.match(getComparedStory(runs).differences[0].text, /^N-1 .* leader of term 1\. Raft would/, rule)
+    assert.match(
+      getComparedStory(runs).differences[0].text,
+      /^N-1 .* leader of term 1\. N-1 (commits|applies) .*\. Raft would/,
+      rule,
+    )
   }
 })
