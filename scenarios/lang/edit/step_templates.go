@@ -215,6 +215,8 @@ var ConditionTemplates = []StepTemplate{
 	{"Results", "the number of pending messages is at least <number>", "{pending: at least <number>}"},
 	{"Results", "the number of messages pending at <node> is <number>", "{pending: {<node>: <number>}}"},
 	{"Events", "<node> wins an election", "{elected: <node>}"},
+	{"Events", "<node> appends entry <index> as the leader", "{notes: {<node>: appended <index>}}"},
+	{"Events", "<node> deletes its conflicting entry <index>", "{notes: {<node>: conflict <index>}}"},
 	{"Events", "<node> makes the decision <note>", "{notes: {<node>: <note>}}"},
 	{"Events", "some node makes the decision <note>", "{notes: <note>}"},
 	{"Safety", "no invariant is violated", "{violations: none}"},

@@ -134,6 +134,8 @@ export const CONDITIONS = [
   {"group":"Results","pattern":{"pending":"at least \u003cnumber\u003e"},"sentence":"the number of pending messages is at least \u003cnumber\u003e"},
   {"group":"Results","pattern":{"pending":{"\u003cnode\u003e":"\u003cnumber\u003e"}},"sentence":"the number of messages pending at \u003cnode\u003e is \u003cnumber\u003e"},
   {"group":"Events","pattern":{"elected":"\u003cnode\u003e"},"sentence":"\u003cnode\u003e wins an election"},
+  {"group":"Events","pattern":{"notes":{"\u003cnode\u003e":"appended \u003cindex\u003e"}},"sentence":"\u003cnode\u003e appends entry \u003cindex\u003e as the leader"},
+  {"group":"Events","pattern":{"notes":{"\u003cnode\u003e":"conflict \u003cindex\u003e"}},"sentence":"\u003cnode\u003e deletes its conflicting entry \u003cindex\u003e"},
   {"group":"Events","pattern":{"notes":{"\u003cnode\u003e":"\u003cnote\u003e"}},"sentence":"\u003cnode\u003e makes the decision \u003cnote\u003e"},
   {"group":"Events","pattern":{"notes":"\u003cnote\u003e"},"sentence":"some node makes the decision \u003cnote\u003e"},
   {"group":"Safety","pattern":{"violations":"none"},"sentence":"no invariant is violated"},
