@@ -82,10 +82,12 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width
     }
     await card
       .getByRole('row', {
-        name: /^N-1 .* term 1 no-op ?, committed term 1 set x 1 ?, committed ?, part of a violation$/,
+        name: /^N-1 .* term 1 no-op ?, committed term 1 set x 1 ?, committed ?, part of a violation term 3 no-op/,
       })
       .waitFor()
-    await card.getByRole('row', { name: /^N-5 .* term 2 no-op ?, not committed ?, part of a violation$/ }).waitFor()
+    await card
+      .getByRole('row', { name: /^N-5 .* term 2 no-op ?, not committed ?, part of a violation none$/ })
+      .waitFor()
     if (device === 'phone') await app.button('Replay with the rule on').scrollIntoViewIfNeeded()
     await assertInView(app.button('Replay with the rule on'))
     if (device === 'laptop') await assertInView(card.locator('.violation-rule'))
